@@ -6,7 +6,7 @@ namespace Broadsheet.Search.Language;
 
 /// <summary>
 /// Gives British and American spellings one form before English words are stemmed: colour and color, organise and
-/// organize, theatre and theater. The form itself need not be a word.
+/// organize, theatre and theater. The form itself need not be a word. Irregular plurals become singular.
 /// </summary>
 internal sealed class EnglishSpellingFilter : TokenFilter
 {
@@ -40,6 +40,34 @@ internal sealed class EnglishSpellingFilter : TokenFilter
         )
         .GetAlternateLookup<ReadOnlySpan<char>>();
 
+    // Plurals without s, or whose singular the stemmer misses.
+    private static readonly FrozenDictionary<string, string>.AlternateLookup<ReadOnlySpan<char>> IrregularPlurals =
+        new Dictionary<string, string>
+        {
+            ["analyses"] = "analysis",
+            ["children"] = "child",
+            ["crises"] = "crisis",
+            ["criteria"] = "criterion",
+            ["diagnoses"] = "diagnosis",
+            ["feet"] = "foot",
+            ["geese"] = "goose",
+            ["halves"] = "half",
+            ["hypotheses"] = "hypothesis",
+            ["knives"] = "knife",
+            ["men"] = "man",
+            ["mice"] = "mouse",
+            ["phenomena"] = "phenomenon",
+            ["shelves"] = "shelf",
+            ["teeth"] = "tooth",
+            ["theses"] = "thesis",
+            ["thieves"] = "thief",
+            ["wives"] = "wife",
+            ["wolves"] = "wolf",
+            ["women"] = "woman",
+        }
+            .ToFrozenDictionary()
+            .GetAlternateLookup<ReadOnlySpan<char>>();
+
     // A word is compared only with the endings that have its last letter.
     private static readonly Dictionary<char, (string British, string Form)[]> EndingsByLastLetter = Endings
         .GroupBy(ending => ending.British[^1])
@@ -56,6 +84,11 @@ internal sealed class EnglishSpellingFilter : TokenFilter
         if (!m_input.IncrementToken())
             return false;
         var word = term.Buffer.AsSpan(0, term.Length);
+        if (IrregularPlurals.TryGetValue(word, out var singular))
+        {
+            term.SetEmpty().Append(singular);
+            return true;
+        }
         if (word.IsEmpty || !EndingsByLastLetter.TryGetValue(word[^1], out var endings))
             return true;
         foreach (var (british, form) in endings)

@@ -123,31 +123,6 @@ internal static class TextAnalyzer
         ["zh"] = CreateBigramAnalyzer,
     }.ToFrozenDictionary(pair => pair.Key, pair => new Lazy<Analyzer>(() => new FieldAnalyzer(pair.Value())));
 
-    // English plurals without s, and the stems of their singulars by Porter's rules.
-    private static readonly Dictionary<string, string> IrregularPlurals = new()
-    {
-        ["analyses"] = "analysi",
-        ["children"] = "child",
-        ["crises"] = "crisi",
-        ["criteria"] = "criterion",
-        ["diagnoses"] = "diagnosi",
-        ["feet"] = "foot",
-        ["geese"] = "goos",
-        ["halves"] = "half",
-        ["hypotheses"] = "hypothesi",
-        ["knives"] = "knife",
-        ["men"] = "man",
-        ["mice"] = "mous",
-        ["phenomena"] = "phenomenon",
-        ["shelves"] = "shelf",
-        ["teeth"] = "tooth",
-        ["theses"] = "thesi",
-        ["thieves"] = "thief",
-        ["wives"] = "wife",
-        ["wolves"] = "wolf",
-        ["women"] = "woman",
-    };
-
     private static readonly Analyzer ExactAnalyzer = Analyzer.NewAnonymous(
         (_, reader) => CreateExactComponents(reader)
     );
@@ -245,17 +220,13 @@ internal static class TextAnalyzer
     private static Analyzer CreateEnglishAnalyzer()
     {
         var stopWords = EnglishStopWords();
-        var plurals = new StemmerOverrideFilter.Builder();
-        foreach (var (plural, stem) in IrregularPlurals)
-            plurals.Add(plural, stem);
-        var overrides = plurals.Build();
         return Analyzer.NewAnonymous(
             (_, reader) =>
             {
                 var words = new StandardTokenizer(Release, reader);
                 TokenStream terms = new LowerCaseFilter(Release, new EnglishPossessiveFilter(Release, words));
-                terms = new StemmerOverrideFilter(new StopFilter(Release, terms, stopWords), overrides);
-                return new TokenStreamComponents(words, new PorterStemFilter(new EnglishSpellingFilter(terms)));
+                terms = new EnglishSpellingFilter(new StopFilter(Release, terms, stopWords));
+                return new TokenStreamComponents(words, new PorterStemFilter(terms));
             }
         );
     }

@@ -25,8 +25,9 @@ internal static class WordVariants
                 ? exact.Term
                 : word
         );
+        var stems = AnalyzeEach(language, words);
         var forms = words
-            .Zip(AnalyzeEach(language, words), AnalyzeEach(language, unaccented))
+            .Zip(stems, unaccented.SequenceEqual(words) ? stems : AnalyzeEach(language, unaccented))
             .ToDictionary(word => word.First, word => new HashSet<string?> { word.Second, word.Third });
         foreach (var compound in compounds)
             variants.AddRange(
