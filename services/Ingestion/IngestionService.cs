@@ -117,7 +117,7 @@ public static class IngestionService
         bus.AddConsumer<RecordReceipts>();
         bus.AddConsumer<RecordFailedMessage>();
         bus.AddConsumer<RecordRemovals>();
-        bus.AddConsumer<QueueDeliveries>();
+        bus.AddSubscriberConsumers();
     }
 
     /// <summary>Maps the service's endpoints.</summary>

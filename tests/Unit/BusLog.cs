@@ -21,6 +21,9 @@ internal sealed class BusLog : IPublishObserver, IConsumeObserver
     /// <summary>Returns the messages of a type that were published so far.</summary>
     public IReadOnlyList<T> GetPublished<T>() => [.. published.OfType<T>()];
 
+    /// <summary>Returns the messages of a type that were consumed so far.</summary>
+    public IReadOnlyList<T> GetConsumed<T>() => [.. consumed.OfType<T>()];
+
     /// <summary>Waits until a number of messages of a type have been published, and returns them.</summary>
     public async Task<IReadOnlyList<T>> GetPublishedAsync<T>(int count)
     {

@@ -5,25 +5,13 @@ using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Subscribers;
 
-/// <summary>Queues messages to subscribers: of articles for webhooks, of changed lists for the hub.</summary>
-public sealed class QueueDeliveries(
-    ISubscriberStore store,
-    DeliveryWorker worker,
-    IOptions<SiteOptions> site,
-    TimeProvider time
-)
-    : IConsumer<PagesChanged>,
-        IConsumer<ArticlePublished>,
+/// <summary>Queues messages of changed articles for webhooks.</summary>
+public sealed class QueueDeliveries(ISubscriberStore store, IOptions<SiteOptions> site, TimeProvider time)
+    : IConsumer<ArticlePublished>,
         IConsumer<ArticleWithdrawn>,
         IConsumer<EventBatch<ArticlePublished>>,
         IConsumer<EventBatch<ArticleWithdrawn>>
 {
-    public Task Consume(ConsumeContext<PagesChanged> context)
-    {
-        worker.MarkChanged(context.Message);
-        return Task.CompletedTask;
-    }
-
     public Task Consume(ConsumeContext<ArticlePublished> context) =>
         QueueAsync([context.Message.Article], context.CancellationToken);
 

@@ -1,4 +1,5 @@
 using Broadsheet.Hosting;
+using MassTransit;
 
 namespace Broadsheet.Subscribers;
 
@@ -15,5 +16,24 @@ public static class SubscriberRegistration
         builder.Services.AddHostedService(services => services.GetRequiredService<FeedHub>());
         builder.Services.AddSingleton<DeliveryWorker>();
         builder.Services.AddHostedService(services => services.GetRequiredService<DeliveryWorker>());
+    }
+
+    /// <summary>Adds the consumers of changed articles and lists.</summary>
+    public static void AddSubscriberConsumers(this IBusRegistrationConfigurator bus)
+    {
+        bus.AddConsumer<NoteChangedFeeds>();
+        bus.AddConsumer<QueueDeliveries>()
+            .Endpoint(endpoint =>
+                endpoint.AddConfigureEndpointCallback(
+                    (services, queue) =>
+                    {
+                        // The filter skips messages, which would otherwise be kept in a queue of skipped messages.
+                        queue.DiscardSkippedMessages();
+                        queue.ConfigureReceive(receive =>
+                            receive.UseFilter(new WebhookFilter(services.GetRequiredService<ISubscriberStore>()))
+                        );
+                    }
+                )
+            );
     }
 }
