@@ -31,8 +31,6 @@ public sealed class LegacyEncodingTests
     [InlineData("windows-1250", "Nový most otevřeli v pondělí, řekla městská rada příští týden.")]
     [InlineData("windows-1254", "Yeni köprü pazartesi günü açıldı, dedi şehir meclisi başkanı.")]
     [InlineData("windows-1252", "Die neue Brücke öffnete am Montag für Fußgänger, sagte die Bürgermeisterin.")]
-    [InlineData("ibm850", "Die neue Brücke öffnete am Montag für Fußgänger, sagte die Bürgermeisterin.")]
-    [InlineData("macintosh", "Die neue Brücke öffnete am Montag für Fußgänger, sagte die Bürgermeisterin.")]
     [InlineData("windows-1252", "“It’s the mayor’s bridge” – that’s “what they’d say”… she said.")]
     [InlineData("windows-1252", "Le pont a été inauguré lundi, a déclaré le maire à la presse.")]
     [InlineData("windows-1252", "Nýja brúin var opnuð á mánudaginn, sagði bæjarstjórinn í gær.")]

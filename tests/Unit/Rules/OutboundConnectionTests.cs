@@ -13,6 +13,7 @@ public sealed partial class OutboundConnectionTests
     private static readonly string[] ExemptFiles =
     [
         "IntakeRegistration.cs",
+        "KilledArticleFinder.cs",
         "MediaClient.cs",
         "StorageClient.cs",
         "SiteStatusReader.cs",

@@ -20,7 +20,7 @@ public sealed class ProjectReferenceTests
     private static readonly Dictionary<string, (string Projects, string Packages)> Allowed = new()
     {
         ["services/Shared/Contracts"] = ("", ""),
-        ["services/Shared/Formats"] = ("Contracts", "AngleSharp HtmlSanitizer MimeKit"),
+        ["services/Shared/Formats"] = ("Contracts", "AngleSharp HtmlSanitizer MimeKit UTF.Unknown"),
         ["services/Shared/Imaging"] = ("", "$(NativeVips) NetVips"),
         ["services/Shared/Hosting"] = (
             "Contracts",
