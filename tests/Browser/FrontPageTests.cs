@@ -12,39 +12,55 @@ namespace Broadsheet.Tests.Browser;
 /// Checks front pages with few and many articles, rendered without a site: no large empty areas, pictures of the right
 /// size, and no break within the site's name.
 /// </summary>
-public sealed class FrontPageTests(BrowserFixture browser) : IClassFixture<BrowserFixture>
+public sealed class FrontPageTests(BrowserFixture browser)
 {
     // Empty room below the articles of a row, and beside the last row, in the areas of the band's median article.
     private const string FindHoles = """
         () => [...document.querySelectorAll('.front, .cards')].flatMap(band => {
-          const items = [...band.children].filter(item => item.checkVisibility() && item.getBoundingClientRect().height > 1 && !item.matches('.unseen')).map(item => {
-            const { left, right, top } = item.getBoundingClientRect();
-            const content = item.matches('.beside, .latest') ? item.lastElementChild : item;
-            const bottom = Math.max(...[...content.querySelectorAll('*')].filter(part => part.checkVisibility()).map(part => part.getBoundingClientRect().bottom));
-            return { left, right, top, bottom, area: (right - left) * (bottom - top) };
-          });
+          const isShown = element => element.checkVisibility(), getBox = element => element.getBoundingClientRect();
+          const items = [...band.children]
+            .filter(item => isShown(item) && getBox(item).height > 1 && !item.matches('.unseen'))
+            .map(item => {
+              const { left, right, top } = getBox(item);
+              const content = item.matches('.beside, .latest') ? item.lastElementChild : item;
+              const parts = [...content.querySelectorAll('*')].filter(isShown);
+              const bottom = Math.max(...parts.map(part => getBox(part).bottom));
+              return { left, right, top, bottom, area: (right - left) * (bottom - top) };
+            });
           if (!items.length) return [];
-          const box = band.getBoundingClientRect(), areas = items.map(item => item.area).sort((a, b) => a - b), card = Math.max(areas[Math.floor(areas.length / 2)], 280 * 240);
-          const step = 8, used = new Set();
-          let free = 0, most = 0;
+          const areas = items.map(item => item.area).sort((a, b) => a - b);
+          const card = Math.max(areas[Math.floor(areas.length / 2)], 280 * 240);
+          const lowest = Math.max(...items.map(item => item.bottom));
+          let most = 0;
           // The largest empty rectangle that begins at some height and goes down to the end of the band.
           for (const item of items) {
-            const below = items.filter(other => other.top >= item.bottom - 1 && other.left < item.right - 1 && other.right > item.left + 1);
-            const end = below.length ? Math.min(...below.map(other => other.top)) : Math.max(...items.map(other => other.bottom));
+            const isBelow = other =>
+              other.top >= item.bottom - 1 && other.left < item.right - 1 && other.right > item.left + 1;
+            const end = Math.min(lowest, ...items.filter(isBelow).map(other => other.top));
             most = Math.max(most, (end - item.bottom) * (item.right - item.left));
           }
-          const last = Math.max(...items.map(item => item.top)), row = items.filter(item => item.bottom > last + 20), edge = Math.max(...row.map(item => item.right));
-          most = Math.max(most, (box.right - edge) * (Math.max(...row.map(item => item.bottom)) - last));
-          return most > card ? [`${band.className}: ${Math.round(most)} px² are empty, a card has ${Math.round(card)}`] : [];
+          const last = Math.max(...items.map(item => item.top));
+          const row = items.filter(item => item.bottom > last + 20);
+          const edge = Math.max(...row.map(item => item.right));
+          most = Math.max(most, (getBox(band).right - edge) * (Math.max(...row.map(item => item.bottom)) - last));
+          return most > card
+            ? [`${band.className}: ${Math.round(most)} px² are empty, a card has ${Math.round(card)}`]
+            : [];
         })
         """;
 
     // Width of the loaded rendition, divided by the pixels that show it.
     private const string FindWrongRenditions = """
-        () => [...document.querySelectorAll('main picture img')].filter(image => image.checkVisibility() && image.currentSrc).flatMap(image => {
-          const loaded = +/\/(\d+)(-16x9)?\.\w+$/.exec(image.currentSrc)[1], shown = image.getBoundingClientRect().width * Math.min(devicePixelRatio, 2), ratio = loaded / shown;
-          return shown > 0 && (ratio < .8 || ratio > 1.65 && loaded > 320) ? [`${image.closest('.cards, .front').className} ${image.closest('.card').className}: ${loaded} for ${Math.round(shown)}`] : [];
-        })
+        () => [...document.querySelectorAll('main picture img')]
+          .filter(image => image.checkVisibility() && image.currentSrc)
+          .flatMap(image => {
+            const loaded = +/\/(\d+)(-16x9)?\.\w+$/.exec(image.currentSrc)[1];
+            const shown = image.getBoundingClientRect().width * Math.min(devicePixelRatio, 2);
+            const card = image.closest('.card').className, band = image.closest('.cards, .front').className;
+            return shown > 0 && (loaded < .8 * shown || loaded > Math.max(1.65 * shown, 320))
+              ? [`${band} ${card}: ${loaded} for ${Math.round(shown)}`]
+              : [];
+          })
         """;
 
     [Fact]
@@ -139,10 +155,25 @@ public sealed class FrontPageTests(BrowserFixture browser) : IClassFixture<Brows
             // A word with a line break in it has more than one box.
             var (lines, broken) = (
                 await page.EvaluateAsync<int>(
-                    "() => { const link = document.querySelector('h1.name a'), range = document.createRange(); range.selectNodeContents(link); return new Set([...range.getClientRects()].map(box => Math.round(box.top))).size }"
+                    """
+                    () => {
+                      const range = document.createRange();
+                      range.selectNodeContents(document.querySelector('h1.name a'));
+                      return new Set([...range.getClientRects()].map(box => Math.round(box.top))).size;
+                    }
+                    """
                 ),
                 await page.EvaluateAsync<bool>(
-                    "() => { const text = document.querySelector('h1.name a').firstChild, range = document.createRange(); return [...text.data.matchAll(/\\S+/g)].some(word => { range.setStart(text, word.index); range.setEnd(text, word.index + word[0].length); return range.getClientRects().length > 1 }) }"
+                    """
+                    () => {
+                      const text = document.querySelector('h1.name a').firstChild, range = document.createRange();
+                      return [...text.data.matchAll(/\S+/g)].some(word => {
+                        range.setStart(text, word.index);
+                        range.setEnd(text, word.index + word[0].length);
+                        return range.getClientRects().length > 1;
+                      });
+                    }
+                    """
                 )
             );
             Assert.False(broken, $"{name} is broken within a word at {width} px");
@@ -160,8 +191,11 @@ public sealed class FrontPageTests(BrowserFixture browser) : IClassFixture<Brows
     {
         var page = await browser.OpenAsync("/", 1440);
         await ShowAsync(page, Render(300, 9, 8));
-        const string Count =
-            "() => [...document.querySelectorAll('main :is(h3, li) > a')].filter(link => link.checkVisibility() && link.getBoundingClientRect().bottom <= innerHeight).length";
+        const string Count = """
+            () => [...document.querySelectorAll('main :is(h3, li) > a')]
+              .filter(link => link.checkVisibility() && link.getBoundingClientRect().bottom <= innerHeight)
+              .length
+            """;
         Assert.InRange(await page.EvaluateAsync<int>(Count), 14, 40);
         await page.SetViewportSizeAsync(390, 844);
         Assert.InRange(await page.EvaluateAsync<int>(Count), 4, 20);
@@ -210,8 +244,10 @@ public sealed class FrontPageTests(BrowserFixture browser) : IClassFixture<Brows
         );
         var heights = await page.EvaluateAsync<double[]>(
             """
-            () => [...document.querySelectorAll('.front > :is(.lead, .beside, .latest)')].map(column =>
-              Math.max(...[...column.querySelectorAll('a, p, img')].map(part => part.getBoundingClientRect().bottom)) - column.getBoundingClientRect().top)
+            () => [...document.querySelectorAll('.front > :is(.lead, .beside, .latest)')].map(column => {
+              const parts = [...column.querySelectorAll('a, p, img')].map(part => part.getBoundingClientRect());
+              return Math.max(...parts.map(part => part.bottom)) - column.getBoundingClientRect().top;
+            })
             """
         );
         Assert.Equal(3, heights.Length);

@@ -14,7 +14,7 @@ namespace Broadsheet.Tests.Browser;
 /// <summary>
 /// Pages rendered without a site, as readers with a phone, another script, a printer or other colours see them.
 /// </summary>
-public sealed class ReaderFaultTests(BrowserFixture browser) : IClassFixture<BrowserFixture>
+public sealed class ReaderFaultTests(BrowserFixture browser)
 {
     private static readonly Article Sample = FrontPageSamples.Create(1, 12, hasPicture: true);
 
@@ -88,7 +88,11 @@ public sealed class ReaderFaultTests(BrowserFixture browser) : IClassFixture<Bro
         const string FindEnds = """
             () => {
               const text = document.querySelector('figcaption').firstChild, range = document.createRange();
-              return [0, text.length - 1].map(place => { range.setStart(text, place); range.setEnd(text, place + 1); return range.getBoundingClientRect().left; });
+              return [0, text.length - 1].map(place => {
+                range.setStart(text, place);
+                range.setEnd(text, place + 1);
+                return range.getBoundingClientRect().left;
+              });
             }
             """;
         var ends = await page.EvaluateAsync<double[]>(FindEnds);
@@ -210,7 +214,9 @@ public sealed class ReaderFaultTests(BrowserFixture browser) : IClassFixture<Bro
             """
             window.spoken = [];
             Object.defineProperty(window, 'speechSynthesis', { value: {
-              getVoices: () => [{ lang: 'en-GB' }], cancel() { }, speak(words) { spoken.push(words.text); this.last = words; },
+              getVoices: () => [{ lang: 'en-GB' }],
+              cancel() { },
+              speak(words) { spoken.push(words.text); this.last = words; },
             } });
             """
         );
@@ -318,7 +324,10 @@ public sealed class ReaderFaultTests(BrowserFixture browser) : IClassFixture<Bro
     {
         var page = await ShowAsync(Sample, 1440);
         var hues = await page.EvaluateAsync<string[]>(
-            "() => [...document.querySelectorAll('.sections > ul li')].map(item => getComputedStyle(item).getPropertyValue('--hue'))"
+            """
+            () => [...document.querySelectorAll('.sections > ul li')]
+              .map(item => getComputedStyle(item).getPropertyValue('--hue'))
+            """
         );
         Assert.Equal(12, hues.Distinct().Count());
         await page.EmulateMediaAsync(new() { ForcedColors = ForcedColors.Active });
@@ -389,7 +398,10 @@ public sealed class ReaderFaultTests(BrowserFixture browser) : IClassFixture<Bro
 
     private static Task<string[]> GetStylesAsync(IPage page, string selector, string property) =>
         page.EvaluateAsync<string[]>(
-            "([selector, property]) => [...document.querySelectorAll(selector)].map(element => getComputedStyle(element)[property])",
+            """
+            ([selector, property]) =>
+              [...document.querySelectorAll(selector)].map(element => getComputedStyle(element)[property])
+            """,
             new[] { selector, property }
         );
 }

@@ -6,7 +6,7 @@ using Xunit;
 namespace Broadsheet.Tests.Browser;
 
 /// <summary>Checks the script's functions for readers, and that pages are complete without it.</summary>
-public sealed class ReaderScriptTests(BrowserFixture browser) : IClassFixture<BrowserFixture>
+public sealed class ReaderScriptTests(BrowserFixture browser)
 {
     private readonly TestSite site = browser.Site;
 

@@ -18,7 +18,8 @@ public sealed class DataFolderLockTests
             "deploy/AllInOne",
             port,
             folder,
-            new Dictionary<string, string> { ["Data"] = data }
+            new Dictionary<string, string> { ["Data"] = data },
+            "--no-samples"
         );
         using var client = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{port}") };
         await server.StartAsync();

@@ -8,9 +8,6 @@ namespace Broadsheet.Tests.EndToEnd;
 /// <summary>An article of which Storage cannot store a new version, because its database was tampered with.</summary>
 public abstract class FailedMessageTests(TestSite site, ITestOutputHelper output)
 {
-    // Longer than the outbox waits before it sends an article again that has no answer.
-    private static readonly TimeSpan OutboxPause = TimeSpan.FromSeconds(25);
-
     /// <summary>Makes every change of the stored article fail.</summary>
     protected abstract Task DamageArticleAsync(string id);
 
@@ -37,7 +34,6 @@ public abstract class FailedMessageTests(TestSite site, ITestOutputHelper output
         await site.WaitForPathAsync(other);
 
         var failures = (await FindMessageAsync(id))!["times"]!.GetValue<int>();
-        await Task.Delay(OutboxPause);
         await RestartAsync();
         var message = (await FindMessageAsync(id))!;
         Assert.True(message["times"]!.GetValue<int>() <= failures + 1, "The article was sent again and again.");

@@ -79,7 +79,7 @@ public sealed partial class FirstStartTests(ITestOutputHelper output)
                         section = "Many",
                         language = "en",
                         headline = $"One of many: {number}",
-                        body = "<p>" + string.Join(' ', Enumerable.Range(number, 300)) + "</p>",
+                        body = "<p>" + string.Join(' ', CreateNumbers(number)) + "</p>",
                     },
                     cancellation
                 );
@@ -186,6 +186,14 @@ public sealed partial class FirstStartTests(ITestOutputHelper output)
             Assert.Equal(0, program.ExitCode);
             return text;
         }
+    }
+
+    // Three hundred numbers that no other article has in this order. Otherwise all articles would be copies of one
+    // story, and Storage would compare each with the others.
+    private static IEnumerable<int> CreateNumbers(int seed)
+    {
+        var random = new Random(seed);
+        return Enumerable.Range(0, 300).Select(_ => random.Next(100_000));
     }
 
     private static ServerProcess CreateServer(string folder, int port) =>

@@ -76,7 +76,8 @@ internal static class SearchView
                 <form class="ask" role="search" action="{context.Edition.PathPrefix}/search">
                 <header class="heading">
                 <h1>{strings.Search}</h1>
-                <div class="search"><input type="search" name="q" value="{question.Words}" aria-label="{strings.SearchFor}" aria-describedby="hint" maxlength="200" list="ideas"><button>{strings.Search}</button></div>
+                <div class="search"><input type="search" name="q" value="{question.Words}" maxlength="200" list="ideas"
+                aria-label="{strings.SearchFor}" aria-describedby="hint"><button>{strings.Search}</button></div>
                 <p class="meta" id="hint">{strings.SearchHint}</p>
                 <datalist id="ideas">{question.Ideas.Select(idea =>
                     SafeHtml.Format($"<option value=\"{idea}\"></option>")
@@ -95,16 +96,17 @@ internal static class SearchView
         var ideas = question
             .Ideas.Except(context.Navigation.Select(section => section.Name))
             .Take(IdeasShown)
-            .Select(idea =>
-                SafeHtml.Format(
-                    $"<li><a href=\"{context.Edition.PathPrefix}/search?{new SearchPageQuery(idea).Query}\">{idea}</a></li>"
-                )
-            )
+            .Select(idea => SafeHtml.Format($"<li>{SearchLink(context, idea, idea)}</li>"))
             .ToList();
         return ideas.Count == 0
             ? SafeHtml.None
             : SafeHtml.Format($"<nav class=\"pills\" aria-label=\"{context.Strings.Topics}\"><ul>{ideas}</ul></nav>");
     }
+
+    private static SafeHtml SearchLink(PageContext context, string words, string text) =>
+        SafeHtml.Format(
+            $"<a href=\"{context.Edition.PathPrefix}/search?{new SearchPageQuery(words).Query}\">{text}</a>"
+        );
 
     private static SafeHtml Filters(PageContext context, SearchPageQuery question, SearchPageResults? answer)
     {
@@ -115,7 +117,11 @@ internal static class SearchView
             .Take(SectionsShown)
             .Select(section =>
                 SafeHtml.Format(
-                    $"<option value=\"{section.Address}\"{Chosen(section.Address == question.Section)}>{section.Name} ({strings.FormatNumber(section.Count)})</option>"
+                    $"""
+                    <option value="{section.Address}"{Chosen(
+                        section.Address == question.Section
+                    )}>{section.Name} ({strings.FormatNumber(section.Count)})</option>
+                    """
                 )
             );
         var other =
@@ -131,7 +137,8 @@ internal static class SearchView
         return SafeHtml.Format(
             $"""
             <fieldset class="filters"><legend class="unseen">{strings.SearchIn}</legend>
-            <label>{strings.Section} <select name="section"><option value="">{strings.SearchAll}</option>{sections}{other}</select></label>
+            <label>{strings.Section} <select name="section">
+            <option value="">{strings.SearchAll}</option>{sections}{other}</select></label>
             <label>{strings.From} <input type="date" name="from"{SafeHtml.Attribute(
                 "value",
                 SearchPageQuery.Day(question.From)
@@ -167,9 +174,7 @@ internal static class SearchView
                 {suggestion}<p>{strings.NoResultHelp}</p>
                 {(
                     question.IsNarrowed
-                        ? SafeHtml.Format(
-                            $"<p><a href=\"{context.Edition.PathPrefix}/search?{new SearchPageQuery(question.Words).Query}\">{strings.SearchAll}</a></p>\n"
-                        )
+                        ? SafeHtml.Format($"<p>{SearchLink(context, question.Words, strings.SearchAll)}</p>\n")
                         : SafeHtml.None
                 )}</div>
                 """

@@ -15,6 +15,7 @@ public sealed class DatabaseOutageTests(DistributedSite site, ITestOutputHelper 
 
     // Long enough for every loop that needs the database to fail more than once.
     private static readonly TimeSpan OutageLength = TimeSpan.FromSeconds(25);
+    private static readonly TimeSpan RequestInterval = TimeSpan.FromSeconds(0.5);
     private static readonly string[] ServicesWithDatabase = ["ingestion", "storage", "rendering"];
 
     [Theory]
@@ -32,8 +33,10 @@ public sealed class DatabaseOutageTests(DistributedSite site, ITestOutputHelper 
                 Task.FromResult(ServicesWithDatabase.All(name => ReadLines(name).Any(IsBeginning)))
             );
             output.WriteLine($"noticed by all after {Stopwatch.GetElapsedTime(started).TotalMilliseconds:0} ms");
+            using var timer = new PeriodicTimer(RequestInterval);
             while (Stopwatch.GetElapsedTime(started) < OutageLength)
             {
+                await timer.WaitForNextTickAsync();
                 using var refused = await MeasureAsync("POST", () => PostAsync());
                 Assert.Equal(HttpStatusCode.ServiceUnavailable, refused.StatusCode);
                 Assert.NotNull(refused.Headers.RetryAfter);

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Net;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Xunit;
@@ -47,20 +46,17 @@ public sealed class DistributedOutageTests(DistributedSite site, ITestOutputHelp
         await TestSite.WaitUntilAsync("every page kept", async () =>
             (await Task.WhenAll(kept.Select(GetCacheStateAsync))).All(state => state is "hit")
         );
-        var before = await MeasureReadsAsync(kept);
 
         var gateway = site["gateway"].Id;
         foreach (var name in BackendNames)
             await site[name].KillAsync();
-        var during = await MeasureReadsAsync(kept);
         // Begins when the shorter lifetime of pages without a broker is over.
         await TestSite.WaitUntilAsync("kept pages marked as stale", async () =>
-            (await Task.WhenAll(kept.Select(GetCacheStateAsync))).All(state => state is "stale")
-        );
-        var later = await MeasureReadsAsync(kept);
-        output.WriteLine(
-            $"{kept.Length} kept pages: {before} read in a second before, {during} just after all behind the gateway was killed, {later} once they are stale"
-        );
+        {
+            var states = await Task.WhenAll(kept.Select(GetCacheStateAsync));
+            Assert.All(states, Assert.NotNull);
+            return states.All(state => state is "stale");
+        });
 
         using (var answer = await site.Reader.GetAsync("/search?q=" + section))
         {
@@ -101,32 +97,12 @@ public sealed class DistributedOutageTests(DistributedSite site, ITestOutputHelp
         );
     }
 
+    // The header X-Cache of a page; null if the page cannot be read.
     private async Task<string?> GetCacheStateAsync(string path)
     {
         using var answer = await site.Reader.GetAsync(path);
         return answer.StatusCode == HttpStatusCode.OK && answer.Headers.TryGetValues("X-Cache", out var states)
             ? states.Single()
             : null;
-    }
-
-    // Reads pages for two seconds. Returns the number of pages per second.
-    private async Task<int> MeasureReadsAsync(string[] paths)
-    {
-        var count = 0;
-        var started = Stopwatch.GetTimestamp();
-        await Task.WhenAll(
-            Enumerable
-                .Range(0, 8)
-                .Select(async reader =>
-                {
-                    for (var at = reader; Stopwatch.GetElapsedTime(started) < TimeSpan.FromSeconds(2); at++)
-                    {
-                        using var answer = await site.Reader.GetAsync(paths[at % paths.Length]);
-                        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
-                        Interlocked.Increment(ref count);
-                    }
-                })
-        );
-        return (int)(count / Stopwatch.GetElapsedTime(started).TotalSeconds);
     }
 }

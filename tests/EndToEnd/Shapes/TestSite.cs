@@ -15,6 +15,9 @@ public abstract partial class TestSite : IAsyncLifetime
     /// <summary>Time after which a test fails because something is missing.</summary>
     public static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(60);
 
+    // The first pause of a wait.
+    private static readonly TimeSpan ShortestPause = TimeSpan.FromMilliseconds(20);
+
     /// <summary>The key that every site under test is given.</summary>
     protected const string TestKey = "test-key-of-the-end-to-end-suite-0123456789";
 
@@ -184,7 +187,8 @@ public abstract partial class TestSite : IAsyncLifetime
             {
                 last = exception;
             }
-            await Task.Delay(20);
+            // Long waits ask less often, so that the questions do not slow down what they wait for.
+            await Task.Delay(ShortestPause + Stopwatch.GetElapsedTime(started) / 20);
         }
         throw new TimeoutException($"Not seen within {limit.TotalSeconds} s: {what}. {last?.Message}");
     }

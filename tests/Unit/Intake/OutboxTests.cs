@@ -8,11 +8,12 @@ using MassTransit;
 using MassTransit.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Intake;
 
-/// <summary>More articles at once than fit into the queue.</summary>
+/// <summary>More articles at once than fit into the queue, and articles without an answer.</summary>
 public sealed class OutboxTests : IDisposable
 {
     private readonly string folder = Directory.CreateTempSubdirectory("broadsheet").FullName;
@@ -24,27 +25,9 @@ public sealed class OutboxTests : IDisposable
     {
         const int Count = 5_000;
         var storage = new FakeStorage();
-        await using var services = new ServiceCollection()
-            .AddLogging()
-            .AddSingleton<BusConnectionMonitor>()
-            .AddReceiveEndpointObserver<BusConnectionMonitor>(services =>
-                services.GetRequiredService<BusConnectionMonitor>()
-            )
-            .AddMassTransitTestHarness(TextWriter.Null, bus => bus.AddConsumer<FakeStorage>())
-            .AddSingleton(storage)
-            .BuildServiceProvider(true);
-        var bus = services.GetRequiredService<ITestHarness>();
-        await bus.Start();
+        await using var services = await StartBusAsync(storage);
         using var file = new IngestionDatabase(Path.Combine(folder, "ingestion.db"));
-        using var outbox = storage.Outbox = new Outbox(
-            new SqliteAcceptanceStore(file.Sqlite),
-            new SqliteFailedMessageStore(file.Sqlite),
-            null!,
-            bus.Bus,
-            services.GetRequiredService<BusConnectionMonitor>(),
-            new FrozenClock(),
-            NullLogger<Outbox>.Instance
-        );
+        using var outbox = storage.Outbox = CreateOutbox(services, file, new FrozenClock());
 
         await outbox.AcceptAsync(
             [.. Enumerable.Range(0, Count).Select(number => new PendingArticle(CreateArticle(number), "x"))],
@@ -57,6 +40,76 @@ public sealed class OutboxTests : IDisposable
         Assert.Equal(Count, storage.DeliveryCounts.Count);
         Assert.All(storage.DeliveryCounts, one => Assert.Equal(1, one.Value));
     }
+
+    [Fact]
+    public async Task An_article_with_a_failed_message_is_not_sent_again_while_others_without_an_answer_are()
+    {
+        var time = new FakeTimeProvider();
+        var storage = new FakeStorage { IsAnswering = false };
+        await using var services = await StartBusAsync(storage);
+        using var file = new IngestionDatabase(Path.Combine(folder, "ingestion.db"));
+        using var outbox = storage.Outbox = CreateOutbox(services, file, time);
+        var (failed, unanswered) = (CreateArticle(1), CreateArticle(2));
+        await outbox.AcceptAsync(
+            [new PendingArticle(failed, "x"), new PendingArticle(unanswered, "x")],
+            CancellationToken.None
+        );
+        await outbox.StartAsync(CancellationToken.None);
+        await storage.WaitForArticlesAsync(2);
+        var waiting = await new SqliteAcceptanceStore(file.Sqlite).ListWaitingAsync(
+            Guid.Empty,
+            2,
+            CancellationToken.None
+        );
+        await new SqliteFailedMessageStore(file.Sqlite).AddAsync(
+            new FailedMessage
+            {
+                Id = "message",
+                GroupId = "group",
+                Consumer = "store-article",
+                Exception = "System.FormatException",
+                Reason = "This version cannot be stored.",
+                ReceiptId = waiting.Single(acceptance => acceptance.ArticleId == failed.Id).Id,
+                FirstFailed = time.GetUtcNow(),
+                LastFailed = time.GetUtcNow(),
+            },
+            CancellationToken.None
+        );
+
+        await TestWait.UntilAsync(() =>
+        {
+            time.Advance(TimeSpan.FromSeconds(5));
+            return storage.DeliveryCounts[unanswered.Id] >= 4;
+        });
+        await outbox.StopAsync(CancellationToken.None);
+        Assert.Equal(1, storage.DeliveryCounts[failed.Id]);
+    }
+
+    private static async Task<ServiceProvider> StartBusAsync(FakeStorage storage)
+    {
+        var services = new ServiceCollection()
+            .AddLogging()
+            .AddSingleton<BusConnectionMonitor>()
+            .AddReceiveEndpointObserver<BusConnectionMonitor>(services =>
+                services.GetRequiredService<BusConnectionMonitor>()
+            )
+            .AddMassTransitTestHarness(TextWriter.Null, bus => bus.AddConsumer<FakeStorage>())
+            .AddSingleton(storage)
+            .BuildServiceProvider(true);
+        await services.GetRequiredService<ITestHarness>().Start();
+        return services;
+    }
+
+    private static Outbox CreateOutbox(ServiceProvider services, IngestionDatabase file, TimeProvider time) =>
+        new(
+            new SqliteAcceptanceStore(file.Sqlite),
+            new SqliteFailedMessageStore(file.Sqlite),
+            null!,
+            services.GetRequiredService<ITestHarness>().Bus,
+            services.GetRequiredService<BusConnectionMonitor>(),
+            time,
+            NullLogger<Outbox>.Instance
+        );
 
     private static Article CreateArticle(int number) =>
         new()
@@ -81,6 +134,9 @@ public sealed class OutboxTests : IDisposable
     {
         public Outbox Outbox { get; set; } = null!;
 
+        /// <summary>Whether it confirms what it gets.</summary>
+        public bool IsAnswering { get; init; } = true;
+
         public ConcurrentDictionary<string, int> DeliveryCounts { get; } = new();
 
         public Task Consume(ConsumeContext<ArticleReceived> context) => RecordDeliveryAsync([context.Message]);
@@ -94,7 +150,8 @@ public sealed class OutboxTests : IDisposable
         {
             foreach (var one in received)
                 DeliveryCounts.AddOrUpdate(one.Article.Id, 1, (_, times) => times + 1);
-            Outbox.MarkAnswered(received.Select(one => one.ReceiptId));
+            if (IsAnswering)
+                Outbox.MarkAnswered(received.Select(one => one.ReceiptId));
             return Task.CompletedTask;
         }
     }
