@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Broadsheet.Hosting.Concurrency;
 using Xunit;
 
@@ -39,6 +40,29 @@ public sealed class RequestBatcherTests
         Assert.Equal([4, 6, 8, 10, 12, 14], results);
         Assert.Equal([1, 4, 2], batchSizes);
         Assert.Equal(16, await batcher.SubmitAsync(8));
+    }
+
+    [Fact]
+    public async Task A_request_that_waited_for_another_batch_runs_in_its_own_trace()
+    {
+        var batcher = new RequestBatcher<int, string?>(
+            async (numbers, cancellation) =>
+            {
+                await DoubleNumbersAsync(numbers, cancellation);
+                return [Activity.Current?.OperationName];
+            }
+        );
+        var first = SubmitAsync("first");
+        await started.Task;
+        var second = SubmitAsync("second");
+        gate.SetResult();
+        Assert.Equal(("first", "second"), (await first, await second));
+
+        async Task<string?> SubmitAsync(string name)
+        {
+            using var activity = new Activity(name).Start();
+            return await batcher.SubmitAsync(1);
+        }
     }
 
     [Theory]

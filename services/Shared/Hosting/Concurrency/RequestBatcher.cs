@@ -1,3 +1,5 @@
+using System.Diagnostics;
+
 namespace Broadsheet.Hosting.Concurrency;
 
 /// <summary>
@@ -37,6 +39,8 @@ public sealed class RequestBatcher<TItem, TResult>(
     private sealed record PendingRequest(TItem Item)
     {
         public TaskCompletionSource<TResult> Result { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public Activity? Trace { get; } = Activity.Current;
     }
 
     /// <summary>Runs a request, alone or in a batch. Cancelling ends the wait for the result, not the work.</summary>
@@ -97,6 +101,8 @@ public sealed class RequestBatcher<TItem, TResult>(
     // Returns only when the work has ended, however long ago its callers gave up.
     private async Task RunBatchAsync(IReadOnlyList<PendingRequest> batch)
     {
+        // Otherwise every batch would belong to the trace of the request that started the loop.
+        Activity.Current = batch[0].Trace;
         using var cancellation = new CancellationTokenSource();
         await using var timer = new Timer(
             _ =>
