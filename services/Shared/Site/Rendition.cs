@@ -11,6 +11,10 @@ namespace Broadsheet.Site;
 /// <param name="Format">File name extension, one of <see cref="Formats"/>.</param>
 public sealed record Rendition(AspectRatio Ratio, int Width, string Format)
 {
+    // Desktops load 640 pixels, phones 960, and screens of high density 1,280.
+    private const int WidestLead = 1280;
+    private const int LeadWidths = 3;
+
     private static readonly (int Width, int Height)[] Shapes = [(0, 0), (16, 9), (4, 3), (1, 1)];
 
     /// <summary>Every width.</summary>
@@ -86,6 +90,15 @@ public sealed record Rendition(AspectRatio Ratio, int Width, string Format)
                 "jpg"
             ),
         ];
+
+    /// <summary>
+    /// Renditions that browsers load of an article's lead picture, on its page and on a front page. They get WebP until
+    /// AVIF is ready.
+    /// </summary>
+    public static IEnumerable<Rendition> GetLeadRenditions(int width, int height) =>
+        from ratio in new[] { AspectRatio.Wide, AspectRatio.Original }
+        from named in GetWidths(width, height, ratio).Where(named => named <= WidestLead).TakeLast(LeadWidths)
+        select new Rendition(ratio, named, "webp");
 
     /// <summary>
     /// The size in pixels of this rendition of a picture. Null if the rendition would enlarge the picture.

@@ -7,10 +7,11 @@ using Microsoft.Net.Http.Headers;
 namespace Broadsheet.Storage.Media;
 
 /// <summary>
-/// <c>GET /media/{id}/{name}</c> returns a rendition; the gateway forwards it to readers. Two routes are for Ingestion
-/// only: <c>GET /articles/media/{id}</c> returns the facts about a medium, and <c>PUT
-/// /articles/media/{id}?medium={JSON}</c> stores one with the master as its body. They are below <c>/articles</c>,
-/// where the gateway forwards only permanent links.
+/// <c>GET /media/{id}/{name}</c> returns a rendition; the gateway forwards it to readers. The rest is for Ingestion
+/// only: <c>GET /articles/media/{id}</c> returns the facts about a medium, <c>PUT
+/// /articles/media/{id}?medium={JSON}</c> stores one with the master as its body, and <c>POST
+/// /articles/media/{id}/lead</c> creates its renditions as a lead picture. They are below <c>/articles</c>, where the
+/// gateway forwards only permanent links.
 /// </summary>
 internal static class MediaRoutes
 {
@@ -23,6 +24,7 @@ internal static class MediaRoutes
     {
         routes.MapMethods($"/media/{Id}/{{name}}", [HttpMethods.Get, HttpMethods.Head], GetRenditionAsync);
         routes.MapGet($"/articles/media/{Id}", GetMediumAsync);
+        routes.MapPost($"/articles/media/{Id}/lead", CreateLeadRenditionsAsync);
         routes.MapPost($"/articles/media/{Id}/kill", PictureKill.KillAsync);
         routes
             .MapPut($"/articles/media/{Id}", SaveMediumAsync)
@@ -149,6 +151,21 @@ internal static class MediaRoutes
             return PictureKill.Gone;
         await store.SaveAsync(facts, master.ToArray(), cancellation);
         renditionQueue.Add(facts);
+        return TypedResults.NoContent();
+    }
+
+    // Readers who wait for other pictures come first. The work ends when Ingestion stops waiting.
+    private static async Task<Results<NoContent, ProblemHttpResult>> CreateLeadRenditionsAsync(
+        string id,
+        IMediaStore store,
+        RenditionService renditions,
+        CancellationToken cancellation
+    )
+    {
+        if (await store.FindAsync(id, cancellation) is not { } medium)
+            return NotFound($"There is no medium {id}.");
+        foreach (var rendition in Rendition.GetLeadRenditions(medium.Width, medium.Height))
+            await renditions.CreateWhenIdleAsync(medium, rendition, cancellation);
         return TypedResults.NoContent();
     }
 

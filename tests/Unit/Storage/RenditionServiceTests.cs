@@ -135,6 +135,18 @@ public sealed class RenditionServiceTests : IAsyncDisposable
         await attack.WaitAsync(Patience);
     }
 
+    [Fact]
+    public async Task The_renditions_of_a_lead_picture_are_stored_before_the_answer()
+    {
+        using var client = await StartAsync();
+        store.Unblocked.TrySetResult();
+        var id = AddPicture(1);
+        using var response = await client.PostAsync($"/articles/media/{id}/lead", null);
+        Assert.Equal(HttpStatusCode.NoContent, response.StatusCode);
+        Assert.Contains($"{id}/480.webp", store.SavedRenditions.Keys);
+        Assert.Contains($"{id}/480-16x9.webp", store.SavedRenditions.Keys);
+    }
+
     private static async Task AbandonAsync((Task<HttpResponseMessage> Asked, CancellationTokenSource Patience) request)
     {
         using var timeout = request.Patience;

@@ -44,6 +44,22 @@ public sealed class MediaClient(IHttpClientFactory clients)
     public static bool IsUnavailable(Exception exception, CancellationToken cancellation) =>
         exception is HttpRequestException or TaskCanceledException && !cancellation.IsCancellationRequested;
 
+    /// <summary>
+    /// Waits until Storage has the renditions of a lead picture, or until the token is cancelled. A failure is no
+    /// error, because a missing rendition is created for its first reader.
+    /// </summary>
+    public async Task PrepareLeadAsync(string id, CancellationToken deadline)
+    {
+        try
+        {
+            using var _ = await clients.CreateClient(Client).PostAsync($"/articles/media/{id}/lead", null, deadline);
+        }
+        catch (Exception exception) when (exception is HttpRequestException or OperationCanceledException)
+        {
+            // The article must not wait any longer.
+        }
+    }
+
     /// <summary>Stores a picture. When this returns, it is on disk. A repetition changes nothing.</summary>
     public async Task SaveAsync(NormalizedImage picture, CancellationToken cancellation)
     {

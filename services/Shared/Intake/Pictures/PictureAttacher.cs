@@ -9,12 +9,16 @@ namespace Broadsheet.Intake.Pictures;
 /// <summary>Adds masters to all pictures of an article: its own, those in its text, and those of its videos.</summary>
 public sealed partial class PictureAttacher(
     PictureImporter desk,
+    MediaClient library,
     CaptionImporter captions,
     IOptions<SiteOptions> site,
     IOptions<IngestionOptions> options,
     TimeProvider time
 )
 {
+    // Nobody waits for older articles, and the import of an archive would take much longer.
+    private static readonly TimeSpan MaxAgeOfNews = TimeSpan.FromHours(2);
+
     private readonly PictureOptions limits = options.Value.Pictures;
     private readonly string ownMedia = site.Value.AddressOf("/media/");
 
@@ -25,7 +29,10 @@ public sealed partial class PictureAttacher(
         article.Status == ArticleStatus.Published
         && (ListRequests(article).Any() || CaptionImporter.ListAddresses(article).Any());
 
-    /// <summary>Waits for the pictures and the captions of videos, but not longer than the setting allows.</summary>
+    /// <summary>
+    /// Waits for the pictures, the renditions of the lead picture and the captions of videos, but not longer than the
+    /// setting allows.
+    /// </summary>
     public async Task<PictureAttachResult> AttachPicturesAsync(Article article, CancellationToken cancellation)
     {
         var tasks = ListRequests(article)
@@ -40,7 +47,11 @@ public sealed partial class PictureAttacher(
         var texts = CaptionImporter.ListAddresses(article).ToDictionary(address => address, captions.ImportAsync);
         var all = Task.WhenAll([.. tasks.Values, .. texts.Values]);
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        await Task.WhenAny(all, Task.Delay(limits.Patience, time, ending.Token));
+        var lead =
+            tasks.Count > 0 && time.GetUtcNow() - article.FirstPublished < MaxAgeOfNews
+                ? PrepareLeadAsync(tasks[ListRequests(article).First().Key], ending.Token)
+                : Task.CompletedTask;
+        await Task.WhenAny(Task.WhenAll(all, lead), Task.Delay(limits.Patience, time, ending.Token));
         await ending.CancelAsync();
         cancellation.ThrowIfCancellationRequested();
         var imported = tasks
@@ -62,6 +73,12 @@ public sealed partial class PictureAttacher(
             all.IsCompleted ? null : all,
             imported.Values.Any(one => one.ShouldRetry)
         );
+    }
+
+    private async Task PrepareLeadAsync(Task<PictureImportResult> import, CancellationToken deadline)
+    {
+        if ((await import).Medium is { } medium)
+            await library.PrepareLeadAsync(medium.Id, deadline);
     }
 
     // The id of an uploaded picture that the text shows by its address on this site. Fetching it would give a smaller

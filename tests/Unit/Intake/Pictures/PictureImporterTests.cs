@@ -37,6 +37,7 @@ public sealed class PictureImporterTests : IDisposable
         importer = CreateImporter(new PictureOptions(), time);
         attacher = new PictureAttacher(
             importer,
+            new MediaClient(network),
             new CaptionImporter(new Fetcher(network, new FetchOptions(), time)),
             site,
             Options.Create(new IngestionOptions()),
@@ -103,6 +104,28 @@ public sealed class PictureImporterTests : IDisposable
             line.Contains("https://source.example/gone.png is left out", StringComparison.Ordinal)
             && line.Contains("404", StringComparison.Ordinal)
         );
+    }
+
+    [Fact(Timeout = 60_000)]
+    public async Task News_waits_a_while_for_the_renditions_of_its_lead_picture_and_an_archive_does_not()
+    {
+        network.Serve("/a.jpg", SamplePictures.Jpeg(800, 600));
+        var requested = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
+        network.PrepareLead = id =>
+        {
+            requested.SetResult(id);
+            return new TaskCompletionSource().Task;
+        };
+        var news = CreateArticle("https://source.example/a.jpg") with { FirstPublished = time.GetUtcNow() };
+        await attacher.AttachPicturesAsync(news with { FirstPublished = time.GetUtcNow().AddDays(-1) }, default);
+        Assert.False(requested.Task.IsCompleted);
+
+        var attaching = attacher.AttachPicturesAsync(news, default);
+        var lead = await requested.Task;
+        Assert.False(attaching.IsCompleted);
+        time.Advance(new PictureOptions().Patience);
+        Assert.Equal(lead, (await attaching).Article.Pictures[0].MediaId);
+        Assert.Null((await attaching).PendingPictures);
     }
 
     [Fact]

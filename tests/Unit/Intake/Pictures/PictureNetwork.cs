@@ -18,6 +18,9 @@ internal sealed class PictureNetwork : HttpMessageHandler, IHttpClientFactory
 
     public bool StorageIsAway { get; set; }
 
+    /// <summary>Answers requests for the renditions of a lead picture, given its id.</summary>
+    public Func<string, Task> PrepareLead { get; set; } = _ => Task.CompletedTask;
+
     public void Serve(string path, byte[] content) => served[path] = content;
 
     public HttpClient CreateClient(string name) =>
@@ -33,6 +36,11 @@ internal sealed class PictureNetwork : HttpMessageHandler, IHttpClientFactory
     )
     {
         var address = request.RequestUri!;
+        if (address is { Host: "storage", Segments: [.., var id, "lead"] })
+        {
+            await PrepareLead(id.TrimEnd('/')).WaitAsync(cancellationToken);
+            return new HttpResponseMessage(HttpStatusCode.NoContent);
+        }
         if (address.Host == "storage")
             return RespondAsStorage(request);
         FetchedAddresses.Enqueue(address.AbsoluteUri);
