@@ -40,7 +40,7 @@ public sealed record Article
     public string? Dateline { get; init; }
 
     /// <summary>
-    /// The text as a sanitised HTML subset: <c>p h2 h3 h4 ul ol li dl dt dd details summary blockquote figure
+    /// The text as a sanitised HTML subset: <c>p h2 h3 h4 ul ol li dl dt dd details summary blockquote aside figure
     /// figcaption img pre code table caption thead tbody tr th td a em strong s mark del ins sub sup br hr abbr cite q
     /// time ruby rt rp</c>. Addresses are http(s) or links to its own notes. There are no styles, scripts or event
     /// attributes. Only Ingestion creates this text.

@@ -59,6 +59,15 @@ public sealed class HtmlCleanerTests
         "<ul><li>a<li><p>b</p></ul><ol start=3><li>c<ul><li>d</ul></ol>",
         "<ul><li>a</li><li>b</li></ul>\n<ol start=\"3\"><li>c<ul><li>d</li></ul></li></ol>"
     )]
+    [InlineData("<aside onclick=x><h3>a</h3>b</aside>", "<aside><h3>a</h3>\n<p>b</p></aside>")]
+    [InlineData("<div class='story-factbox'><aside>a</aside></div>", "<aside><p>a</p></aside>")]
+    [InlineData("<aside> </aside><div class='factbox-list'>a</div>", "<p>a</p>")]
+    [InlineData("<p class=pullquote>a</p>", "<aside><blockquote><p>a</p></blockquote></aside>")]
+    [InlineData("<blockquote class=pull-quote>a</blockquote>", "<aside><blockquote><p>a</p></blockquote></aside>")]
+    [InlineData(
+        "<figure class=wp-block-pullquote><blockquote>a</blockquote></figure>",
+        "<aside><blockquote><p>a</p></blockquote></aside>"
+    )]
     [InlineData("<blockquote>a<p>b</p></blockquote>", "<blockquote><p>a</p>\n<p>b</p></blockquote>")]
     [InlineData("<pre>a\n  b &lt;</pre>", "<pre>a\n  b &lt;</pre>")]
     [InlineData(

@@ -106,6 +106,7 @@ internal sealed class HtmlBlockWriter
     private readonly StringBuilder body = new();
     private readonly HtmlInlineWriter inline;
     private readonly HtmlStructure structure;
+    private bool isInAside;
 
     private HtmlBlockWriter(IElement root, Uri? page)
     {
@@ -194,6 +195,11 @@ internal sealed class HtmlBlockWriter
 
     private void WriteBlock(IElement element)
     {
+        if (!isInAside && HtmlStructure.IsAside(element))
+        {
+            WriteAside(element);
+            return;
+        }
         inline.AddAnchor(element);
         switch (element.NodeName)
         {
@@ -252,6 +258,22 @@ internal sealed class HtmlBlockWriter
                 WriteContent(element, compact: false);
                 break;
         }
+    }
+
+    // A pull quote is an aside that begins with a quotation. Any other aside is a box.
+    private void WriteAside(IElement element)
+    {
+        var needsQuotation =
+            HtmlStructure.IsPullQuote(element) && element.NodeName != "BLOCKQUOTE" && !structure.IsWrapper(element);
+        isInAside = true;
+        WriteElement("aside", "", () =>
+        {
+            if (needsQuotation)
+                WriteElement("blockquote", "", () => WriteBlock(element));
+            else
+                WriteBlock(element);
+        });
+        isInAside = false;
     }
 
     private void WriteOrderedList(IElement list)

@@ -42,6 +42,7 @@ public static partial class HtmlCleaner
         "details",
         "summary",
         "blockquote",
+        "aside",
         "figure",
         "figcaption",
         "img",

@@ -10,6 +10,9 @@ internal sealed partial class HtmlStructure
     /// <summary>Most characters of a term or a summary. Longer ones are running text.</summary>
     public const int MaxTerm = 300;
 
+    // Some templates put a whole article into an aside.
+    private const int MaxAside = 2_000;
+
     private readonly HashSet<IElement> blockContainers = [];
     private readonly HashSet<IElement> wrappers = [];
 
@@ -32,8 +35,15 @@ internal sealed partial class HtmlStructure
         && style.Replace(" ", "").Contains("display:block", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Whether blog software put an element into its feeds for readers to share or subscribe.</summary>
-    public static bool IsWidget(IElement element) =>
-        element.GetAttribute("class") is { Length: > 0 and < 1_000 } names && Widget().IsMatch(names);
+    public static bool IsWidget(IElement element) => HasClass(element, Widget());
+
+    /// <summary>Whether an element is a box or a pull quote, which stand apart from the running text.</summary>
+    public static bool IsAside(IElement element) =>
+        (element.NodeName == "ASIDE" || HasClass(element, Box()) || IsPullQuote(element))
+        && HtmlCleaner.ExtractShortText(element, MaxAside) is not null;
+
+    /// <summary>Whether an element repeats words of the text in large type.</summary>
+    public static bool IsPullQuote(IElement element) => HasClass(element, PullQuote());
 
     /// <summary>
     /// Whether a list consists of terms and their descriptions. Galleries of old blogs have pictures as terms and are
@@ -69,6 +79,9 @@ internal sealed partial class HtmlStructure
         }
     }
 
+    private static bool HasClass(IElement element, Regex pattern) =>
+        element.GetAttribute("class") is { Length: > 0 and < 1_000 } names && pattern.IsMatch(names);
+
     private void FindBlockContainers(IElement parent)
     {
         var nodes = parent.ChildNodes;
@@ -94,4 +107,14 @@ internal sealed partial class HtmlStructure
         RegexTimeout.Milliseconds
     )]
     private static partial Regex Widget();
+
+    [GeneratedRegex(
+        @"\b(?:(?:fact|info)-?box|callout(?:-card)?)(?:\s|$)",
+        RegexOptions.None,
+        RegexTimeout.Milliseconds
+    )]
+    private static partial Regex Box();
+
+    [GeneratedRegex(@"\b(?:pull-?quote|kg-blockquote-alt)(?:\s|$)", RegexOptions.None, RegexTimeout.Milliseconds)]
+    private static partial Regex PullQuote();
 }
