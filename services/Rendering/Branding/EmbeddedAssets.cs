@@ -11,8 +11,11 @@ internal static class EmbeddedAssets
 
     public static Asset Icon { get; } = Asset.Create("favicon.svg", "image/svg+xml", Read("favicon.svg"));
 
+    // Videos stay with their sources, but the samples have no other server.
+    private static readonly Asset SampleVideo = new("/assets/sample-comet.webm", "video/webm", Read("comet.webm"));
+
     public static IReadOnlyList<Asset> All { get; } =
-    [Icon, PageScript.Script, PageScript.Posts, PageScript.PrefetchRules, PageScript.NoPicture];
+    [Icon, PageScript.Script, PageScript.Posts, PageScript.PrefetchRules, PageScript.NoPicture, SampleVideo];
 
     /// <summary>Reads an embedded file.</summary>
     public static byte[] Read(string file)

@@ -93,6 +93,15 @@ internal sealed partial class SampleLoader(
             {
                 FirstPublished = request.FirstPublished + age,
                 Updated = request.Updated + age,
+                Videos =
+                [
+                    .. (request.Videos ?? []).Select(video =>
+                        video with
+                        {
+                            Address = site.Value.AddressOf(video.Address),
+                        }
+                    ),
+                ],
                 Pictures = await ImportPicturesAsync(
                     Path.Combine(folder, PictureFolder),
                     request.Pictures ?? [],
