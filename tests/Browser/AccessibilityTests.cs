@@ -9,7 +9,7 @@ namespace Broadsheet.Tests.Browser;
 /// Checks the accessibility of each type of page: in the light and dark design, on phones and desktops, from left to
 /// right and from right to left. Saves a screenshot of each.
 /// </summary>
-public sealed class AccessibilityTests(BrowserFixture browser)
+public sealed class AccessibilityTests(BrowserFixture browser) : IClassFixture<BrowserFixture>
 {
     private readonly TestSite site = browser.Site;
 

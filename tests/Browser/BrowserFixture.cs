@@ -4,7 +4,6 @@ using Microsoft.Playwright;
 using Xunit;
 
 [assembly: CollectionBehavior(DisableTestParallelization = true)]
-[assembly: AssemblyFixture(typeof(Broadsheet.Tests.Browser.BrowserFixture))]
 
 namespace Broadsheet.Tests.Browser;
 

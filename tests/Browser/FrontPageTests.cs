@@ -1,5 +1,6 @@
 using System.Text;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
 using Broadsheet.Tests.Unit.Rendering;
@@ -12,7 +13,7 @@ namespace Broadsheet.Tests.Browser;
 /// Checks front pages with few and many articles, rendered without a site: no large empty areas, pictures of the right
 /// size, and no break within the site's name.
 /// </summary>
-public sealed class FrontPageTests(BrowserFixture browser)
+public sealed class FrontPageTests(BrowserFixture browser) : IClassFixture<BrowserFixture>
 {
     // Empty room below the articles of a row, and beside the last row, in the areas of the band's median article.
     private const string FindHoles = """
@@ -56,8 +57,9 @@ public sealed class FrontPageTests(BrowserFixture browser)
           .flatMap(image => {
             const loaded = +/\/(\d+)(-16x9)?\.\w+$/.exec(image.currentSrc)[1];
             const shown = image.getBoundingClientRect().width * Math.min(devicePixelRatio, 2);
-            const card = image.closest('.card').className, band = image.closest('.cards, .front').className;
-            return shown > 0 && (loaded < .8 * shown || loaded > Math.max(1.65 * shown, 320))
+            const card = image.closest('.card, figure').className;
+            const band = image.closest('.cards, .front, .story').className;
+            return shown > 0 && (loaded < .9 * shown || loaded > 1.6 * shown)
               ? [`${band} ${card}: ${loaded} for ${Math.round(shown)}`]
               : [];
           })
@@ -124,13 +126,10 @@ public sealed class FrontPageTests(BrowserFixture browser)
     public async Task Browsers_load_renditions_of_the_size_that_is_shown(int width, int density)
     {
         var wrong = new List<string>();
-        foreach (var (count, sections) in new[] { (3, 1), (9, 2), (60, 8) })
+        foreach (var html in RenderOtherPages().Concat([Render(3, 1, 10), Render(9, 2, 10), Render(60, 8, 10)]))
         {
-            var page = await browser.OpenAsync("/", width, density: density);
-            await ShowAsync(
-                page,
-                Render(count, sections, 10).Replace(" loading=\"lazy\"", "", StringComparison.Ordinal)
-            );
+            var page = await browser.OpenAsync("/", width, density: density, anyStyle: true);
+            await ShowAsync(page, html.Replace(" loading=\"lazy\"", "", StringComparison.Ordinal));
             wrong.AddRange(await page.EvaluateAsync<string[]>(FindWrongRenditions));
             await page.Context.CloseAsync();
         }
@@ -198,7 +197,7 @@ public sealed class FrontPageTests(BrowserFixture browser)
             """;
         Assert.InRange(await page.EvaluateAsync<int>(Count), 14, 40);
         await page.SetViewportSizeAsync(390, 844);
-        Assert.InRange(await page.EvaluateAsync<int>(Count), 4, 20);
+        Assert.InRange(await page.EvaluateAsync<int>(Count), 5, 20);
         await page.Context.CloseAsync();
     }
 
@@ -298,6 +297,22 @@ public sealed class FrontPageTests(BrowserFixture browser)
         await page.RouteAsync("**/media/**", route => route.AbortAsync());
         await page.RouteAsync("**/live?**", route => route.AbortAsync());
         await page.SetContentAsync(html, new PageSetContentOptions { WaitUntil = WaitUntilState.DOMContentLoaded });
+    }
+
+    // A list, and articles with a landscape and a portrait picture in both places.
+    private static IEnumerable<string> RenderOtherPages()
+    {
+        var context = new PageContext(new SiteOptions(), []);
+        var articles = Enumerable.Range(1, 12).Select(number => FrontPageSamples.Create(number, 1, true)).ToList();
+        var (wide, tall) = (articles[0].Pictures[0], articles[1].Pictures[0] with { Height = 3_600 });
+        var related = new RelatedContent { Related = articles[2..6] };
+        WebPage[] pages =
+        [
+            ListView.Render(context, new ListPage("News", "en", "/news", "section:news"), articles, new PageRange()),
+            ArticleView.Render(context, articles[0] with { Pictures = [wide, tall] }, related),
+            ArticleView.Render(context, articles[0] with { Pictures = [tall, wide] }, related),
+        ];
+        return pages.Select(page => Encoding.UTF8.GetString(PageLayout.Render(context, page)));
     }
 
     private static string Render(int count, int sections, int picturesInTen, SiteOptions? site = null)

@@ -9,7 +9,7 @@ namespace Broadsheet.Tests.Browser;
 /// <summary>
 /// Checks the open page of a live blog: posts are added, changed and withdrawn, and the visible text does not move.
 /// </summary>
-public sealed class LiveBlogPageTests(BrowserFixture browser)
+public sealed class LiveBlogPageTests(BrowserFixture browser) : IClassFixture<BrowserFixture>
 {
     // All layout shifts from now on that the reader did not cause, as browsers report them (Layout Instability, WICG).
     private const string CountShifts = """

@@ -5,7 +5,7 @@ using Xunit;
 namespace Broadsheet.Tests.Browser;
 
 /// <summary>Checks the head of every page: the navigation with its menu, and the bar with breaking news.</summary>
-public sealed class MastheadTests(BrowserFixture browser)
+public sealed class MastheadTests(BrowserFixture browser) : IClassFixture<BrowserFixture>
 {
     private static readonly string[] Names =
     [

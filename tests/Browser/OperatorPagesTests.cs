@@ -11,7 +11,7 @@ namespace Broadsheet.Tests.Browser;
 /// <summary>
 /// An operator signs in, adds a source by the address of its site, sees its articles and errors, pauses and resumes it.
 /// </summary>
-public sealed class OperatorPagesTests(BrowserFixture browser) : IAsyncLifetime
+public sealed class OperatorPagesTests(BrowserFixture browser) : IClassFixture<BrowserFixture>, IAsyncLifetime
 {
     private readonly List<string> violations = [];
     private LocalWebServer server = null!;

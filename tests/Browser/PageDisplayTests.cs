@@ -7,7 +7,7 @@ namespace Broadsheet.Tests.Browser;
 /// <summary>
 /// Checks that need a browser: that no script runs, that pages fit a phone, that search works by its form.
 /// </summary>
-public sealed class PageDisplayTests(BrowserFixture browser)
+public sealed class PageDisplayTests(BrowserFixture browser) : IClassFixture<BrowserFixture>
 {
     private readonly TestSite site = browser.Site;
 

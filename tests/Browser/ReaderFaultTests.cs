@@ -14,7 +14,7 @@ namespace Broadsheet.Tests.Browser;
 /// <summary>
 /// Pages rendered without a site, as readers with a phone, another script, a printer or other colours see them.
 /// </summary>
-public sealed class ReaderFaultTests(BrowserFixture browser)
+public sealed class ReaderFaultTests(BrowserFixture browser) : IClassFixture<BrowserFixture>
 {
     private static readonly Article Sample = FrontPageSamples.Create(1, 12, hasPicture: true);
 
@@ -39,6 +39,36 @@ public sealed class ReaderFaultTests(BrowserFixture browser)
             Assert.True(BrotliEncoder.TryCompress(content, target, out var length, quality: 11, window: 22));
             return length;
         }
+    }
+
+    [Theory]
+    [InlineData(2_400, 1_600)]
+    [InlineData(1_100, 1_600)]
+    public async Task Byline_key_points_and_text_begin_on_the_first_screen_of_a_desktop(int width, int height)
+    {
+        var article = Sample with
+        {
+            Bylines = [new Byline { Name = "Mara Velde" }],
+            KeyPoints = ["The bus stays."],
+            Pictures = [Sample.Pictures[0] with { Width = width, Height = height, Caption = "The tower." }],
+        };
+        var page = await ShowAsync(article, 1440);
+        foreach (var part in new[] { ".byline", ".points h2", ".body p" })
+            await Assertions.Expect(page.Locator(part)).ToBeInViewportAsync(new() { Ratio = 1 });
+        await page.Context.CloseAsync();
+    }
+
+    [Fact]
+    public async Task A_picture_that_serves_as_the_still_of_a_video_keeps_its_caption_and_credit()
+    {
+        var article = Sample with
+        {
+            Videos = [new Video { Address = "https://films.example/bus.mp4" }],
+            Pictures = [Sample.Pictures[0] with { Caption = "The last bus.", Credit = "Oskar Linde" }],
+        };
+        var page = await ShowAsync(article, 390);
+        await Assertions.Expect(page.Locator(".film figcaption")).ToHaveTextAsync("The last bus. Picture: Oskar Linde");
+        await page.Context.CloseAsync();
     }
 
     [Theory]

@@ -10,7 +10,7 @@ namespace Broadsheet.Tests.Browser;
 /// without script: from the home page to a section and a story, on to its topic and author, to the search form, its
 /// filters and back to the story, to the other edition.
 /// </summary>
-public sealed class ReaderJourneyTests(BrowserFixture browser)
+public sealed class ReaderJourneyTests(BrowserFixture browser) : IClassFixture<BrowserFixture>
 {
     private readonly TestSite site = browser.Site;
 

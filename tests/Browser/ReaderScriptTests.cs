@@ -6,7 +6,7 @@ using Xunit;
 namespace Broadsheet.Tests.Browser;
 
 /// <summary>Checks the script's functions for readers, and that pages are complete without it.</summary>
-public sealed class ReaderScriptTests(BrowserFixture browser)
+public sealed class ReaderScriptTests(BrowserFixture browser) : IClassFixture<BrowserFixture>
 {
     private readonly TestSite site = browser.Site;
 
@@ -235,6 +235,43 @@ public sealed class ReaderScriptTests(BrowserFixture browser)
         await Assertions.Expect(home.Locator("main")).ToContainTextAsync("Second of two new stories");
         await Assertions.Expect(bar).ToHaveCountAsync(0);
         await CloseAsync(home);
+    }
+
+    [Fact]
+    public async Task A_page_that_missed_events_does_not_count_an_imported_archive_as_new()
+    {
+        await PostAsync("Tide of yesterday", hoursAgo: 24);
+        var page = await browser.OpenAsync("/offline.en.html");
+        var connection = new TaskCompletionSource<IRoute>(TaskCreationOptions.RunContinuationsAsynchronously);
+        await page.Context.RouteAsync("**/live?**", route => connection.TrySetResult(route));
+        await page.GotoAsync("/topics/missed-tides");
+        await PostAsync("Tide of last year", hoursAgo: 9_000);
+        await PostAsync("Tide of this morning", hoursAgo: 1);
+        await PostAsync("Tide of this minute", hoursAgo: 0);
+
+        var events = await connection.Task.WaitAsync(TestSite.DefaultTimeout);
+        await events.FulfillAsync(new() { ContentType = "text/event-stream", Body = "event: sync\ndata: {}\n\n" });
+        await Assertions.Expect(page.Locator(".live p")).ToContainTextAsync("2 new", new() { Timeout = 60_000 });
+        await CloseAsync(page);
+
+        async Task PostAsync(string headline, int hoursAgo)
+        {
+            var id = await site.PostArticleAsync(
+                new
+                {
+                    guid = headline,
+                    headline,
+                    section = "Reading",
+                    language = "en",
+                    topics = new[] { "missed tides" },
+                    body = $"<p>{headline}.</p>",
+                    firstPublished = DateTimeOffset.UtcNow.AddHours(-hoursAgo),
+                }
+            );
+            await TestSite.WaitUntilAsync("the article in its list", async () =>
+                (await site.GetTextAsync("/topics/missed-tides")).Contains(id, StringComparison.Ordinal)
+            );
+        }
     }
 
     [Fact]

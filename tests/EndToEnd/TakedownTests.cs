@@ -141,7 +141,8 @@ public abstract class TakedownTests(TestSite site)
         using var uploaded = await site.Operator.PostAsync("/api/media", picture);
         var mediaId = JsonNode.Parse(await uploaded.Content.ReadAsStringAsync())!["id"]!.GetValue<string>();
         var id = await PostAsync([new { mediaId, caption = "The mayor." }]);
-        var address = $"/media/{mediaId}/640.jpg";
+        // The article's video leads, with the picture as its still.
+        var address = $"/media/{mediaId}/640-16x9.jpg";
         await TestSite.WaitUntilAsync("the page with its picture", async () =>
             (await site.GetArticlePageAsync(id))?.Contains(address, StringComparison.Ordinal) == true
         );

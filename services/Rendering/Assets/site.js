@@ -16,9 +16,6 @@
   // Times. Exact times are shown in the reader's zone, all others as an age. Language and format are those of the text
   // around them. Below a minute no unit fits, and the age is shown as "now".
   const units = [
-    ['year', 31536e6],
-    ['month', 2592e6],
-    ['week', 6048e5],
     ['day', 864e5],
     ['hour', 36e5],
     ['minute', 6e4],
@@ -39,7 +36,7 @@
       .replace('{date}', (await date(language, { dateStyle: 'long' })).format(time))
       .replace('{time}', await clock(time, language));
   const ago = async (age, language) => {
-    const [unit, length] = units.find(([, length]) => age >= length) || units[6];
+    const [unit, length] = units.find(([, length]) => age >= length) || units[3];
     return (await maker('RelativeTimeFormat', language, { numeric: 'auto' })).format(-Math.floor(age / length), unit);
   };
   const languageOf = element => element.closest('[lang]').lang;
@@ -321,7 +318,10 @@
         path: location.pathname,
         language: root.lang,
       });
-    all('main h3 a', now).forEach(link => change({ id: idIn(link.pathname), kind: 'new' }));
+    // Articles of an archive that was imported meanwhile are not news: the limit is two hours, as on the server.
+    for (const card of all('main .card', now))
+      if (Date.now() - Date.parse(card.querySelector('time')?.dateTime) < 72e5)
+        change({ id: idIn(card.querySelector('h3 a').pathname), kind: 'new' });
   };
   const stop = () => {
     clearTimeout(retry);

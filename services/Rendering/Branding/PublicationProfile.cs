@@ -28,14 +28,16 @@ internal sealed class PublicationProfile
         .. "about authors body breadcrumb byline comment company corrected credit dateline embed filters".Split(' '),
         .. "found".Split(' '),
         .. "heading leading".Split(' '),
-        .. "media named notes number pages pills points quoted rows share story tall turn updated wide".Split(' '),
+        .. "media named notes number pages pills points quoted rows share split story tall turn updated wide".Split(
+            ' '
+        ),
     ];
 
     // Classes that no list has.
     private static readonly string[] ClassesOfTexts =
     [
         .. "about comment company corrected credit dateline embed leading media number points quoted share".Split(' '),
-        .. "story tall turn updated wide".Split(' '),
+        .. "split story tall turn updated wide".Split(' '),
     ];
 
     // Classes that no article has.
@@ -166,12 +168,11 @@ internal sealed class PublicationProfile
     /// <summary>Splits a decoded address without a leading slash into its edition and the rest.</summary>
     public (Edition Edition, string Inside) EditionIn(string address)
     {
-        foreach (var edition in Editions.Skip(1))
-            if (address == edition.Segment || address.StartsWith(edition.Segment + "/", StringComparison.Ordinal))
-                return (
-                    edition,
-                    address.Length == edition.Segment.Length ? "" : address[(edition.Segment.Length + 1)..]
-                );
+        var slash = address.IndexOf('/');
+        var segment = slash < 0 ? address : address.AsSpan(0, slash);
+        for (var place = 1; place < Editions.Count; place++)
+            if (segment.SequenceEqual(Editions[place].Segment))
+                return (Editions[place], slash < 0 ? "" : address[(slash + 1)..]);
         return (First, address);
     }
 

@@ -1,3 +1,4 @@
+using System.Collections.ObjectModel;
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.ReadModel;
@@ -27,6 +28,10 @@ internal sealed record PageContext(SiteOptions Site, IReadOnlyList<Section> Navi
 
     /// <summary>The most read articles of the edition, if the page lists them.</summary>
     public IReadOnlyList<Article> MostRead { get; init; } = [];
+
+    /// <summary>The last update of running live blogs by their ids, if the page changes with their posts.</summary>
+    public IReadOnlyDictionary<string, DateTimeOffset> LiveUpdates { get; init; } =
+        ReadOnlyDictionary<string, DateTimeOffset>.Empty;
 
     /// <summary>Texts in the edition's language.</summary>
     public UiStrings Strings => Edition.Strings;

@@ -13,7 +13,7 @@ internal abstract record PageSubject
         public LivePostList Posts { get; init; } = LivePostList.Empty;
     }
 
-    /// <summary>The front page of the site or of an edition.</summary>
+    /// <summary>The front page of the site or of an edition, with all articles on it.</summary>
     public sealed record HomePage(IReadOnlyList<Article> Articles) : PageSubject;
 
     /// <summary>

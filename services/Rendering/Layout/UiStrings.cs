@@ -137,6 +137,10 @@ internal sealed record UiStrings
 
     public required string NoteRetraction { get; init; }
 
+    public required string WasCorrected { get; init; }
+
+    public required string WasUpdated { get; init; }
+
     public required string GoneTitle { get; init; }
 
     public required string GoneText { get; init; }

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Views;
 
@@ -46,8 +47,12 @@ internal static class PageTags
     /// </summary>
     public static string ForCard(Article article) => "card:" + article.Id;
 
-    /// <summary>Tag of the pages of a live blog, which alone show its posts.</summary>
+    /// <summary>Tag of the pages that show the posts of a live blog, or the time of the last one.</summary>
     public static string ForPosts(string articleId) => "posts:" + articleId;
+
+    /// <summary>Tags of the articles on a front page or in a list, and of the posts of its live blogs.</summary>
+    public static IEnumerable<string> ForList(IEnumerable<Article> articles, PageContext context) =>
+        articles.Select(ForArticle).Concat(context.LiveUpdates.Keys.Select(ForPosts));
 
     /// <summary>
     /// Tag of no page: every open page of an edition subscribes to it for news of high urgency. The gateway knows it by

@@ -61,23 +61,18 @@ internal sealed class SitePages(
             contexts.Build(edition, subsections, lists[2]) with
             {
                 MostRead = await mostRead.FindAsync(edition, cancellation),
+                LiveUpdates = await LiveBlogUpdates.FindAsync(model, lists.SelectMany(list => list), cancellation),
             },
             lists[0],
             lists[1],
             lists.Skip(3).ToList()
         );
         var ranked = HomeRanking.Rank(pinned.Concat(newest), publication.WeightOf);
-        var articleTags = ranked
-            .Concat(sectionArticles.SelectMany(articles => articles))
-            .Concat(context.MostRead)
-            .DistinctBy(article => article.Id)
-            .Select(PageTags.ForArticle);
-        return PageResponse.FromPage(
-            context,
-            HomeView.Render(context, ranked, context.Navigation.Zip(sectionArticles).ToList(), LatestOnHome)
-        ) with
+        var page = HomeView.Render(context, ranked, context.Navigation.Zip(sectionArticles).ToList(), LatestOnHome);
+        var shown = ((PageSubject.HomePage)page.Subject!).Articles;
+        return PageResponse.FromPage(context, page) with
         {
-            Tags = [PageTags.Home, .. articleTags],
+            Tags = [PageTags.Home, .. PageTags.ForList(shown, context)],
         };
     }
 
@@ -287,10 +282,13 @@ internal sealed class SitePages(
         var articles = await model.ListArticlesAsync(list, range.Skip, range.Take, bodies: false, cancellation);
         if (articles.Count == 0)
             return await messages.NotFoundAsync(edition, cancellation);
-        var context = await contexts.BuildAsync(edition, cancellation);
+        var context = await contexts.BuildAsync(edition, cancellation) with
+        {
+            LiveUpdates = await LiveBlogUpdates.FindAsync(model, articles, cancellation),
+        };
         return PageResponse.FromPage(context, ListView.Render(context, page, articles, range)) with
         {
-            Tags = [page.Tag, .. articles.Select(PageTags.ForArticle)],
+            Tags = [page.Tag, .. PageTags.ForList(articles, context)],
         };
     }
 

@@ -48,7 +48,7 @@ internal sealed record StoredVersion(Article Article, IReadOnlyList<string> List
             article.Language,
             article.Urgency == 1,
             string.Join('/', article.Section),
-            (article.Kind, article.LiveEnded, article.Kind == ArticleKind.Live ? article.Updated : default),
+            (article.Kind, article.LiveEnded, article.Notes.Count),
             (article.FirstPublished, article.Videos.FirstOrDefault()?.Duration, article.Pictures.Count)
         );
 }

@@ -68,7 +68,7 @@ internal static class ArticleView
             Subscription = LiveSubscription.Create(article),
             Main = SafeHtml.Format(
                 $"""
-                <article class="story{(hasMargin ? " wide" : "")}{(
+                <article class="story{(hasMargin ? " wide" : "")}{(PictureView.HasOwnCopy(lead) ? " split" : "")}{(
                     article.Kind == ArticleKind.Opinion ? " comment" : ""
                 )}"{PageLayout.LangAttributes(
                     article.Language
@@ -85,7 +85,7 @@ internal static class ArticleView
                     strings
                 )}
                 </div>
-                {LivePostsView.Render(article, related.Posts, context.Site, strings, embeds)}{NotesView.Render(article, strings)}{MediaView.Audio(article)}{(leadsWithVideo ? SafeHtml.None : videos)}{MediaView.Pictures(
+                {LivePostsView.Render(article, related.Posts, context.Site, strings, embeds)}{NotesView.Render(article, strings, NotesView.Anchor)}{MediaView.Audio(article)}{(leadsWithVideo ? SafeHtml.None : videos)}{MediaView.Pictures(
                     lead,
                     others,
                     strings
@@ -173,7 +173,7 @@ internal static class ArticleView
                 strings,
                 exact: true
             )}</p>
-            {updated}{ReadingTools(context, strings)}{ShareView.Render(context.Site.AddressOf(article.Path!), article.Headline, strings)}</div>
+            {updated}{NotesView.Link(article, strings)}{ReadingTools(context, strings)}{ShareView.Render(context.Site.AddressOf(article.Path!), article.Headline, strings)}</div>
 
             """
         );

@@ -11,7 +11,6 @@ internal static class CardView
 {
     // The site's lists say how old news is. Later it is no longer news, and the age only disturbs.
     private static readonly TimeSpan MaxAgeShown = TimeSpan.FromHours(12);
-    private static readonly TimeSpan MaxAgeOfLive = TimeSpan.FromHours(1);
     private const int PicturesOfGallery = 5;
     private const int StandfirstLength = 180;
 
@@ -34,7 +33,7 @@ internal static class CardView
                 string.IsNullOrWhiteSpace(standfirst)
                     ? SafeHtml.None
                     : SafeHtml.Format($"<p class=\"standfirst\">{BodyView.Truncate(standfirst, StandfirstLength)}</p>\n")
-            )}{Age(article, context, style)}{after}</article>
+            )}{Status(article, context, style)}{after}</article>
 
             """
         );
@@ -122,20 +121,25 @@ internal static class CardView
             )
             : "";
 
-    // A live report is as old as its last entry.
+    // The line below the headline. The word for a note is first, because the script changes the length of the time.
+    private static SafeHtml Status(Article article, PageContext context, CardStyle style)
+    {
+        var (note, age) = (NotesView.Label(article, context.Strings), Age(article, context, style));
+        return note.IsEmpty && age.IsEmpty
+            ? SafeHtml.None
+            : SafeHtml.Format($"<p class=\"meta\">{note}{(note.IsEmpty || age.IsEmpty ? "" : " · ")}{age}</p>\n");
+    }
+
+    // A running live blog is as old as its last post. Any other time beside the word Live would be wrong.
     private static SafeHtml Age(Article article, PageContext context, CardStyle style)
     {
-        var isLive = article.Kind == ArticleKind.Live;
-        var time = isLive ? article.Updated : article.FirstPublished;
+        if (context.LiveUpdates.TryGetValue(article.Id, out var updated))
+            return PageLayout.Fill(context.Strings.Updated, "{moment}", Time(updated, context.Strings, exact: false));
         if ((style.Parts & (CardParts.Clock | CardParts.Day)) != 0)
-            return SafeHtml.Format($"<p class=\"meta\">{TimeInList(article, context, style)}</p>\n");
-        // Posts do not change the article, and an old time beside the word Live would be wrong.
-        if (context.Now - time > (isLive && article.LiveEnded is null ? MaxAgeOfLive : MaxAgeShown))
-            return SafeHtml.None;
-        var age = Time(time, context.Strings, exact: false);
-        return SafeHtml.Format(
-            $"<p class=\"meta\">{(isLive ? PageLayout.Fill(context.Strings.Updated, "{moment}", age) : age)}</p>\n"
-        );
+            return TimeInList(article, context, style);
+        return article.Kind == ArticleKind.Live || context.Now - article.FirstPublished > MaxAgeShown
+            ? SafeHtml.None
+            : Time(article.FirstPublished, context.Strings, exact: false);
     }
 
     private static SafeHtml TimeInList(Article article, PageContext context, CardStyle style)

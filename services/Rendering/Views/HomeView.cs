@@ -58,26 +58,28 @@ internal static class HomeView
                 .ToList()
             : [];
         var beside = ChooseBeside(candidates, sublinks, hasLatest);
-        var shown = candidates
-            .Take(1)
-            .Concat(beside.Select(card => card.Article))
-            .Concat(sublinks)
-            .Select(article => article.Id)
-            .ToHashSet();
+        List<Article> front = [.. candidates.Take(1), .. beside.Select(card => card.Article), .. sublinks];
+        var shown = front.Select(article => article.Id).ToHashSet();
         var others = newest.Where(article => !shown.Contains(article.Id));
         var headlines =
             !hasLatest ? []
             : CardView.HasPicture(candidates[0])
                 ? others.Take(FrontColumns.CountHeadlines(others, HeightOf(candidates[0], sublinks, beside))).ToList()
             : others.Take(LatestBesideText).ToList();
-        var bands = BandPlan.Create(sections, newest, shown).Select(band => BandView.Render(band, context)).ToList();
+        var plan = BandPlan.Create(sections, newest, shown);
+        var bands = plan.Select(band => BandView.Render(band, context)).ToList();
         return new WebPage
         {
             Strings = context.Strings,
             Path = context.Edition.Home,
             Description = context.Edition.Description,
             IsHome = true,
-            Subject = new PageSubject.HomePage(ranked),
+            Subject = new PageSubject.HomePage([
+                .. front,
+                .. headlines,
+                .. plan.SelectMany(band => band.Articles),
+                .. context.MostRead,
+            ]),
             Translations =
                 context.Publication.Editions.Count < 2
                     ? []

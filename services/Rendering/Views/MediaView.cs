@@ -73,15 +73,17 @@ internal static class MediaView
         var figures = videos.ConvertAll(entry =>
         {
             var (index, video) = entry;
+            var picture = video.Still ?? (index == 0 ? still : null);
+            string?[] words = [video.Title, video.Caption ?? picture?.Caption];
             return Embed.Find(video.Address) is { } embed
                 ? embeds.Card(embed, video.Title)
                 : SafeHtml.Format(
                     $"""
                 <figure class="film">{Still(
-                    video.Still ?? (index == 0 ? still : null),
+                    picture,
                     isLead && index == 0
                 )}<video controls preload="none"{(
-                    video.Still is null && (still is null || index > 0)
+                    picture is null
                         ? SafeHtml.None
                         : SafeHtml.Format($" poster=\"{PageScript.NoPicture.Path}\"")
                 )} aria-label="{video.Title
@@ -90,11 +92,8 @@ internal static class MediaView
                 )}"{SafeHtml.Attribute("type", video.Type)}>{Captions(article, index)}<a href="{SafeUrl.RequireHttp(
                     video.Address
                 )}">{strings.Download}</a></video>{Caption(
-                    string.Join(
-                        ". ",
-                        new[] { video.Title, video.Caption }.Where(text => !string.IsNullOrWhiteSpace(text))
-                    ),
-                    null,
+                    string.Join(". ", words.Where(text => !string.IsNullOrWhiteSpace(text))),
+                    picture?.Credit,
                     strings
                 )}</figure>
 

@@ -13,9 +13,9 @@ internal sealed record PicturePlacement(AspectRatio Ratio, int MaxWidth, string 
     // phones have, then load the next smaller rendition in half the time. Those of three pixels for one load no more
     // than the eye can tell from two.
 
-    /// <summary>Above an article's text.</summary>
+    /// <summary>Above an article's text; on wide screens beside its head.</summary>
     public static PicturePlacement Lead { get; } =
-        new(AspectRatio.Original, 1920, "(min-width: 48rem) 46rem, 75vw", IsFirst: true);
+        new(AspectRatio.Original, 1920, "(min-width: 48rem) 39rem, 75vw", IsFirst: true);
 
     /// <summary>In an article's text or below it.</summary>
     public static PicturePlacement Text { get; } = new(AspectRatio.Original, 1920, "(min-width: 48rem) 46rem, 75vw");

@@ -74,7 +74,7 @@ if (parts.includes('weight')) {
     rows.push([name, page, more, page + more, scripts.length, sheets.length]);
   }
   table(
-    'Weight in bytes, compressed (an article: at most 25,600)',
+    'Weight in bytes, compressed (home: at most 20,480, an article: 16,384)',
     ['page', 'page with style', 'script', 'together', 'scripts', 'stylesheets'],
     rows,
   );
@@ -107,13 +107,16 @@ if (parts.includes('vnu')) {
 }
 
 if (parts.includes('axe')) {
+  // A window of 1,280 pixels is 640 wide at a zoom of 200 %, and 320 at 400 %.
+  const widths = [320, 390, 640, 820, 1440],
+    schemes = ['light', 'dark'];
   const source = readFileSync(need.resolve('axe-core/axe.min.js'), 'utf8');
   const browser = await inChromium();
   const rows = [];
   for (const [name, address] of Object.entries(pages)) {
     const counts = [];
-    for (const scheme of ['light', 'dark'])
-      for (const width of [390, 1280]) {
+    for (const scheme of schemes)
+      for (const width of widths) {
         const page = await browser.newPage();
         await page.setBypassCSP(true);
         await page.setViewport({ width, height: 900 });
@@ -134,7 +137,8 @@ if (parts.includes('axe')) {
     rows.push([name, ...counts]);
   }
   await browser.close();
-  table('axe-core, violations', ['page', 'light 390', 'light 1280', 'dark 390', 'dark 1280'], rows);
+  const looks = schemes.flatMap(scheme => widths.map(width => `${scheme} ${width}`));
+  table('axe-core, violations', ['page', ...looks], rows);
 }
 
 if (parts.includes('lighthouse')) {
