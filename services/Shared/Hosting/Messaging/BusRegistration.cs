@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Broadsheet.Hosting.Metrics;
 using MassTransit;
 using Microsoft.Extensions.Configuration;
@@ -127,6 +128,7 @@ public static class BusRegistration
             {
                 memory.PrefetchCount = MaxConcurrentMessages;
                 memory.ConcurrentMessageLimit = MaxConcurrentMessages;
+                memory.ConfigureJsonSerializerOptions(WithoutIndentation);
                 ConfigureRetries(memory, context);
                 memory.ConfigureEndpoints(context);
             }
@@ -163,6 +165,7 @@ public static class BusRegistration
             {
                 rabbit.Host(broker, host => host.Heartbeat(TimeSpan.FromSeconds(10)));
                 rabbit.PrefetchCount = MaxConcurrentMessages;
+                rabbit.ConfigureJsonSerializerOptions(WithoutIndentation);
                 ConfigureRetries(rabbit, context);
                 rabbit.ConfigureEndpoints(context);
             }
@@ -174,6 +177,10 @@ public static class BusRegistration
             services.GetRequiredService<ILogger<BusReconnector>>()
         ));
     }
+
+    // MassTransit indents by default, and each consumer would read past the spaces several times.
+    private static JsonSerializerOptions WithoutIndentation(JsonSerializerOptions options) =>
+        new(options) { WriteIndented = false };
 
     // An outage is retried for about three minutes, enough for a database to restart. Any other failure is retried for
     // a few seconds: it would only repeat. Then the message goes to the operators' list of failed messages. Each
