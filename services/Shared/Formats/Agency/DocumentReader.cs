@@ -73,7 +73,7 @@ public static partial class DocumentReader
                 .Then<AgencyDocument>(ToDocument);
     }
 
-    // A press release has its embargo above the headline.
+    // A press release has its embargo above the headline, or among the notes below its text.
     private static Result<ArticleDraft> ReadEmbargo(IEnumerable<string> lines, ArticleDraft draft)
     {
         foreach (var line in lines.Take(MaxNoticeLines))
@@ -87,7 +87,7 @@ public static partial class DocumentReader
                         // The notice's date may be taken for the article's.
                         FirstPublished = draft.FirstPublished > end.Value.AddDays(-1) ? null : draft.FirstPublished,
                     };
-        return draft;
+        return EmbargoNotice.Apply(draft, [draft.Body]);
     }
 
     // The lines of a page round its headline; those of its menus come before them.

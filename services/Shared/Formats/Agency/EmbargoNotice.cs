@@ -25,21 +25,17 @@ internal static partial class EmbargoNotice
         end = null;
         if (line is not null && NoticeWithoutEnd().IsMatch(line))
             return true;
-        if (
-            line is null
-            || line.Length > MaxLength
-            || Notice().Match(WhiteSpace.Collapse(line)) is not { Success: true } notice
-        )
+        if (line is not { Length: <= MaxLength })
             return false;
-        var rest = notice.Groups["rest"].Value;
-        var time = rest.Trim(' ', '.', ',', ')', '(', '*', '!', '=', '<', ']', '-');
+        if (EmbargoWording.Read(line) is not var (time, isAmbiguous))
+            return EmbargoWording.IsProbableNotice(line);
         end = EmbargoParser.Parse(time, written);
-        // "For release" is a notice of an embargo if a time follows. Films and games are released too.
-        return end is not null || !notice.Groups["release"].Success;
+        return end is not null || !isAmbiguous;
     }
 
     /// <summary>
-    /// Reads the embargo from notes to editors, where the metadata give none. The problem says why the item is held.
+    /// Reads the embargo from notes to editors, where the metadata give none. The problem says why the item is held. A
+    /// note that speaks of an embargo in unknown words holds it too.
     /// </summary>
     public static Problem? ReadNotes(
         IEnumerable<string?> notes,
@@ -47,14 +43,17 @@ internal static partial class EmbargoNotice
         DateTimeOffset? written = null
     )
     {
-        foreach (var note in notes)
+        string? unread = null;
+        foreach (var note in notes.OfType<string>())
             if (embargo is null && Find(note, out var end, written))
             {
                 if (end is null)
-                    return CreateProblem(note!);
+                    return CreateProblem(note);
                 embargo = end;
             }
-        return null;
+            else if (EmbargoWording.IsMentioned(note))
+                unread ??= note;
+        return embargo is null && unread is not null ? CreateProblem(unread) : null;
     }
 
     /// <summary>
@@ -66,7 +65,7 @@ internal static partial class EmbargoNotice
         if (draft.Embargo is not null || draft.Status == ArticleStatus.Withdrawn)
             return draft;
         foreach (var text in texts)
-        foreach (var line in text is not null && ClearWord().IsMatch(text) ? LineEnd().Split(text) : [])
+        foreach (var line in text is not null && HasWord(text) ? LineEnd().Split(text) : [])
             if (
                 ClearWord().IsMatch(line)
                 && Find(
@@ -128,8 +127,8 @@ internal static partial class EmbargoNotice
     private static partial Regex ReleaseName();
 
     [GeneratedRegex(
-        @"\b(?:embargoed|sperrfrist|hold\sfor\srelease|not\sfor\s(?:release|publication|broadcast)"
-            + @"|(?:strict|under|sous|unter|bajo|sotto)\sembargo|(?-i:EMBARGO))\b",
+        @"\b(?:embargoed|sperre?frist|hold\sfor\srelease|not\sfor\s(?:release|publication|broadcast)"
+            + @"|embargo\son\sthis|embargada|(?:strict|under|sous|unter|bajo|sotto)\sembargo|(?-i:EMBARGO))\b",
         RegexOptions.IgnoreCase,
         RegexTimeout.Milliseconds
     )]
@@ -149,6 +148,7 @@ internal static partial class EmbargoNotice
     // "Under embargo" and nothing more. "Embargo" alone is a topic.
     [GeneratedRegex(
         @"^\W{0,5}(?:(?:strictly|strict|under|sous|unter|still)\s(?:strict\s)?embargo(?:ed)?|embargoed)\W{0,5}$"
+            + @"|^\W{0,5}(?:not\sfor\s(?:publication|immediate\srelease)|do\snot\spublish(?:\syet)?)\W{0,5}$"
             + @"|^\W{0,5}(?:strictly\s)?embargoed\s?[:–-](?!.*\d)",
         RegexOptions.IgnoreCase,
         RegexTimeout.Milliseconds
@@ -157,7 +157,8 @@ internal static partial class EmbargoNotice
 
     // Words that only such notices have. News of trade write "embargo" in small letters, and "nicht vor Mai".
     [GeneratedRegex(
-        @"(?i:embargoed|embargiert|sperrfrist|sperrvermerk|hold\sfor\srelease"
+        @"(?i:embargoed|embargiert|sperre?frist|sperrvermerk|hold\sfor\srelease"
+            + @"|(?:media|press|news)\sembargo|do\snot\spublish|not\sto\sbe\spublished|advance\sfor"
             + @"|not\sfor\s(?:release|publication|broadcast)"
             + @"|(?:strict|under|sous|unter|bajo|sotto|sob)\sembargo|embargad[oa]\b|julkaisuvapaa)|EMBARGO|HFR"
             + @"|FOR\sRELEASE|^\W{0,5}(?:Embargo|For\srelease|Freigabe\sab|Frei\sab|Эмбарго|エンバーゴ|解禁)",
@@ -170,31 +171,12 @@ internal static partial class EmbargoNotice
     private static partial Regex LineEnd();
 
     [GeneratedRegex(
-        "embarg[oa]|sperr(?:frist|vermerk)|klausuliert|for release|HFR|not for |nicht (?:zur|vor)|ne pas publier"
+        "embarg[oa]|sperre?(?:frist|vermerk)|klausuliert|for release|HFR|not for |nicht (?:zur|vor)|ne pas publier"
+            + "|do not (?:publish|release|use|broadcast)|not to be |advance for|gesperrt bis|no publication"
+            + "|niet publiceren"
             + "|no publicar|frei(?:gabe)? ab|julkaisuvapaa|эмбарго|エンバーゴ|解禁",
         RegexOptions.IgnoreCase,
         RegexTimeout.Milliseconds
     )]
     private static partial Regex Word();
-
-    [GeneratedRegex(
-        @"^(?:\W{0,5}|.{0,200}?[.:;(\[–-]\s?)(?:(?:strictly|strict|under|sous|bajo|sotto|sob|onder"
-            + @"|unter|note|achtung|attention)[\s:!]{1,3})?"
-            + @"(?:(?:embargo(?:ed|ée?|iert)?|embargad[oa]|sperrfrist|sperrvermerk|klausuliert|эмбарго|エンバーゴ)"
-            + @"\b[\s:–-]{0,4}"
-            + @"(?:(?:(?:strictly\s)?(?:for\s(?:release|publication|use)\s)?(?:until|till|before|to\s(?=\d)"
-            + @"|at\s(?=\d)|on\s(?=\d|[A-Z])|jusqu(?:['’]au|['’]à|e)|hasta(?:\sel|\slas)?|fino\s(?:al|alle)"
-            + @"|bis(?:\szum)?|frei\sab|endet?(?:\sam)?"
-            + @"|(?:do|od|tot|till?|kuni|līdz|iki|до|μέχρι)(?=\s(?:\d|\w{2,6}dag\b)))\b[\s:]{0,3})|(?=\d)|(?=(?:mon"
-            + @"|tues|wednes|thurs|fri|satur|sun|mon|diens|mitt|donners|frei|sams|sonn)\w*[\s,]))"
-            + @"|hold\sfor\srelease|HFR\b"
-            + @"|not\sfor\s(?:(?:release|publication|broadcast|use)\s(?:or\s)?){1,3}(?:until|before)"
-            + @"|(?<release>(?<=^\W{0,5})(?:for\srelease|frei(?:gabe)?\sab|julkaisuvapaa|解禁(?:日時)?)\b\W{0,4}"
-            + @"(?:(?:at|on|after|from)\s)?)"
-            + @"|nicht\s(?:zur\sveröffentlichung\s)?vor|ne\spas\spublier\savant"
-            + @"|no\spublicar\santes\sde)(?:\s(?:until|till))?\s?(?<rest>.*)$",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex Notice();
 }
