@@ -68,6 +68,31 @@ public sealed class HtmlCleanerTests
         "<figure class=wp-block-pullquote><blockquote>a</blockquote></figure>",
         "<aside><blockquote><p>a</p></blockquote></aside>"
     )]
+    [InlineData("<del><p>a</p> <ul><li>b</li></ul></del>", "<p><del>a</del></p>\n<ul><li><del>b</del></li></ul>")]
+    [InlineData("<ul><li style='text-decoration: line-through'>a<li>b</ul>", "<ul><li><s>a</s></li><li>b</li></ul>")]
+    [InlineData("<p>10<span style='vertical-align: super'>6</span></p>", "<p>10<sup>6</sup></p>")]
+    [InlineData("<p hidden>x</p><p>a<b><span style='display:none'>x</span>b</b></p>", "<p>a<strong>b</strong></p>")]
+    [InlineData(
+        "<p><math><mn>1</mn><mfrac><mn>3</mn><msup><mi>x</mi><mn>2</mn></msup></mfrac></math>",
+        "<p>1 3/(x^2)</p>"
+    )]
+    [InlineData("<p><input type=checkbox disabled checked> a <input type=checkbox disabled> b", "<p>☑ a ☐ b</p>")]
+    [InlineData("<p>I <img class=emoji alt=❤ src='https://a.example/e.png'> it</p>", "<p>I ❤ it</p>")]
+    [InlineData("<ul>a<li>b</li> | </ul>", "<ul><li>a</li><li>b</li></ul>")]
+    [InlineData("<pre>1<br>2</pre>", "<pre>1\n2</pre>")]
+    [InlineData(
+        "<div class=fb-post data-href='https://a.example/1'></div>",
+        "<p><a href=\"https://a.example/1\">▶ a.example</a></p>"
+    )]
+    [InlineData(
+        "<figure><img src='https://a.example/1'><p>a</p><video src='https://a.example/2'></video></figure>",
+        "<figure><img src=\"https://a.example/1\" alt=\"\"><figcaption>a</figcaption></figure>\n"
+            + "<p><a href=\"https://a.example/2\">▶ a.example</a></p>"
+    )]
+    [InlineData(
+        "The mayor said on Monday that the bridge over the river would\nopen.\n   It is late.",
+        "<p>The mayor said on Monday that the bridge over the river would open.</p>\n<p>It is late.</p>"
+    )]
     [InlineData("<blockquote>a<p>b</p></blockquote>", "<blockquote><p>a</p>\n<p>b</p></blockquote>")]
     [InlineData("<pre>a\n  b &lt;</pre>", "<pre>a\n  b &lt;</pre>")]
     [InlineData(

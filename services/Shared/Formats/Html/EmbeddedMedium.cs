@@ -22,10 +22,17 @@ internal sealed partial record EmbeddedMedium(string Address, string Title)
         "VIDEO",
         "AMP-YOUTUBE",
         "AMP-VIDEO",
+        "LITE-YOUTUBE",
     ];
 
+    /// <summary>Whether an element is empty until the script of a social network fills it with a post.</summary>
+    public static bool IsPlaceholder(IElement element) =>
+        element.HasAttribute("data-href")
+        && element.FirstElementChild is null
+        && (element.ClassList.Contains("fb-post") || element.ClassList.Contains("fb-video"));
+
     /// <summary>Reads an element. Null if readers would not miss it.</summary>
-    /// <param name="element">One of <see cref="Tags"/>.</param>
+    /// <param name="element">One of <see cref="Tags"/>, or a placeholder.</param>
     /// <param name="page">Base of relative addresses.</param>
     public static EmbeddedMedium? Read(IElement element, Uri? page)
     {
@@ -42,9 +49,9 @@ internal sealed partial record EmbeddedMedium(string Address, string Title)
 
     private static IEnumerable<string?> FindAddresses(IElement element)
     {
-        if (element.GetAttribute("data-videoid") is { Length: < 50 } id)
+        if ((element.GetAttribute("data-videoid") ?? element.GetAttribute("videoid")) is { Length: < 50 } id)
             yield return "https://www.youtube.com/watch?v=" + Uri.EscapeDataString(id);
-        foreach (var name in new[] { "src", "data-src", "data-lazy-src", "data" })
+        foreach (var name in new[] { "src", "data-src", "data-lazy-src", "data", "data-href" })
             yield return element.GetAttribute(name);
         if (element.LocalName is "audio" or "video")
             foreach (var source in element.Children.Where(child => child.LocalName == "source").Take(20))

@@ -111,7 +111,7 @@ internal sealed class HtmlBlockWriter
     private HtmlBlockWriter(IElement root, Uri? page)
     {
         structure = new HtmlStructure(root);
-        inline = new HtmlInlineWriter(page);
+        inline = new HtmlInlineWriter(page, structure);
         inline.FindNotes(root);
     }
 
@@ -138,6 +138,10 @@ internal sealed class HtmlBlockWriter
                 ReadingBudget.CountStep();
                 if (node is not IElement element)
                     inline.WriteNode(node, run);
+                else if (ElementAppearance.IsHiddenText(element))
+                    continue;
+                else if (EmbeddedMedium.IsPlaceholder(element))
+                    inline.WriteMediumLink(element, run);
                 else if (element.LocalName == "br" && HtmlInlineWriter.EndsWithBreak(run))
                     Flush();
                 else if (BlockTags.Contains(element.NodeName))
@@ -290,7 +294,14 @@ internal sealed class HtmlBlockWriter
 
     private void WritePreformattedText(IElement element)
     {
-        var text = PlainText.Clean(element.TextContent).Trim('\n', '\r');
+        var lines = element
+            .GetDescendants()
+            .Select(node =>
+                node is IText words ? words.Data
+                : node.NodeName is "BR" or "DIV" or "P" ? "\n"
+                : ""
+            );
+        var text = PlainText.Clean(string.Concat(lines)).Trim('\n', '\r');
         if (!string.IsNullOrWhiteSpace(text))
             body.Append("<pre>").Append(HtmlCleaner.Escape(text)).Append("</pre>\n");
     }
@@ -317,9 +328,15 @@ internal sealed class HtmlBlockWriter
 
     private void WriteListItems(IElement list)
     {
-        foreach (var child in list.Children)
+        foreach (var node in list.ChildNodes)
         {
-            if (child.NodeName is "UL" or "OL" or "DIR")
+            if (node is not IElement child)
+            {
+                // Browsers show words between the items too.
+                if (node is IText text && PlainText.ToLine(text.Data) is { } words && words.Any(char.IsLetterOrDigit))
+                    body.Append("<li>").Append(HtmlCleaner.Escape(words)).Append("</li>");
+            }
+            else if (child.NodeName is "UL" or "OL" or "DIR")
                 WriteElement("li", "", () => WriteBlock(child));
             else if (!SkippedTags.Contains(child.NodeName))
             {
@@ -368,11 +385,20 @@ internal sealed class HtmlBlockWriter
             return;
         }
         body.Append("<figure>").Append(pictures);
-        if (figure.QuerySelector("figcaption") is { } caption)
+        if ((figure.QuerySelector("figcaption") ?? figure.Children.FirstOrDefault(IsWords)) is { } caption)
             WriteElement("figcaption", HtmlInlineWriter.DirectionAndLanguage(caption), () =>
                 WriteContent(caption, compact: true)
             );
         body.Append("</figure>\n");
+        // The picture is the still of a film or a sound.
+        if (figure.QuerySelector("video, audio, iframe") is { } medium)
+        {
+            var link = new StringBuilder();
+            inline.WriteMediumLink(medium, link);
+            WriteElement("p", "", () => body.Append(HtmlInlineWriter.ToTrimmedHtml(link)));
+        }
+
+        static bool IsWords(IElement part) => part.NodeName == "P" && part.QuerySelector("img") is null;
     }
 
     private void WriteTable(IElement table)

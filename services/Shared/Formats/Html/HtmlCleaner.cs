@@ -222,7 +222,9 @@ public static partial class HtmlCleaner
     }
 
     /// <summary>The visible text of an element, as one line.</summary>
-    public static string? ExtractText(IElement element)
+    /// <param name="element">The element.</param>
+    /// <param name="separatesBlocks">Puts spaces around paragraphs and other blocks.</param>
+    public static string? ExtractText(IElement element, bool separatesBlocks = false)
     {
         var text = new StringBuilder();
         Append(element);
@@ -243,7 +245,12 @@ public static partial class HtmlCleaner
                         LocalName: not ("script" or "style" or "template" or "noscript" or "svg" or "rt" or "rp")
                     } inner
                 )
+                {
+                    var space = separatesBlocks && BlockTags.Contains(inner.NodeName) ? " " : "";
+                    text.Append(space);
                     Append(inner);
+                    text.Append(space);
+                }
             }
         }
     }

@@ -10,7 +10,7 @@ namespace Broadsheet.Formats.Html;
 /// <summary>
 /// Rewrites the content of a paragraph: text, links, pictures and emphasis, with the allowed attributes only.
 /// </summary>
-internal sealed partial class HtmlInlineWriter(Uri? page)
+internal sealed partial class HtmlInlineWriter(Uri? page, HtmlStructure structure)
 {
     private static readonly Dictionary<string, string> InlineTags = new()
     {
@@ -125,11 +125,17 @@ internal sealed partial class HtmlInlineWriter(Uri? page)
                     .Append('>')
                     .Append(HtmlCleaner.Escape(text.Data.Trim()))
                     .Append("</a>");
+            else if (structure.FindDeletion(text) is { } deletion)
+            {
+                into.Append('<').Append(deletion).Append('>');
+                WriteText(text.Data, into);
+                into.Append("</").Append(deletion).Append('>');
+            }
             else
                 WriteText(text.Data, into);
             return;
         }
-        if (node is not IElement element)
+        if (node is not IElement element || ElementAppearance.IsHiddenText(element))
             return;
         if (EmbeddedMedium.Tags.Contains(element.NodeName))
         {
@@ -146,16 +152,16 @@ internal sealed partial class HtmlInlineWriter(Uri? page)
         }
         if (element.LocalName == "math")
         {
-            WriteText(element.GetAttribute("alttext") ?? FindFormula(element) ?? element.TextContent, into);
+            WriteText(FormulaText.Read(element), into);
+            return;
+        }
+        if ((ElementAppearance.FindSign(element) ?? ProtectedMail.Read(element)) is { } shown)
+        {
+            WriteText(shown, into);
             return;
         }
         if (HtmlBlockWriter.SkippedTags.Contains(element.NodeName))
             return;
-        if (ProtectedMail.Read(element) is { } mail)
-        {
-            WriteText(mail, into);
-            return;
-        }
         if (element.LocalName != "a")
             AddAnchor(element);
         if (element.LocalName == "br")
@@ -171,8 +177,8 @@ internal sealed partial class HtmlInlineWriter(Uri? page)
             WriteReading(element, into);
         else if (element.LocalName == "rp")
             return;
-        else if (element.GetAttribute("style")?.Contains("line-through", StringComparison.OrdinalIgnoreCase) == true)
-            WriteElement(element, "s", into);
+        else if (ElementAppearance.FindTag(element) is { } styled)
+            WriteElement(element, styled, into);
         else
             WriteChildren(element, into);
     }
@@ -197,7 +203,8 @@ internal sealed partial class HtmlInlineWriter(Uri? page)
             into.Append("<rp>(</rp><rt>").Append(content).Append("</rt><rp>)</rp>");
     }
 
-    private void WriteMediumLink(IElement element, StringBuilder into)
+    /// <summary>Writes a link in place of a player, a frame or a post.</summary>
+    public void WriteMediumLink(IElement element, StringBuilder into)
     {
         if (isInLink || EmbeddedMedium.Read(element, page) is not { } medium)
             return;
@@ -208,14 +215,6 @@ internal sealed partial class HtmlInlineWriter(Uri? page)
             .Append(HtmlCleaner.Escape(medium.Title))
             .Append("</a> ");
     }
-
-    // Without the layout of MathML, x² would become x2.
-    private static string? FindFormula(IElement math) =>
-        math.QuerySelectorAll("annotation")
-            .FirstOrDefault(note =>
-                note.GetAttribute("encoding")?.Contains("tex", StringComparison.OrdinalIgnoreCase) == true
-            )
-            ?.TextContent;
 
     private void WriteElement(IElement element, string name, StringBuilder into)
     {

@@ -15,6 +15,7 @@ internal sealed partial class HtmlStructure
 
     private readonly HashSet<IElement> blockContainers = [];
     private readonly HashSet<IElement> wrappers = [];
+    private readonly Dictionary<INode, string> deletions = [];
 
     /// <summary>Reads the structure once, because the writer asks for it at every level.</summary>
     public HtmlStructure(IElement root) => FindBlockContainers(root);
@@ -24,6 +25,12 @@ internal sealed partial class HtmlStructure
 
     /// <summary>Whether an element contains a table, a quotation or preformatted text.</summary>
     public bool IsWrapper(IElement element) => wrappers.Contains(element);
+
+    /// <summary>
+    /// <c>del</c> or <c>s</c> for words in a block that is struck out as a whole; else null. Bodies allow these
+    /// elements only within blocks.
+    /// </summary>
+    public string? FindDeletion(IText text) => deletions.GetValueOrDefault(text);
 
     /// <summary>
     /// Whether a span is a paragraph, as in some templates. Without a space, the last word of one would join the first
@@ -92,10 +99,23 @@ internal sealed partial class HtmlStructure
             ReadingBudget.CountStep();
             FindBlockContainers(child);
             if (HtmlBlockWriter.BlockTags.Contains(child.NodeName) || blockContainers.Contains(child))
+            {
                 blockContainers.Add(parent);
+                if (child.NodeName is "DEL" or "S" or "STRIKE" || ElementAppearance.FindTag(child) == "s")
+                    MarkDeleted(child, child.NodeName == "DEL" ? "del" : "s");
+            }
             if (child.NodeName is "TABLE" or "BLOCKQUOTE" or "PRE" || wrappers.Contains(child))
                 wrappers.Add(parent);
         }
+    }
+
+    // Elements are noted too, so that nested deletions are read once.
+    private void MarkDeleted(INode node, string tag)
+    {
+        ReadingBudget.CountStep();
+        if ((node is not IText text || !string.IsNullOrWhiteSpace(text.Data)) && deletions.TryAdd(node, tag))
+            foreach (var child in node.ChildNodes)
+                MarkDeleted(child, tag);
     }
 
     // FeedBurner, Jetpack, Substack, AddToAny, Sassy Social Share, Social Warfare, Mailchimp for WordPress and Ghost.

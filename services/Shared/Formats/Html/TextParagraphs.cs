@@ -3,8 +3,9 @@ using System.Text;
 namespace Broadsheet.Formats.Html;
 
 /// <summary>
-/// Converts plain text to HTML. Empty lines separate paragraphs. If there are none, each line is a paragraph. At least
-/// two items below one another become a list. A dash also begins speech, so it makes a list only after a colon.
+/// Converts plain text to HTML. Empty lines separate paragraphs. If there are none, each line is a paragraph, unless
+/// the lines have a fixed width. At least two items below one another become a list. A dash also begins speech, so it
+/// makes a list only after a colon.
 /// </summary>
 internal static class TextParagraphs
 {
@@ -14,11 +15,16 @@ internal static class TextParagraphs
     private const string Dashes = "-–";
     private const int FewestItems = 2;
 
+    // Characters in a full line of a teleprinter or an e-mail.
+    private const int MinFullLine = 50;
+    private const int MaxFullLine = 80;
+
     /// <summary>Converts a text whose special characters are escaped.</summary>
     public static string ToHtml(string text)
     {
         var lines = text.ReplaceLineEndings("\n").Trim().Split('\n');
         var isWrapped = Array.Exists(lines, string.IsNullOrWhiteSpace);
+        var isTyped = !isWrapped && IsTyped(lines);
         var html = new StringBuilder(text.Length + 16);
         var paragraph = new List<string>();
         var lastLine = "";
@@ -33,7 +39,7 @@ internal static class TextParagraphs
             }
             if (!string.IsNullOrWhiteSpace(lines[at]))
                 paragraph.Add(lastLine = lines[at]);
-            if (!isWrapped || string.IsNullOrWhiteSpace(lines[at]))
+            if (isWrapped ? string.IsNullOrWhiteSpace(lines[at]) : !(isTyped && IsContinued(lines, at)))
                 EndParagraph();
         }
         EndParagraph();
@@ -46,6 +52,14 @@ internal static class TextParagraphs
             paragraph.Clear();
         }
     }
+
+    // A text with lines of a fixed width breaks them within its sentences.
+    private static bool IsTyped(string[] lines) =>
+        Array.TrueForAll(lines, line => line.Length <= MaxFullLine)
+        && lines.Where((_, at) => IsContinued(lines, at) && char.IsLower(lines[at + 1][0])).Any();
+
+    private static bool IsContinued(string[] lines, int at) =>
+        lines[at].Length >= MinFullLine && at + 1 < lines.Length && !char.IsWhiteSpace(lines[at + 1][0]);
 
     private static bool IsItem(string line) =>
         line.AsSpan().Trim() is [var sign, var next, ..]
