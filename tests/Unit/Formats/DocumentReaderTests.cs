@@ -68,6 +68,30 @@ public sealed class DocumentReaderTests
     }
 
     [Theory]
+    [InlineData("Von: Oda <oda@port.example>\nAn: Desk\nBetreff: Hafen\n\nDer Hafen ist offen.", "e-mail")]
+    [InlineData("Objet : Port\nDe : Oda\n\nLe port est ouvert depuis lundi.", "e-mail")]
+    [InlineData("{\"guid\":\"1\",\"body_text\":\"It is open.\",\"state\":\"spiked\"}", "spiked")]
+    [InlineData(
+        "{\"guid\":\"1\",\"body_text\":\"It is open.\",\"flags\":{\"marked_for_not_publication\":true}}",
+        "not for publication"
+    )]
+    public void Documents_that_are_not_meant_for_readers_are_refused(string document, string reason) =>
+        Assert.Contains(reason, DocumentReader.Read(Encoding.UTF8.GetBytes(document), "text/plain").Problem?.Detail);
+
+    [Fact]
+    public void Fractions_and_names_of_NITF_keep_their_parts_apart()
+    {
+        var document =
+            """
+            <nitf><body><body.head><hedline><hl1>Rates</hl1></hedline></body.head><body.content><p>
+            <person><name.given>Oda</name.given><name.family>Finnmark</name.family></person>
+            pays 1<frac><numer>3</numer><denom>4</denom></frac> per cent.</p></body.content></body></nitf>
+            """u8;
+        var (drafts, _) = DocumentReader.Read(document.ToArray(), "text/xml").Value!;
+        Assert.Equal("Oda Finnmark pays 1 3/4 per cent.", HtmlCleaner.ExtractText(drafts[0].Body));
+    }
+
+    [Theory]
     [InlineData("word/document.xml", "Word")]
     [InlineData("xl/workbook.xml", "spreadsheet")]
     [InlineData("readme.txt", "archive")]

@@ -19,11 +19,30 @@ public sealed class DraftCleanerTests
     [InlineData("pl")]
     [InlineData("TT:02000000:LAG")]
     [InlineData("N2:US")]
+    [InlineData("BC-US--Bridge")]
     [InlineData("RITV12")]
     [InlineData("99000000")]
     [InlineData("SERVICE_SPORT_DE")]
     [InlineData("http://cv.wire.example/topic/7")]
     public void Codes_and_ids_are_no_topics(string code) => Assert.Empty(DraftCleaner.CleanTopics([code], "en"));
+
+    [Theory]
+    [InlineData("台风登陆，风速达30米/秒")]
+    [InlineData("ทีมชาติชนะ2-1และ3-0")]
+    [InlineData("“WE WILL NEVER GIVE UP,” SHE SAID.")]
+    public void Sentences_are_not_taken_for_slugs_or_labels(string sentence)
+    {
+        var draft = new ArticleDraft { Headline = "Storm", Body = $"<p>{sentence}</p><p>It is over.</p>" };
+        Assert.Equal(draft.Body, Clean(draft).Body);
+        Assert.Equal(sentence, Clean(draft with { Headline = sentence }).Headline);
+    }
+
+    [Fact]
+    public void Ids_of_other_messages_are_left_out() =>
+        Assert.Equal(
+            "<p>It is [not] open.</p>",
+            Clean(new ArticleDraft { Headline = "Bridge", Body = "<p>It is [not] open [nL8N3AB0CD].</p>" }).Body
+        );
 
     [Theory]
     [InlineData("medtop:20000538", "en", "Leisure")]

@@ -38,7 +38,10 @@ internal static partial class DraftCleaner
         var head = ReadHead(body, draft);
         if (draft.Embargo is null && head.Held is { } held)
             return held;
-        body = RemoveShownPictures(TimeCode().Replace(RuleLine().Replace(head.Body ?? "", ""), ""), draft.Pictures);
+        body = RemoveShownPictures(
+            TimeCode().Replace(RuleLine().Replace(MessageId().Replace(head.Body ?? "", ""), ""), ""),
+            draft.Pictures
+        );
         body = body is null
             ? null
             : ClosingLines.Remove(
@@ -97,7 +100,8 @@ internal static partial class DraftCleaner
     /// Whether a text is a slug line, the name under which editors file a story: <c>US-BANKS/RATES</c>, <c>BC-AL--Fire,
     /// 1st Ld</c>.
     /// </summary>
-    public static bool IsSlug(string? text) => text is { Length: > 0 and < 200 } && Slug().IsMatch(text);
+    public static bool IsSlug(string? text) =>
+        text is { Length: > 0 and < 200 } && Slug().IsMatch(text) && !ScriptWithoutSpaces().IsMatch(text);
 
     /// <summary>Whether a line is a note for editors, such as <c>Eds: Updates with quotes</c>.</summary>
     public static bool IsEditorsNote(string line) => line.Length < 600 && EditorsNote().IsMatch(line);
@@ -111,7 +115,7 @@ internal static partial class DraftCleaner
 
     // "INDIA ACCIDENTS": keywords in capitals below a headline.
     private static bool IsLabel(string? text, string? headline) =>
-        text is { Length: < 60 }
+        text is { Length: < 60 } and not [.., '.' or '!' or '?' or '"' or '”']
         && text.Any(char.IsUpper)
         && !text.Any(char.IsLower)
         && headline?.Any(char.IsLower) == true;
@@ -364,6 +368,14 @@ internal static partial class DraftCleaner
     )]
     private static partial Regex Slug();
 
+    // Thai, Lao, Tibetan, Burmese, Khmer, Japanese and Chinese: a whole sentence looks like one word.
+    [GeneratedRegex(@"[\u0e00-\u109f\u1780-\u17ff\u3040-\u9fff]", RegexOptions.None, RegexTimeout.Milliseconds)]
+    private static partial Regex ScriptWithoutSpaces();
+
+    // "[nL1N2AB0CD]", "[ID:nWEN1234]": the id of another message, for terminals.
+    [GeneratedRegex(@"\s?\[(?:ID:\s?)?n(?=[A-Z]{1,5}\d)\w{6,10}\]", RegexOptions.None, RegexTimeout.Milliseconds)]
+    private static partial Regex MessageId();
+
     [GeneratedRegex(
         @"^(?:(?=[^:]{0,60}[-/])[A-Z0-9][A-Z0-9/-]{5,60}(?:\s\([A-Z0-9, ]{2,60}\))?:(?=\S))?"
             + @"(?:(?:UPDATE|WRAPUP|REFILE|RPT|CORRECTED|CORRECTION)(?:\s\d{1,2})?(?:-|:\s?)(?=\S)){0,3}",
@@ -454,7 +466,7 @@ internal static partial class DraftCleaner
     // "TT:02000000:LAG", "15054000", "N2:US", "pl", "RITV1", "urn:…"
     [GeneratedRegex(
         @"^(?:[^\s:]*:[^\s]*|\W*|[a-z]{1,3}|\S*\d{3,}\S*|[A-Z]{2,6}\d{2,}|[^\s_]+(?:_[^\s_]+)+|"
-            + @"[A-Z]+(?:-[A-Z]+){2,}|[A-Z]+/[A-Z]+\d+|\S+/|https?://.*)$",
+            + @"[A-Z]+(?:-[A-Z]+){2,}|[A-Z-]+--.*|[A-Z]+/[A-Z]+\d+|\S+/|https?://.*)$",
         RegexOptions.NonBacktracking,
         RegexTimeout.Milliseconds
     )]

@@ -128,6 +128,7 @@ internal static partial class ForeignFormat
         (Script(), "source code", SendText),
         (Tex(), "a text in TeX", SendText),
         (HttpAnswer(), "a copied answer of a web server", SendText),
+        (CopiedMail(), "an e-mail as its program shows it", "Save the message as an .eml file, and send that."),
         (WebForm(), "a web form (multipart/form-data)", "Send the file itself as the body of the request."),
         (Shortcut(), "a link to a page", "Save the page itself, as HTML, and send that."),
         (Markdown(), "a text in Markdown", "Send it as HTML, which programs for Markdown write."),
@@ -195,6 +196,16 @@ internal static partial class ForeignFormat
         RegexTimeout.Milliseconds
     )]
     private static partial Regex Shortcut();
+
+    // Mail programs translate the names of the fields. The subject and the sender are among the first.
+    [GeneratedRegex(
+        @"\A(?=(?:.{0,500}\n){0,6}(?:betreff|objet|sujet|asunto|assunto|oggetto|onderwerp|ämne|emne|aihe|temat|konu"
+            + @"|тема|主题|件名|제목|الموضوع|موضوع|נושא)\s?[:：])(?:[\p{L} ]{1,20}[:：].{0,500}\n){0,3}"
+            + @"(?:von|de|da|van|från|fra|lähettäjä|od|kimden|от|发件人|差出人|보낸\s?사람|من|از|מאת)\s?[:：]",
+        RegexOptions.IgnoreCase,
+        RegexTimeout.Milliseconds
+    )]
+    private static partial Regex CopiedMail();
 
     // A heading, or the metadata that programs for websites put above the text.
     [GeneratedRegex(

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Html;
@@ -119,6 +120,13 @@ internal static class NinjsReader
             return draft;
         if (status == "withheld")
             return new Problem("The item is withheld (pubStatus); send it again when it is usable.");
+        if (
+            item.Text("state") == "spiked"
+            || item.Object("flags")?.Kind("marked_for_not_publication") == JsonValueKind.True
+        )
+            return new Problem(
+                "The item is spiked or marked as not for publication; send it again once it is released."
+            );
         var type = item.Text("type");
         if (
             EditorialMessage.FindType(

@@ -225,7 +225,13 @@ internal static class NitfReader
         var copy = new XElement(content);
         copy.Descendants()
             .Where(element =>
-                element.Name.LocalName is "media" or "hl1" or "dateline" or "byline" or "ednote"
+                element.Name.LocalName
+                    is "media"
+                        or "hl1"
+                        or "dateline"
+                        or "byline"
+                        or "ednote"
+                        or "nitf-table-metadata"
                 || (
                     element.Name.LocalName == "note"
                     && (
@@ -236,10 +242,20 @@ internal static class NitfReader
             )
             .ToList()
             .ForEach(element => element.Remove());
-        foreach (var element in copy.Descendants())
-            if (HtmlTagNames.TryGetValue(element.Name.LocalName, out var name))
+        // The parts of fractions and names have no sign between them: 1 3/4 would become 134.
+        foreach (var element in copy.Descendants().ToList())
+            if (element.Name.LocalName == "frac")
+                element.AddFirst(" ");
+            else if (element.Name.LocalName == "numer" && !IsSeparated(element))
+                element.Add("/");
+            else if (element is { Name.LocalName: "name.given" or "name.family", NextNode: XElement })
+                element.Add(" ");
+            else if (HtmlTagNames.TryGetValue(element.Name.LocalName, out var name))
                 element.Name = name;
         return copy.HasElements ? LenientXmlParser.ToHtml(copy) : AgencyText.ToHtml(copy.Value);
+
+        static bool IsSeparated(XElement numerator) =>
+            numerator.ElementsAfterSelf().FirstOrDefault() is { Name.LocalName: "frac-sep", IsEmpty: false };
     }
 
     private static IReadOnlyList<Video> ReadVideos(XElement nitf) =>
