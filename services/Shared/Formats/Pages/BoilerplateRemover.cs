@@ -83,6 +83,8 @@ internal static partial class BoilerplateRemover
             return "table of links";
         if (IsLinkRow(node) || IsEditLink(node))
             return "row of links";
+        if (node.Element is null && AccessNotice.IsBox(node.Line))
+            return "paywall or consent";
         if (node.Element is not null || node.ProseLength > 0 && node.TextLength > MaxPhraseLength)
             return null;
         if (

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using AngleSharp.Dom;
 using AngleSharp.Html;
 using AngleSharp.Html.Dom;
 using Broadsheet.Contracts;
@@ -89,17 +90,21 @@ public static partial class HtmlPageReader
                 ? shown
                 : [.. meta.Bylines.Where(name => !meta.IsSiteOrAccount(name))]
             : authors.CheckAuthors(meta.Bylines, meta.IsSiteOrAccount);
-        var body = ExtractBody(tree, headline ?? "", meta) ?? ExtractFromTemplates(page, headline ?? "", meta);
-        var text = HtmlCleaner.ExtractText(body);
+        var article = ExtractBody(tree, headline ?? "", meta) ?? ExtractFromTemplates(page, headline ?? "", meta);
+        var body = article is null ? null : HtmlSerializer.GetInnerHtml(article, HtmlMarkupFormatter.Instance);
+        var text = article is null ? null : HtmlCleaner.ExtractText(article, separatesBlocks: true);
         // A script shows the text: the markup only has boxes beside it.
         if (
-            meta.ArticleBody is { Length: > MinScriptTextLength } scriptText
+            meta.ArticleBody is { } scriptText
+            && scriptText.Length > (article is null ? MinTemplateLength : MinScriptTextLength)
             && scriptText.Length > MinScriptTextRatio * (text?.Length ?? 0)
         )
         {
             body = HtmlCleaner.TextToHtml(scriptText);
             text = HtmlCleaner.ExtractText(body);
         }
+        if (!meta.IsDeclaredArticle && AccessNotice.FindErrorPage(headline, text) is { } error)
+            return error;
         if (headline is null && body is null)
             return new Problem(
                 "No headline was found; it is looked for in JSON-LD, og:title, the first h1 and the title."
@@ -131,7 +136,7 @@ public static partial class HtmlPageReader
     }
 
     // Some pages have their text in a template, which a script shows. It is only used if there is no other text.
-    private static string? ExtractFromTemplates(IHtmlDocument page, string headline, PageMetadata meta) =>
+    private static IElement? ExtractFromTemplates(IHtmlDocument page, string headline, PageMetadata meta) =>
         page.QuerySelectorAll(
                 "template, noscript, script[type*='template'], script[type*='html'], script[type*='tmpl']"
             )
@@ -146,8 +151,7 @@ public static partial class HtmlPageReader
                     ? ExtractBody(PageNode.FromElement(content), headline, meta)
                     : null
             )
-            .FirstOrDefault(body => body is not null)
-        ?? (meta.ArticleBody is { Length: > MinTemplateLength } text ? HtmlCleaner.TextToHtml(text) : null);
+            .FirstOrDefault(body => body is not null);
 
     [GeneratedRegex(
         @"<(?:html|head|body|title|main|article|section|div|p|h[1-6]|span|br|table|ul|a)\b",
@@ -166,7 +170,7 @@ public static partial class HtmlPageReader
     private static string GetTemplateText(IHtmlTemplateElement template) =>
         HtmlSerializer.GetInnerHtml(template, HtmlMarkupFormatter.Instance);
 
-    private static string? ExtractBody(PageNode? tree, string headline, PageMetadata meta)
+    private static IElement? ExtractBody(PageNode? tree, string headline, PageMetadata meta)
     {
         if (tree is null || ArticleExtractor.FindArticle(tree, headline, meta.Description) is not { } article)
             return null;
@@ -187,8 +191,6 @@ public static partial class HtmlPageReader
                             ? figure
                             : image
                     ).Remove();
-        return string.IsNullOrWhiteSpace(body.TextContent) && body.QuerySelector("img") is null
-            ? null
-            : HtmlSerializer.GetInnerHtml(body, HtmlMarkupFormatter.Instance);
+        return string.IsNullOrWhiteSpace(body.TextContent) && body.QuerySelector("img") is null ? null : body;
     }
 }

@@ -286,7 +286,7 @@ internal sealed class PageNode
             AppendText(child, line, inLink || isLink);
     }
 
-    // Keeps players and pictures for browsers without scripts. Other frames are advertising.
+    // Keeps players, embedded posts, and pictures for browsers without scripts. Other frames are advertising.
     private void HideUnlessMedium(IElement element)
     {
         var isMedium =
@@ -294,6 +294,7 @@ internal sealed class PageNode
             || element.LocalName == "iframe"
                 && (
                     element.HasAttribute("allowfullscreen")
+                    || element.GetAttribute("src")?.Contains("/embed", StringComparison.Ordinal) == true
                     || element.GetAttribute("allow")?.Contains("fullscreen", StringComparison.OrdinalIgnoreCase) == true
                 );
         if (!isMedium)

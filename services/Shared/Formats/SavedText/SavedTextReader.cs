@@ -58,6 +58,8 @@ public static class SavedTextReader
             return new Problem(
                 "No body was found: below the headline there must be at least one paragraph that ends like a sentence."
             );
+        if (AccessNotice.FindErrorPage(head.Headline, body.Text) is { } error)
+            return error;
         var prose = $"{head.Headline}\n{body.Text}";
         return new ArticleDraft
         {
