@@ -96,7 +96,7 @@ if (parts.includes('vnu')) {
   }
   const messages = said ? JSON.parse(said).messages : [];
   const rows = Object.entries(files).map(([name, file]) => {
-    const its = messages.filter(message => message.url?.endsWith(path.basename(file))),
+    const its = messages.filter(message => message.url?.endsWith('/' + path.basename(file))),
       errors = its.filter(message => message.type === 'error');
     for (const { message, extract } of errors) console.log(`${name}: ${message} (${extract?.replace(/\s+/g, ' ')})`);
     return [name, errors.length, its.length - errors.length];
