@@ -53,6 +53,8 @@ public sealed class EmbargoWordingTests
     [Theory]
     [InlineData("The journal asks us to observe the embargo", true)]
     [InlineData("Figures are embargoed by the ministry", true)]
+    [InlineData("The embargo will be lifted at 10:00 on Monday", true)]
+    [InlineData("Figures are embargoed and not for immediate use", true)]
     [InlineData("No longer embargoed", false)]
     [InlineData("Sperrfrist aufgehoben", false)]
     [InlineData("Sperrfrist: keine", false)]

@@ -64,6 +64,13 @@ public sealed class HtmlPageReaderTests
         Assert.DoesNotContain("<h1", draft.Body);
     }
 
+    [Fact]
+    public void News_with_the_words_of_a_paywall_stays()
+    {
+        const string Sentence = "Fishermen will get unlimited access to the harbour from May.";
+        Assert.Contains(Sentence, Read(CreatePage("", $"<h1>Harbour</h1>{Text}<p>{Sentence}</p>")).Body);
+    }
+
     [Theory]
     [InlineData("You have reached your limit of free articles for this month, we are sorry to say.")]
     [InlineData("We need your consent before this player, which another company runs, is loaded.")]

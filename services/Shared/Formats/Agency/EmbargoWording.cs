@@ -113,9 +113,12 @@ internal static partial class EmbargoWording
     )]
     private static partial Regex Mention();
 
+    // An embargo that "will be lifted", or is "lifted at 10:00", may still hold.
     [GeneratedRegex(
         @"\b(?:no|not|longer|without|previously|keine|ohne|sans)\s(?:under\s)?(?:embargo|sperrfrist)"
-            + @"|\b(?:lifted|expired|aufgehoben|abgelaufen|levé|for\simmediate)\b|:\s?(?:no|none|keine|nein)\W{0,3}$",
+            + @"|\b(?:(?:lifted|expired|aufgehoben|abgelaufen|levé)\b(?!.{0,40}\d)|for\simmediate)"
+            + @"(?<!\b(?:be|not|yet|until|nicht|wird|sera)\s.{0,50})"
+            + @"|:\s?(?:no|none|keine|nein)\W{0,3}$",
         RegexOptions.IgnoreCase,
         RegexTimeout.Milliseconds
     )]

@@ -29,7 +29,7 @@ internal static partial class AccessNotice
             : null;
 
     [GeneratedRegex(
-        @"already (?:a subscriber|a member|subscribed|have an account)\?|get unlimited (?:digital )?access"
+        @"already (?:a subscriber|a member|subscribed|have an account)\?|^get unlimited (?:digital )?access"
             + "|you(?: have|['’]ve) (?:reached|read|used) (?:all )?your [a-z ]{0,25}(?:article|stories)"
             + "|this (?:article|content|story|post) is (?:only )?(?:available|reserved|exclusive|for) [a-z ]{0,20}"
             + "(?:subscribers|members)|we (?:need|ask for) your (?:consent|permission)"
