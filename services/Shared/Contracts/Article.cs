@@ -73,6 +73,9 @@ public sealed record Article
     /// <summary>End of the embargo, if the source has set one. The article must not be shown earlier.</summary>
     public DateTimeOffset? Embargo { get; init; }
 
+    /// <summary>Time at which the right to publish it ends. Storage withdraws the article then.</summary>
+    public DateTimeOffset? Expires { get; init; }
+
     /// <summary>
     /// Urgency from 1 (a flash) to 9, as in ninjs, NewsML-G2 and NITF; null if the source gives none.
     /// </summary>

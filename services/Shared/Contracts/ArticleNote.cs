@@ -17,4 +17,13 @@ public sealed record ArticleNote
 
     /// <summary>The first version of the article that has the note.</summary>
     public int Version { get; init; }
+
+    /// <summary>Whether the desk lets readers see the words that changed; null means no.</summary>
+    public bool? ShowChanges { get; init; }
+
+    /// <summary>
+    /// The changed paragraphs as HTML with <c>p</c>, <c>del</c> and <c>ins</c> only. Storage alone writes it, and only
+    /// with <see cref="ShowChanges"/>.
+    /// </summary>
+    public string? Changes { get; init; }
 }

@@ -10,6 +10,12 @@ public sealed record ArticlePublished
     public required DateTimeOffset StoredAt { get; init; }
 
     /// <summary>
+    /// The first version that readers got; earlier ones were under embargo. Null in the export and from an earlier
+    /// release, where it counts as 1.
+    /// </summary>
+    public int? FirstPublicVersion { get; init; }
+
+    /// <summary>
     /// Posts of the live blog, in Storage's export only. It repeats the article for each group of posts. On the bus,
     /// each post is a <see cref="LivePostChanged"/>.
     /// </summary>

@@ -26,4 +26,7 @@ public sealed record ArticleState
 
     /// <summary>Number of planned changes.</summary>
     public int Plans { get; init; }
+
+    /// <summary>Whether readers ever got a version. If not, no event has told any service of the article.</summary>
+    public bool WasPublic { get; init; } = true;
 }

@@ -53,6 +53,9 @@ public sealed record ArticleDraft
     /// <summary>Time before which the article must not be shown.</summary>
     public DateTimeOffset? Embargo { get; init; }
 
+    /// <summary>Time from which the article must no longer be shown.</summary>
+    public DateTimeOffset? Expires { get; init; }
+
     /// <summary>From 1 (a flash) to 9.</summary>
     public int? Urgency { get; init; }
 

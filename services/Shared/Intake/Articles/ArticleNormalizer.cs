@@ -105,6 +105,7 @@ public static class ArticleNormalizer
             FirstPublished = first.TruncateToMilliseconds(),
             Updated = (updated < first ? first : updated).TruncateToMilliseconds(),
             Embargo = draft.Embargo?.TruncateToMilliseconds(),
+            Expires = draft.Expires?.TruncateToMilliseconds(),
             Urgency = draft.Urgency is >= 1 and <= 9 ? draft.Urgency : null,
             Kind = draft.Kind,
             LiveEnded = draft.LiveEnded?.TruncateToMilliseconds(),
