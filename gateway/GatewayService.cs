@@ -160,6 +160,7 @@ public static class GatewayService
         bus.Lost += cache.OnBusLost;
         bus.Restored += cache.OnBusRestored;
         var live = app.Services.GetRequiredService<LiveHub>();
+        bus.Lost += live.ClearHistory;
         bus.Restored += live.RequestResync;
         // Also at start: nobody purged the CDN for changes that happened while no gateway ran.
         var cdn = app.Services.GetRequiredService<CdnPurger>();

@@ -22,8 +22,6 @@ internal sealed partial class LiveHub : BackgroundService
     /// </summary>
     public static readonly TimeSpan Heartbeat = TimeSpan.FromSeconds(20);
 
-    private const int MaxRecentChanges = 1_000;
-
     // More than an open page shows. Few enough to fit the send buffers, so that a new subscriber is not mistaken for
     // one that does not read.
     private const int MaxReplayedChanges = 20;
@@ -59,18 +57,16 @@ internal sealed partial class LiveHub : BackgroundService
     );
     private readonly Dictionary<string, HashSet<LiveSubscriber>> subscribersByTopic = new(StringComparer.Ordinal);
     private readonly HashSet<LiveSubscriber> subscribers = [];
-    private readonly Queue<SentChange> recentChanges = new();
-    private readonly Dictionary<string, int> versions = new(StringComparer.Ordinal);
+    private readonly LiveHistory history;
     private readonly ShutdownDrain drain;
     private readonly TimeProvider time;
     private readonly ILogger<LiveHub> logger;
-    private long completeSince;
     private long changeCount;
 
     public LiveHub(ShutdownDrain drain, TimeProvider time, ILogger<LiveHub> logger)
     {
         (this.drain, this.time, this.logger) = (drain, time, logger);
-        completeSince = time.GetUtcNow().ToUnixTimeMilliseconds();
+        history = new LiveHistory(time.GetUtcNow().ToUnixTimeMilliseconds());
     }
 
     /// <summary>
@@ -90,17 +86,17 @@ internal sealed partial class LiveHub : BackgroundService
     }
 
     /// <summary>Queues changes for the subscribers of their topics.</summary>
-    public void QueueChanges(PagesChanged changed)
-    {
-        if (changed.Changes.Count + changed.Posts.Count > 0)
-            actions.Writer.TryWrite(() => SendChanges(changed));
-    }
+    public void QueueChanges(PagesChanged changed) => actions.Writer.TryWrite(() => SendChanges(changed));
+
+    /// <summary>Deletes the recent changes, because their withdrawals may be missed from now on.</summary>
+    public void ClearHistory() =>
+        actions.Writer.TryWrite(() => history.Clear(time.GetUtcNow().ToUnixTimeMilliseconds()));
 
     /// <summary>Tells every open page to check for changes itself, because events may have been missed.</summary>
     public void RequestResync() =>
         actions.Writer.TryWrite(() =>
         {
-            completeSince = time.GetUtcNow().ToUnixTimeMilliseconds();
+            history.Clear(time.GetUtcNow().ToUnixTimeMilliseconds());
             SendToAll(BuildSyncEvent());
         });
 
@@ -186,14 +182,15 @@ internal sealed partial class LiveHub : BackgroundService
                 subscriber.LastEventId
                 ?? time.GetUtcNow().ToUnixTimeMilliseconds() - (long)MaxAgeOfNewPages.TotalMilliseconds
             ) - (long)ClockTolerance.TotalMilliseconds;
-        var missed = recentChanges
-            .Where(change =>
-                change.ChangedAt >= oldestMissed && change.Tags.Any(tag => subscriber.Topics.Contains(tag))
+        var missed = history
+            .Events.Where(change =>
+                change.ChangedAt >= oldestMissed && change.Topics.Any(tag => subscriber.Topics.Contains(tag))
             )
-            .Select(change => change.EventBytes)
+            .Select(change => change.Bytes)
             .ToList();
         var replayed = TakeLast(missed);
-        var sync = subscriber.LastEventId < completeSince || replayed.Count < missed.Count ? BuildSyncEvent() : [];
+        var sync =
+            subscriber.LastEventId < history.CompleteSince || replayed.Count < missed.Count ? BuildSyncEvent() : [];
         Send(subscriber, [.. RetryMessage, .. sync, .. replayed.SelectMany(bytes => bytes)]);
     }
 
@@ -227,25 +224,34 @@ internal sealed partial class LiveHub : BackgroundService
     private void SendChanges(PagesChanged changed)
     {
         var changedAt = changed.ChangedAt.ToUnixTimeMilliseconds();
+        history.RecordWithdrawals(changed);
         foreach (var change in changed.Changes)
-            SendChange(changedAt, change.ArticleId, change.Version, change.Tags, () =>
-                BuildChangeEvent(changedAt, change)
-            );
+        {
+            var isWithdrawn = change.Kind == PageChangeKind.Withdrawn;
+            var shown = isWithdrawn ? change with { Headline = "", Note = null } : change;
+            var bytes = BuildChangeEvent(changedAt, shown);
+            // The path spells the headline, so only pages that are connected now get it.
+            var replayed = isWithdrawn
+                ? BuildChangeEvent(changedAt, shown with { Path = "/articles/" + change.ArticleId })
+                : bytes;
+            SendChange(new(changedAt, change.ArticleId, null, change.Version, change.Tags, replayed), bytes);
+        }
         foreach (var post in changed.Posts)
-            SendChange(changedAt, post.PostId, post.Revision, [ArticleTag.FromId(post.ArticleId)], () =>
-                BuildPostEvent(changedAt, post)
+        {
+            var bytes = BuildPostEvent(changedAt, post);
+            SendChange(
+                new(changedAt, post.ArticleId, post.PostId, post.Revision, [ArticleTag.FromId(post.ArticleId)], bytes),
+                bytes
             );
+        }
     }
 
-    private void SendChange(long changedAt, string id, int version, IReadOnlyList<string> topics, Func<byte[]> build)
+    private void SendChange(LiveEvent change, byte[] bytes)
     {
-        // Events can arrive twice, after a crash or from polling for missed events.
-        if (versions.GetValueOrDefault(id) >= version)
+        if (!history.TryAdd(change))
             return;
-        var sentChange = new SentChange(changedAt, id, version, topics, build());
-        Remember(sentChange);
         changeCount++;
-        foreach (var topic in topics)
+        foreach (var topic in change.Topics)
             if (subscribersByTopic.TryGetValue(topic, out var topicSubscribers))
                 // Iterates over a copy, because a failed send removes the subscriber.
                 foreach (
@@ -255,20 +261,8 @@ internal sealed partial class LiveHub : BackgroundService
                 )
                 {
                     subscriber.LastChangeNumber = changeCount;
-                    Send(subscriber, sentChange.EventBytes);
+                    Send(subscriber, bytes);
                 }
-    }
-
-    private void Remember(SentChange sentChange)
-    {
-        recentChanges.Enqueue(sentChange);
-        versions[sentChange.Id] = sentChange.Version;
-        if (recentChanges.Count <= MaxRecentChanges)
-            return;
-        var oldest = recentChanges.Dequeue();
-        completeSince = Math.Max(completeSince, oldest.ChangedAt);
-        if (versions[oldest.Id] == oldest.Version)
-            versions.Remove(oldest.Id);
     }
 
     private void SendToAll(byte[] bytes)
@@ -323,14 +317,6 @@ internal sealed partial class LiveHub : BackgroundService
         string Language,
         bool? Urgent,
         string? Note
-    );
-
-    private sealed record SentChange(
-        long ChangedAt,
-        string Id,
-        int Version,
-        IReadOnlyList<string> Tags,
-        byte[] EventBytes
     );
 
     private static partial class Log
