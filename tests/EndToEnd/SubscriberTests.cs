@@ -104,7 +104,7 @@ public abstract class SubscriberTests(TestSite site) : WebServerTestBase(site.Te
         );
         using (var replayed = await site.Operator.PostAsJsonAsync(path + "/replay", new { all = true }))
             Assert.Equal(HttpStatusCode.OK, replayed.StatusCode);
-        await WaitForMessagesAsync(id, 5);
+        Assert.Contains("article.killed", (await WaitForMessagesAsync(id, 4))[3].Body, StringComparison.Ordinal);
         using var removed = await site.Operator.DeleteAsync(path);
         Assert.Equal(HttpStatusCode.NoContent, removed.StatusCode);
     }

@@ -23,7 +23,10 @@ public sealed record Delivery
     /// <summary>Type of a webhook's message.</summary>
     public string? Type { get; init; }
 
-    /// <summary>Body of the message; null for a feed, which is read when it is sent.</summary>
+    /// <summary>
+    /// Body of the message. Null for a feed, which is read when it is sent, and for a marker: a message of a type that
+    /// the webhook does not take, which only keeps the others in order.
+    /// </summary>
     public string? Body { get; init; }
 
     /// <summary>Articles that changed in the feed since its last delivery.</summary>
@@ -40,6 +43,12 @@ public sealed record Delivery
 
     /// <summary>Time at which the subscriber accepted it.</summary>
     public DateTimeOffset? Accepted { get; init; }
+
+    /// <summary>Time by which the running attempt ends; null if none has begun since the last recorded one.</summary>
+    public DateTimeOffset? SendingUntil { get; init; }
+
+    /// <summary>Whether a later version or a withdrawal has cancelled it.</summary>
+    public bool IsSuperseded { get; init; }
 
     /// <summary>The last attempts, oldest first.</summary>
     public IReadOnlyList<DeliveryAttempt> Log { get; init; } = [];

@@ -9,6 +9,9 @@ public sealed record DeliveryAttempt(DateTimeOffset Time, int? Status, string? E
     /// <summary>Time until the answer, or until the attempt was given up.</summary>
     public TimeSpan Duration { get; init; }
 
+    /// <summary>The pause that the subscriber asked for with <c>Retry-After</c>.</summary>
+    public TimeSpan? RetryAfter { get; init; }
+
     /// <summary>Whether the subscriber accepted the message.</summary>
     public bool IsAccepted => Status is >= 200 and < 300;
 

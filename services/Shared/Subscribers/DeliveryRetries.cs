@@ -26,6 +26,7 @@ internal static class DeliveryRetries
         var logged = current with
         {
             Log = [.. current.Log.TakeLast(MaxLog - 1), attempt],
+            SendingUntil = null,
             IsSlow = !attempt.IsAccepted || attempt.Duration > SlowAnswer,
         };
         if (attempt.IsAccepted)
@@ -41,7 +42,11 @@ internal static class DeliveryRetries
                 Due = changes > 0 ? now : null,
             };
         }
-        var next = now + GetPause(current.Attempts);
+        var next =
+            now
+            + TimeSpan.FromTicks(
+                Math.Clamp(attempt.RetryAfter?.Ticks ?? 0, GetPause(current.Attempts).Ticks, TimeSpan.TicksPerDay)
+            );
         return logged with
         {
             Attempts = current.Attempts + 1,

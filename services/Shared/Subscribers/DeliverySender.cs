@@ -90,6 +90,7 @@ public sealed class DeliverySender(IHttpClientFactory clients, IOptions<SiteOpti
             )
             {
                 Duration = time.Now() - start,
+                RetryAfter = response.Headers.RetryAfter?.Delta ?? response.Headers.RetryAfter?.Date - time.Now(),
             };
         }
         catch (Exception exception) when (RequestFailure.IsReason(exception, cancellation))

@@ -28,6 +28,7 @@ public sealed partial class DeliveryWorker(
     private static readonly TimeSpan MaxMessageAge = TimeSpan.FromDays(7);
 
     private readonly ConcurrentDictionary<string, int> changedTags = [];
+    private readonly WebhookOrder order = new(store, time);
     private DateTimeOffset nextCleaning;
     private bool hasStarted;
 
@@ -120,9 +121,22 @@ public sealed partial class DeliveryWorker(
             // Subscribers of one feed share its pages.
             var pages = new ConcurrentDictionary<(string, int), Lazy<Task<FeedSnapshot?>>>();
             await Parallel.ForEachAsync(
-                due,
+                due.GroupBy(delivery => (delivery.SubscriberId, MessageSubject.Find(delivery)?.Prefix ?? delivery.Id)),
                 new ParallelOptions { MaxDegreeOfParallelism = DeliveriesAtOnce, CancellationToken = cancellation },
-                async (delivery, stopping) => await DeliverAsync(delivery, pages, stopping)
+                async (versions, stopping) =>
+                {
+                    var end = time.Now() + Interval;
+                    foreach (var delivery in versions.OrderBy(MessageSubject.GetVersion))
+                        if (time.Now() <= end)
+                            await DeliverAsync(delivery, pages, stopping);
+                        else
+                            // Many versions to a slow webhook would hold up the others.
+                            await store.ChangeDeliveryAsync(
+                                delivery.Id,
+                                stored => stored with { Due = time.Now(), IsSlow = true },
+                                stopping
+                            );
+                }
             );
         } while (due.Count == MaxDue);
     }
@@ -162,6 +176,8 @@ public sealed partial class DeliveryWorker(
             await store.RemoveAsync(subscriber.Id, cancellation);
             return;
         }
+        if (!await order.TryBeginAsync(delivery, cancellation))
+            return;
         DeliveryAttempt attempt;
         if (subscriber.Topic is null)
             attempt = await sender.SendMessageAsync(subscriber, delivery, cancellation);

@@ -44,7 +44,10 @@ public interface ISubscriberStore
     /// <summary>Changes a delivery as it is now; null if there is none.</summary>
     Task<Delivery?> ChangeDeliveryAsync(string id, Func<Delivery, Delivery> change, CancellationToken cancellation);
 
-    /// <summary>Deliveries to a subscriber, newest first.</summary>
+    /// <summary>Deliveries whose id begins with a prefix, markers included.</summary>
+    Task<IReadOnlyList<Delivery>> ListDeliveriesByPrefixAsync(string prefix, CancellationToken cancellation);
+
+    /// <summary>Deliveries to a subscriber, newest first, without markers (<see cref="Delivery.Body"/>).</summary>
     Task<IReadOnlyList<Delivery>> ListDeliveriesAsync(string subscriber, int limit, CancellationToken cancellation);
 
     /// <summary>Removes webhooks' messages that are older and not due.</summary>

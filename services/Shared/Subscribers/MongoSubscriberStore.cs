@@ -129,6 +129,17 @@ public sealed class MongoSubscriberStore(IMongoDatabase database) : ISubscriberS
         return [.. claimed];
     }
 
+    public async Task<IReadOnlyList<Delivery>> ListDeliveriesByPrefixAsync(
+        string prefix,
+        CancellationToken cancellation
+    ) =>
+        await deliveries
+            .Find(
+                Builders<Delivery>.Filter.Gte(delivery => delivery.Id, prefix)
+                    & Builders<Delivery>.Filter.Lt(delivery => delivery.Id, prefix + "~")
+            )
+            .ToListAsync(cancellation);
+
     public Task<Delivery?> ChangeDeliveryAsync(
         string id,
         Func<Delivery, Delivery> change,
@@ -147,7 +158,7 @@ public sealed class MongoSubscriberStore(IMongoDatabase database) : ISubscriberS
         CancellationToken cancellation
     ) =>
         await deliveries
-            .Find(delivery => delivery.SubscriberId == subscriber)
+            .Find(delivery => delivery.SubscriberId == subscriber && (delivery.Type == null || delivery.Body != null))
             .SortByDescending(delivery => delivery.Created)
             .ThenBy(delivery => delivery.Id)
             .Limit(limit)

@@ -121,6 +121,17 @@ public sealed class SqliteSubscriberStore(SqliteDatabase sqlite) : ISubscriberSt
         );
     }
 
+    public Task<IReadOnlyList<Delivery>> ListDeliveriesByPrefixAsync(string prefix, CancellationToken cancellation) =>
+        Task.FromResult<IReadOnlyList<Delivery>>(
+            sqlite.Read(connection =>
+                connection.Query(
+                    row => row.GetDocument<Delivery>(0),
+                    "SELECT json FROM deliveries WHERE id >= $prefix AND id < $prefix || '~'",
+                    ("$prefix", prefix)
+                )
+            )
+        );
+
     public Task<Delivery?> ChangeDeliveryAsync(
         string id,
         Func<Delivery, Delivery> change,
@@ -147,7 +158,9 @@ public sealed class SqliteSubscriberStore(SqliteDatabase sqlite) : ISubscriberSt
             sqlite.Read(connection =>
                 connection.Query(
                     row => row.GetDocument<Delivery>(0),
-                    "SELECT json FROM deliveries WHERE subscriber = $id ORDER BY created DESC, id LIMIT $limit",
+                    "SELECT json FROM deliveries WHERE subscriber = $id "
+                        + "AND (json ->> 'type' IS NULL OR json ->> 'body' IS NOT NULL) "
+                        + "ORDER BY created DESC, id LIMIT $limit",
                     ("$id", subscriber),
                     ("$limit", limit)
                 )

@@ -40,7 +40,7 @@ public sealed record Subscriber
     /// <summary>Name of a webhook, for operators.</summary>
     public string? Label { get; init; }
 
-    /// <summary>Types of messages that a webhook gets; null for all.</summary>
+    /// <summary>Types of messages that a webhook gets; null for those of articles.</summary>
     public IReadOnlyList<string>? Types { get; init; }
 
     /// <summary>Whether a webhook answered 410, so that it gets nothing until an operator resumes it.</summary>

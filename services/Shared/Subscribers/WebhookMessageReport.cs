@@ -16,6 +16,9 @@ internal sealed record WebhookMessageReport
     /// <summary>Time of the next attempt.</summary>
     public DateTimeOffset? NextAttempt { get; init; }
 
+    /// <summary>Whether a later version or a withdrawal has cancelled it.</summary>
+    public bool IsSuperseded { get; init; }
+
     /// <summary>The last attempts, oldest first.</summary>
     public required IReadOnlyList<DeliveryAttempt> Attempts { get; init; }
 
@@ -27,6 +30,7 @@ internal sealed record WebhookMessageReport
             Created = delivery.Created,
             Accepted = delivery.Accepted,
             NextAttempt = delivery.Due,
+            IsSuperseded = delivery is { IsSuperseded: true, Accepted: null },
             Attempts = delivery.Log,
         };
 }

@@ -9,6 +9,6 @@ internal sealed record WebhookSettings
     /// <summary>Name for operators.</summary>
     public string? Label { get; init; }
 
-    /// <summary>Types of messages; all if left out.</summary>
+    /// <summary>Types of messages; those of articles if left out.</summary>
     public IReadOnlyList<string>? Types { get; init; }
 }

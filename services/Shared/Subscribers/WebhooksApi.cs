@@ -9,7 +9,6 @@ namespace Broadsheet.Subscribers;
 public static class WebhooksApi
 {
     private const int MaxMessages = 200;
-    private const int MaxReplayed = 10_000;
     private const int MaxLabel = 100;
 
     public static void MapWebhooks(this RouteGroupBuilder api)
@@ -109,22 +108,10 @@ public static class WebhooksApi
             return replay.Problem.ToHttpResult();
         if (await FindAsync(id, store, cancellation) is null)
             return Missing();
-        var now = time.Now();
-        var since = replay.Value.Since ?? now - DeliveryRetries.LongestForWebhook;
         await store.ChangeAsync(id, webhook => webhook with { IsPaused = false }, cancellation);
-        var messages = (await store.ListDeliveriesAsync(id, MaxReplayed, cancellation))
-            .Where(message => message.Created >= since && (replay.Value.All || message.Accepted is null))
-            .ToList();
-        await Task.WhenAll(
-            messages.Select(message =>
-                store.ChangeDeliveryAsync(
-                    message.Id,
-                    stored => stored with { Created = now, Due = now, Attempts = 0, Accepted = null },
-                    cancellation
-                )
-            )
+        return TypedResults.Ok(
+            new ReplayReport(await new WebhookOrder(store, time).ReplayAsync(id, replay.Value, cancellation))
         );
-        return TypedResults.Ok(new ReplayReport(messages.Count));
     }
 
     private static async Task<Subscriber?> FindAsync(
