@@ -106,18 +106,21 @@ internal sealed class HtmlBlockWriter
     private readonly StringBuilder body = new();
     private readonly HtmlInlineWriter inline;
     private readonly HtmlStructure structure;
+    private readonly bool isForId;
     private bool isInAside;
 
-    private HtmlBlockWriter(IElement root, Uri? page)
+    private HtmlBlockWriter(IElement root, Uri? page, bool isForId)
     {
+        this.isForId = isForId;
         structure = new HtmlStructure(root);
-        inline = new HtmlInlineWriter(page, structure);
+        inline = new HtmlInlineWriter(page, structure, isForId);
         inline.FindNotes(root);
     }
 
-    public static string Write(IElement root, Uri? page)
+    /// <summary>Writes a body for readers, or the one of <see cref="CleanBody.ForId"/>.</summary>
+    public static string Write(IElement root, Uri? page, bool isForId = false)
     {
-        var writer = new HtmlBlockWriter(root, page);
+        var writer = new HtmlBlockWriter(root, page, isForId);
         writer.WriteContent(root, compact: false);
         return writer.body.ToString().Trim();
     }
@@ -294,16 +297,28 @@ internal sealed class HtmlBlockWriter
 
     private void WritePreformattedText(IElement element)
     {
-        var lines = element
-            .GetDescendants()
-            .Select(node =>
-                node is IText words ? words.Data
-                : node.NodeName is "BR" or "DIV" or "P" ? "\n"
-                : ""
-            );
-        var text = PlainText.Clean(string.Concat(lines)).Trim('\n', '\r');
+        var lines = new StringBuilder();
+        Append(element);
+        var text = PlainText.Clean(lines.ToString()).Trim('\n', '\r');
         if (!string.IsNullOrWhiteSpace(text))
             body.Append("<pre>").Append(HtmlCleaner.Escape(text)).Append("</pre>\n");
+
+        void Append(INode parent)
+        {
+            foreach (var node in parent.ChildNodes)
+            {
+                var isBlock = !isForId && HtmlStructure.IsBlock(node);
+                if (node is IText words)
+                    lines.Append(words.Data);
+                else if (node.NodeName is "BR" || (isForId && node.NodeName is "DIV" or "P") || (isBlock && IsInLine()))
+                    lines.Append('\n');
+                Append(node);
+                if (isBlock && IsInLine())
+                    lines.Append('\n');
+            }
+        }
+
+        bool IsInLine() => lines.Length > 0 && lines[^1] != '\n';
     }
 
     // A rule separates texts, so there is none before the first text and never two in a row.

@@ -151,7 +151,8 @@ public static partial class HtmlCleaner
     /// <summary>The cleaned body, which may be empty, or a problem if it is too long or nested too deep.</summary>
     /// <param name="html">HTML, or plain text, whose lines or blocks become paragraphs.</param>
     /// <param name="page">Base of relative addresses.</param>
-    public static Result<CleanBody> Clean(string? html, Uri? page)
+    /// <param name="needsId">Whether <see cref="CleanBody.ForId"/> is needed.</param>
+    public static Result<CleanBody> Clean(string? html, Uri? page, bool needsId = false)
     {
         if (string.IsNullOrWhiteSpace(html))
             return new CleanBody("", null);
@@ -175,6 +176,12 @@ public static partial class HtmlCleaner
                 $"The body has {written.Length:N0} characters; send at most {MaxLength:N0}, or several articles.",
                 413
             );
+        var forId = needsId ? HtmlBlockWriter.Write(tree.Value.Body!, page, isForId: true) : written;
+        return Sanitize(written) with { ForId = forId == written ? null : Sanitize(forId) };
+    }
+
+    private static CleanBody Sanitize(string written)
+    {
         using var clean = Sanitizer.SanitizeDom(written);
         return new CleanBody(
             HtmlSerializer.GetInnerHtml(clean.Body!, Sanitizer.OutputFormatter),

@@ -10,7 +10,7 @@ namespace Broadsheet.Formats.Html;
 /// <summary>
 /// Rewrites the content of a paragraph: text, links, pictures and emphasis, with the allowed attributes only.
 /// </summary>
-internal sealed partial class HtmlInlineWriter(Uri? page, HtmlStructure structure)
+internal sealed partial class HtmlInlineWriter(Uri? page, HtmlStructure structure, bool isForId)
 {
     private static readonly Dictionary<string, string> InlineTags = new()
     {
@@ -109,9 +109,12 @@ internal sealed partial class HtmlInlineWriter(Uri? page, HtmlStructure structur
         foreach (var child in parent.ChildNodes)
         {
             ReadingBudget.CountStep();
-            if (child is IElement element && HtmlBlockWriter.BlockTags.Contains(element.NodeName))
+            var isBlock = isForId ? HtmlBlockWriter.BlockTags.Contains(child.NodeName) : HtmlStructure.IsBlock(child);
+            if (isBlock)
                 WriteSpace(into);
             WriteNode(child, into);
+            if (isBlock && !isForId)
+                WriteSpace(into);
         }
     }
 
@@ -246,17 +249,26 @@ internal sealed partial class HtmlInlineWriter(Uri? page, HtmlStructure structur
         // A deleted word and its replacement need a space between them.
         else if (name is "s" or "del" or "ins" && EndsWithRevision(into))
             into.Append(' ');
-        var content = new StringBuilder();
-        if (into.Length == 0 || into[^1] == ' ')
-            content.Append(' ');
+        var isAfterSpace = into.Length == 0 || into[^1] == ' ';
+        // A placeholder stands for the text before the element, because a space at the start of a run is dropped.
+        var content = new StringBuilder(
+            !isForId ? "_"
+            : isAfterSpace ? " "
+            : ""
+        );
         var before = content.Length;
         (var wasInLink, isInLink) = (isInLink, isInLink || name == "a");
         WriteChildren(element, content);
         isInLink = wasInLink;
         var inner = content.ToString(before, content.Length - before);
+        if (!isForId && inner.StartsWith(' '))
+        {
+            WriteSpace(into);
+            inner = inner[1..];
+        }
         if (string.IsNullOrWhiteSpace(inner) || inner == "<br>")
         {
-            into.Append(inner.Length > 0 && before == 0 ? inner : "");
+            into.Append(!isAfterSpace || (inner == "<br>" && !isForId) ? inner : "");
             return;
         }
         into.Append('<')

@@ -41,6 +41,10 @@ internal sealed partial class HtmlStructure
         && element.GetAttribute("style") is { Length: < 1_000 } style
         && style.Replace(" ", "").Contains("display:block", StringComparison.OrdinalIgnoreCase);
 
+    /// <summary>Whether a node has lines of its own, which separate its words from those around it.</summary>
+    public static bool IsBlock(INode node) =>
+        node is IElement element && (HtmlBlockWriter.BlockTags.Contains(element.NodeName) || IsShownAsBlock(element));
+
     /// <summary>Whether blog software put an element into its feeds for readers to share or subscribe.</summary>
     public static bool IsWidget(IElement element) => HasClass(element, Widget());
 

@@ -49,7 +49,8 @@ public static class ArticleNormalizer
         if (headline?.Length > MaxHeadline)
             return TooLong(headline);
 
-        var cleaned = HtmlCleaner.Clean(draft.Body, draft.BodyBase ?? address ?? defaults.Address);
+        var hasTextId = string.IsNullOrWhiteSpace(draft.Guid) && address is null;
+        var cleaned = HtmlCleaner.Clean(draft.Body, draft.BodyBase ?? address ?? defaults.Address, hasTextId);
         if (!cleaned.Ok)
             return cleaned.Problem;
         var body = WithoutHeadline(cleaned.Value.Html, headline);
@@ -74,14 +75,17 @@ public static class ArticleNormalizer
 
         if (ValidateStrictly(draft, defaults, now) is { } refused)
             return refused;
-        var text = (body == cleaned.Value.Html ? cleaned.Value.Text : HtmlCleaner.ExtractText(body))
-            ?? standfirst
-            ?? "";
+        var text = GetText(cleaned.Value, body) ?? standfirst ?? "";
+        var idText = cleaned.Value.ForId is { } forId
+            ? GetText(forId, PictureSizes.Merge(WithoutHeadline(forId.Html, headline), pictures).Body)
+                ?? standfirst
+                ?? ""
+            : text;
         var first = KeepIfPlausible(draft.FirstPublished, now) ?? KeepIfPlausible(draft.Updated, now) ?? now;
         var updated = KeepIfPlausible(draft.Updated, now) ?? first;
         return new Article
         {
-            Id = ArticleIdentity.GetId(defaults.Key, draft.Guid, address, headline ?? "", text),
+            Id = ArticleIdentity.GetId(defaults.Key, draft.Guid, address, headline ?? "", idText),
             Names = ArticleIdentity.GetNames(draft.Guid, address),
             Status = draft.Status,
             Language = LanguageTags.ToCanonical(draft.Language)
@@ -176,6 +180,9 @@ public static class ArticleNormalizer
                 .Take(MaxSections * ListedForEachKept)
                 .Select(name => name.Length > MaxSectionText ? name[..MaxSectionText] : name),
         ];
+
+    private static string? GetText(CleanBody cleaned, string body) =>
+        body == cleaned.Html ? cleaned.Text : HtmlCleaner.ExtractText(body);
 
     // Some sources repeat the headline at the beginning of the text.
     private static string WithoutHeadline(string body, string? headline) =>
