@@ -4,9 +4,12 @@ using Broadsheet.Contracts;
 using Broadsheet.Formats;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Text;
+using Broadsheet.Site;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Access;
 
@@ -131,7 +134,8 @@ public static class RequestBody
         where T : class
     {
         var bytes = await ReadBytesAsync(request);
-        return bytes.Ok ? JsonInput.Parse<T>(bytes.Value) : bytes.Problem;
+        var site = request.HttpContext.RequestServices.GetRequiredService<IOptions<SiteOptions>>().Value;
+        return bytes.Ok ? JsonInput.Parse<T>(bytes.Value, site.FindZone()) : bytes.Problem;
     }
 
     /// <summary>Reads the body as JSON. An empty body counts as an empty object.</summary>
@@ -143,5 +147,5 @@ public static class RequestBody
 
     /// <summary>The problem as an HTTP response (RFC 9457).</summary>
     public static Microsoft.AspNetCore.Http.HttpResults.ProblemHttpResult ToHttpResult(this Problem problem) =>
-        TypedResults.Problem(problem.Detail, statusCode: problem.Status);
+        TypedResults.Problem(problem.Detail, statusCode: problem.Status, extensions: problem.Extensions);
 }

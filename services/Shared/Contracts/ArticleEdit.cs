@@ -17,4 +17,13 @@ public sealed record ArticleEdit
 
     /// <summary>Time for the change; null for at once.</summary>
     public DateTimeOffset? Time { get; init; }
+
+    /// <summary>
+    /// The fields that the change sets, even to their present value: an earlier plan may change them first. Null from
+    /// an earlier release, for all that differ.
+    /// </summary>
+    public IReadOnlyList<string>? Fields { get; init; }
+
+    /// <summary>Whether the client sent a whole article, so that fields may be cleared by omission.</summary>
+    public bool IsWhole { get; init; }
 }

@@ -26,4 +26,7 @@ public sealed record ArticleNote
     /// with <see cref="ShowChanges"/>.
     /// </summary>
     public string? Changes { get; init; }
+
+    /// <summary>Whether both say the same. A note that is sent again is not a new one.</summary>
+    public bool IsSameAs(ArticleNote other) => Kind == other.Kind && Text == other.Text;
 }

@@ -29,4 +29,22 @@ public sealed record ArticleState
 
     /// <summary>Whether readers ever got a version. If not, no event has told any service of the article.</summary>
     public bool WasPublic { get; init; } = true;
+
+    /// <summary>Number of the planned changes that were stopped and need the desk.</summary>
+    public int StoppedPlans { get; init; }
+
+    /// <summary>Whether its source has killed or withheld the article, or it has expired.</summary>
+    public bool IsWithdrawnBySource { get; init; }
+
+    /// <summary>Id of the plan that the request has made.</summary>
+    public string? Plan { get; init; }
+
+    /// <summary>Fields that the request's whole article left out, and which it empties.</summary>
+    public IReadOnlyList<string>? Cleared { get; init; }
+
+    /// <summary>Fields of the request that an article does not have; the first 20.</summary>
+    public IReadOnlyList<string>? Ignored { get; init; }
+
+    /// <summary>Effects of the request that its sender may not expect.</summary>
+    public string? Notice { get; init; }
 }

@@ -21,4 +21,7 @@ public sealed record Problem(string Detail, int Status = 400)
 
     /// <summary>Time for which that server asks for no further requests.</summary>
     public TimeSpan? RetryAfter { get; init; }
+
+    /// <summary>Further fields of the response, for programs (RFC 9457, section 3.2).</summary>
+    public IReadOnlyDictionary<string, object?>? Extensions { get; init; }
 }

@@ -59,6 +59,9 @@ public static class IntakeRegistration
         builder.Services.AddSingleton<KilledArticleFinder>();
         builder.Services.AddSingleton<MediaClient>();
         builder.Services.AddSingleton<StorageClient>();
+        builder.Services.AddSingleton<PendingWrites>();
+        builder.Services.AddSingleton<ArticlePreviewer>();
+        builder.Services.AddSingleton<ArticleEditSender>();
         builder.Services.AddSingleton<LivePostSender>();
         builder.Services.AddSingleton<PictureImporter>();
         builder.Services.AddSingleton<CaptionImporter>();

@@ -16,9 +16,12 @@ internal sealed partial class AnnouncementSweep(
 ) : BackgroundService
 {
     private const int BatchSize = 200;
+    private const int MaxUpgradesAtStart = 10_000;
 
     // Between batches, and before the first one after a start: its changes may be overdue.
     private static readonly TimeSpan MinPause = TimeSpan.FromMilliseconds(50);
+
+    private bool hasUpgraded;
 
     protected override async Task ExecuteAsync(CancellationToken stopping)
     {
@@ -46,6 +49,19 @@ internal sealed partial class AnnouncementSweep(
 
     internal async Task SweepAsync(CancellationToken stopping)
     {
+        // An earlier release may have hidden a public article behind a correction under embargo.
+        if (!hasUpgraded)
+            foreach (
+                var held in await store.FindUnannouncedAsync(
+                    DateTimeOffset.UnixEpoch,
+                    DateTimeOffset.MaxValue,
+                    MaxUpgradesAtStart,
+                    stopping
+                )
+            )
+                await editor.UpgradeAsync(held, stopping);
+        hasUpgraded = true;
+
         foreach (var due in await store.FindDueAsync(time.Now(), BatchSize, stopping))
             await editor.ApplyDueAsync(due, stopping);
         var unannounced = await store.FindUnannouncedAsync(
@@ -58,7 +74,7 @@ internal sealed partial class AnnouncementSweep(
         {
             using var timeout = CancellationTokenSource.CreateLinkedTokenSource(stopping);
             timeout.CancelAfter(TimeSpan.FromSeconds(10));
-            await announcer.AnnounceAsync(stored, timeout.Token);
+            await announcer.AnnounceAsync(await editor.UpgradeAsync(stored, timeout.Token), timeout.Token);
         }
         if (unannounced.Count > 0)
             Log.Repeated(logger, unannounced.Count);

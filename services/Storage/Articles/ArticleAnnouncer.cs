@@ -7,7 +7,7 @@ using MassTransit;
 namespace Broadsheet.Storage.Articles;
 
 /// <summary>Publishes new versions on the bus and marks them as announced.</summary>
-internal sealed class ArticleAnnouncer(IArticleStore store, IBus bus, TimeProvider time)
+internal sealed class ArticleAnnouncer(IArticleStore store, IBus bus)
 {
     private readonly RequestBatcher<ArticlePublished> publishedBatcher = new(
         (events, cancellation) =>
@@ -24,25 +24,27 @@ internal sealed class ArticleAnnouncer(IArticleStore store, IBus bus, TimeProvid
     /// </summary>
     public async Task AnnounceAsync(StoredArticle stored, CancellationToken cancellation)
     {
-        var now = time.Now();
-        if (stored.Announced || stored.IsHeld(now))
+        if (stored.Announced || stored is { WasPublic: false, Article.Status: ArticleStatus.Published })
             return;
-        // Export readers follow the time of storing. So an article counts as stored when its embargo ended.
-        if (stored.Article.Status == ArticleStatus.Published && stored.StoredAt < stored.Article.Embargo)
+        // Nobody has the article, so nobody may learn of it by its withdrawal.
+        if (!stored.WasPublic)
         {
-            var lifted = stored with { StoredAt = now, Revision = stored.Revision + 1 };
-            if (!await store.SaveAsync(lifted, stored, cancellation))
-                return;
-            stored = lifted;
+            await store.MarkAnnouncedAsync(stored.Id, stored.Article.Version, cancellation);
+            return;
         }
         if (stored.Article.Status == ArticleStatus.Withdrawn)
             await withdrawnBatcher.SubmitAsync(
-                new ArticleWithdrawn { Article = stored.Article, StoredAt = stored.StoredAt },
+                new ArticleWithdrawn { Article = stored.ToPublic(), StoredAt = stored.StoredAt },
                 cancellation
             );
         else
             await publishedBatcher.SubmitAsync(
-                new ArticlePublished { Article = stored.Article, StoredAt = stored.StoredAt },
+                new ArticlePublished
+                {
+                    Article = stored.Article,
+                    StoredAt = stored.StoredAt,
+                    FirstPublicVersion = stored.FirstPublicVersion,
+                },
                 cancellation
             );
         await store.MarkAnnouncedAsync(stored.Id, stored.Article.Version, cancellation);

@@ -3,8 +3,6 @@ using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
-using DiffPlex;
-using DiffPlex.Chunkers;
 
 namespace Broadsheet.Storage.Articles;
 
@@ -20,11 +18,13 @@ internal sealed partial record ArticleDifference(
     IReadOnlyList<MemberChange> Members
 )
 {
-    private static readonly string[] TextMembers = ["headline", "standfirst", "body"];
+    /// <summary>Whether a long rewritten passage is shown as removed and added as a whole.</summary>
+    public bool IsCoarse { get; init; }
 
     /// <summary>Compares two versions.</summary>
-    public static ArticleDifference Compare(Article from, Article to)
+    public static ArticleDifference Compare(Article from, Article to, CancellationToken cancellation = default)
     {
+        var comparer = new TextComparer(cancellation);
         var (before, after) = (
             JsonSerializer.SerializeToNode(from, JsonDefaults.Options)!,
             JsonSerializer.SerializeToNode(to, JsonDefaults.Options)!
@@ -32,41 +32,39 @@ internal sealed partial record ArticleDifference(
         return new(
             from.Version,
             to.Version,
-            CompareText(ToText(from), ToText(to)),
+            comparer.Compare(ToText(from), ToText(to)),
             [
                 .. ArticleMerge
                     .FindChanges(from, to)
-                    .Except(TextMembers)
+                    .Except(ArticleMerge.TextFields)
                     .Select(member => new MemberChange(
                         member,
                         before[member]?.DeepClone(),
                         after[member]?.DeepClone()
                     )),
+                .. CompareLinks(from, to),
             ]
-        );
+        )
+        {
+            IsCoarse = comparer.IsCoarse,
+        };
+    }
+
+    /// <summary>The paragraphs in which words differ, as HTML for readers; null if there are none.</summary>
+    public static string? ShowChangedParagraphs(Article from, Article to)
+    {
+        var text = new TextComparer(CancellationToken.None).Compare(ToText(from), ToText(to));
+        var changed = WriteParagraphs(text)
+            .Where(paragraph => paragraph.Contains('<', StringComparison.Ordinal))
+            .ToList();
+        return changed.Count == 0 ? null : $"<p>{string.Join("</p><p>", changed)}</p>";
     }
 
     /// <summary>The difference as a fragment of HTML with <c>del</c> and <c>ins</c>.</summary>
     public string ToHtml()
     {
         var html = new StringBuilder("<div class=\"diff\"><p>");
-        foreach (var change in Text)
-        {
-            var words = WebUtility.HtmlEncode(change.Text).Replace("\n", "</p><p>", StringComparison.Ordinal);
-            var element = change.Kind switch
-            {
-                "removed" => "del",
-                "added" => "ins",
-                _ => null,
-            };
-            // An element must not span paragraphs.
-            html.Append(
-                element is null
-                    ? words
-                    : $"<{element}>{words.Replace("</p><p>", $"</{element}></p><p><{element}>", StringComparison.Ordinal)}</{element}>"
-            );
-        }
-        html.Append("</p>");
+        html.AppendJoin("</p><p>", WriteParagraphs(Text)).Append("</p>");
         if (Members.Count > 0)
         {
             html.Append("<table>");
@@ -83,26 +81,41 @@ internal sealed partial record ArticleDifference(
         return html.Append("</div>").ToString();
     }
 
-    private static List<TextChange> CompareText(string from, string to)
-    {
-        var diff = Differ.Instance.CreateDiffs(from, to, false, false, new DelimiterChunker([' ', '\n']));
-        var (changes, position) = (new List<TextChange>(), 0);
-        foreach (var block in diff.DiffBlocks)
-        {
-            Add("same", diff.PiecesOld, position, block.DeleteStartA - position);
-            Add("removed", diff.PiecesOld, block.DeleteStartA, block.DeleteCountA);
-            Add("added", diff.PiecesNew, block.InsertStartB, block.InsertCountB);
-            position = block.DeleteStartA + block.DeleteCountA;
-        }
-        Add("same", diff.PiecesOld, position, diff.PiecesOld.Count - position);
-        return changes;
+    // An element must not span paragraphs, so each line of a run gets its own.
+    private static string[] WriteParagraphs(IEnumerable<TextChange> text) =>
+        string.Concat(
+                text.Select(change =>
+                    string.Join(
+                        '\n',
+                        WebUtility
+                            .HtmlEncode(change.Text)
+                            .Split('\n')
+                            .Select(line =>
+                                line.Length == 0 || change.Kind == "same" ? line
+                                : change.Kind == "added" ? $"<ins>{line}</ins>"
+                                : $"<del>{line}</del>"
+                            )
+                    )
+                )
+            )
+            .Split('\n');
 
-        void Add(string kind, IReadOnlyList<string> pieces, int start, int count)
-        {
-            if (count > 0)
-                changes.Add(new(kind, string.Concat(pieces.Skip(start).Take(count))));
-        }
+    private static IEnumerable<MemberChange> CompareLinks(Article from, Article to)
+    {
+        var (before, after) = (FindLinks(from), FindLinks(to));
+        if (!before.SequenceEqual(after))
+            yield return new("links", JsonSerializer.SerializeToNode(before), JsonSerializer.SerializeToNode(after));
     }
+
+    // The cleaner writes the URL of a link or picture as its first attribute.
+    private static List<string> FindLinks(Article article) =>
+        [
+            .. Tag()
+                .Matches(article.Body)
+                .Select(tag => tag.Value.Split('"'))
+                .Where(parts => parts[0] is "<a href=" or "<img src=")
+                .Select(parts => WebUtility.HtmlDecode(parts[1])),
+        ];
 
     // A line for each block, as readers see it.
     private static string ToText(Article article) =>

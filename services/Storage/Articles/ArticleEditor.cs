@@ -7,74 +7,125 @@ using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Storage.Articles;
 
-/// <summary>Makes changes that the desk orders or that are due, and announces the new versions.</summary>
-internal sealed class ArticleEditor(
+/// <summary>Executes commands: reads the article, has the change decided, stores and announces it.</summary>
+internal sealed partial class ArticleEditor(
     IArticleStore store,
     ArticleAnnouncer announcer,
     IBus bus,
     IOptions<SiteOptions> site,
-    TimeProvider time
+    TimeProvider time,
+    ILogger<ArticleEditor> logger
 )
 {
-    /// <summary>
-    /// Makes a change. If another writer is first, <paramref name="decide"/> is asked again about the newer article.
-    /// </summary>
-    public async Task<Result<StoredArticle>> ChangeAsync(
+    // Well below the time for which Ingestion waits for the response.
+    private static readonly TimeSpan AnnounceTimeout = TimeSpan.FromSeconds(5);
+
+    /// <summary>The article with this id or copy, migrated if need be; null if there is none.</summary>
+    public async Task<StoredArticle?> FindAsync(string id, CancellationToken cancellation) =>
+        await store.FindAsync(id, cancellation) is { } stored ? await UpgradeAsync(stored, cancellation) : null;
+
+    /// <summary>Migrates an article of an earlier release. The sweep announces a version that this makes.</summary>
+    public async ValueTask<StoredArticle> UpgradeAsync(StoredArticle stored, CancellationToken cancellation)
+    {
+        while (ArticleUpgrade.IsNeeded(stored))
+        {
+            var versions = await store.FindVersionsAsync(stored.Id, cancellation);
+            stored = await SaveAsync(Decide(stored, new ArticleCommand.Upgrade(versions)).Value!, stored, cancellation)
+                ?? versions[^1];
+        }
+        return stored;
+    }
+
+    /// <summary>Decides a command now, and stores nothing.</summary>
+    public Result<StoredArticle> Decide(StoredArticle? current, ArticleCommand command) =>
+        ArticleDecision.Decide(current, command, site.Value, time.Now());
+
+    /// <summary>Executes a command. If another writer is first, it is decided again on the newer article.</summary>
+    public async Task<Result<Transition>> ExecuteAsync(
         string id,
-        Func<StoredArticle, SiteOptions, DateTimeOffset, Result<StoredArticle>> decide,
+        ArticleCommand command,
         CancellationToken cancellation
     )
     {
         while (true)
         {
-            if (await store.FindAsync(id, cancellation) is not { } current)
-                return new Problem($"There is no article {id}.", StatusCodes.Status404NotFound);
-            var decision = decide(current, site.Value, time.Now());
-            if (!decision.Ok || ReferenceEquals(decision.Value, current))
-                return decision;
-            if (await SaveAsync(decision.Value, current, cancellation) is { } saved)
-                return saved;
+            var current = await FindAsync(id, cancellation);
+            var decision = Decide(current, command);
+            if (!decision.Ok)
+                return decision.Problem;
+            if (ReferenceEquals(decision.Value, current))
+                return new Transition(current, current);
+            if (await SaveAsync(decision.Value, current, cancellation) is not { } saved)
+                continue;
+            if (!saved.Announced)
+                await AnnounceAsync(saved, cancellation);
+            return new Transition(current!, saved);
         }
     }
 
     /// <summary>Makes all changes of an article whose time has come.</summary>
-    public async Task ApplyDueAsync(StoredArticle current, CancellationToken cancellation)
+    public async Task ApplyDueAsync(StoredArticle stored, CancellationToken cancellation)
     {
-        while (ArticleSchedule.ApplyDue(current, site.Value, time.Now()) is { } next)
-        {
-            await SaveAsync(next, current, cancellation);
-            // Announcing writes too, and another process may have made the change.
-            if (await store.FindAsync(current.Id, cancellation) is not { } latest)
-                return;
-            current = latest;
-        }
+        while (
+            stored.Due <= time.Now().ToUnixTimeMilliseconds()
+            && (await ExecuteAsync(stored.Id, new ArticleCommand.ApplyDue(), cancellation)).Value is var (before, after)
+            && !ReferenceEquals(before, after)
+        )
+            stored = after;
     }
 
-    private async Task<StoredArticle?> SaveAsync(
+    /// <summary>Stores a decision, unannounced. Returns null if another writer was first.</summary>
+    public async Task<StoredArticle?> SaveAsync(
         StoredArticle next,
-        StoredArticle current,
+        StoredArticle? current,
         CancellationToken cancellation
     )
     {
-        if (next.Article.Body != current.Article.Body)
+        if (next.Article.Body != current?.Article.Body && (current is not null || next.Bands.Count == 0))
             next = next with { Bands = TextSignature.FromArticle(next.Article).GetBands() };
         if (!await store.SaveAsync(next, current, cancellation))
             return null;
-        if (next.Article.Version == current.Article.Version)
-            return next;
-        await announcer.AnnounceAsync(next, cancellation);
-        // No acceptance waits for this receipt, hence the empty id; it tells Ingestion the new version and address.
-        await bus.PublishCancellableAsync(
-            new ArticleStored
-            {
-                ReceiptId = Guid.Empty,
-                ArticleId = next.Id,
-                Version = next.Article.Version,
-                Path = next.Article.Path!,
-                StoredAt = next.StoredAt,
-            },
-            cancellation
-        );
+        foreach (var plan in current is null ? [] : ChangeEffects.FindStoppedPlans(current, next))
+            Log.PlanStopped(logger, plan.Id, next.Id, plan.Problem);
+        if (current is { IsKeptByDesk: true, StatusBeforeOrder: null } && next.StatusBeforeOrder is not null)
+            Log.WithdrawnBySource(logger, next.Id);
         return next;
+    }
+
+    // The change is stored, so its sender must not be told of a failure. The sweep repeats the announcement.
+    private async Task AnnounceAsync(StoredArticle saved, CancellationToken cancellation)
+    {
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        timeout.CancelAfter(AnnounceTimeout);
+        try
+        {
+            await announcer.AnnounceAsync(saved, timeout.Token);
+            await bus.PublishCancellableAsync(saved.ToReceipt(), timeout.Token);
+        }
+        catch (Exception exception) when (!cancellation.IsCancellationRequested)
+        {
+            Log.NotAnnounced(logger, saved.Id, exception.Message);
+        }
+    }
+
+    /// <summary>An article before and after a command.</summary>
+    public sealed record Transition(StoredArticle Before, StoredArticle After);
+
+    private static partial class Log
+    {
+        [LoggerMessage(Level = LogLevel.Warning, Message = "Stopped plan {Plan} of article {Id}: {Reason}")]
+        public static partial void PlanStopped(ILogger logger, string plan, string id, string? reason);
+
+        [LoggerMessage(
+            Level = LogLevel.Warning,
+            Message = "Withdrew article {Id}, which the desk had edited, by order of its source"
+        )]
+        public static partial void WithdrawnBySource(ILogger logger, string id);
+
+        [LoggerMessage(
+            Level = LogLevel.Warning,
+            Message = "Stored article {Id} but could not announce it ({Reason}); trying again"
+        )]
+        public static partial void NotAnnounced(ILogger logger, string id, string reason);
     }
 }

@@ -1,5 +1,5 @@
+using System.Globalization;
 using Broadsheet.Contracts;
-using Broadsheet.Site;
 using Broadsheet.Storage.Copies;
 
 namespace Broadsheet.Storage.Articles;
@@ -7,64 +7,67 @@ namespace Broadsheet.Storage.Articles;
 /// <summary>Decides how a change by the desk changes a stored article.</summary>
 internal static class ArticleEdits
 {
-    /// <summary>
-    /// The article after the edit; the same object if nothing differs. Status 412: a newer version exists. Status 409:
-    /// the article is killed.
-    /// </summary>
-    public static Result<StoredArticle> Apply(
-        StoredArticle current,
-        ArticleEdit edit,
-        SiteOptions site,
-        DateTimeOffset now
-    )
+    /// <summary>The article after the edit, or with a plan for it; the same object if nothing differs.</summary>
+    public static Result<StoredArticle> Apply(StoredArticle current, ArticleEdit edit, DateTimeOffset now)
     {
-        if (current.Article.Version != edit.Version)
-            return new Problem(
-                $"The article is at version {current.Article.Version} now, made by {current.ChangedBy ?? "the site itself"}; "
-                    + $"the change was made to version {edit.Version}. Read the article again and repeat the change.",
-                412
-            );
-        if (current.Article.Kill is not null)
-            return new Problem("The article is killed. Revive it first: POST /api/articles/{id}/revive.", 409);
-        var next = ArticleVersioning.UpdateAddress(
-            LocalPictures.CarryOver(edit.Article, current.Article) with
-            {
-                Id = current.Id,
-                Version = current.Article.Version,
-                Pin = current.Article.Pin,
-                PinnedUntil = current.Article.PinnedUntil,
-                Kill = null,
-                Names = [],
-                AlsoFrom = current.Article.AlsoFrom,
-                AlsoAs = current.Article.AlsoAs,
-                Updated = now > current.Article.Updated ? now : current.Article.Updated,
-                Notes =
-                [
-                    .. edit.Article.Notes.Select(note =>
-                        note.Version == 0 ? note with { Version = current.Article.Version + 1 } : note
-                    ),
-                ],
-            },
-            current.Article,
-            site
-        );
-        if (ArticleMerge.FindChanges(current.Article, next).Count == 0 && next.Embargo == current.Article.Embargo)
-            return current;
-        return edit.Time > now
-            ? ArticleSchedule.AddPlan(
-                current,
-                new PlannedChange
+        var named = edit.Fields ?? [.. ArticleMerge.FindChanges(current.Article, edit.Article), ArticleMerge.Embargo];
+        var embargo = named.Contains(ArticleMerge.Embargo) ? edit.Article.Embargo : current.Article.Embargo;
+        var change = new PlannedChange
+        {
+            // Every write has its own revision, so no two plans of an article share an id.
+            Id = string.Create(
+                CultureInfo.InvariantCulture,
+                $"{now.ToUnixTimeMilliseconds():x16}{current.Revision:x16}"
+            ),
+            Time = edit.Time ?? now,
+            By = edit.By,
+            Note = edit.Note,
+            From = current.Article,
+            To = edit.Article,
+            Fields = [.. named.Except([ArticleMerge.Embargo])],
+            IsDesk = true,
+        };
+        if (
+            SourceOrders.FindObjection(current, change, isExplicit: !edit.IsWhole && change.Time <= now, now) is
+            { } objection
+        )
+            return new Problem(objection, 409);
+        if (change.Time > now)
+            return embargo != current.Article.Embargo
+                    ? new Problem("embargo: an embargo has its own time. Set it by PATCH, without time.")
+                : change.Fields.Count == 0 ? new Problem("Give the fields that the plan changes, beside its time.")
+                : ArticleSchedule.AddPlan(current, change);
+        if (current.IsPublic && embargo > now)
+        {
+            if (edit.IsWhole)
+                return ArticleSchedule.PlanWholeArticle(current, edit.Article, edit.By, edit.Note, isDesk: true);
+            if (change.Fields.Count > 0)
+                return ArticleSchedule.AddPlan(current, change with { Time = embargo.Value });
+        }
+        var next = ApplyChange(current, change, now);
+        return embargo == current.Article.Embargo
+            ? next
+            : KeepByDesk(next, now).Change(next.Article with { Embargo = embargo }, edit.By, edit.Note);
+    }
+
+    /// <summary>Makes a change now: an edit, a plan that is due or a proposal that was taken.</summary>
+    public static StoredArticle ApplyChange(StoredArticle current, PlannedChange change, DateTimeOffset now)
+    {
+        var fields = change.GetFields();
+        // An article that the desk has withdrawn too must not return with its source's next usable version.
+        if (change.IsDesk && fields.Contains(ArticleMerge.Status) && current.StatusBeforeOrder is not null)
+            current = KeepByDesk(current, now) with { StatusBeforeOrder = change.To.Status };
+        var merged = ArticleMerge.Merge(current.Article, change.From, change.To, fields);
+        return ArticleComparison.HasSameContent(current.Article, merged)
+            ? current
+            : (change.IsDesk ? KeepByDesk(current, now) : current).Change(
+                merged with
                 {
-                    Id = Guid.CreateVersion7(now).ToString("N"),
-                    Time = edit.Time.Value,
-                    By = edit.By,
-                    Note = edit.Note,
-                    From = current.Article,
-                    To = next,
-                    IsDesk = true,
-                }
-            )
-            : KeepByDesk(current, now).CreateVersion(next, edit.By, edit.Note, now);
+                    Updated = now > merged.Updated ? now : merged.Updated,
+                },
+                change.By,
+                change.Note
+            );
     }
 
     /// <summary>
@@ -94,7 +97,6 @@ internal static class ArticleEdits
                             PinnedUntil = null,
                             AlsoFrom = [],
                             AlsoAs = [],
-                            Notes = [],
                         },
                         current.Newest,
                         Named: true

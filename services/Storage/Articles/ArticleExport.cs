@@ -1,7 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
 using Broadsheet.Contracts;
+using Broadsheet.Site;
 using Broadsheet.Storage.LivePosts;
+using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Storage.Articles;
 
@@ -10,6 +12,8 @@ namespace Broadsheet.Storage.Articles;
 /// since a time. Each line is one <see cref="ArticlePublished"/> as JSON, oldest first. The header <c>As-Of</c> is the
 /// time at which the export began; later articles may be missing. Pages are read by time and id, so an article that
 /// changes meanwhile is repeated and never skipped. Posts of live blogs follow at the end, with their articles.
+/// Articles that were never public are left out. With <c>redact=true</c>, for clients of the API, a withdrawn article
+/// is only a deletion mark; services need its words and posts to remove it and to show it again.
 /// </summary>
 internal static class ArticleExport
 {
@@ -19,31 +23,28 @@ internal static class ArticleExport
     private const int PostPageSize = 200;
     private static readonly byte[] LineEnd = [(byte)'\n'];
 
+    /// <summary>The response to a <c>since</c> that is no time.</summary>
+    public static IResult UnreadableSince =>
+        Results.Problem("Give since as an RFC 3339 time, for example 2026-05-03T12:00:00Z.", statusCode: 400);
+
+    /// <summary>The time that <c>since</c> names; the earliest if it is absent, null if it is no time.</summary>
+    public static DateTimeOffset? ParseSince(string? since, SiteOptions site) =>
+        string.IsNullOrEmpty(since) ? DateTimeOffset.UnixEpoch : WallTime.Parse(since, site.FindZone());
+
     public static async Task StreamArticlesAsync(
         HttpContext context,
         IArticleStore store,
         ILivePostStore posts,
+        ArticleEditor editor,
+        IOptions<SiteOptions> site,
         TimeProvider time
     )
     {
         var cancellation = context.RequestAborted;
-        var storedAfter = DateTimeOffset.UnixEpoch;
-        if (
-            context.Request.Query["since"] is [{ Length: > 0 } since]
-            && !DateTimeOffset.TryParse(
-                since,
-                CultureInfo.InvariantCulture,
-                DateTimeStyles.AssumeUniversal,
-                out storedAfter
-            )
-        )
+        var isRedacted = context.Request.Query.ContainsKey("redact");
+        if (ParseSince(context.Request.Query["since"], site.Value) is not { } storedAfter)
         {
-            await Results
-                .Problem(
-                    "Give since as an RFC 3339 time, for example 2026-05-03T12:00:00Z.",
-                    statusCode: StatusCodes.Status400BadRequest
-                )
-                .ExecuteAsync(context);
+            await UnreadableSince.ExecuteAsync(context);
             return;
         }
 
@@ -52,8 +53,7 @@ internal static class ArticleExport
         var (start, lastId) = (storedAfter, "");
         while (await store.FindStoredAfterAsync(storedAfter, lastId, PageSize, cancellation) is { Count: > 0 } page)
         {
-            // Articles under embargo are left out. They are stored again when the embargo ends and appear then.
-            foreach (var stored in page.Where(stored => !stored.IsHeld(time.Now())))
+            foreach (var stored in page)
                 await WriteLineAsync(stored, null);
             (storedAfter, lastId) = (page[^1].StoredAt, page[^1].Id);
         }
@@ -62,18 +62,23 @@ internal static class ArticleExport
         {
             var postsByArticle = page.ToLookup(stored => stored.Post.ArticleId, stored => stored.ToPublic());
             var articles = await store.FindAllAsync([.. postsByArticle.Select(group => group.Key)], cancellation);
-            foreach (var stored in articles.Where(stored => !stored.IsHeld(time.Now())))
+            foreach (var stored in articles)
                 await WriteLineAsync(stored, [.. postsByArticle[stored.Id]]);
             (storedAfter, lastId) = (page[^1].StoredAt, page[^1].Id);
         }
 
         async Task WriteLineAsync(StoredArticle stored, IReadOnlyList<LivePost>? livePosts)
         {
+            stored = await editor.UpgradeAsync(stored, cancellation);
+            var isMark = isRedacted && !stored.IsPublic;
+            // An article under embargo is stored again when the embargo ends, and appears then.
+            if (!stored.WasPublic || (isMark && livePosts is not null))
+                return;
             await JsonSerializer.SerializeAsync(
                 context.Response.Body,
                 new ArticlePublished
                 {
-                    Article = stored.Article,
+                    Article = isMark ? ToDeletionMark(stored.ToPublic()) : stored.ToPublic(),
                     StoredAt = stored.StoredAt,
                     Posts = livePosts,
                 },
@@ -83,4 +88,25 @@ internal static class ArticleExport
             await context.Response.Body.WriteAsync(LineEnd, cancellation);
         }
     }
+
+    private static Article ToDeletionMark(Article article) =>
+        new()
+        {
+            Id = article.Id,
+            Version = article.Version,
+            Status = article.Status,
+            Kill = article.Kill,
+            Language = article.Language,
+            Section = article.Section,
+            Edition = article.Edition,
+            SectionPath = article.SectionPath,
+            Headline = "",
+            Body = "",
+            FirstPublished = article.FirstPublished,
+            Updated = article.Updated,
+            Source = new Source { Id = article.Source.Id, Name = article.Source.Name },
+            AlsoAs = article.AlsoAs,
+            // The page's own path has the headline in it.
+            Path = "/articles/" + article.Id,
+        };
 }

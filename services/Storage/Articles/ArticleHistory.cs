@@ -6,13 +6,36 @@ namespace Broadsheet.Storage.Articles;
 /// <summary>Reads the versions of an article and compares two of them.</summary>
 internal static class ArticleHistory
 {
-    /// <summary>Every version, the current one last: who made it, when and why.</summary>
-    public static async Task<IResult> ListVersionsAsync(string id, IArticleStore store, CancellationToken cancellation)
+    private const int MaxLimit = 500;
+
+    // Whole versions that are in memory at a time.
+    private const int PageSize = 20;
+
+    /// <summary>
+    /// Versions after <paramref name="after"/>, the oldest first: who made each, when and why. With a limit, the
+    /// header <c>Link</c> names the next page (RFC 8288).
+    /// </summary>
+    public static async Task<IResult> ListVersionsAsync(
+        string id,
+        HttpResponse response,
+        IArticleStore store,
+        CancellationToken cancellation,
+        int after = 0,
+        int? limit = null
+    )
     {
-        var versions = await store.FindVersionsAsync(id, cancellation);
-        return versions.Count > 0
-            ? TypedResults.Ok(
-                versions.Select(stored => new
+        if (limit is < 1 or > MaxLimit)
+            return TypedResults.Problem($"limit: give a number from 1 to {MaxLimit}.", statusCode: 400);
+        if (await store.FindAsync(id, cancellation) is not { } current)
+            return NotFound(id);
+        var versions = new List<object>();
+        while (
+            Math.Min(PageSize, limit - versions.Count ?? PageSize) is var count and > 0
+            && await store.FindVersionsAsync(current.Id, after, count, cancellation) is [.., var last] page
+        )
+        {
+            versions.AddRange(
+                page.Select(stored => new
                 {
                     stored.Article.Version,
                     Stored = stored.StoredAt,
@@ -21,8 +44,12 @@ internal static class ArticleHistory
                     stored.Article.Status,
                     stored.Article.Headline,
                 })
-            )
-            : NotFound(id);
+            );
+            after = last.Article.Version;
+        }
+        if (after < current.Article.Version)
+            response.Headers.Link = $"</api/articles/{current.Id}/versions?after={after}&limit={limit}>; rel=\"next\"";
+        return TypedResults.Ok(versions);
     }
 
     /// <summary>One version as a whole.</summary>
@@ -53,7 +80,7 @@ internal static class ArticleHistory
             return VersionNotFound(id, from);
         if (await FindVersionAsync(id, to, store, cancellation) is not { } after)
             return VersionNotFound(id, to);
-        var difference = ArticleDifference.Compare(before.Article, after.Article);
+        var difference = ArticleDifference.Compare(before.Article, after.Article, cancellation);
         return request.Headers.Accept.ToString().Contains("text/html", StringComparison.OrdinalIgnoreCase)
             ? TypedResults.Content(difference.ToHtml(), "text/html; charset=utf-8")
             : TypedResults.Ok(difference);
@@ -63,12 +90,16 @@ internal static class ArticleHistory
     public static ProblemHttpResult NotFound(string id) =>
         TypedResults.Problem($"There is no article {id}.", statusCode: StatusCodes.Status404NotFound);
 
-    private static async Task<StoredArticle?> FindVersionAsync(
+    /// <summary>Reads one version; null if the article does not have it.</summary>
+    public static async Task<StoredArticle?> FindVersionAsync(
         string id,
         int version,
         IArticleStore store,
         CancellationToken cancellation
-    ) => (await store.FindVersionsAsync(id, cancellation)).FirstOrDefault(stored => stored.Article.Version == version);
+    ) =>
+        (await store.FindVersionsAsync(id, version - 1, 1, cancellation)).FirstOrDefault(stored =>
+            stored.Article.Version == version
+        );
 
     private static ProblemHttpResult VersionNotFound(string id, int version) =>
         TypedResults.Problem(

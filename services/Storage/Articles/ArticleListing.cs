@@ -1,6 +1,7 @@
 using System.Globalization;
 using Broadsheet.Contracts;
 using Broadsheet.Site;
+using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Storage.Articles;
 
@@ -19,12 +20,14 @@ internal static class ArticleListing
     public static async Task<IResult> ListAsync(
         IArticleStore store,
         TimeProvider time,
+        ArticleEditor editor,
+        IOptions<SiteOptions> site,
         CancellationToken cancellation,
         string? state = null,
         string? section = null,
         string? source = null,
         string? text = null,
-        DateTimeOffset? since = null,
+        string? since = null,
         string? after = null,
         int limit = DefaultLimit
     )
@@ -37,12 +40,14 @@ internal static class ArticleListing
                 $"state: give one of {string.Join(", ", DeskRoutes.StateNames)}.",
                 statusCode: 400
             );
-        var position = (StoredAt: since ?? DateTimeOffset.UnixEpoch, Id: "");
+        if (ArticleExport.ParseSince(since, site.Value) is not { } start)
+            return ArticleExport.UnreadableSince;
+        var position = (StoredAt: start, Id: "");
         if (after is not null && !TryParse(after, out position))
             return TypedResults.Problem("after: give the value of next from the page before.", statusCode: 400);
 
         var filter = new Filter(state, section?.Trim('/'), source, text);
-        var (found, next) = await FindAsync(store, filter, position, limit, time.Now(), cancellation);
+        var (found, next) = await FindAsync(store, editor, filter, position, limit, time.Now(), cancellation);
         return TypedResults.Ok(
             new
             {
@@ -59,6 +64,7 @@ internal static class ArticleListing
                     stored.Article.Path,
                     Proposals = stored.Others.Count(other => other.IsProposal),
                     Plans = stored.Plans.Count,
+                    StoppedPlans = stored.Plans.Count(plan => plan.Problem is not null),
                 }),
                 Next = next is var (storedAt, id) ? $"{storedAt.ToUnixTimeMilliseconds()}-{id}" : null,
             }
@@ -71,6 +77,7 @@ internal static class ArticleListing
         (DateTimeOffset StoredAt, string Id)? Next
     )> FindAsync(
         IArticleStore store,
+        ArticleEditor editor,
         Filter filter,
         (DateTimeOffset StoredAt, string Id) position,
         int limit,
@@ -87,8 +94,9 @@ internal static class ArticleListing
                 if (found.Count == limit)
                     return (found, position);
                 position = (stored.StoredAt, stored.Id);
-                if (filter.Matches(stored, now))
-                    found.Add(stored);
+                var current = await editor.UpgradeAsync(stored, cancellation);
+                if (filter.Matches(current, now))
+                    found.Add(current);
             }
             if (page.Count < MaxLimit)
                 return (found, null);

@@ -7,7 +7,13 @@ namespace Broadsheet.Storage.Articles;
 /// <summary>Compares articles member by member and merges changes that were made apart from each other.</summary>
 internal static class ArticleMerge
 {
-    private const string Notes = "notes";
+    public const string Status = "status";
+    public const string Embargo = "embargo";
+    public const string Notes = "notes";
+    private const string Pictures = "pictures";
+
+    /// <summary>The fields that hold the words.</summary>
+    public static readonly IReadOnlyList<string> TextFields = ["headline", "standfirst", "body"];
 
     // Members that Storage sets, or that no edit may change. Notes are merged one by one.
     private static readonly HashSet<string> ManagedMembers =
@@ -15,7 +21,8 @@ internal static class ArticleMerge
         "id",
         "version",
         "updated",
-        "embargo",
+        Embargo,
+        "expires",
         "pin",
         "pinnedUntil",
         "kill",
@@ -32,37 +39,55 @@ internal static class ArticleMerge
     public static IReadOnlyList<string> FindChanges(Article from, Article to)
     {
         var changes = FindChanges(ToJson(from), ToJson(to));
+        var isPictureReplaced = from
+            .Pictures.Zip(to.Pictures)
+            .Any(pair =>
+                pair is ({ MediaId: { } before }, { MediaId: { } after })
+                && before != after
+                && pair.First.Address == pair.Second.Address
+            );
+        if (isPictureReplaced)
+            changes = [.. changes.Union([Pictures])];
         return from.Notes.SequenceEqual(to.Notes) ? changes : [.. changes, Notes];
     }
 
     /// <summary>
-    /// Makes the change from one article to another on a third one. Conflicts are the members that the third one has
-    /// changed in another way; the result is of use only if there are none.
+    /// Gives <paramref name="current"/> some fields of <paramref name="to"/>. Notes are merged one by one: those that
+    /// were added or removed since <paramref name="from"/>.
     /// </summary>
-    public static (Article Merged, IReadOnlyList<string> Conflicts) Merge(Article from, Article to, Article current)
+    public static Article Merge(Article current, Article from, Article to, IReadOnlyList<string> fields)
     {
-        var (before, after, now) = (ToJson(from), ToJson(to), ToJson(current));
-        var changes = FindChanges(before, after);
-        var conflicts = changes
-            .Where(member =>
-                !JsonNode.DeepEquals(now[member], before[member]) && !JsonNode.DeepEquals(now[member], after[member])
-            )
-            .ToList();
         var (source, merged) = (Serialize(to), Serialize(current));
-        foreach (var member in changes)
-            merged[member] = source[member]?.DeepClone();
+        foreach (var field in fields.Except(ManagedMembers))
+            merged[field] = source[field]?.DeepClone();
         var article = merged.Deserialize<Article>(JsonDefaults.Options)!;
-        return (
-            article with
-            {
-                Notes =
-                [
-                    .. current.Notes.Except(from.Notes.Except(to.Notes)),
-                    .. to.Notes.Except(from.Notes).Except(current.Notes),
-                ],
-            },
-            conflicts
-        );
+        // An entry that only holds our copy of a picture in the text leaves with that picture.
+        var textOfPictures = fields.Contains(Pictures) ? to.Body : current.Body;
+        article = article with
+        {
+            Pictures =
+            [
+                .. article.Pictures.Where(picture =>
+                    picture is not { Caption: null, Alt: null, Credit: null }
+                    || !BodyPictures.Contains(textOfPictures, picture.Address)
+                    || BodyPictures.Contains(article.Body, picture.Address)
+                ),
+            ],
+            Notes = fields.Contains(Notes) ? MergeNotes(current.Notes, from.Notes, to.Notes) : current.Notes,
+        };
+        return LocalPictures.CarryOver(LocalPictures.CarryOver(article, to), current);
+    }
+
+    private static IReadOnlyList<ArticleNote> MergeNotes(
+        IReadOnlyList<ArticleNote> current,
+        IReadOnlyList<ArticleNote> from,
+        IReadOnlyList<ArticleNote> to
+    )
+    {
+        if (current.SequenceEqual(from))
+            return to;
+        var kept = current.Except(from.Except(to)).ToList();
+        return [.. kept, .. to.Except(from).Where(note => !kept.Exists(note.IsSameAs))];
     }
 
     private static IReadOnlyList<string> FindChanges(JsonObject before, JsonObject after) =>

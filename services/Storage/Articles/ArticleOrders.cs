@@ -9,38 +9,25 @@ internal static class ArticleOrders
     /// <summary>The last place at the top of the home page; articles below it are unpinned.</summary>
     public const int LastPlace = 20;
 
-    /// <summary>The article to write in place of <paramref name="current"/>, or null if nothing changes.</summary>
-    public static StoredArticle? Apply(StoredArticle current, ArticleOrdered order, DateTimeOffset now) =>
+    /// <summary>The article after an order; the same object if a later order is known.</summary>
+    public static StoredArticle Apply(StoredArticle current, ArticleOrdered order, DateTimeOffset now) =>
         order switch
         {
-            { Kill: { } notice } => Kill(current, notice, order, now),
-            { Revive: true } => Revive(current, order, now),
+            { Kill: not null } or { Revive: true } => SetKill(current, order),
             { Pin: { } pin } => Pin(current, pin, order, now),
-            _ => null,
+            _ => current,
         };
 
     /// <summary>
     /// The articles that must move, because a newer order gave their place to another one. Each moves down by one
     /// place; the caller repeats this until nothing moves.
     /// </summary>
-    public static IReadOnlyList<StoredArticle> FindDisplaced(IReadOnlyList<StoredArticle> pinned, DateTimeOffset now) =>
+    public static IReadOnlyList<StoredArticle> FindDisplaced(IReadOnlyList<StoredArticle> pinned) =>
         [
             .. pinned
                 .GroupBy(stored => (stored.Article.Edition, stored.Article.Pin))
                 .SelectMany(same =>
                     same.OrderByDescending(stored => stored.PinOrdered).ThenBy(stored => stored.Id).Skip(1)
-                )
-                .Select(stored =>
-                    stored.CreateVersion(
-                        stored.Article with
-                        {
-                            Pin = stored.Article.Pin < LastPlace ? stored.Article.Pin + 1 : null,
-                            PinnedUntil = stored.Article.Pin < LastPlace ? stored.Article.PinnedUntil : null,
-                        },
-                        null,
-                        "Another article was pinned at its place",
-                        now
-                    )
                 ),
         ];
 
@@ -63,60 +50,47 @@ internal static class ArticleOrders
             };
     }
 
-    private static StoredArticle? Kill(
-        StoredArticle current,
-        KillNotice notice,
-        ArticleOrdered order,
-        DateTimeOffset now
-    )
-    {
-        if (order.OrderedAt <= current.KillOrdered)
-            return null;
-        var updated = current with
-        {
-            KillOrdered = order.OrderedAt,
-            StatusBeforeKill = current.StatusBeforeKill ?? current.Article.Status,
-        };
-        return current.Article.Kill == notice
-            ? updated with
-            {
-                Revision = current.Revision + 1,
-            }
-            : updated.CreateVersion(
-                current.Article with
-                {
-                    Status = ArticleStatus.Withdrawn,
-                    Kill = notice,
-                    Pin = null,
-                    PinnedUntil = null,
-                },
-                order.By,
-                order.Reason,
-                now
+    /// <summary>Moves the article down by one place, if it still has the place that another one was given.</summary>
+    public static StoredArticle DisplacePin(StoredArticle current, int place) =>
+        current.Article.Pin != place
+            ? current
+            : current.Change(
+                place < LastPlace
+                    ? current.Article with
+                    {
+                        Pin = place + 1,
+                    }
+                    : current.Article with
+                    {
+                        Pin = null,
+                        PinnedUntil = null,
+                    },
+                null,
+                "Another article was pinned at its place"
             );
+
+    /// <summary>The article without a picture, also in its plans and in the copies beside it.</summary>
+    public static StoredArticle RemovePicture(StoredArticle current, string id, string? by)
+    {
+        return current.Change(Remove(current.Article), by, "A picture was killed") with
+        {
+            Plans = [.. current.Plans.Select(plan => plan with { From = Remove(plan.From), To = Remove(plan.To) })],
+            Others = [.. current.Others.Select(other => other with { Article = Remove(other.Article) })],
+        };
+
+        Article Remove(Article from) => ArticlePictures.Remove(from, picture => picture.MediaId == id);
     }
 
-    private static StoredArticle? Revive(StoredArticle current, ArticleOrdered order, DateTimeOffset now)
+    private static StoredArticle SetKill(StoredArticle current, ArticleOrdered order)
     {
         if (order.OrderedAt <= current.KillOrdered)
-            return null;
-        var updated = current with { KillOrdered = order.OrderedAt, StatusBeforeKill = null };
-        return current.Article.Kill is null
-            ? updated with
-            {
-                Revision = current.Revision + 1,
-            }
-            : (updated with { Newest = FindNewest(current) }).CreateVersion(
-                current.Article with
-                {
-                    // An article that its source withdrew before the kill stays withdrawn.
-                    Status = current.StatusBeforeKill ?? ArticleStatus.Published,
-                    Kill = null,
-                },
-                order.By,
-                order.Reason,
-                now
-            );
+            return current;
+        var article = order.Kill is null ? current.Article : current.Article with { Pin = null, PinnedUntil = null };
+        return current.Change(article with { Kill = order.Kill }, order.By, order.Reason) with
+        {
+            KillOrdered = order.OrderedAt,
+            Newest = current.Article.Kill is null ? current.Newest : FindNewest(current),
+        };
     }
 
     // A copy that came while the article was killed must not be applied when its event is delivered again.
@@ -126,27 +100,15 @@ internal static class ArticleOrders
             ? beside.Newest
             : current.Newest;
 
-    private static StoredArticle? Pin(StoredArticle current, PinOrder pin, ArticleOrdered order, DateTimeOffset now)
+    private static StoredArticle Pin(StoredArticle current, PinOrder pin, ArticleOrdered order, DateTimeOffset now)
     {
         if (order.OrderedAt <= current.PinOrdered)
-            return null;
-        var updated = current with { PinOrdered = order.OrderedAt };
-        var place = pin.Until <= now || current.Article.Status == ArticleStatus.Withdrawn ? null : pin.Place;
-        var until = place is null ? null : pin.Until;
-        return (current.Article.Pin, current.Article.PinnedUntil) == (place, until)
-            ? updated with
-            {
-                Revision = current.Revision + 1,
-            }
-            : updated.CreateVersion(
-                current.Article with
-                {
-                    Pin = place,
-                    PinnedUntil = until,
-                },
-                order.By,
-                order.Reason,
-                now
-            );
+            return current;
+        var place =
+            pin.Until <= now || current.Article is not { Status: ArticleStatus.Published, Kill: null }
+                ? null
+                : pin.Place;
+        var article = current.Article with { Pin = place, PinnedUntil = place is null ? null : pin.Until };
+        return current.Change(article, order.By, order.Reason) with { PinOrdered = order.OrderedAt };
     }
 }

@@ -1,92 +1,169 @@
 using Broadsheet.Contracts;
-using Broadsheet.Site;
 
 namespace Broadsheet.Storage.Articles;
 
-/// <summary>Decides on planned changes of an article, and makes them when their time has come.</summary>
+/// <summary>
+/// Decides on planned changes of an article, and makes them when their time has come. A plan sets its fields on top of
+/// the plans before it. Only an unplanned change to one of these fields stops it.
+/// </summary>
 internal static class ArticleSchedule
 {
     private const int MaxPlans = 50;
     private const int MaxStopped = 20;
 
     /// <summary>The article with one more plan, or a problem if it has too many.</summary>
-    public static Result<StoredArticle> AddPlan(StoredArticle current, PlannedChange plan)
-    {
-        var others = current
-            .Plans.Where(existing => existing.Id != plan.Id)
-            .ToLookup(existing => existing.Problem is null);
-        return others[true].Count() < MaxPlans
-            ? current with
-            {
-                Plans =
-                [
-                    .. others[false].TakeLast(MaxStopped).Concat(others[true]).Append(plan).OrderBy(next => next.Time),
-                ],
-                Revision = current.Revision + 1,
-            }
+    public static Result<StoredArticle> AddPlan(StoredArticle current, PlannedChange plan) =>
+        current.Plans.Count(other => other.Problem is null && other.Id != plan.Id) < MaxPlans
+            ? PutPlan(current, plan)
             : new Problem($"The article has {MaxPlans} planned changes. Cancel one first.", 409);
-    }
 
     /// <summary>
-    /// The article after the first change whose time has come, or null if there is none. Call it until it returns null,
-    /// so that each change is a version of its own.
+    /// Plans a whole text under embargo for a public article, which readers keep until then. It replaces the one that
+    /// was sent before, whose embargo may have been moved.
     /// </summary>
-    public static StoredArticle? ApplyDue(StoredArticle current, SiteOptions site, DateTimeOffset now)
-    {
-        if (current.Article.PinnedUntil <= now)
-            return current.CreateVersion(
-                current.Article with
-                {
-                    Pin = null,
-                    PinnedUntil = null,
-                },
-                null,
-                "The pin ended",
-                now
-            );
-        return
-            current.Plans.Where(plan => plan.Problem is null).MinBy(plan => plan.Time) is { } next && next.Time <= now
-            ? ApplyPlan(current, next, site, now)
-            : null;
-    }
-
-    private static StoredArticle ApplyPlan(
+    public static StoredArticle PlanWholeArticle(
         StoredArticle current,
-        PlannedChange plan,
-        SiteOptions site,
-        DateTimeOffset now
-    )
-    {
-        if (current.Article.Kill is not null)
-            return Stop("The article was killed.");
-        if (current.IsKeptByDesk && !plan.IsDesk)
-            return Stop("The desk took the article over from its source.");
-        var (merged, conflicts) = ArticleMerge.Merge(plan.From, plan.To, current.Article);
-        if (conflicts.Count > 0)
-            return Stop($"Meanwhile another change was made to: {string.Join(", ", conflicts)}.");
-        var planless = current with
-        {
-            Plans = [.. current.Plans.Where(other => other != plan)],
-            Revision = current.Revision + 1,
-        };
-        if (ArticleMerge.FindChanges(current.Article, merged).Count == 0)
-            return planless;
-        var kept = plan.IsDesk ? ArticleEdits.KeepByDesk(planless, now) : planless;
-        return kept.CreateVersion(
-            ArticleVersioning.UpdateAddress(merged, current.Article, site) with
+        Article article,
+        string? by,
+        string? note,
+        bool isDesk
+    ) =>
+        PutPlan(
+            current,
+            new PlannedChange
             {
-                Updated = now > current.Article.Updated ? now : current.Article.Updated,
-            },
-            plan.By,
-            plan.Note,
-            now
+                Id = current.ShownId,
+                Time = article.Embargo!.Value,
+                By = by,
+                Note = note,
+                From = current.Article,
+                To = article,
+                Fields = ArticleMerge.FindChanges(current.Article, article),
+                IsDesk = isDesk,
+            }
         );
 
-        StoredArticle Stop(string problem) =>
-            current with
-            {
-                Plans = [.. current.Plans.Select(other => other == plan ? plan with { Problem = problem } : other)],
-                Revision = current.Revision + 1,
-            };
+    /// <summary>Gives a plan another time. A stopped plan then waits again.</summary>
+    public static Result<StoredArticle> MovePlan(
+        StoredArticle current,
+        string id,
+        DateTimeOffset time,
+        DateTimeOffset now
+    ) =>
+        FindPlan(current, id)
+            .Then(plan =>
+                time > now
+                    ? AddPlan(
+                        current,
+                        plan with
+                        {
+                            Time = time,
+                            Fields = plan.GetFields(),
+                            IsDesk = plan.IsDesk || plan.Problem is not null,
+                            Problem = null,
+                        }
+                    )
+                    : new Problem("time: this time has passed. Give a later one, or make the change now by PATCH.")
+            );
+
+    public static Result<StoredArticle> CancelPlan(StoredArticle current, string id) =>
+        FindPlan(current, id).Then<StoredArticle>(plan => RemovePlan(current, plan));
+
+    /// <summary>Stops the plans that would undo an unplanned change, so that its maker can be told at once.</summary>
+    public static StoredArticle StopOverruled(Article before, StoredArticle next) =>
+        StopPlans(next, plan => FindTakeover(next, plan) ?? FindConflict(plan, before, next.Article));
+
+    /// <summary>Stops each waiting plan for which there is a reason.</summary>
+    public static StoredArticle StopPlans(StoredArticle current, Func<PlannedChange, string?> findReason) =>
+        current with
+        {
+            Plans = [.. current.Plans.Select(plan => plan with { Problem = plan.Problem ?? findReason(plan) })],
+        };
+
+    /// <summary>
+    /// The article after the first change whose time has come; the same object if there is none. Repeat it, so that
+    /// each change is a version of its own.
+    /// </summary>
+    public static StoredArticle ApplyDue(StoredArticle current, DateTimeOffset now)
+    {
+        if (!(current.Due <= now.ToUnixTimeMilliseconds()))
+            return current;
+        if (current.Article.PinnedUntil <= now)
+            return current.Change(current.Article with { Pin = null, PinnedUntil = null }, null, "The pin ended");
+
+        // Earlier releases looked for conflicts only when a plan was due.
+        var next = StopPlans(current, plan =>
+            plan.Fields is null ? FindConflict(plan, plan.From, current.Article) : null
+        );
+        next = next with { Plans = [.. next.Plans.Select(plan => plan with { Fields = plan.GetFields() })] };
+        return next.Plans.FirstOrDefault(plan => plan.Problem is null && plan.Time <= now) is { } due
+            ? ApplyPlan(next, due, now)
+            : next.Change(
+                next.Article,
+                null,
+                next.Article.Expires <= now ? "The right to publish expired" : "The embargo ended"
+            );
     }
+
+    private static StoredArticle ApplyPlan(StoredArticle current, PlannedChange plan, DateTimeOffset now)
+    {
+        var problem = current.Article.Kill is not null
+            ? "The article was killed."
+            : FindTakeover(current, plan) ?? SourceOrders.FindObjection(current, plan, isExplicit: false, now);
+        if (problem is not null)
+            return StopPlans(current, other => other.Id == plan.Id ? problem : null);
+        // A note is as old as the change that it tells of.
+        var notes = plan.To.Notes.Select(note =>
+            plan.From.Notes.Any(note.IsSameAs) ? note : note with { Time = plan.Time }
+        );
+        return ArticleEdits.ApplyChange(
+            RemovePlan(current, plan),
+            plan with
+            {
+                To = plan.To with { Notes = [.. notes] },
+            },
+            now
+        );
+    }
+
+    private static string? FindTakeover(StoredArticle current, PlannedChange plan) =>
+        current.IsKeptByDesk && !plan.IsDesk ? "The desk took the article over from its source." : null;
+
+    // Notes are merged, and a planned withdrawal holds however often the article left and returned before it.
+    private static string? FindConflict(PlannedChange plan, Article before, Article after) =>
+        plan.GetFields()
+            .Except([ArticleMerge.Notes, ArticleMerge.Status])
+            .Intersect(ArticleMerge.FindChanges(before, after))
+            .Intersect(ArticleMerge.FindChanges(plan.To, after))
+            .ToList()
+            is { Count: > 0 } conflicts
+            ? $"Meanwhile another change was made to: {string.Join(", ", conflicts)}."
+            : null;
+
+    private static StoredArticle PutPlan(StoredArticle current, PlannedChange plan)
+    {
+        var others = RemovePlan(current, plan).Plans.ToLookup(other => other.Problem is null);
+        return current with
+        {
+            Plans =
+            [
+                .. others[false].TakeLast(MaxStopped).Concat(others[true]).Append(plan).OrderBy(next => next.Time),
+            ],
+        };
+    }
+
+    private static StoredArticle RemovePlan(StoredArticle current, PlannedChange plan) =>
+        current with
+        {
+            Plans = [.. current.Plans.Where(other => other.Id != plan.Id)],
+        };
+
+    private static Result<PlannedChange> FindPlan(StoredArticle current, string id) =>
+        current.Plans.FirstOrDefault(plan => plan.Id == id) is { } plan
+            ? plan
+            : new Problem(
+                $"Article {current.Id} has no planned change {id}. It was made or cancelled; "
+                    + $"GET /api/articles/{current.Id}/plans lists the others.",
+                404
+            );
 }

@@ -1,213 +1,146 @@
-using System.Text;
-using System.Text.Json;
-using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
 using Broadsheet.Site;
 using Broadsheet.Storage.Copies;
 
 namespace Broadsheet.Storage.Articles;
 
-/// <summary>Decides how a received copy changes the stored article.</summary>
-internal static partial class ArticleVersioning
+/// <summary>The rules that hold for every change, whichever command asked for it.</summary>
+internal static class ArticleVersioning
 {
-    /// <summary>
-    /// The article to write in place of <paramref name="current"/>, or null if nothing changes. If the result does not
-    /// include the received copy (<see cref="StoredArticle.Has"/>), store that copy as an article of its own.
-    /// </summary>
-    public static StoredArticle? ApplyReceived(
-        StoredArticle? current,
-        ArticleReceived received,
-        SiteOptions site,
-        DateTimeOffset now
-    ) =>
-        ApplyCopy(current, received, site, now) switch
-        {
-            { } next when next.Article.Version != current?.Article.Version => next with
-            {
-                ChangedBy = received.Origin?.By ?? received.Article.Source.Name,
-                ChangeNote = received.Origin?.Note,
-            },
-            var unchanged => unchanged,
-        };
-
-    private static StoredArticle? ApplyCopy(
-        StoredArticle? current,
-        ArticleReceived received,
-        SiteOptions site,
-        DateTimeOffset now
-    )
-    {
-        var copy = CopyStamp.FromCopy(received, isFirst: current is null);
-        var (article, names) = (received.Article with { Names = [] }, received.Article.Names);
-        if (current is null)
-            return CreateFirstVersion(received, copy, site, now);
-        var isDesk = received.Origin is { IsDesk: true };
-        if (current.Article.Kill is not null || (current.IsKeptByDesk && !isDesk))
-            return CopyProposals.KeepBeside(current, received, now);
-        if (article.Id != (current.Lead ?? current.Id))
-            return CopyRules.ApplyCopy(current, received, site, now);
-        if (copy.CompareTo(current.Newest) <= 0)
-            return null;
-
-        var updated = current with
-        {
-            Newest = copy,
-            Revision = current.Revision + 1,
-            Names = CopyRules.MergeNames(current.Names, names),
-            // A copy that was kept beside the article is replaced by this newer one of the same source.
-            Others = [.. current.Others.Where(other => other.Article.Id != article.Id)],
-        };
-        // Readers see the current version until the embargo ends, also if an index is rebuilt meanwhile.
-        if (article.Status != ArticleStatus.Withdrawn && article.Embargo > now && !current.IsHeld(now))
-            return PlanCopy(updated, received, site, now);
-        if (article.Status != ArticleStatus.Withdrawn)
-        {
-            var next = ReplaceContent(current.Article, article, site);
-            return CreateNextVersion(
-                CopyRules.SplitUnrelatedCopies(
-                    updated with
-                    {
-                        Rank = SourceRank.FromCopy(received).Kept,
-                    },
-                    current.Article,
-                    next
-                ),
-                current.Article,
-                next,
-                copy,
-                now
-            );
-        }
-        // The source withdrew its copy, but another source still has one: the article stays and shows the other copy.
-        return CopyRules.FindReplacement(updated) is { } replacement
-            ? CopyRules.ReplaceShownCopy(updated, replacement, ArticleStatus.Withdrawn, copy, site, now)
-            : CreateNextVersion(
-                updated,
-                current.Article,
-                current.Article with
-                {
-                    Status = ArticleStatus.Withdrawn,
-                },
-                copy,
-                now
-            );
-    }
-
-    private static StoredArticle CreateFirstVersion(
-        ArticleReceived received,
-        CopyStamp copy,
-        SiteOptions site,
-        DateTimeOffset now
-    ) =>
-        new()
-        {
-            Article = ArticleAddress.Assign(received.Article with { Names = [] }, site) with
-            {
-                Version = 1,
-                Notes = [.. received.Article.Notes.Select(note => note with { Version = 1 })],
-            },
-            StoredAt = now,
-            Newest = copy,
-            Names = received.Article.Names,
-            Rank = SourceRank.FromCopy(received).Kept,
-        };
-
-    // A source has one plan for an article: its newest copy under embargo.
-    private static StoredArticle PlanCopy(
-        StoredArticle updated,
-        ArticleReceived received,
-        SiteOptions site,
-        DateTimeOffset now
-    )
-    {
-        var planned = ArticleSchedule.AddPlan(
-            updated,
-            new PlannedChange
-            {
-                Id = received.Article.Id,
-                Time = received.Article.Embargo!.Value,
-                By = received.Origin?.By ?? received.Article.Source.Name,
-                Note = received.Origin?.Note,
-                From = updated.Article,
-                To = ReplaceContent(updated.Article, received.Article, site) with { Embargo = null },
-                IsDesk = received.Origin is { IsDesk: true },
-            }
-        );
-        return planned.Ok ? planned.Value with { Revision = updated.Revision } : updated;
-    }
-
-    /// <summary>
-    /// The article after one more copy. Differences that readers can see make a new, unannounced version.
-    /// </summary>
-    /// <param name="updated">The stored article, with the copy already recorded.</param>
-    /// <param name="current">The article before the copy.</param>
-    /// <param name="candidate">The article after the copy.</param>
-    /// <param name="copy">The time stamps of the copy.</param>
+    /// <summary>Turns the article that a command wants into the one to store.</summary>
+    /// <param name="current">The stored article; null for a new one.</param>
+    /// <param name="wanted">The wanted article, see <see cref="StoredArticle.Unmask"/>.</param>
+    /// <param name="site">The site's settings, for the URL.</param>
     /// <param name="now">The current time.</param>
-    public static StoredArticle CreateNextVersion(
-        StoredArticle updated,
-        Article current,
-        Article candidate,
-        CopyStamp copy,
-        DateTimeOffset now
+    /// <param name="earlierText">The text before the last change, for a note that follows its correction.</param>
+    public static StoredArticle Complete(
+        StoredArticle? current,
+        StoredArticle wanted,
+        SiteOptions site,
+        DateTimeOffset now,
+        Article? earlierText = null
     )
     {
-        candidate = CopyRules.AddOtherSources(candidate, updated);
-        if (HasSameContent(candidate, current))
-            return updated;
-        return updated with
+        var next = DateByRelease(current, SourceOrders.ApplyExpiry(wanted, now), now).Mask(now);
+        var article = UpdateAddress(next.Article, current?.Article, site) with
         {
-            Article = candidate with
+            Version = (current?.Article.Version ?? 0) + 1,
+            Notes = CompleteNotes(current, next.Article, earlierText),
+        };
+        next = next with { Article = article, Revision = (current?.Revision ?? 0) + 1 };
+        return MarkPublication(current, current is null ? next : ChooseVersion(current, next, now), now);
+    }
+
+    private static StoredArticle ChooseVersion(StoredArticle current, StoredArticle next, DateTimeOffset now)
+    {
+        var (before, after) = (current.Article, next.Article);
+        var isSame = ArticleComparison.HasSameContent(before, after);
+        // The version of a kill stays the last one, because the kill report reads its time, maker and reason.
+        if (isSame || (after.Kill is not null && after.Kill == before.Kill))
+            return next with
             {
-                Version = current.Version + 1,
-                // A source may edit without a new time of change. Its copy is then dated by the time of receipt, so
-                // that readers see that the article changed.
-                Updated =
-                    HasSameSourceContent(candidate, current) ? current.Updated
-                    : copy.Updated > current.Updated ? copy.Updated
-                    : copy.ReceivedAt,
-            },
+                Article = isSame ? before : after with { Version = before.Version },
+                ChangedBy = current.ChangedBy,
+                ChangeNote = current.ChangeNote,
+            };
+
+        var changes = ArticleMerge.FindChanges(
+            before,
+            StoryNames.IsGenerated(after.Story) ? after with { Story = before.Story } : after
+        );
+        var isEdited =
+            changes.Count > 0
+            || (before.Updated, before.Embargo, before.Kill) != (after.Updated, after.Embargo, after.Kill);
+        var isHidden = next.WasPublic && after.Status == ArticleStatus.Withdrawn;
+        return next with
+        {
             StoredAt = now,
             Announced = false,
+            ContentVersion = isEdited ? null : current.ContentVersion ?? before.Version,
+            EarlierTextVersion = FindReplacedText(current, after)?.Version ?? current.EarlierTextVersion,
+            LastPublic = isHidden
+                ? current.LastPublic ?? (changes is [] or [ArticleMerge.Status] ? null : before)
+                : null,
         };
     }
 
-    /// <summary>The article with the content of a newer copy. Id, pin and first publication are kept.</summary>
-    public static Article ReplaceContent(Article current, Article received, SiteOptions site)
+    // A scheduled article is dated by the moment at which it comes out, not by its arrival.
+    private static StoredArticle DateByRelease(StoredArticle? current, StoredArticle next, DateTimeOffset now)
     {
-        var withPictures = LocalPictures.CarryOver(received, current);
-        var next = withPictures with
-        {
-            Id = current.Id,
-            // If the source gives no time, Ingestion assumes the time of receipt, which is later. So the earlier time
-            // is the source's.
-            FirstPublished =
-                withPictures.FirstPublished < current.FirstPublished
-                    ? withPictures.FirstPublished
-                    : current.FirstPublished,
-            Pin = current.Pin,
-            PinnedUntil = current.PinnedUntil,
-            Notes =
-            [
-                .. current.Notes,
-                .. withPictures
-                    .Notes.Where(note => !current.Notes.Any(old => old.Kind == note.Kind && old.Text == note.Text))
-                    .Select(note => note with { Version = current.Version + 1 }),
-            ],
-            Story = withPictures.Story ?? (StoryNames.IsGenerated(current.Story) ? current.Story : null),
-        };
-        return UpdateAddress(next, current, site);
+        var article = next.Article;
+        if (next.WasPublic || article is not { Status: ArticleStatus.Published, Kill: null })
+            return next;
+        if (!next.IsScheduled && !next.IsHeld(now))
+            return next;
+        var isOnTime =
+            current is { Article.Status: ArticleStatus.Published } && current.Article.Embargo == article.Embargo;
+        var release = isOnTime || next.IsHeld(now) ? article.Embargo ?? now : now;
+        return next with { Article = article with { FirstPublished = release }, IsScheduled = true };
     }
 
-    /// <summary>
-    /// The next article with the address of the current one, or with a new one if a part of it changed. New slug rules
-    /// or a new edition must not move the whole archive.
-    /// </summary>
-    public static Article UpdateAddress(Article next, Article current, SiteOptions site) =>
-        next.Headline != current.Headline
-        || !next.Section.SequenceEqual(current.Section)
-        || next.FirstPublished.Date != current.FirstPublished.Date
-        || next.Language != current.Language
+    private static StoredArticle MarkPublication(StoredArticle? current, StoredArticle next, DateTimeOffset now)
+    {
+        var article = next.Article;
+        if (article.Status != ArticleStatus.Published || next.IsHeld(now))
+            return next with { FirstPublicVersion = next.FirstPublicVersion ?? 1 };
+        // A first version that is replaced before it was announced has reached nobody.
+        var isFirst =
+            !next.WasPublic
+            || (current is { Announced: false } && current.FirstPublicVersion == current.Article.Version);
+        return next with
+        {
+            Article = next is { WasPublic: false, IsScheduled: true }
+                ? article with
+                {
+                    Updated = article.FirstPublished,
+                }
+                : article,
+            FirstPublicVersion = isFirst ? article.Version : next.FirstPublicVersion ?? 1,
+            // Readers of the export follow the time of storing, so an article counts as stored when its embargo ends.
+            StoredAt = next.StoredAt < article.Embargo ? now : next.StoredAt,
+        };
+    }
+
+    private static List<ArticleNote> CompleteNotes(StoredArticle? current, Article next, Article? earlierText)
+    {
+        var corrected = FindReplacedText(current, next) ?? earlierText;
+        var changes = new Lazy<string?>(() =>
+            corrected is null ? null : ArticleDifference.ShowChangedParagraphs(corrected, next)
+        );
+        return
+        [
+            .. next.Notes.Select(note =>
+                current?.Article.Notes.Any(note.IsSameAs) == true
+                    ? note with
+                    {
+                        Changes = note.ShowChanges == true ? note.Changes : null,
+                    }
+                    : note with
+                    {
+                        Version = (current?.Article.Version ?? 0) + 1,
+                        Changes = note.ShowChanges == true ? changes.Value : null,
+                    }
+            ),
+        ];
+    }
+
+    // Only a text that readers had may be shown to them as the earlier one.
+    private static Article? FindReplacedText(StoredArticle? current, Article next) =>
+        current is { WasPublic: true }
+        && (current.LastPublic ?? current.Article) is var shown
+        && !CopySimilarity.HaveSameWords(shown, next)
+            ? shown
+            : null;
+
+    // The URL moves only with its parts: new slug rules or a new edition must not move the whole archive.
+    private static Article UpdateAddress(Article next, Article? current, SiteOptions site)
+    {
+        return
+            current is null
+            || next.Headline != current.Headline
+            || !next.Section.SequenceEqual(current.Section)
+            || GetDay(next) != GetDay(current)
+            || next.Language != current.Language
             ? ArticleAddress.Assign(next, site)
             : next with
             {
@@ -216,49 +149,6 @@ internal static partial class ArticleVersioning
                 SectionPath = current.SectionPath,
             };
 
-    // Whether readers see no difference. Lists in an article have no value equality, so the JSON is compared.
-    private static bool HasSameContent(Article a, Article b) =>
-        SerializeContent(a).AsSpan().SequenceEqual(SerializeContent(b));
-
-    // Whether the source's own text and pictures are equal. Other sources and our local picture copies are ignored, and
-    // so are the queries of addresses: many servers write a new token into them for each request.
-    private static bool HasSameSourceContent(Article a, Article b) =>
-        RemoveQueries(SerializeContent(RemoveAdditions(a))) == RemoveQueries(SerializeContent(RemoveAdditions(b)));
-
-    private static string RemoveQueries(byte[] json) => AddressQuery().Replace(Encoding.UTF8.GetString(json), "");
-
-    private static Article RemoveAdditions(Article article) =>
-        LocalPictures.RemoveFrom(article) with
-        {
-            AlsoFrom = [],
-            AlsoAs = [],
-            // A site that moves has not changed its articles.
-            Source = article.Source with
-            {
-                Address = null,
-            },
-        };
-
-    private static byte[] SerializeContent(Article article) =>
-        JsonSerializer.SerializeToUtf8Bytes(
-            article with
-            {
-                Version = 0,
-                Path = null,
-                Edition = null,
-                SectionPath = null,
-                Updated = default,
-                Names = [],
-                Source = article.Source with { Id = null },
-            },
-            JsonDefaults.Options
-        );
-
-    // In JSON, an ampersand may be written as \u0026.
-    [GeneratedRegex(
-        @"(?<=https?://[^""\\\s?<>]{1,2000})\?(?:[^""\\\s<>]|\\u[0-9a-fA-F]{4})*",
-        RegexOptions.None,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex AddressQuery();
+        DateTime GetDay(Article article) => TimeZoneInfo.ConvertTime(article.FirstPublished, site.FindZone()).Date;
+    }
 }

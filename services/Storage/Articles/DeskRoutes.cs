@@ -6,58 +6,75 @@ namespace Broadsheet.Storage.Articles;
 
 /// <summary>
 /// Internal endpoints with which Ingestion's API reads and changes articles for the desk. Each change names its maker
-/// in the query parameter <c>by</c> or in the body.
+/// in the query parameter <c>by</c> or in the body, and the version that it expects in <c>version</c> or in the body.
 /// </summary>
 internal static class DeskRoutes
 {
+    /// <summary>All names of <see cref="GetStateName"/>.</summary>
+    public static readonly string[] StateNames = ["published", "embargoed", "withdrawn", "killed"];
+
     public static void MapDesk(this IEndpointRouteBuilder routes)
     {
         var article = routes.MapGroup("/articles/{id:length(16)}");
         article.MapGet("/state", GetStateAsync);
         article.MapPost("/edits", EditAsync);
+        article.MapPost("/orders", OrderAsync);
         article.MapGet("/plans", ListPlansAsync);
-        article.MapPut("/plans/{plan}", MovePlanAsync);
-        article.MapDelete("/plans/{plan}", CancelPlanAsync);
+        article.MapPut(
+            "/plans/{plan}",
+            (string id, string plan, DateTimeOffset time, int? version, HttpContext context) =>
+                ExecuteAsync(id, new ArticleCommand.MovePlan(plan, time.TruncateToMilliseconds()), version, context)
+        );
+        article.MapDelete("/plans/{plan}", (string id, string plan, int? version, HttpContext context) =>
+            ExecuteAsync(id, new ArticleCommand.CancelPlan(plan), version, context)
+        );
         article.MapGet("/proposals", ListProposalsAsync);
-        article.MapPost("/proposals/{copy}", TakeProposalAsync);
-        article.MapDelete("/proposals/{copy}", IgnoreProposalAsync);
+        article.MapPost(
+            "/proposals/{proposal}",
+            (string id, string proposal, string? by, int? version, HttpContext context) =>
+                ExecuteAsync(id, new ArticleCommand.TakeProposal(proposal, by), version, context)
+        );
+        article.MapDelete("/proposals/{proposal}", (string id, string proposal, int? version, HttpContext context) =>
+            ExecuteAsync(id, new ArticleCommand.IgnoreProposal(proposal), version, context)
+        );
         article.MapGet("/versions", ArticleHistory.ListVersionsAsync);
         article.MapGet("/versions/{version:int}", ArticleHistory.GetVersionAsync);
         article.MapGet("/diff", ArticleHistory.CompareAsync);
         routes.MapGet("/articles/list", ArticleListing.ListAsync);
+        routes.MapPost("/articles/previews", PreviewAsync);
     }
 
     /// <summary>The article for the desk.</summary>
     public static ArticleState ToState(StoredArticle stored, DateTimeOffset now) =>
         new()
         {
-            Article = stored.Article,
+            Article = stored.IsRecalled ? stored.Unmask().Article : stored.Article,
             Stored = stored.StoredAt,
             By = stored.ChangedBy,
             Note = stored.ChangeNote,
             State = GetStateName(stored, now),
+            WasPublic = stored.WasPublic,
             IsKeptByDesk = stored.IsKeptByDesk,
+            IsWithdrawnBySource = stored.StatusBeforeOrder is not null,
             Proposals = stored.Others.Count(other => other.IsProposal),
             Plans = stored.Plans.Count,
+            StoppedPlans = stored.Plans.Count(plan => plan.Problem is not null),
         };
-
-    /// <summary>All names of <see cref="GetStateName"/>.</summary>
-    public static readonly string[] StateNames = ["published", "embargoed", "withdrawn", "killed"];
 
     /// <summary>The name of the article's state.</summary>
     public static string GetStateName(StoredArticle stored, DateTimeOffset now) =>
         stored.Article.Kill is not null ? "killed"
+        : stored.IsRecalled || stored.IsHeld(now) ? "embargoed"
         : stored.Article.Status == ArticleStatus.Withdrawn ? "withdrawn"
-        : stored.IsHeld(now) ? "embargoed"
         : "published";
 
     private static async Task<IResult> GetStateAsync(
         string id,
-        IArticleStore store,
+        ArticleEditor editor,
         TimeProvider time,
         CancellationToken cancellation
     ) =>
-        await store.FindAsync(id, cancellation) is { } stored
+        await editor.FindAsync(id, cancellation) is { } stored
             ? TypedResults.Ok(ToState(stored, time.Now()))
             : ArticleHistory.NotFound(id);
 
@@ -70,146 +87,136 @@ internal static class DeskRoutes
         CancellationToken cancellation
     )
     {
-        var edited = await editor.ChangeAsync(
+        var earlier =
+            edit.Article.Notes.Any(note => note is { ShowChanges: true, Version: 0 })
+            && await editor.FindAsync(id, cancellation) is { EarlierTextVersion: { } version }
+                ? await ArticleHistory.FindVersionAsync(id, version, store, cancellation)
+                : null;
+        var edited = await editor.ExecuteAsync(
             id,
-            (current, site, now) => ArticleEdits.Apply(current, edit, site, now),
+            new ArticleCommand.Edit(edit, earlier?.Article) { ExpectedVersion = edit.Version },
             cancellation
         );
-        if (edited.Ok)
-            return TypedResults.Ok(ToState(edited.Value, time.Now()));
-        var current = await store.FindAsync(id, cancellation);
-        return TypedResults.Problem(
-            edited.Problem.Detail,
-            statusCode: edited.Problem.Status,
-            extensions: new Dictionary<string, object?>
+        if (!edited.Ok)
+            return ToResult(edited.Problem);
+        var (before, after) = edited.Value;
+        var report = ChangeEffects.Describe(before, after, edit.Article, edit.IsWhole, time.Now());
+        return TypedResults.Ok(
+            ToState(after, time.Now()) with
             {
-                ["version"] = current?.Article.Version,
-                ["by"] = current?.ChangedBy,
-                ["stored"] = current?.StoredAt,
+                Cleared = report.Cleared,
+                Plan = report.Plan,
+                Notice = report.Notice,
             }
         );
     }
 
-    private static async Task<IResult> ListPlansAsync(string id, IArticleStore store, CancellationToken cancellation) =>
-        await store.FindAsync(id, cancellation) is { } stored
-            ? TypedResults.Ok(stored.Plans.Select(ToReport))
+    private static async Task<IResult> OrderAsync(
+        string id,
+        int version,
+        ArticleOrdered order,
+        IArticleStore store,
+        ExecuteOrder orders,
+        CancellationToken cancellation
+    )
+    {
+        if (await store.FindAsync(id, cancellation) is not { } current)
+            return ArticleHistory.NotFound(id);
+        var executed = await orders.ExecuteAsync(current, new(order) { ExpectedVersion = version }, cancellation);
+        return executed.Ok ? TypedResults.Ok(executed.Value) : ToResult(executed.Problem);
+    }
+
+    // Decides copies without storing them, so that Ingestion can tell their senders what accepting them means.
+    private static async Task<ChangeReport[]> PreviewAsync(
+        ArticleReceived[] copies,
+        ArticleEditor editor,
+        DuplicateResolver duplicates,
+        TimeProvider time,
+        CancellationToken cancellation
+    )
+    {
+        var known = await Task.WhenAll(copies.Select(copy => editor.FindAsync(copy.Article.Id, cancellation)));
+        var killed = new Queue<StoredArticle?>(
+            await duplicates.FindKilledAsync([.. copies.Where((_, index) => known[index] is null)], cancellation)
+        );
+        return [.. copies.Zip(known, (copy, stored) => Preview(copy, stored ?? killed.Dequeue()))];
+
+        ChangeReport Preview(ArticleReceived copy, StoredArticle? current) =>
+            current is not null
+                ? ChangeEffects.DescribeCopy(
+                    current,
+                    editor.Decide(current, new ArticleCommand.Receive(copy)).Value!,
+                    copy,
+                    time.Now()
+                )
+            : copy.Article.Status == ArticleStatus.Withdrawn
+                ? new() { Notice = "No article has this guid, so nothing was taken off the site." }
+            : new();
+    }
+
+    private static async Task<IResult> ListPlansAsync(
+        string id,
+        ArticleEditor editor,
+        CancellationToken cancellation
+    ) =>
+        await editor.FindAsync(id, cancellation) is { } stored
+            ? TypedResults.Ok(
+                stored.Plans.Select(plan => new
+                {
+                    plan.Id,
+                    plan.Time,
+                    plan.By,
+                    plan.Note,
+                    Changes = plan.GetFields(),
+                    plan.To.Headline,
+                    plan.Problem,
+                })
+            )
             : ArticleHistory.NotFound(id);
-
-    private static object ToReport(PlannedChange plan) =>
-        new
-        {
-            plan.Id,
-            plan.Time,
-            plan.By,
-            plan.Note,
-            Changes = ArticleMerge.FindChanges(plan.From, plan.To),
-            plan.To.Headline,
-            plan.Problem,
-        };
-
-    private static async Task<IResult> MovePlanAsync(
-        string id,
-        string plan,
-        DateTimeOffset time,
-        ArticleEditor editor,
-        CancellationToken cancellation
-    ) =>
-        ToResult(
-            await editor.ChangeAsync(
-                id,
-                (current, _, _) =>
-                    FindPlan(current, plan)
-                        .Then(found =>
-                            ArticleSchedule.AddPlan(
-                                current,
-                                found with
-                                {
-                                    Time = time.TruncateToMilliseconds(),
-                                    Problem = null,
-                                }
-                            )
-                        ),
-                cancellation
-            )
-        );
-
-    private static async Task<IResult> CancelPlanAsync(
-        string id,
-        string plan,
-        ArticleEditor editor,
-        CancellationToken cancellation
-    ) =>
-        ToResult(
-            await editor.ChangeAsync(
-                id,
-                (current, _, _) =>
-                    FindPlan(current, plan)
-                        .Then<StoredArticle>(found =>
-                            current with
-                            {
-                                Plans = [.. current.Plans.Where(other => other != found)],
-                                Revision = current.Revision + 1,
-                            }
-                        ),
-                cancellation
-            )
-        );
-
-    private static Result<PlannedChange> FindPlan(StoredArticle current, string id) =>
-        current.Plans.FirstOrDefault(plan => plan.Id == id) is { } plan
-            ? plan
-            : new Problem(
-                $"Article {current.Id} has no planned change {id}. It was made or cancelled; "
-                    + $"GET /api/articles/{current.Id}/plans lists the others.",
-                StatusCodes.Status404NotFound
-            );
 
     private static async Task<IResult> ListProposalsAsync(
         string id,
-        IArticleStore store,
+        ArticleEditor editor,
         CancellationToken cancellation
     ) =>
-        await store.FindAsync(id, cancellation) is { } stored
+        await editor.FindAsync(id, cancellation) is { } stored
             ? TypedResults.Ok(
                 stored
                     .Others.Where(other => other.IsProposal)
                     .Select(other => new
                     {
-                        other.Article.Id,
+                        Id = other.ProposalId,
                         Source = other.Article.Source.Name,
                         Received = other.Newest.ReceivedAt,
                         other.Article.Status,
                         other.Article.Headline,
                         other.Article.Standfirst,
                         other.Article.Body,
+                        Changes = CopyProposals.FindFields(other),
+                        other.Article,
                     })
             )
             : ArticleHistory.NotFound(id);
 
-    private static async Task<IResult> TakeProposalAsync(
+    private static async Task<IResult> ExecuteAsync(
         string id,
-        string copy,
-        string? by,
-        ArticleEditor editor,
-        CancellationToken cancellation
-    ) =>
-        ToResult(
-            await editor.ChangeAsync(
-                id,
-                (current, site, now) => CopyProposals.Accept(current, copy, by, site, now),
-                cancellation
-            )
+        ArticleCommand command,
+        int? version,
+        HttpContext context
+    )
+    {
+        var editor = context.RequestServices.GetRequiredService<ArticleEditor>();
+        var executed = await editor.ExecuteAsync(
+            id,
+            command with
+            {
+                ExpectedVersion = version,
+            },
+            context.RequestAborted
         );
+        return executed.Ok ? TypedResults.NoContent() : ToResult(executed.Problem);
+    }
 
-    private static async Task<IResult> IgnoreProposalAsync(
-        string id,
-        string copy,
-        ArticleEditor editor,
-        CancellationToken cancellation
-    ) => ToResult(await editor.ChangeAsync(id, (current, _, _) => CopyProposals.Ignore(current, copy), cancellation));
-
-    private static IResult ToResult(Result<StoredArticle> changed) =>
-        changed.Ok
-            ? TypedResults.NoContent()
-            : TypedResults.Problem(changed.Problem.Detail, statusCode: changed.Problem.Status);
+    private static ProblemHttpResult ToResult(Problem problem) =>
+        TypedResults.Problem(problem.Detail, statusCode: problem.Status, extensions: problem.Extensions);
 }

@@ -6,13 +6,9 @@ using MassTransit;
 namespace Broadsheet.Storage.Articles;
 
 /// <summary>Executes operators' orders on stored articles and publishes a receipt for each.</summary>
-internal sealed class ExecuteOrder(
-    IArticleStore store,
-    ArticleAnnouncer announcer,
-    DuplicateResolver duplicates,
-    IBus bus,
-    TimeProvider time
-) : IConsumer<ArticleOrdered>, IConsumer<EventBatch<ArticleOrdered>>
+internal sealed class ExecuteOrder(IArticleStore store, ArticleEditor editor, DuplicateResolver duplicates, IBus bus)
+    : IConsumer<ArticleOrdered>,
+        IConsumer<EventBatch<ArticleOrdered>>
 {
     // An order may overtake the event that brings its article.
     private static readonly TimeSpan LookupInterval = TimeSpan.FromMilliseconds(50);
@@ -36,40 +32,44 @@ internal sealed class ExecuteOrder(
     /// <summary>Executes an order. Returns its receipt, or null if the article is not here yet.</summary>
     public async Task<ArticleStored?> ExecuteAndAnnounceAsync(ArticleOrdered order, CancellationToken cancellation)
     {
-        StoredArticle stored;
-        while (true)
-        {
-            if (await store.WaitForAsync(order.ArticleId, LookupInterval, cancellation) is not { } current)
-                return null;
-            stored = ArticleOrders.Apply(current, order, time.Now()) ?? current;
-            // Copies of a killed article must find it for ever, so its keys are claimed before it is gone.
-            if (order.Kill is not null)
-                await duplicates.KeepKeysAsync(stored, cancellation);
-            if (ReferenceEquals(stored, current) || await store.SaveAsync(stored, current, cancellation))
-                break;
-        }
-        await announcer.AnnounceAsync(stored, cancellation);
+        if (await store.WaitForAsync(order.ArticleId, LookupInterval, cancellation) is not { } current)
+            return null;
+        return (await ExecuteAsync(current, new ArticleCommand.Order(order), cancellation)).Value;
+    }
+
+    /// <summary>Executes an order on an article that is here, and returns its receipt.</summary>
+    public async Task<Result<ArticleStored>> ExecuteAsync(
+        StoredArticle current,
+        ArticleCommand.Order command,
+        CancellationToken cancellation
+    )
+    {
+        var order = command.Ordered;
+        // Copies of a killed article must find it for ever, so its keys are claimed before it is gone.
+        if (order.Kill is not null)
+            await duplicates.KeepKeysAsync(current, cancellation);
+        var executed = await editor.ExecuteAsync(current.Id, command, cancellation);
+        if (!executed.Ok)
+            return executed.Problem;
+        if (order.Kill is not null && executed.Value.Before.Revision != current.Revision)
+            await duplicates.KeepKeysAsync(executed.Value.After, cancellation);
         if (order.Pin?.Place is not null)
             await MoveDisplacedPinsAsync(cancellation);
-        return new()
+        return executed.Value.After.ToReceipt() with
         {
             ReceiptId = order.ReceiptId,
-            ArticleId = stored.Id,
-            ReceivedAs = stored.Id == order.ArticleId ? null : order.ArticleId,
-            Version = stored.Article.Version,
-            Path = stored.Article.Path!,
-            StoredAt = stored.StoredAt,
+            ReceivedAs = current.Id == order.ArticleId ? null : order.ArticleId,
         };
     }
 
     private async Task MoveDisplacedPinsAsync(CancellationToken cancellation)
     {
-        while (
-            await store.FindPinnedAsync(cancellation) is var pinned
-            && ArticleOrders.FindDisplaced(pinned, time.Now()) is { Count: > 0 } moved
-        )
-            foreach (var next in moved)
-                if (await store.SaveAsync(next, pinned.First(stored => stored.Id == next.Id), cancellation))
-                    await announcer.AnnounceAsync(next, cancellation);
+        while (ArticleOrders.FindDisplaced(await store.FindPinnedAsync(cancellation)) is { Count: > 0 } displaced)
+            foreach (var stored in displaced)
+                await editor.ExecuteAsync(
+                    stored.Id,
+                    new ArticleCommand.DisplacePin(stored.Article.Pin!.Value),
+                    cancellation
+                );
     }
 }

@@ -64,7 +64,16 @@ internal interface IArticleStore
     Task<IReadOnlyList<StoredArticle>> FindByStoryAsync(string story, int limit, CancellationToken cancellation);
 
     /// <summary>Every version of an article, the current one last. Empty if there is no such article.</summary>
-    Task<IReadOnlyList<StoredArticle>> FindVersionsAsync(string id, CancellationToken cancellation);
+    Task<IReadOnlyList<StoredArticle>> FindVersionsAsync(string id, CancellationToken cancellation) =>
+        FindVersionsAsync(id, 0, int.MaxValue, cancellation);
+
+    /// <summary>The next versions of an article after a version, in order.</summary>
+    Task<IReadOnlyList<StoredArticle>> FindVersionsAsync(
+        string id,
+        int after,
+        int limit,
+        CancellationToken cancellation
+    );
 
     /// <summary>Whether the store has no article.</summary>
     Task<bool> IsEmptyAsync(CancellationToken cancellation);

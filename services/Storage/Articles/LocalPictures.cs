@@ -76,7 +76,16 @@ internal static class LocalPictures
             [
                 .. article
                     .Pictures.Where(picture => !BodyPictures.Contains(article.Body, picture.Address))
-                    .Select(picture => picture with { MediaId = null, Width = null, Height = null, Colour = null }),
+                    .Select(picture =>
+                        // An uploaded picture has no URL, so its id is all that names it.
+                        picture with
+                        {
+                            MediaId = picture.Address is null ? picture.MediaId : null,
+                            Width = null,
+                            Height = null,
+                            Colour = null,
+                        }
+                    ),
             ],
             Videos = [.. article.Videos.Select(video => VideoCaptions.RemoveFetched(video) with { Still = null })],
         };

@@ -290,23 +290,27 @@ internal sealed class MongoArticleStore : IArticleStore
             .Limit(limit)
             .ToListAsync(cancellation);
 
-    public async Task<IReadOnlyList<StoredArticle>> FindVersionsAsync(string id, CancellationToken cancellation)
+    public async Task<IReadOnlyList<StoredArticle>> FindVersionsAsync(
+        string id,
+        int after,
+        int limit,
+        CancellationToken cancellation
+    )
     {
-        var earlier = await versions
-            .Find(version => version.Stored.Article.Id == id)
-            .SortBy(version => version.Stored.Article.Version)
-            .ToListAsync(cancellation);
-        var current = await FindAsync(id, cancellation);
+        if (await FindAsync(id, cancellation) is not { } current || current.Article.Version <= after)
+            return [];
         // While a version is being replaced, it is in both collections. It counts once.
-        return current is null
-            ? []
-            :
-            [
-                .. earlier
-                    .Select(version => version.Stored)
-                    .Where(stored => stored.Article.Version < current.Article.Version),
-                current,
-            ];
+        var newest = current.Article.Version;
+        var earlier = await versions
+            .Find(version =>
+                version.Stored.Article.Id == id
+                && version.Stored.Article.Version > after
+                && version.Stored.Article.Version < newest
+            )
+            .SortBy(version => version.Stored.Article.Version)
+            .Limit(limit)
+            .ToListAsync(cancellation);
+        return [.. earlier.Select(version => version.Stored).Append(current).Take(limit)];
     }
 
     public async Task<bool> IsEmptyAsync(CancellationToken cancellation) =>

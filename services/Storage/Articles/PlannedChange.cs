@@ -20,8 +20,14 @@ internal sealed record PlannedChange
     /// <summary>The article on which the plan was made.</summary>
     public required Article From { get; init; }
 
-    /// <summary>The article as planned. Only members that differ from <see cref="From"/> are changed.</summary>
+    /// <summary>The article as planned. Only its <see cref="Fields"/> count.</summary>
     public required Article To { get; init; }
+
+    /// <summary>The fields that the plan sets. Null if an earlier release made it.</summary>
+    public IReadOnlyList<string>? Fields { get; init; }
+
+    /// <summary>The fields that the plan sets, whichever release made it.</summary>
+    public IReadOnlyList<string> GetFields() => Fields ?? ArticleMerge.FindChanges(From, To);
 
     /// <summary>Whether the desk planned it, and not a source.</summary>
     public bool IsDesk { get; init; }

@@ -255,15 +255,21 @@ internal sealed class SqliteArticleStore : IArticleStore, IDisposable
             ("$limit", limit)
         );
 
-    public Task<IReadOnlyList<StoredArticle>> FindVersionsAsync(string id, CancellationToken cancellation) =>
+    public Task<IReadOnlyList<StoredArticle>> FindVersionsAsync(
+        string id,
+        int after,
+        int limit,
+        CancellationToken cancellation
+    ) =>
         QueryArticlesAsync(
             """
-            SELECT json, announced FROM (
-                SELECT version, json, 1 AS announced FROM versions WHERE id = $id
-                UNION ALL SELECT version, json, announced FROM articles WHERE id = $id
-            ) ORDER BY version
+            SELECT json, 1, version FROM versions WHERE id = $id AND version > $after
+            UNION ALL SELECT json, announced, version FROM articles WHERE id = $id AND version > $after
+            ORDER BY version LIMIT $limit
             """,
-            ("$id", id)
+            ("$id", id),
+            ("$after", after),
+            ("$limit", limit)
         );
 
     public Task<bool> IsEmptyAsync(CancellationToken cancellation) =>

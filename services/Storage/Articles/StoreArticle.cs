@@ -1,21 +1,17 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
-using Broadsheet.Site;
 using Broadsheet.Storage.Copies;
 using MassTransit;
-using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Storage.Articles;
 
 /// <summary>Stores received articles, announces new versions and publishes a receipt for each article.</summary>
 internal sealed class StoreArticle(
-    IArticleStore store,
+    ArticleEditor editor,
     DuplicateResolver duplicates,
     StoryLinker storyLinker,
     ArticleAnnouncer announcer,
-    IBus bus,
-    IOptions<SiteOptions> site,
-    TimeProvider time
+    IBus bus
 ) : IConsumer<ArticleReceived>, IConsumer<EventBatch<ArticleReceived>>
 {
     public Task Consume(ConsumeContext<ArticleReceived> context) =>
@@ -51,7 +47,7 @@ internal sealed class StoreArticle(
             [
                 .. completed.SelectMany(result =>
                     result
-                        .Stored.SplitArticles.Select(CreateReceipt)
+                        .Stored.SplitArticles.Select(split => split.ToReceipt())
                         .Append(CreateReceipt(result.Received, result.Stored))
                 ),
             ],
@@ -75,22 +71,11 @@ internal sealed class StoreArticle(
     }
 
     private static ArticleStored CreateReceipt(ArticleReceived received, StoreResult stored) =>
-        CreateReceipt(stored.Article) with
+        stored.Article.ToReceipt() with
         {
             ReceiptId = received.ReceiptId,
             ReceivedAs = stored.Article.Id == received.Article.Id ? null : received.Article.Id,
             Conflict = stored.Conflict,
-        };
-
-    // The receipt for a copy that became an article of its own. It answers no acceptance, hence the empty receipt id.
-    private static ArticleStored CreateReceipt(StoredArticle stored) =>
-        new()
-        {
-            ReceiptId = Guid.Empty,
-            ArticleId = stored.Id,
-            Version = stored.Article.Version,
-            Path = stored.Article.Path!,
-            StoredAt = stored.StoredAt,
         };
 
     private async Task<StoreResult?> StoreAsync(ArticleReceived received, CancellationToken cancellation)
@@ -98,33 +83,26 @@ internal sealed class StoreArticle(
         var signature = new Lazy<TextSignature>(() => TextSignature.FromArticle(received.Article));
         while (true)
         {
-            var known = await store.FindAsync(received.Article.Id, cancellation);
+            var known = await editor.FindAsync(received.Article.Id, cancellation);
             var (current, conflict) = known is null
                 ? await duplicates.FindExistingAsync(received, signature, cancellation)
                 : (known, null);
-            if (ArticleVersioning.ApplyReceived(current, received, site.Value, time.Now()) is not { } next)
-                // The process that stored this version may have stopped before it linked the story.
-                return current is null
-                    ? null
-                    : new StoreResult(await storyLinker.LinkAsync(current, cancellation), conflict, []);
-            if (ReferenceEquals(next.Article.Body, current?.Article.Body) is false)
-                next = next with
-                {
-                    Bands = (
-                        ReferenceEquals(next.Article.Body, received.Article.Body)
-                            ? signature.Value
-                            : TextSignature.FromArticle(next.Article)
-                    ).GetBands(),
-                };
+            var next = editor.Decide(current, new ArticleCommand.Receive(received)).Value!;
+            // The process that stored this version may have stopped before it linked the story.
+            if (ReferenceEquals(next, current))
+                return new StoreResult(await storyLinker.LinkAsync(current, cancellation), conflict, []);
+            if (current is null)
+                next = next with { Bands = signature.Value.GetBands() };
             // Store the split copies before the article drops them, so that no copy is ever lost.
             var splitCopies = await StoreSplitCopiesAsync(next, cancellation);
             // Claiming and saving run concurrently. The keys belong to this article even if another writer saves first.
             var claimTask = known is null
                 ? Task.CompletedTask
                 : duplicates.ClaimNewKeysAsync(received, signature, cancellation);
-            var saveTask = store.SaveAsync(next, current, cancellation);
+            var saveTask = editor.SaveAsync(next, current, cancellation);
             await Task.WhenAll(claimTask, saveTask);
-            if (!await saveTask)
+            next = await saveTask;
+            if (next is null)
                 continue;
             if (!next.Has(received.Article.Id))
             {
@@ -166,20 +144,11 @@ internal sealed class StoreArticle(
         foreach (var copy in original.Parted)
         {
             var signature = TextSignature.FromArticle(copy.Article);
-            var article = ArticleAddress.Assign(copy.Article, site.Value) with { Version = 1 };
-            var stored = new StoredArticle
-            {
-                Article = article,
-                StoredAt = time.Now(),
-                Newest = copy.Newest,
-                Names = copy.Standing.Names,
-                Rank = copy.Rank,
-                Bands = signature.GetBands(),
-            };
+            var stored = editor.Decide(null, new ArticleCommand.SplitOff(copy)).Value!;
             splitArticles.Add(
-                await store.SaveAsync(stored, null, cancellation)
-                    ? stored
-                    : await store.FindAsync(copy.Article.Id, cancellation) ?? stored
+                await editor.SaveAsync(stored, null, cancellation)
+                    ?? await editor.FindAsync(copy.Article.Id, cancellation)
+                    ?? stored
             );
             await duplicates.TransferTextKeyAsync(copy, signature, original.Id, cancellation);
         }

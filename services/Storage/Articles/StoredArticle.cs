@@ -50,6 +50,30 @@ internal sealed record StoredArticle
     /// <summary>The status that the article had when it was killed; null if it is not killed.</summary>
     public ArticleStatus? StatusBeforeKill { get; init; }
 
+    /// <summary>The status that it had when its source withdrew it or it expired; null without such an order.</summary>
+    public ArticleStatus? StatusBeforeOrder { get; init; }
+
+    /// <summary>Whether an embargo hides an article that was public. It is stored as withdrawn meanwhile.</summary>
+    public bool IsRecalled { get; init; }
+
+    /// <summary>Whether it waited for an embargo, whose end is then its date whatever its source says.</summary>
+    public bool IsScheduled { get; init; }
+
+    /// <summary>Whether it first came from a feed or in a document, and not from a client of the article API.</summary>
+    public bool IsFromSource { get; init; }
+
+    /// <summary>The first version that readers got; 0 if none. Null if an earlier release stored the article.</summary>
+    public int? FirstPublicVersion { get; init; }
+
+    /// <summary>The version with the last edit, if later ones only pinned, linked or fetched pictures.</summary>
+    public int? ContentVersion { get; init; }
+
+    /// <summary>The last version in which readers had other words than now; null if there is none.</summary>
+    public int? EarlierTextVersion { get; init; }
+
+    /// <summary>The article as readers last had it, if it is withdrawn and was edited since.</summary>
+    public Article? LastPublic { get; init; }
+
     /// <summary>Whether the desk keeps the words; copies of sources are then proposals.</summary>
     public bool IsKeptByDesk { get; init; }
 
@@ -57,14 +81,17 @@ internal sealed record StoredArticle
     public IReadOnlyList<PlannedChange> Plans { get; init; } = [];
 
     /// <summary>
-    /// Time of the next planned change, end of a pin or end of an embargo, in milliseconds since 1970. Null if
-    /// nothing is planned. The store has an index on it.
+    /// Time of the next planned change or of the end of a pin, an embargo or the right to publish, in milliseconds
+    /// since 1970. Null if nothing is planned. The store has an index on it.
     /// </summary>
     public long? Due =>
         new[]
         {
             Article.PinnedUntil,
-            Article.Status == ArticleStatus.Published && StoredAt < Article.Embargo ? Article.Embargo : null,
+            IsRecalled || (Article is { Status: ArticleStatus.Published, Kill: null } && StoredAt < Article.Embargo)
+                ? Article.Embargo
+                : null,
+            StatusBeforeOrder is null ? Article.Expires : null,
             Plans.Where(plan => plan.Problem is null).Min(plan => (DateTimeOffset?)plan.Time),
         }
             .Min()
@@ -79,11 +106,59 @@ internal sealed record StoredArticle
     /// <summary>Whether this version's event was handed to the bus.</summary>
     public bool Announced { get; init; }
 
-    /// <summary>The article with the status that it has apart from a kill.</summary>
-    internal Article Unkilled => StatusBeforeKill is { } status ? Article with { Status = status } : Article;
+    /// <summary>Whether readers ever got a version. No other service is told of the article before.</summary>
+    internal bool WasPublic => FirstPublicVersion != 0;
+
+    /// <summary>Whether readers get this version.</summary>
+    internal bool IsPublic => WasPublic && !IsRecalled && Article is { Status: ArticleStatus.Published, Kill: null };
+
+    /// <summary>Whether a change that was made to a version still fits this one.</summary>
+    internal bool HasContentOf(int version) =>
+        version >= (ContentVersion ?? Article.Version) && version <= Article.Version;
+
+    /// <summary>
+    /// The article with the status that desk and source gave it. A kill or a recall masks that status as withdrawn.
+    /// Rules decide on the unmasked article, so that their result holds when the kill or the embargo ends.
+    /// </summary>
+    internal StoredArticle Unmask() =>
+        this with
+        {
+            Article = Article with
+            {
+                Status = IsRecalled ? ArticleStatus.Published : StatusBeforeKill ?? Article.Status,
+            },
+        };
+
+    /// <summary>The reverse of <see cref="Unmask"/>.</summary>
+    internal StoredArticle Mask(DateTimeOffset now)
+    {
+        var isKilled = Article.Kill is not null;
+        var isRecalled = !isKilled && WasPublic && IsHeld(now);
+        return this with
+        {
+            Article = isKilled || isRecalled ? Article with { Status = ArticleStatus.Withdrawn } : Article,
+            StatusBeforeKill = isKilled ? Article.Status : null,
+            IsRecalled = isRecalled,
+        };
+    }
+
+    /// <summary>This version for other services: a withdrawn one has no words that readers never had.</summary>
+    internal Article ToPublic() =>
+        LastPublic is null
+            ? Article
+            : LastPublic with
+            {
+                Version = Article.Version,
+                Status = Article.Status,
+                Kill = Article.Kill,
+                AlsoAs = Article.AlsoAs,
+            };
 
     /// <summary>Whether an embargo hides the article. Withdrawals are never delayed.</summary>
     public bool IsHeld(DateTimeOffset now) => Article.Status == ArticleStatus.Published && Article.Embargo > now;
+
+    /// <summary>The id under which the shown copy is received.</summary>
+    internal string ShownId => Lead ?? Id;
 
     /// <summary>Ids under which the copies of other sources are received.</summary>
     internal IEnumerable<string> Copies =>
@@ -109,17 +184,25 @@ internal sealed record StoredArticle
     /// <summary>Whether a copy received under this id belongs to the article.</summary>
     public bool Has(string id) => id == Id || Copies.Contains(id);
 
-    /// <summary>This version for the history, without what only the current one needs.</summary>
-    internal StoredArticle ToEarlierVersion() => this with { Others = [], Bands = [], Plans = [] };
+    /// <summary>A receipt with version and URL. It answers no acceptance, hence the empty id.</summary>
+    internal ArticleStored ToReceipt() =>
+        new()
+        {
+            ReceiptId = Guid.Empty,
+            ArticleId = Id,
+            Version = Article.Version,
+            Path = Article.Path!,
+            StoredAt = StoredAt,
+        };
 
-    /// <summary>The next version, not announced yet, with the article as given.</summary>
-    internal StoredArticle CreateVersion(Article article, string? by, string? note, DateTimeOffset now) =>
+    /// <summary>This version for the history, without what only the current one needs.</summary>
+    internal StoredArticle ToEarlierVersion() => this with { Others = [], Bands = [], Plans = [], LastPublic = null };
+
+    /// <summary>The article as somebody wants it, and why.</summary>
+    internal StoredArticle Change(Article article, string? by, string? note) =>
         this with
         {
-            Article = article with { Version = Article.Version + 1 },
-            StoredAt = now,
-            Announced = false,
-            Revision = Revision + 1,
+            Article = article,
             ChangedBy = by,
             ChangeNote = note,
         };

@@ -1,5 +1,4 @@
 using Broadsheet.Contracts;
-using Broadsheet.Site;
 using Broadsheet.Storage.Articles;
 
 namespace Broadsheet.Storage.Copies;
@@ -13,7 +12,7 @@ internal static class CopyProposals
     private const int MaxWholeCopies = 20;
 
     /// <summary>The article with the copy beside it, or null if the copy is not newer than the known one.</summary>
-    public static StoredArticle? KeepBeside(StoredArticle current, ArticleReceived received, DateTimeOffset now)
+    public static StoredArticle? KeepBeside(StoredArticle current, ArticleReceived received)
     {
         var stamp = CopyStamp.FromCopy(received, isFirst: false);
         var (id, isWithdrawn) = (received.Article.Id, received.Article.Status == ArticleStatus.Withdrawn);
@@ -21,7 +20,7 @@ internal static class CopyProposals
         var isShown = id == (current.Lead ?? current.Id);
         if (stamp.CompareTo(previous?.Newest ?? (isShown ? current.Newest : null)) <= 0)
             return null;
-        var before = previous?.Article ?? (isShown ? current.Unkilled : null);
+        var before = previous?.Article ?? (isShown ? current.Article : null);
         var text =
             isWithdrawn && before is not null
                 ? before with
@@ -33,6 +32,15 @@ internal static class CopyProposals
                 {
                     Names = [],
                 };
+        var isChanged =
+            before is not null
+            && !isWithdrawn
+            && !ArticleComparison.HasSameSourceContent(
+                before,
+                KeepOwnFields(text, before),
+                ArticleComparison.IsRedated(text, before.Updated)
+            );
+        var basis = previous?.Basis ?? (isChanged && previous?.IsProposal != true ? before : null);
         var copy = new SourceCopy(
             // Beyond the limit only the id counts.
             before is not null
@@ -48,11 +56,14 @@ internal static class CopyProposals
         )
         {
             Rank = isWithdrawn ? previous?.Rank : SourceRank.FromCopy(received).Kept,
+            Basis = basis,
+            ProposalCount =
+                Math.Max(previous?.ProposalCount ?? 0, previous?.IsProposal == true ? 1 : 0) + (isChanged ? 1 : 0),
+        };
+        copy = copy with
+        {
             IsProposal =
-                previous?.IsProposal == true
-                || (
-                    before is not null && (before.Status != text.Status || !CopySimilarity.HaveSameWords(before, text))
-                ),
+                !isWithdrawn && (basis is not null || previous?.IsProposal == true) && FindFields(copy).Count > 0,
         };
         var updated = current with
         {
@@ -60,70 +71,92 @@ internal static class CopyProposals
                 ? [.. current.Others, copy]
                 : [.. current.Others.Select(other => other == previous ? copy : other)],
             Names = CopyRules.MergeNames(current.Names, received.Article.Names),
-            Revision = current.Revision + 1,
         };
         // Our own copies of pictures may arrive only after the desk changed the words.
         var illustrated = LocalPictures.CarryOver(current.Article, received.Article);
         return
-            current.Article.Status == ArticleStatus.Published
+            current.Article is { Status: ArticleStatus.Published, Kill: null }
             && LocalPictures.Count(illustrated) > LocalPictures.Count(current.Article)
-            ? updated.CreateVersion(illustrated, null, "Pictures were fetched", now)
+            ? updated with
+            {
+                Article = illustrated,
+            }
             : updated;
     }
 
-    /// <summary>Gives the article the words of a proposal. It stays with the desk.</summary>
-    public static Result<StoredArticle> Accept(
-        StoredArticle current,
-        string id,
-        string? by,
-        SiteOptions site,
-        DateTimeOffset now
-    )
-    {
-        if (Find(current, id) is not { } proposal)
-            return NotFound(current, id);
-        if (current.Article.Kill is not null)
-            return new Problem("The article is killed. Revive it first: POST /api/articles/{id}/revive.", 409);
-        if (proposal.Article.Embargo > now)
-            return new Problem($"The proposal is under embargo until {proposal.Article.Embargo:u}. Take it then.", 409);
-        var article =
-            proposal.Article.Status == ArticleStatus.Withdrawn
-                ? current.Article with
-                {
-                    Status = ArticleStatus.Withdrawn,
-                }
-                : ArticleVersioning.ReplaceContent(current.Article, proposal.Article, site);
-        return SetAnswered(current, proposal)
-            .CreateVersion(
-                article with
-                {
-                    Embargo = current.Article.Embargo,
-                    Updated = now > current.Article.Updated ? now : current.Article.Updated,
-                },
-                by,
-                $"Took the newer text of {proposal.Article.Source.Name}",
-                now
+    /// <summary>The fields that a proposal sets: those that its source has changed.</summary>
+    public static IReadOnlyList<string> FindFields(SourceCopy proposal) =>
+        proposal.Basis is { } basis ? ArticleMerge.FindChanges(basis, KeepOwnFields(proposal.Article, basis))
+        // Earlier releases kept no basis, and took a withdrawal for a proposal.
+        : proposal.Article.Status == ArticleStatus.Withdrawn ? [ArticleMerge.Status]
+        : ArticleMerge.TextFields;
+
+    /// <summary>Gives the article the fields of a proposal. All others stay as the desk has them.</summary>
+    public static Result<StoredArticle> Accept(StoredArticle current, string id, string? by, DateTimeOffset now) =>
+        Find(current, id)
+            .Then<StoredArticle>(proposal =>
+                proposal.Article.Embargo > now && !(current.Article.Embargo >= proposal.Article.Embargo)
+                    ? new Problem(
+                        $"The proposal is under embargo until {proposal.Article.Embargo:u}. Take it then.",
+                        409
+                    )
+                    : ArticleEdits.ApplyChange(
+                        SetAnswered(current, proposal),
+                        new PlannedChange
+                        {
+                            Id = id,
+                            Time = now,
+                            By = by,
+                            Note = $"Took the newer text of {proposal.Article.Source.Name}",
+                            From = current.Article,
+                            To = ReceivedCopies.ReplaceContent(current, proposal.Article),
+                            Fields = FindFields(proposal),
+                        },
+                        now
+                    )
             );
-    }
 
     /// <summary>Marks a proposal as answered. The article stays as it is.</summary>
     public static Result<StoredArticle> Ignore(StoredArticle current, string id) =>
-        Find(current, id) is { } proposal
-            ? SetAnswered(current, proposal) with
-            {
-                Revision = current.Revision + 1,
-            }
-            : NotFound(current, id);
+        Find(current, id).Then<StoredArticle>(proposal => SetAnswered(current, proposal));
 
-    private static SourceCopy? Find(StoredArticle current, string id) =>
-        current.Others.FirstOrDefault(other => other.IsProposal && other.Article.Id == id);
+    // These fields are not the source's to propose. Its notes count only if they say something new.
+    private static Article KeepOwnFields(Article copy, Article own) =>
+        copy with
+        {
+            Id = own.Id,
+            Status = own.Status,
+            FirstPublished = own.FirstPublished,
+            Story = own.Story,
+            Source = own.Source,
+            Pin = own.Pin,
+            PinnedUntil = own.PinnedUntil,
+            Kill = own.Kill,
+            Notes = copy.Notes.All(note => own.Notes.Any(note.IsSameAs)) ? own.Notes : copy.Notes,
+        };
+
+    private static Result<SourceCopy> Find(StoredArticle current, string id) =>
+        current.Others.FirstOrDefault(other => other.IsProposal && other.Article.Id == id.Split('-')[0]) switch
+        {
+            null => new Problem(
+                $"Article {current.Id} has no proposal {id}. GET /api/articles/{current.Id}/proposals lists them.",
+                404
+            ),
+            var proposal when proposal.ProposalId == id => proposal,
+            _ => new Problem(
+                $"The source has sent a newer text. Read it first: GET /api/articles/{current.Id}/proposals.",
+                412
+            ),
+        };
 
     private static StoredArticle SetAnswered(StoredArticle current, SourceCopy proposal) =>
         current with
         {
-            Others = [.. current.Others.Select(other => other == proposal ? other with { IsProposal = false } : other)],
+            Others =
+            [
+                .. current.Others.Select(other =>
+                    other == proposal ? other with { IsProposal = false, Basis = null } : other
+                ),
+            ],
         };
-
-    private static Problem NotFound(StoredArticle current, string id) =>
-        new($"Article {current.Id} has no proposal {id}. GET /api/articles/{current.Id}/proposals lists them.", 404);
 }

@@ -1,5 +1,4 @@
 using Broadsheet.Contracts;
-using Broadsheet.Site;
 using Broadsheet.Storage.Articles;
 
 namespace Broadsheet.Storage.Copies;
@@ -40,12 +39,7 @@ internal static class CopyRules
     /// The article after a copy other than the shown one was received. Null if the copy is not newer than the known
     /// one.
     /// </summary>
-    public static StoredArticle? ApplyCopy(
-        StoredArticle current,
-        ArticleReceived received,
-        SiteOptions site,
-        DateTimeOffset now
-    )
+    public static StoredArticle? ApplyCopy(StoredArticle current, ArticleReceived received, DateTimeOffset now)
     {
         var (article, copy) = (received.Article with { Names = [] }, CopyStamp.FromCopy(received, isFirst: false));
         var previous = current.Others.FirstOrDefault(other => other.Article.Id == article.Id);
@@ -78,10 +72,8 @@ internal static class CopyRules
                 current with
                 {
                     Others = [.. current.Others.Where(existing => existing != previous)],
-                    Revision = current.Revision + 1,
                 },
-                copy,
-                now
+                copy
             );
 
         other = other with { IsStrange = isUnrelated && isOutranked };
@@ -91,7 +83,6 @@ internal static class CopyRules
                 ? [.. current.Others, other]
                 : [.. current.Others.Select(existing => existing == previous ? other : existing)],
             Names = MergeNames(current.Names, names),
-            Revision = current.Revision + 1,
         };
         return ShouldLead(other, current, isTakeover, now)
             ? ReplaceShownCopy(
@@ -101,11 +92,9 @@ internal static class CopyRules
                 },
                 other,
                 current.Article.Status,
-                copy,
-                site,
-                now
+                copy
             )
-            : RefreshArticle(updated, copy, now);
+            : RefreshArticle(updated, copy);
     }
 
     // At equal rank, the first source leads again when it publishes again. Another source leads only if no copy is
@@ -136,15 +125,11 @@ internal static class CopyRules
     /// <param name="next">The copy to show.</param>
     /// <param name="replacedStatus">The status of the replaced copy at its source.</param>
     /// <param name="copy">The time stamps of the copy that caused the change.</param>
-    /// <param name="site">The site settings, for the path.</param>
-    /// <param name="now">The time now.</param>
     public static StoredArticle ReplaceShownCopy(
         StoredArticle updated,
         SourceCopy next,
         ArticleStatus replacedStatus,
-        CopyStamp copy,
-        SiteOptions site,
-        DateTimeOffset now
+        CopyStamp copy
     )
     {
         var replacedCopy = new SourceCopy(
@@ -172,20 +157,15 @@ internal static class CopyRules
             Others = [.. updated.Others.Where(other => other.Article.Id != next.Article.Id), replacedCopy],
         };
         // A copy that leads by rank also replaces the date of first publication that another source claimed.
-        var current = next.Standing.Outranks(updated.Standing)
-            ? updated.Article with
-            {
-                FirstPublished = next.Article.FirstPublished,
-            }
-            : updated.Article;
-        var candidate = ArticleVersioning.ReplaceContent(current, next.Article, site);
-        return ArticleVersioning.CreateNextVersion(
-            SplitUnrelatedCopies(replaced, updated.Article, candidate),
-            updated.Article,
-            candidate,
-            copy,
-            now
-        );
+        var current =
+            next.Standing.Outranks(updated.Standing) && !updated.IsScheduled
+                ? updated.Article with
+                {
+                    FirstPublished = next.Article.FirstPublished,
+                }
+                : updated.Article;
+        var candidate = ReceivedCopies.ReplaceContent(updated with { Article = current }, next.Article);
+        return ReceivedCopies.ShowContent(SplitUnrelatedCopies(replaced, updated.Article, candidate), candidate, copy);
     }
 
     /// <summary>
@@ -199,7 +179,8 @@ internal static class CopyRules
         foreach (var other in updated.Others)
         {
             var isUnrelated =
-                other.Article.Status == ArticleStatus.Published
+                other.Article.Id != updated.ShownId
+                && other.Article.Status == ArticleStatus.Published
                 && !CopySimilarity.StillBelongs(after, updated.Standing, other);
             if (isUnrelated && other.Article.Id != updated.Id)
                 split.Add(other);
@@ -214,8 +195,8 @@ internal static class CopyRules
     public static IReadOnlyList<string> MergeNames(IReadOnlyList<string> names, IReadOnlyList<string> added) =>
         added.All(names.Contains) ? names : [.. names.Union(added).TakeLast(MaxNames)];
 
-    private static StoredArticle RefreshArticle(StoredArticle updated, CopyStamp copy, DateTimeOffset now) =>
-        ArticleVersioning.CreateNextVersion(updated, updated.Article, updated.Article, copy, now);
+    private static StoredArticle RefreshArticle(StoredArticle updated, CopyStamp copy) =>
+        ReceivedCopies.ShowContent(updated, updated.Article, copy);
 
     /// <summary>Adds the names of the other sources, each once, and the ids of their copies.</summary>
     public static Article AddOtherSources(Article article, StoredArticle stored) =>

@@ -8,8 +8,14 @@ namespace Broadsheet.Storage.Copies;
 /// Finds the article that a new copy belongs to. Each copy claims its names (address, guid) and its text as keys before
 /// it is stored. Of concurrent copies, in any process, one gets each key and the others join it.
 /// </summary>
-internal sealed class DuplicateResolver(IArticleStore store, IOptions<StorageOptions> options, TimeProvider time)
+internal sealed class DuplicateResolver(
+    IArticleStore store,
+    ArticleEditor editor,
+    IOptions<StorageOptions> options,
+    TimeProvider time
+)
 {
+    private const int MaxSimilar = 16;
     private const string NamePrefix = "name:";
     private const string TextPrefix = "words:";
     private static readonly DateTimeOffset ForEver = new(9999, 1, 1, 0, 0, 0, TimeSpan.Zero);
@@ -33,8 +39,9 @@ internal sealed class DuplicateResolver(IArticleStore store, IOptions<StorageOpt
         CopyConflict? conflict = null;
         while (keys.Count > 0 && await ClaimKeysAsync(keys, article.Id, null, cancellation) is { } claim)
         {
-            if (await store.WaitForAsync(claim.Holder, LookupInterval, cancellation) is { } holderArticle)
+            if (await store.WaitForAsync(claim.Holder, LookupInterval, cancellation) is { } holder)
             {
+                var holderArticle = await editor.UpgradeAsync(holder, cancellation);
                 if (holderArticle.Has(article.Id) || CopyRules.CanJoin(holderArticle, article, time.Now()))
                     return (holderArticle, null);
                 if (IsName(claim.Key) && CopyRules.IsEligible(holderArticle, article, time.Now()))
@@ -47,7 +54,64 @@ internal sealed class DuplicateResolver(IArticleStore store, IOptions<StorageOpt
                 await ClaimKeysAsync([claim.Key], article.Id, claim.Holder, cancellation);
             keys = [.. keys.SkipWhile(key => key != claim.Key).Skip(1)];
         }
-        return (null, conflict);
+        return (await FindKilledOriginalAsync(received, signature, cancellation), conflict);
+    }
+
+    /// <summary>For each new copy, the killed article that it would join, or null. Claims nothing.</summary>
+    public async Task<StoredArticle?[]> FindKilledAsync(
+        IReadOnlyList<ArticleReceived> copies,
+        CancellationToken cancellation
+    )
+    {
+        var signatures = copies
+            .Select(copy => new Lazy<TextSignature>(() => TextSignature.FromArticle(copy.Article)))
+            .ToList();
+        var keys = copies.Zip(signatures, GetKeys).ToList();
+        var claims = await store.CopyIndex.FindClaimsAsync([.. keys.SelectMany(own => own)], cancellation);
+        return await Task.WhenAll(
+            copies.Select(
+                async (copy, index) =>
+                {
+                    foreach (var claim in claims.Where(claim => keys[index].Contains(claim.Key)))
+                        if (
+                            await editor.FindAsync(claim.Holder, cancellation) is { Article.Kill: not null } killed
+                            && CopyRules.CanJoin(killed, copy.Article, time.Now())
+                        )
+                            return killed;
+                    return await FindKilledOriginalAsync(copy, signatures[index], cancellation);
+                }
+            )
+        );
+    }
+
+    // Another source's near copy must not undo a kill. The desk and the same source may replace a killed story by a
+    // corrected one, which is a near copy too.
+    private async Task<StoredArticle?> FindKilledOriginalAsync(
+        ArticleReceived received,
+        Lazy<TextSignature> signature,
+        CancellationToken cancellation
+    )
+    {
+        var copy = received.Article;
+        if (
+            received.Origin is { IsDesk: true }
+            || copy.Status == ArticleStatus.Withdrawn
+            || !signature.Value.IsComparable
+        )
+            return null;
+        var similar = await store.CopyIndex.FindSimilarAsync(
+            signature.Value.GetBands(),
+            copy.Id,
+            time.Now() - options.Value.CopiesWithin,
+            MaxSimilar,
+            cancellation
+        );
+        var killed = (similar.Count == 0 ? [] : await store.FindAllAsync(similar, cancellation)).FirstOrDefault(other =>
+            other.Article.Kill is not null
+            && !CopyRules.IsSameSource(other.Article.Source, copy.Source)
+            && CopyRules.CanJoin(other, copy, time.Now())
+        );
+        return killed is null ? null : await editor.UpgradeAsync(killed, cancellation);
     }
 
     /// <summary>

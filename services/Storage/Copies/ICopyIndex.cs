@@ -26,6 +26,9 @@ internal interface ICopyIndex
         CancellationToken cancellation
     );
 
+    /// <summary>The existing claims among these keys.</summary>
+    Task<IReadOnlyList<StoredClaim>> FindClaimsAsync(IReadOnlyList<string> keys, CancellationToken cancellation);
+
     /// <summary>The claims after the one with a given key, sorted by key. For backups.</summary>
     Task<IReadOnlyList<StoredClaim>> FindClaimsAfterAsync(string key, int limit, CancellationToken cancellation);
 

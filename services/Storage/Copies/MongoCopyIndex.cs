@@ -212,6 +212,16 @@ internal sealed class MongoCopyIndex : ICopyIndex
         ];
     }
 
+    public async Task<IReadOnlyList<StoredClaim>> FindClaimsAsync(
+        IReadOnlyList<string> keys,
+        CancellationToken cancellation
+    )
+    {
+        var found =
+            keys.Count == 0 ? [] : await claims.Find(MongoArticleStore.WhereIn("_id", keys)).ToListAsync(cancellation);
+        return [.. found.Select(claim => new StoredClaim(claim.Id, claim.Holder, claim.Seen))];
+    }
+
     /// <summary>Claims in the order of their keys, beginning after one.</summary>
     public async Task<IReadOnlyList<StoredClaim>> FindClaimsAfterAsync(
         string key,

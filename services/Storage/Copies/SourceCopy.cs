@@ -23,5 +23,14 @@ internal sealed record SourceCopy(Article Article, CopyStamp Newest, bool Named)
     /// <summary>Whether the copy brings new words that wait for the desk.</summary>
     public bool IsProposal { get; init; }
 
+    /// <summary>The source's text that the desk last knew, while this one differs from it.</summary>
+    public Article? Basis { get; init; }
+
+    /// <summary>Number of texts that this source has proposed.</summary>
+    public int ProposalCount { get; init; }
+
+    /// <summary>Names the proposed text, so that nobody takes a newer one unread.</summary>
+    internal string ProposalId => ProposalCount > 1 ? $"{Article.Id}-{ProposalCount}" : Article.Id;
+
     internal SourceRank Standing => Rank ?? new SourceRank();
 }

@@ -75,6 +75,16 @@ internal sealed class SqliteCopyIndex : ICopyIndex
         string key,
         int limit,
         CancellationToken cancellation
+    ) => QueryClaimsAsync("key > $key ORDER BY key LIMIT $limit", ("$key", key), ("$limit", limit));
+
+    public Task<IReadOnlyList<StoredClaim>> FindClaimsAsync(
+        IReadOnlyList<string> keys,
+        CancellationToken cancellation
+    ) => QueryClaimsAsync("key IN (SELECT value FROM json_each($keys))", ("$keys", JsonSerializer.Serialize(keys)));
+
+    private Task<IReadOnlyList<StoredClaim>> QueryClaimsAsync(
+        string condition,
+        params (string, object?)[] parameters
     ) =>
         Task.FromResult<IReadOnlyList<StoredClaim>>(
             database.Read(connection =>
@@ -84,9 +94,8 @@ internal sealed class SqliteCopyIndex : ICopyIndex
                         row.GetString(1),
                         DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(2))
                     ),
-                    "SELECT key, holder, seen FROM claims WHERE key > $key ORDER BY key LIMIT $limit",
-                    ("$key", key),
-                    ("$limit", limit)
+                    "SELECT key, holder, seen FROM claims WHERE " + condition,
+                    parameters
                 )
             )
         );

@@ -10,6 +10,7 @@ namespace Broadsheet.Storage.Copies;
 /// </summary>
 internal sealed class StoryLinker(
     IArticleStore store,
+    ArticleEditor editor,
     ArticleAnnouncer announcer,
     IOptions<StorageOptions> options,
     TimeProvider time
@@ -29,16 +30,9 @@ internal sealed class StoryLinker(
         {
             foreach (var (member, story) in changes)
             {
-                var next = member.CreateVersion(
-                    member.Article with
-                    {
-                        Story = story,
-                    },
-                    null,
-                    "Linked to near copies of the same report",
-                    time.Now()
-                );
-                if (await store.SaveAsync(next, member, cancellation) && member.Id != stored.Id)
+                var current = await editor.UpgradeAsync(member, cancellation);
+                var next = editor.Decide(current, new ArticleCommand.LinkStory(story)).Value!;
+                if (await editor.SaveAsync(next, current, cancellation) is not null && member.Id != stored.Id)
                     await announcer.AnnounceAsync(next, cancellation);
             }
             stored = await store.FindAsync(stored.Id, cancellation) ?? stored;

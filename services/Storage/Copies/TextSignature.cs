@@ -37,6 +37,7 @@ internal sealed class TextSignature
 
     private readonly List<ulong> words = [];
     private HashSet<ulong>? shingles;
+    private long[]? bands;
 
     private TextSignature() { }
 
@@ -79,7 +80,9 @@ internal sealed class TextSignature
     {
         if (!IsComparable)
             return [];
-        var bands = new long[BandCount];
+        if (bands is not null)
+            return bands;
+        bands = new long[BandCount];
         ulong[] shingleHashes = [.. Shingles];
         for (var band = 0; band < BandCount; band++)
         {

@@ -42,6 +42,9 @@ internal static class LivePostRules
                     "The post is withdrawn and cannot come back. Add a new one with another guid.",
                     StatusCodes.Status409Conflict
                 );
+        // Every revision is announced, so new words would be told although readers cannot have them.
+        if (article.Status == ArticleStatus.Withdrawn && edit is not { Headline: null, Body: null, Bylines: null })
+            return new Problem(FindObstacle(article, now)!, StatusCodes.Status409Conflict);
         var next = Change(current.Post, edit);
         if (HasSameContent(next, current.Post))
             return current;

@@ -53,11 +53,7 @@ internal static class PictureKill
         var changed = new List<string>();
         foreach (var article in await articles.FindByMediumAsync(id, cancellation))
         {
-            var result = await editor.ChangeAsync(
-                article.Id,
-                (current, _, now) => RemovePicture(current, id, by, now),
-                cancellation
-            );
+            var result = await editor.ExecuteAsync(article.Id, new ArticleCommand.RemovePicture(id, by), cancellation);
             if (result.Ok)
                 changed.Add(article.Id);
         }
@@ -77,28 +73,5 @@ internal static class PictureKill
             cancellation
         );
         return TypedResults.Ok(new { id, articles = changed });
-    }
-
-    /// <summary>
-    /// The article without a picture, also in its plans and in the copies beside it; the same object if none has it.
-    /// </summary>
-    internal static StoredArticle RemovePicture(StoredArticle current, string id, string? by, DateTimeOffset now)
-    {
-        var (article, plans, others) = (
-            Remove(current.Article),
-            current.Plans.Select(plan => plan with { From = Remove(plan.From), To = Remove(plan.To) }).ToList(),
-            current.Others.Select(other => other with { Article = Remove(other.Article) }).ToList()
-        );
-        if (article == current.Article && plans.SequenceEqual(current.Plans) && others.SequenceEqual(current.Others))
-            return current;
-        var updated = current with { Plans = plans, Others = others };
-        return article == current.Article
-            ? updated with
-            {
-                Revision = current.Revision + 1,
-            }
-            : updated.CreateVersion(article, by, "A picture was killed", now);
-
-        Article Remove(Article from) => ArticlePictures.Remove(from, picture => picture.MediaId == id);
     }
 }

@@ -1,247 +1,343 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
+using Broadsheet.Intake.Api;
+using Broadsheet.Site;
 using Broadsheet.Storage.Articles;
-using Broadsheet.Storage.Copies;
 using Xunit;
+using Fields = System.Collections.Immutable.ImmutableDictionary<string, string?>;
 
 namespace Broadsheet.Tests.Stores.Lives;
 
-/// <summary>Random changes of one article, and a model of the expected result.</summary>
+/// <summary>Makes random changes to one article and to its model, and compares every output with the model.</summary>
 internal sealed class ArticleLife(SimulatedSite site, IArticleStore store, int seed)
 {
     private static readonly CancellationToken None = CancellationToken.None;
+    private static readonly SiteOptions Settings = new();
 
     private readonly Random random = new(seed);
+    private readonly ArticleModel model = new(site.Time);
     private readonly string id = $"life{seed:D12}";
     private readonly string topic = $"t{seed}";
     private readonly List<Func<Task>> messages = [];
     private readonly List<string> log = [];
-
-    // The model. Plans, edits and sources change single members of a text.
-    private Text text = null!;
-    private bool isKilled;
-    private bool isKeptByDesk;
-    private DateTimeOffset heldUntil;
-    private List<Plan> plans = [];
-
-    // The latest words of the source, if they are kept beside the article.
-    private Text? beside;
-    private DateTimeOffset besideHeldUntil;
-    private bool isProposed;
-
-    private sealed record Text(string Headline, string Body, bool IsPublic);
-
-    private sealed record Plan(DateTimeOffset Time, Text From, Text To, bool IsDesk);
+    private readonly List<string> words = [];
+    private StoredArticle stored = null!;
+    private Fields wire = Fields.Empty.Add("pictures", null);
+    private int notes;
 
     private DateTimeOffset Now => site.Time.GetUtcNow();
 
-    public Task BeginAsync() => ReceiveAsync(default);
+    public Task BeginAsync()
+    {
+        wire = wire.Add("body", CreateWord());
+        return ReceiveAsync(SometimesSoon(2));
+    }
 
-    public Task PlayAsync() =>
-        random.Next(14) switch
-        {
-            0 or 1 or 2 => ReceiveAsync(default),
-            3 => ReceiveAsync(Now.AddMinutes(random.Next(1, 10))),
-            4 or 5 => EditAsync(null),
-            6 or 7 => EditAsync(Now.AddMinutes(random.Next(1, 10))),
-            8 => OrderAsync(isKill: true),
-            9 or 10 => OrderAsync(isKill: false),
-            11 => AnswerProposalAsync(),
-            12 => WithdrawAsync(),
-            _ => RepeatAsync(),
-        };
+    public async Task PlayAsync()
+    {
+        stored = (await store.FindAsync(id, None))!;
+        await (
+            random.Next(26) switch
+            {
+                < 4 => ReceiveAsync(SometimesSoon(3)),
+                4 => WithdrawAsync(),
+                5 or 6 => PatchAsync(),
+                7 or 8 or 9 => PlanAsync(),
+                10 => MovePlanAsync(),
+                11 or 12 => PutAsync(),
+                13 => PutBackAsync(),
+                14 => PostAsync(),
+                15 => SetEmbargoAsync(),
+                16 => SetStatusAsync(),
+                17 => AddNoteAsync(),
+                18 => OrderAsync(isKill: true),
+                19 or 20 or 21 => OrderAsync(isKill: false),
+                22 or 23 => AnswerProposalAsync(),
+                _ => RepeatAsync(),
+            }
+        );
+    }
 
     public Task KillForEverAsync() => OrderAsync(isKill: true);
 
-    /// <summary>All changes except reviving the article.</summary>
+    /// <summary>Changes that might bring a killed article back.</summary>
     public Task PlayAfterKillAsync() =>
-        random.Next(5) switch
+        random.Next(6) switch
         {
-            0 => ReceiveAsync(default),
+            0 => ReceiveAsync(null),
             1 => WithdrawAsync(),
             2 => AnswerProposalAsync(),
             3 => ReceiveFromAnotherSourceAsync(),
+            4 => PutAsync(),
             _ => RepeatAsync(),
         };
 
-    /// <summary>Makes the planned changes of the model whose time has come.</summary>
-    public void MakeDueChanges()
-    {
-        foreach (var plan in plans.Where(plan => plan.Time <= Now).OrderBy(plan => plan.Time).ToList())
-        {
-            plans.Remove(plan);
-            var (from, to) = (plan.From, plan.To);
-            var isStopped =
-                isKilled
-                || (isKeptByDesk && !plan.IsDesk)
-                || Conflicts(from.Headline, to.Headline, text.Headline)
-                || Conflicts(from.Body, to.Body, text.Body)
-                || Conflicts(from.IsPublic, to.IsPublic, text.IsPublic);
-            log.Add($"{Now:T} due {plan}: stopped {isStopped}");
-            if (isStopped)
-                continue;
-            var next = new Text(
-                from.Headline != to.Headline ? to.Headline : text.Headline,
-                from.Body != to.Body ? to.Body : text.Body,
-                from.IsPublic != to.IsPublic ? to.IsPublic : text.IsPublic
-            );
-            if (plan.IsDesk && next != text)
-                KeepByDesk();
-            text = next;
-        }
+    public void MakeDueChanges() => model.PassTime();
 
-        static bool Conflicts<T>(T from, T to, T now) => !Equals(from, to) && !Equals(now, from) && !Equals(now, to);
-    }
+    /// <summary>Ends a step, before time passes.</summary>
+    public void Settle() => model.Settle(Now);
 
-    /// <summary>Compares pages, feeds, search and the API with the model.</summary>
+    /// <summary>Compares the API, pages, feeds, search, the export, webhooks and open pages with the model.</summary>
     public async Task CompareAsync()
     {
-        var state = DeskRoutes.ToState((await store.FindAsync(id, None))!, Now);
-        AssertSame(
-            isKilled ? "killed"
-                : !text.IsPublic ? "withdrawn"
-                : heldUntil > Now ? "embargoed"
-                : "published",
-            state.State,
-            "state"
+        stored = (await store.FindAsync(id, None))!;
+        var (state, headline, body) = (
+            DeskRoutes.ToState(stored, Now),
+            model.Text["headline"]!,
+            $"<p>{model.Text["body"]}</p>"
         );
-        AssertSame(text.Headline, state.Article.Headline, "headline");
-        AssertSame(text.Body, state.Article.Body, "body");
-        var isVisible = state.State == "published";
-        var reader = await site.ReadAsync(id, topic, text.Headline);
-        AssertSame(isVisible, reader.Status == 200, $"page ({reader.Status})");
-        AssertSame(isVisible, reader.Page.Contains(text.Body, StringComparison.Ordinal), "text of the page");
-        AssertSame(isVisible, reader.Feed.Contains(text.Headline, StringComparison.Ordinal), "feed");
-        AssertSame(isVisible ? text.Headline : "", reader.Found, "search");
-        if (state.State == "killed")
-            AssertSame(451, reader.Status, "killed page");
+        var article = state.Article;
+        AssertSame(model.State, state.State, "state");
+        AssertSame(
+            (headline, body, model.Text["pictures"], notes),
+            (article.Headline, article.Body, article.Pictures.SingleOrDefault()?.MediaId, article.Notes.Count),
+            "fields"
+        );
+        AssertSame(model.HasProposal ? 1 : 0, state.Proposals, "proposals");
+        AssertSame(model.Released ?? article.FirstPublished, article.FirstPublished, "date");
+
+        var (isPublic, wasPublic) = (model.IsPublic, model.PublicWords.Count > 0);
+        var reader = await site.ReadAsync(id, topic, headline);
+        AssertSame(
+            isPublic ? 200
+                : !wasPublic ? 404
+                : model.IsKilled ? 451
+                : 410,
+            reader.Status,
+            "page"
+        );
+        AssertSame(isPublic, model.Text.Values.OfType<string>().All(reader.Page.Contains), "text of the page");
+        AssertSame(isPublic, reader.Feed.Contains(headline, StringComparison.Ordinal), "feed");
+        AssertSame(isPublic ? headline : "", reader.Found, "search");
+
+        var (export, live, hooks) = (
+            site.ReadExport(id),
+            await site.Listeners.ReplayLiveAsync(id),
+            await site.Listeners.ReadWebhookAsync(id)
+        );
+        AssertSame(
+            (wasPublic, isPublic),
+            (export.Length > 0, export.Contains(body, StringComparison.Ordinal)),
+            "export"
+        );
+        AssertSame(wasPublic, hooks.Any(hook => hook.Type == "article.published"), "webhook of the publication");
+        var told = string.Concat(hooks.Select(hook => hook.Body)) + export + live + reader.Page + reader.Feed;
+        AssertSame(
+            null,
+            words.Except(model.PublicWords).FirstOrDefault(word => told.Contains(word!, StringComparison.Ordinal)),
+            "word that was never public"
+        );
+        if (!wasPublic)
+            AssertSame(false, hooks.Count > 0 || live.Contains(id, StringComparison.Ordinal), "trace of a secret");
+        else if (isPublic)
+            AssertSame(true, hooks[^1].Body!.Contains(headline, StringComparison.Ordinal), "last webhook");
+        else
+        {
+            AssertSame(model.IsKilled ? "article.killed" : "article.withdrawn", hooks[^1].Type, "last webhook");
+            AssertSame(null, words.Find((export + live).Contains), "word after the withdrawal");
+        }
     }
 
-    private void AssertSame<T>(T expected, T actual, string name) =>
-        Assert.True(
-            Equals(expected, actual),
-            $"Life {seed}, {name}: {actual} instead of {expected} after\n{string.Join('\n', log.TakeLast(14))}"
-        );
+    private void AssertSame<T>(T expected, T actual, string name)
+    {
+        if (!Equals(expected, actual))
+            Assert.Fail(
+                $"Life {seed} at {Now:T}, {name}: {actual} instead of {expected} after\n{string.Join('\n', log)}"
+            );
+    }
 
-    private string CreateWord(char kind) => $"{kind}{random.Next(1_000_000)}x{seed}";
+    private void Log(string step, Fields? fields = null) =>
+        log.Add($"{Now:T} {step} {string.Concat(fields ?? Fields.Empty)}");
 
-    private Article CreateArticle(string headline, string body) =>
+    // Fits as a word and as the id of a picture.
+    private string CreateWord()
+    {
+        words.Add(random.GetHexString(32, lowercase: true));
+        return words[^1];
+    }
+
+    private Fields CreateChange() =>
+        random.Next(5) switch
+        {
+            0 => Fields.Empty.Add("headline", CreateWord()),
+            1 => Fields.Empty.Add("body", CreateWord()),
+            2 => Fields.Empty.Add("pictures", null),
+            _ => Fields.Empty.Add("pictures", CreateWord()),
+        };
+
+    private Fields Rewrite(Fields text) => text.SetItems(CreateChange()).SetItem("headline", CreateWord());
+
+    private DateTimeOffset Soon() => Now.AddSeconds(random.Next(20, 400));
+
+    private DateTimeOffset? SometimesSoon(int oneIn) => random.Next(oneIn) == 0 ? Soon() : null;
+
+    private Article CreateArticle(Fields text, DateTimeOffset? embargo = null) =>
         new()
         {
             Id = id,
             Language = "en",
             Section = ["News"],
             Topics = [topic],
-            Headline = headline,
-            Body = body,
+            Headline = text["headline"]!,
+            Body = $"<p>{text["body"]}</p>",
+            Pictures = text["pictures"] is { } picture
+                ?
+                [
+                    new()
+                    {
+                        MediaId = picture,
+                        Alt = "The same",
+                        Width = 900,
+                        Height = 600,
+                    },
+                ]
+                : [],
             FirstPublished = Now,
             Updated = Now,
+            Embargo = embargo,
             Source = new Source { Id = "feed", Name = "Feed" },
             Names = ["guid:" + id],
         };
 
-    private async Task ReceiveAsync(DateTimeOffset embargo)
+    private Task ReceiveAsync(DateTimeOffset? embargo)
     {
-        var next = new Text(CreateWord('H'), $"<p>{CreateWord('b')}</p>", IsPublic: true);
-        log.Add($"{Now:T} source sends {next}, embargo {embargo:T}");
-        var article = CreateArticle(next.Headline, next.Body);
-        await SendAsync(article with { Embargo = embargo == default ? null : embargo });
-        if (text is null)
-            (text, heldUntil) = (next, embargo);
-        else if (isKilled || isKeptByDesk)
-            (beside, besideHeldUntil, isProposed) = (next, embargo, true);
-        else
-        {
-            (beside, isProposed) = (null, false);
-            if (embargo == default || (text.IsPublic && heldUntil > Now))
-                (text, heldUntil) = (next, embargo);
-            else
+        (wire, var expires) = (Rewrite(wire), SometimesSoon(6));
+        Log($"source sends, embargo {embargo:T}, expires {expires:T}", wire);
+        model.ReceiveFromSource(wire, embargo, expires);
+        return SendAsync(CreateArticle(wire, embargo) with { Expires = expires });
+    }
+
+    private Task WithdrawAsync()
+    {
+        Log("source withdraws");
+        model.WithdrawBySource();
+        return SendAsync(CreateArticle(wire) with { Headline = "", Body = "", Status = ArticleStatus.Withdrawn });
+    }
+
+    private Task ReceiveFromAnotherSourceAsync()
+    {
+        Log("another source sends a copy");
+        return SendAsync(
+            CreateArticle(model.Text) with
             {
-                // A source has one plan: its newest text under embargo.
-                plans.RemoveAll(plan => !plan.IsDesk);
-                plans.Add(new Plan(embargo, text, next, IsDesk: false));
+                Id = $"copy{random.Next(4)}{seed:D11}",
+                Source = new Source { Id = "other", Name = "Another" },
             }
-        }
+        );
     }
 
-    private async Task WithdrawAsync()
+    private Task PostAsync()
     {
-        log.Add($"{Now:T} source withdraws");
-        await SendAsync(CreateArticle("", "") with { Status = ArticleStatus.Withdrawn });
-        if (isKilled || isKeptByDesk)
-        {
-            var before = beside ?? text;
-            besideHeldUntil = beside is null ? heldUntil : besideHeldUntil;
-            (beside, isProposed) = (before with { IsPublic = false }, isProposed || before.IsPublic);
-        }
-        else
-            (text, beside, isProposed) = (text with { IsPublic = false }, null, false);
+        // Ingestion rejects it.
+        if (model.IsKilled)
+            return Task.CompletedTask;
+        var (text, embargo) = (Rewrite(model.Text), SometimesSoon(3));
+        Log($"POST, embargo {embargo:T}", text);
+        model.KeepByDesk();
+        model.Replace(text, embargo, isDesk: true);
+        return SendAsync(
+            CreateArticle(text, embargo),
+            new CopyOrigin
+            {
+                By = "desk",
+                IsDesk = true,
+                IsUndated = true,
+            }
+        );
     }
 
-    private async Task ReceiveFromAnotherSourceAsync()
+    private async Task PutAsync()
     {
-        var copy = CreateArticle(text.Headline, text.Body) with
-        {
-            Id = $"copy{random.Next(4)}{seed:D11}",
-            Source = new Source { Id = "other", Name = "Another" },
-        };
-        log.Add($"{Now:T} another source sends {copy.Id}");
-        await SendAsync(copy);
+        var (text, embargo) = (Rewrite(model.Text), SometimesSoon(3));
+        Log($"PUT, embargo {embargo:T}", text);
+        var sent = ArticleDocument.FromArticle(CreateArticle(text, embargo)) with { FirstPublished = null };
+        if (
+            await EditAsync(ArticlePatch.Replace(ReadArticle(), sent, Settings, Now).Value!, !model.IsWithdrawnBySource)
+        )
+            model.Replace(text, embargo, isDesk: true);
     }
 
-    private async Task SendAsync(Article article)
+    private async Task PutBackAsync()
     {
-        var received = new ArticleReceived
-        {
-            ReceiptId = Guid.NewGuid(),
-            ReceivedAt = Now,
-            Article = article,
-        };
-        await SendAsync(() => site.Receiver.StoreAndAnnounceAsync(received, None));
+        Log("GET, then PUT");
+        var article = ReadArticle();
+        await EditAsync(ArticlePatch.Replace(article, ArticleDocument.FromArticle(article), Settings, Now).Value!);
+        AssertSame(article.Version, stored.Article.Version, "version");
     }
 
-    private async Task EditAsync(DateTimeOffset? at)
+    private async Task PatchAsync()
     {
-        var next =
-            random.Next(2) == 0
-                ? text with
-                {
-                    Headline = CreateWord('H'),
-                }
-                : text with
-                {
-                    Body = $"<p>{CreateWord('b')}</p>",
-                };
-        log.Add($"{Now:T} desk changes to {next} at {at:T}");
-        var current = (await store.FindAsync(id, None))!.Article;
-        var edit = new ArticleEdit
-        {
-            Version = current.Version,
-            Article = current with { Headline = next.Headline, Body = next.Body },
-            Time = at,
-        };
-        if (await ChangeAsync((stored, settings, now) => ArticleEdits.Apply(stored, edit, settings, now)) is { } isDone)
-            AssertSame(!isKilled, isDone, "edit accepted");
-        if (isKilled)
+        var change = CreateChange();
+        Log("PATCH", change);
+        if (await EditAsync(CreatePatch(change)))
+            model.Change(change, isDesk: true);
+    }
+
+    private async Task PlanAsync()
+    {
+        var (change, due, earlier) = (CreateChange(), Soon(), stored.Plans);
+        Log($"plan for {due:T}", change);
+        if (await EditAsync(CreatePatch(change) with { Time = due }))
+            model.AddPlan(
+                stored.Plans.Select(plan => plan.Id).Except(earlier.Select(plan => plan.Id)).Single(),
+                due,
+                change,
+                isDesk: true
+            );
+    }
+
+    private async Task MovePlanAsync()
+    {
+        if (model.WaitingPlans is not [var plan, ..])
             return;
-        if (at is { } time)
-            plans.Add(new Plan(time, text, next, IsDesk: true));
-        else
-        {
-            KeepByDesk();
-            text = next;
-        }
+        var (due, storedId) = (SometimesSoon(2), plan == ArticleModel.WholePlan ? id : plan);
+        Log($"plan {plan} moves to {due:T}");
+        model.MovePlan(plan, due);
+        await ExecuteAsync(
+            due is { } time ? new ArticleCommand.MovePlan(storedId, time) : new ArticleCommand.CancelPlan(storedId),
+            true
+        );
     }
 
-    private void KeepByDesk()
+    private async Task SetEmbargoAsync()
     {
-        isKeptByDesk = true;
-        if (beside is null)
-            (beside, besideHeldUntil) = (text, heldUntil);
+        var embargo = SometimesSoon(2);
+        Log($"PATCH embargo {embargo:T}");
+        if (await EditAsync(CreatePatch("embargo", embargo)))
+            model.SetEmbargo(embargo);
     }
 
-    private async Task OrderAsync(bool isKill)
+    private async Task SetStatusAsync()
     {
-        log.Add($"{Now:T} {(isKill ? "kill" : "revive")}");
+        var isPublished = random.Next(3) > 0;
+        Log($"PATCH published {isPublished}");
+        if (
+            await EditAsync(
+                CreatePatch("status", isPublished ? "Published" : "Withdrawn"),
+                !(isPublished && model.IsExpired)
+            )
+        )
+            model.SetStatus(isPublished);
+    }
+
+    private async Task AddNoteAsync()
+    {
+        Log("PATCH notes");
+        if (
+            !await EditAsync(
+                CreatePatch("notes", Enumerable.Range(0, notes + 1).Select(number => new { text = $"Note {number}." }))
+            )
+        )
+            return;
+        notes++;
+        model.KeepByDesk();
+    }
+
+    private Task OrderAsync(bool isKill)
+    {
+        Log(isKill ? "kill" : "revive");
+        model.IsKilled = isKill;
         var order = new ArticleOrdered
         {
             ReceiptId = Guid.NewGuid(),
@@ -250,43 +346,67 @@ internal sealed class ArticleLife(SimulatedSite site, IArticleStore store, int s
             Kill = isKill ? new KillNotice { Kind = KillKind.Legal } : null,
             Revive = !isKill,
         };
-        await SendAsync(() => site.Orders.ExecuteAndAnnounceAsync(order, None));
-        isKilled = isKill;
+        return SendAsync(() => site.Orders.ExecuteAndAnnounceAsync(order, None));
     }
 
     private async Task AnswerProposalAsync()
     {
-        var isTaken = random.Next(2) == 0;
-        log.Add($"{Now:T} desk answers the proposal {beside}: take {isTaken}");
-        var isPossible = isProposed && !(isTaken && (isKilled || besideHeldUntil > Now));
+        var (isTaken, proposal) = (
+            random.Next(3) > 0,
+            stored.Others.FirstOrDefault(other => other.IsProposal)?.ProposalId ?? id
+        );
+        Log($"proposal taken: {isTaken}");
+        if (proposal != id)
+            await ExecuteAsync(new ArticleCommand.TakeProposal(id, null), isAllowed: false);
         if (
-            await ChangeAsync(
-                (stored, settings, now) =>
-                    isTaken ? CopyProposals.Accept(stored, id, null, settings, now) : CopyProposals.Ignore(stored, id)
-            ) is
-            { } isDone
+            isTaken
+                ? await ExecuteAsync(new ArticleCommand.TakeProposal(proposal, null), model.MayTakeProposal)
+                : await ExecuteAsync(new ArticleCommand.IgnoreProposal(proposal), model.HasProposal)
         )
-            AssertSame(isPossible, isDone, "answer accepted");
-        if (!isPossible)
-            return;
-        isProposed = false;
-        if (isTaken)
-            text = beside!.IsPublic ? beside : text with { IsPublic = false };
+            model.AnswerProposal(isTaken);
     }
 
-    // Null if the site crashed before it could answer; the change is stored by then.
-    private async Task<bool?> ChangeAsync(
-        Func<StoredArticle, Site.SiteOptions, DateTimeOffset, Result<StoredArticle>> decide
-    )
+    private Article ReadArticle() => DeskRoutes.ToState(stored, Now).Article;
+
+    private ArticleEdit CreatePatch(Fields change) =>
+        CreatePatch(
+            change.Keys.Single(),
+            change.ContainsKey("pictures")
+                ? CreateArticle(model.Text.SetItems(change)).Pictures
+                : change.Values.Single()
+        );
+
+    private ArticleEdit CreatePatch(string field, object? value) =>
+        ArticlePatch
+            .Apply(
+                ReadArticle(),
+                new JsonObject { [field] = JsonSerializer.SerializeToNode(value, JsonDefaults.Options) },
+                Settings,
+                Now
+            )
+            .Value!;
+
+    private Task<bool> EditAsync(ArticleEdit edit, bool isAllowed = true) =>
+        ExecuteAsync(new ArticleCommand.Edit(edit) { ExpectedVersion = edit.Version }, isAllowed && !model.IsKilled);
+
+    private async Task<bool> ExecuteAsync(ArticleCommand command, bool isAllowed)
     {
-        try
+        var executed = await site.Editor.ExecuteAsync(id, command, None);
+        AssertSame(isAllowed, executed.Ok, $"accepted ({executed.Problem?.Detail})");
+        stored = executed.Value?.After ?? stored;
+        return isAllowed;
+    }
+
+    private Task SendAsync(Article article, CopyOrigin? origin = null)
+    {
+        var received = new ArticleReceived
         {
-            return (await site.Editor.ChangeAsync(id, decide, None)).Ok;
-        }
-        catch (CrashException)
-        {
-            return null;
-        }
+            ReceiptId = Guid.NewGuid(),
+            ReceivedAt = Now,
+            Article = article,
+            Origin = origin,
+        };
+        return SendAsync(() => site.Receiver.StoreAndAnnounceAsync(received, None));
     }
 
     // A message is repeated until its consumer does not crash, and sometimes once more much later.

@@ -5,12 +5,12 @@ using Xunit;
 namespace Broadsheet.Tests.Stores.Lives;
 
 /// <summary>
-/// Random lives of articles, with crashes, lost events and rebuilt read models. After each step, readers, search, feeds
-/// and the API must have what a small model says. <c>BROADSHEET_TEST_LIVES</c> is the number of lives.
+/// Random lives of articles, with crashes, lost events and rebuilt read models. After each step, every output
+/// must have what a small model says. <c>BROADSHEET_TEST_LIVES</c> is the number of lives.
 /// </summary>
 public abstract class ArticleLifeTests(ITestOutputHelper output)
 {
-    private const int Steps = 24;
+    private const int Steps = 36;
     private const int StepsAfterKill = 6;
 
     private static readonly int Lives = int.Parse(
@@ -27,6 +27,7 @@ public abstract class ArticleLifeTests(ITestOutputHelper output)
     public async Task Everybody_gets_what_the_model_says_after_each_step_of_random_lives()
     {
         await using var site = await SimulatedSite.StartAsync(Store, CreateMongoConnection);
+        var random = new Random(1);
         var lives = Enumerable.Range(0, Lives).Select(seed => new ArticleLife(site, Store, seed)).ToList();
         await PlayAsync(life => life.BeginAsync());
         for (var step = 0; step < Steps; step++)
@@ -34,16 +35,18 @@ public abstract class ArticleLifeTests(ITestOutputHelper output)
         await PlayAsync(life => life.KillForEverAsync());
         for (var step = 0; step < StepsAfterKill; step++)
             await PlayAsync(life => life.PlayAfterKillAsync());
+        Assert.True(site.Listeners.HasReplayedHeadline);
         output.WriteLine($"{Lives} lives of {Steps + StepsAfterKill + 2} steps");
 
         async Task PlayAsync(Func<ArticleLife, Task> play)
         {
-            site.Time.Advance(TimeSpan.FromSeconds(Random.Shared.Next(1, 90)));
+            site.Time.Advance(TimeSpan.FromSeconds(random.Next(1, 90)));
             await site.SettleAsync();
             foreach (var life in lives)
                 life.MakeDueChanges();
             await site.CrashSometimesAsync(() => ForEachAsync(play));
-            if (Random.Shared.Next(4) == 0)
+            lives.ForEach(life => life.Settle());
+            if (random.Next(4) == 0)
                 site.Restart();
             await site.SettleAsync();
             await ForEachAsync(life => life.CompareAsync());

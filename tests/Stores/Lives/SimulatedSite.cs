@@ -52,6 +52,7 @@ internal sealed class SimulatedSite : IAsyncDisposable
     private DataFolder indexFolder = null!;
     private ArticleIndex index = null!;
     private DateTimeOffset synchronisedAt;
+    private string[] publicExport = [];
 
     private SimulatedSite(IArticleStore store, Func<string?> createMongoConnection)
     {
@@ -60,11 +61,15 @@ internal sealed class SimulatedSite : IAsyncDisposable
         posts = new SqliteArticleStore(Path.Combine(root, "posts.db"));
         bus = DispatchProxy.Create<IBus, RecordingBus>();
         recorder = (RecordingBus)(object)bus;
+        Listeners = new SimulatedListeners(root, Time);
+        recorder.OnPagesChanged = Listeners.Hub.QueueChanges;
         Restart();
     }
 
     /// <summary>The clock of all services.</summary>
     public FakeTimeProvider Time { get; } = new(new DateTimeOffset(2026, 5, 3, 12, 0, 0, TimeSpan.Zero));
+
+    public SimulatedListeners Listeners { get; }
 
     public StoreArticle Receiver { get; private set; } = null!;
 
@@ -78,6 +83,7 @@ internal sealed class SimulatedSite : IAsyncDisposable
     public static async Task<SimulatedSite> StartAsync(IArticleStore store, Func<string?> createMongoConnection)
     {
         var site = new SimulatedSite(store, createMongoConnection);
+        await site.Listeners.StartAsync();
         await site.RebuildAsync();
         return site;
     }
@@ -86,19 +92,17 @@ internal sealed class SimulatedSite : IAsyncDisposable
     public void Restart()
     {
         var options = Options.Create(new StorageOptions { AnnounceWithin = TimeSpan.Zero });
-        var announcer = new ArticleAnnouncer(store, bus, Time);
-        var duplicates = new DuplicateResolver(store, options, Time);
+        var announcer = new ArticleAnnouncer(store, bus);
+        Editor = new ArticleEditor(store, announcer, bus, SiteOptions, Time, NullLogger<ArticleEditor>.Instance);
+        var duplicates = new DuplicateResolver(store, Editor, options, Time);
         Receiver = new StoreArticle(
-            store,
+            Editor,
             duplicates,
-            new StoryLinker(store, announcer, options, Time),
+            new StoryLinker(store, Editor, announcer, options, Time),
             announcer,
-            bus,
-            SiteOptions,
-            Time
+            bus
         );
-        Orders = new ExecuteOrder(store, announcer, duplicates, bus, Time);
-        Editor = new ArticleEditor(store, announcer, bus, SiteOptions, Time);
+        Orders = new ExecuteOrder(store, Editor, duplicates, bus);
         sweep?.Dispose();
         sweep = new AnnouncementSweep(store, announcer, Editor, options, Time, NullLogger<AnnouncementSweep>.Instance);
     }
@@ -127,6 +131,7 @@ internal sealed class SimulatedSite : IAsyncDisposable
             || (await store.FindUnannouncedAsync(Time.Now(), Time.Now(), 1, None)).Count > 0
         );
         var events = recorder.TakeEvents();
+        await Listeners.QueueWebhooksAsync(events);
         switch (random.Next(8))
         {
             case 0:
@@ -141,13 +146,19 @@ internal sealed class SimulatedSite : IAsyncDisposable
                 var batch = events.Concat(delivered.Where(_ => random.Next(20) == 0)).ToArray();
                 random.Shuffle(batch);
                 await ShowAsync(batch);
+                await Listeners.QueueWebhooksAsync(batch);
                 break;
         }
         delivered.AddRange(events);
         if (delivered.Count > 2_000)
             delivered.RemoveRange(0, delivered.Count - 2_000);
         index.Refresh();
+        publicExport = await ExportAsync(QueryString.Create("redact", "true"));
     }
+
+    /// <summary>The lines of an article in the export that clients of the API get.</summary>
+    public string ReadExport(string id) =>
+        string.Concat(publicExport.Where(line => line.Contains(id, StringComparison.Ordinal)));
 
     /// <summary>
     /// Everything that readers get of an article: by its id, in the feed of its topic and by a search for its headline.
@@ -209,19 +220,22 @@ internal sealed class SimulatedSite : IAsyncDisposable
 
     private async Task CatchUpAsync(DateTimeOffset since)
     {
-        var context = new DefaultHttpContext();
-        context.Request.QueryString = QueryString.Create("since", since.ToString("O"));
-        using var body = new MemoryStream();
-        context.Response.Body = body;
-        await ArticleExport.StreamArticlesAsync(context, store, posts.Posts, Time);
-        body.Position = 0;
-        using var lines = new StreamReader(body);
-        var versions = new List<ArticlePublished>();
-        while (await lines.ReadLineAsync(None) is { } line)
-            versions.Add(JsonSerializer.Deserialize<ArticlePublished>(line, JsonDefaults.Options)!);
-        foreach (var batch in versions.Chunk(200))
+        var lines = await ExportAsync(QueryString.Create("since", since.ToString("O")));
+        foreach (
+            var batch in lines
+                .Select(line => JsonSerializer.Deserialize<ArticlePublished>(line, JsonDefaults.Options)!)
+                .Chunk(200)
+        )
             await ShowAsync(batch);
-        synchronisedAt = DateTimeOffset.Parse(context.Response.Headers["As-Of"]!, null);
+        synchronisedAt = Time.Now();
+    }
+
+    private async Task<string[]> ExportAsync(QueryString query)
+    {
+        using var body = new MemoryStream();
+        var context = new DefaultHttpContext { Request = { QueryString = query }, Response = { Body = body } };
+        await ArticleExport.StreamArticlesAsync(context, store, posts.Posts, Editor, SiteOptions, Time);
+        return Encoding.UTF8.GetString(body.ToArray()).Split('\n', StringSplitOptions.RemoveEmptyEntries);
     }
 
     private async Task StopReadersAsync()
@@ -236,6 +250,7 @@ internal sealed class SimulatedSite : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await StopReadersAsync();
+        await Listeners.DisposeAsync();
         sweep.Dispose();
         posts.Dispose();
         Directory.Delete(root, recursive: true);
@@ -256,6 +271,8 @@ internal sealed class SimulatedSite : IAsyncDisposable
 
         public bool FailsSometimes { get; set; }
 
+        public Action<PagesChanged>? OnPagesChanged { get; set; }
+
         public IReadOnlyList<ArticlePublished> TakeEvents()
         {
             var taken = new List<ArticlePublished>();
@@ -270,6 +287,9 @@ internal sealed class SimulatedSite : IAsyncDisposable
                 return Task.FromException(new CrashException());
             switch (args![0])
             {
+                case PagesChanged changed:
+                    OnPagesChanged?.Invoke(changed);
+                    break;
                 case ArticlePublished published:
                     Add(published);
                     break;

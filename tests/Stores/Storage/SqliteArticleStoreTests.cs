@@ -162,7 +162,7 @@ public sealed class SqliteArticleStoreTests : ArticleStoreTests, IDisposable
             AssertEqual(newer, await file.FindAsync(newer.Id, CancellationToken.None));
             Assert.Equal(
                 ["Headline", "Second"],
-                (await file.FindVersionsAsync(newer.Id, CancellationToken.None)).Select(version =>
+                (await file.FindVersionsAsync(newer.Id, 0, 10, CancellationToken.None)).Select(version =>
                     version.Article.Headline
                 )
             );

@@ -113,7 +113,14 @@ public abstract class StoreArticleTests : IAsyncLifetime
         var context = new DefaultHttpContext();
         context.Request.QueryString = QueryString.Create("since", since.ToString("O"));
         context.Response.Body = new MemoryStream();
-        await ArticleExport.StreamArticlesAsync(context, Store, posts.Posts, time);
+        await ArticleExport.StreamArticlesAsync(
+            context,
+            Store,
+            posts.Posts,
+            services.GetRequiredService<ArticleEditor>(),
+            Options.Create(new Site.SiteOptions()),
+            time
+        );
         return
         [
             .. Encoding
@@ -172,7 +179,7 @@ public abstract class StoreArticleTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task An_embargo_holds_back_corrections_but_not_withdrawals()
+    public async Task An_article_that_is_withdrawn_under_embargo_is_told_to_nobody()
     {
         await ReceiveAsync(CreateCopy('a', embargo: Noon.AddHours(1)));
         await ReceiveAsync(CreateCopy('a', Text.Replace("Tuesday", "Wednesday"), Noon.AddHours(2), minutes: 1));
@@ -180,13 +187,10 @@ public abstract class StoreArticleTests : IAsyncLifetime
         Assert.Equal("", await SweepAndListAnnouncedAsync());
         Assert.Empty(await ReadExportAsync(DateTimeOffset.UnixEpoch));
         await ReceiveAsync(CreateCopy('a', "", Noon.AddHours(2), ArticleStatus.Withdrawn, minutes: 2));
-        Assert.Single(bus.Published.Select<ArticleWithdrawn>());
         time.Advance(TimeSpan.FromHours(1));
         Assert.Equal("", await SweepAndListAnnouncedAsync());
-        Assert.Equal(
-            ArticleStatus.Withdrawn,
-            Assert.Single(await ReadExportAsync(DateTimeOffset.UnixEpoch)).Article.Status
-        );
+        Assert.Empty(bus.Published.Select<ArticleWithdrawn>());
+        Assert.Empty(await ReadExportAsync(DateTimeOffset.UnixEpoch));
     }
 
     [Fact]

@@ -92,6 +92,7 @@ public sealed class EventFormatTests
         FirstPublished = Noon.AddHours(-2),
         Updated = Noon.AddHours(-1),
         Embargo = Noon.AddHours(-3),
+        Expires = Noon.AddDays(1),
         Urgency = 3,
         Kind = ArticleKind.Analysis,
         LiveEnded = Noon,
@@ -105,6 +106,8 @@ public sealed class EventFormatTests
                 Kind = ArticleNoteKind.Clarification,
                 Time = Noon,
                 Text = "An earlier version did not say when.",
+                ShowChanges = true,
+                Changes = "<p>She stays <ins>now</ins>.</p>",
                 Language = "en",
                 Version = 2,
             },
@@ -205,6 +208,7 @@ public sealed class EventFormatTests
             },
             new ArticlePublished
             {
+                FirstPublicVersion = 1,
                 Article = Article,
                 StoredAt = Noon,
                 Posts = [Post],

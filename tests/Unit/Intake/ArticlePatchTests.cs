@@ -3,6 +3,8 @@ using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Intake.Api;
+using Broadsheet.Site;
+using Broadsheet.Storage.Articles;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Intake;
@@ -32,12 +34,9 @@ public sealed class ArticlePatchTests
     };
 
     private static Result<Article> Apply(string patch) =>
-        ArticlePatch.Apply(
-            Article,
-            JsonNode.Parse(patch)!.AsObject(),
-            new SourceDefaults { Key = "api", Name = "Site" },
-            Noon
-        );
+        ArticlePatch
+            .Apply(Article, JsonNode.Parse(patch)!.AsObject(), new SiteOptions(), Noon)
+            .Then<Article>(edit => edit.Article);
 
     [Fact]
     public void A_patch_leaves_every_other_member_as_it_was()
@@ -88,14 +87,12 @@ public sealed class ArticlePatchTests
         {
             Assert.True(document.ContainsKey(member), member);
             var patch = new JsonObject { [member] = document[member]?.DeepClone() };
-            Assert.Null(
-                ArticlePatch.Apply(full, patch, new SourceDefaults { Key = "api", Name = "Site" }, Noon).Problem
-            );
+            Assert.Null(ArticlePatch.Apply(full, patch, new SiteOptions(), Noon).Problem);
         }
         string[] neverMissing = ["headline", "body", "language", "firstPublished", "source", "status", "notes"];
         Assert.Equal(
             members.Except(neverMissing).Order(),
-            ArticleStatement
+            ChangeEffects
                 .FindCleared(
                     full,
                     Article with
@@ -153,13 +150,13 @@ public sealed class ArticlePatchTests
                         """{ "notes": [{ "text": "A name was wrong." }, { "kind": "Update", "text": "It is open." }] }"""
                     )!
                     .AsObject(),
-                new SourceDefaults { Key = "api", Name = "Site" },
+                new SiteOptions(),
                 Noon.AddHours(1)
             )
             .Value!;
         Assert.Equal(
             [("A name was wrong.", 2, Noon), ("It is open.", 0, Noon.AddHours(1))],
-            patched.Notes.Select(note => (note.Text, note.Version, note.Time))
+            patched.Article.Notes.Select(note => (note.Text, note.Version, note.Time))
         );
     }
 }

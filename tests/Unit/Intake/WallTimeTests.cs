@@ -1,4 +1,4 @@
-using Broadsheet.Intake.Api;
+using Broadsheet.Contracts;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Intake;
@@ -18,6 +18,10 @@ public sealed class WallTimeTests
     [InlineData("Asia/Tehran", "2027-03-23T06:00:00+02:00", "2027-03-23T04:00:00Z")]
     [InlineData("Asia/Tehran", "2027-03-23T06:00:00Z", "2027-03-23T06:00:00Z")]
     [InlineData("Asia/Tehran", "tomorrow", null)]
+    [InlineData("UTC", "05/06/2027", null)]
+    [InlineData("UTC", "18:00", null)]
+    [InlineData("UTC", "5 June 2027 18:00", "2027-06-05T18:00:00Z")]
+    [InlineData("UTC", "2027/06/05 18:00", "2027-06-05T18:00:00Z")]
     [InlineData("Asia/Tehran", "0001-01-01T00:00", null)]
     public void A_time_without_an_offset_is_the_wall_clock_of_the_site(string zone, string text, string? expected) =>
         Assert.Equal(

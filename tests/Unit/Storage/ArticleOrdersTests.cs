@@ -43,10 +43,10 @@ public sealed class ArticleOrdersTests
         };
 
     private static StoredArticle Receive(StoredArticle? current, ArticleReceived copy) =>
-        ArticleVersioning.ApplyReceived(current, copy, Site, copy.ReceivedAt) ?? current!;
+        Decisions.Receive(current, copy, Site, copy.ReceivedAt) ?? current!;
 
     private static StoredArticle Execute(StoredArticle current, ArticleOrdered order) =>
-        ArticleOrders.Apply(current, order, order.OrderedAt) ?? current;
+        Decisions.Order(current, order, order.OrderedAt) ?? current;
 
     [Fact]
     public void A_kill_survives_every_copy_until_it_is_revived()
@@ -59,7 +59,7 @@ public sealed class ArticleOrdersTests
         );
         var edited = Receive(killed, CreateCopy(2, "Edited by its source"));
         Assert.Equal((killed.Article, killed.Revision + 1), (edited.Article, edited.Revision));
-        Assert.Null(ArticleVersioning.ApplyReceived(edited, CreateCopy(2, "Again"), Site, Noon));
+        Assert.Null(Decisions.Receive(edited, CreateCopy(2, "Again"), Site, Noon));
 
         var revived = Execute(edited, CreateOrder(3));
         Assert.Equal(
@@ -76,7 +76,7 @@ public sealed class ArticleOrdersTests
         var (kill, revival) = (CreateOrder(1, kill: new KillNotice()), CreateOrder(2));
         Assert.Null(Execute(Execute(stored, kill), revival).Article.Kill);
         Assert.Null(Execute(Execute(stored, revival), kill).Article.Kill);
-        Assert.Null(ArticleOrders.Apply(Execute(stored, kill), kill, Noon));
+        Assert.Null(Decisions.Order(Execute(stored, kill), kill, Noon));
     }
 
     [Fact]
@@ -91,7 +91,7 @@ public sealed class ArticleOrdersTests
             (3, 1, "Correction"),
             (corrected.Article.Version, corrected.Article.Pin, corrected.Article.Headline)
         );
-        Assert.Null(ArticleOrders.Apply(corrected, CreateOrder(4, new PinOrder()), Noon));
+        Assert.Null(Decisions.Order(corrected, CreateOrder(4, new PinOrder()), Noon));
         var repeated = Execute(corrected, CreateOrder(6, new PinOrder { Place = 1 }));
         Assert.Equal(3, repeated.Article.Version);
         Assert.Null(Execute(repeated, CreateOrder(7, new PinOrder())).Article.Pin);
@@ -109,8 +109,20 @@ public sealed class ArticleOrdersTests
                     )
             )
             .ToList();
-        while (ArticleOrders.FindDisplaced(articles, Noon) is { Count: > 0 } moved)
-            articles = [.. articles.Select(stored => moved.FirstOrDefault(next => next.Id == stored.Id) ?? stored)];
+        while (ArticleOrders.FindDisplaced(articles) is { Count: > 0 } moved)
+            articles =
+            [
+                .. articles.Select(stored =>
+                    moved.Contains(stored)
+                        ? Decisions.Decide(
+                            stored,
+                            new ArticleCommand.DisplacePin(stored.Article.Pin!.Value),
+                            Site,
+                            Noon
+                        )!
+                        : stored
+                ),
+            ];
         Assert.Equal([3, 2, 1], articles.Select(stored => stored.Article.Pin));
     }
 

@@ -42,7 +42,7 @@ public sealed class ArticleVersioningTests
     {
         StoredArticle? current = null;
         foreach (var copy in copies)
-            current = ArticleVersioning.ApplyReceived(current, copy, Site, copy.ReceivedAt) ?? current;
+            current = Decisions.Receive(current, copy, Site, copy.ReceivedAt) ?? current;
         return current!;
     }
 
@@ -57,7 +57,7 @@ public sealed class ArticleVersioningTests
 
     [Fact]
     public void The_same_copy_again_changes_nothing() =>
-        Assert.Null(ArticleVersioning.ApplyReceived(ApplyCopies(CreateCopy()), CreateCopy(), Site, Now));
+        Assert.Null(Decisions.Receive(ApplyCopies(CreateCopy()), CreateCopy(), Site, Now));
 
     [Fact]
     public void A_new_address_at_the_source_is_no_update_for_readers()
@@ -95,19 +95,14 @@ public sealed class ArticleVersioningTests
     {
         var stored = ApplyCopies(CreateCopy(), CreateCopy(updated: 2, received: 1));
         Assert.Equal(1, stored.Article.Version);
-        Assert.Null(ArticleVersioning.ApplyReceived(stored, CreateCopy("Older", updated: 1, received: 2), Site, Now));
+        Assert.Null(Decisions.Receive(stored, CreateCopy("Older", updated: 1, received: 2), Site, Now));
     }
 
     [Fact]
     public void A_newer_changed_copy_becomes_the_next_version()
     {
         var first = ApplyCopies(CreateCopy()) with { Announced = true };
-        var next = ArticleVersioning.ApplyReceived(
-            first,
-            CreateCopy("Bridge open", updated: 1, received: 1),
-            Site,
-            Now.AddHours(1)
-        )!;
+        var next = Decisions.Receive(first, CreateCopy("Bridge open", updated: 1, received: 1), Site, Now.AddHours(1))!;
         Assert.Equal(2, next.Article.Version);
         Assert.Equal(first.Revision + 1, next.Revision);
         Assert.False(next.Announced);
@@ -118,7 +113,7 @@ public sealed class ArticleVersioningTests
     [Fact]
     public void An_older_copy_changes_nothing_whenever_it_comes() =>
         Assert.Null(
-            ArticleVersioning.ApplyReceived(
+            Decisions.Receive(
                 ApplyCopies(CreateCopy(), CreateCopy("Correction", updated: 2, received: 1)),
                 CreateCopy("Older", updated: 1, received: 5),
                 Site,
@@ -132,7 +127,7 @@ public sealed class ArticleVersioningTests
         var stored = ApplyCopies(CreateCopy(), CreateCopy("Edited in silence", received: 3));
         Assert.Equal("Edited in silence", stored.Article.Headline);
         Assert.Equal(Now.AddHours(3), stored.Article.Updated);
-        Assert.Null(ArticleVersioning.ApplyReceived(stored, CreateCopy("Came late", received: 2), Site, Now));
+        Assert.Null(Decisions.Receive(stored, CreateCopy("Came late", received: 2), Site, Now));
     }
 
     [Fact]
@@ -154,7 +149,7 @@ public sealed class ArticleVersioningTests
         {
             Article = stored.Article with { Path = "/news/2026/05/03/made-by-an-older-release-aaaaaaaaaaaaaaaa" },
         };
-        var next = ArticleVersioning.ApplyReceived(
+        var next = Decisions.Receive(
             stored,
             CreateCopy(updated: 1, received: 1) with
             {
@@ -177,9 +172,7 @@ public sealed class ArticleVersioningTests
             (ArticleStatus.Withdrawn, 2, "Bridge closed"),
             (stored.Article.Status, stored.Article.Version, stored.Article.Headline)
         );
-        Assert.Null(
-            ArticleVersioning.ApplyReceived(stored, CreateCopy("Older copy", updated: 0.5, received: 2), Site, Now)
-        );
+        Assert.Null(Decisions.Receive(stored, CreateCopy("Older copy", updated: 0.5, received: 2), Site, Now));
         Assert.Equal(
             (ArticleStatus.Published, 3),
             ApplyCopies(

@@ -91,14 +91,14 @@ public sealed class CopyRankTests
             CreateCopy("one", 1, name: "n", rank: CreateRank(names: "n"))
         );
         var forged = CreateCopy("two", 2, OtherText, "Mayor arrested", name: "n");
-        var after = ArticleVersioning.ApplyReceived(before, forged, DefaultSite, Eight)!;
+        var after = Decisions.Receive(before, forged, DefaultSite, Eight)!;
         Assert.Equal(
             ("Bridge closed", "ONE", "twoaaaaaaaaaaaaa"),
             (after.Article.Headline, after.Article.Source.Name, after.Id)
         );
         Assert.Empty(after.Article.AlsoFrom);
         Assert.Equal(CopyConflictKind.OtherText, CopyConflictDetector.FindLeadConflict(before, forged, after)!.Kind);
-        var withdrawn = ArticleVersioning.ApplyReceived(
+        var withdrawn = Decisions.Receive(
             after,
             CreateCopy("one", 3, status: ArticleStatus.Withdrawn),
             DefaultSite,
@@ -114,7 +114,7 @@ public sealed class CopyRankTests
     public void A_copy_leaves_when_the_article_gets_a_new_text()
     {
         var before = ApplyCopies(CreateCopy("one", name: "n"), CreateCopy("two", 1, name: "n"));
-        var after = ArticleVersioning.ApplyReceived(
+        var after = Decisions.Receive(
             before,
             CreateCopy("one", 2, OtherText, "Wheat rises", name: "n"),
             DefaultSite,
@@ -125,8 +125,8 @@ public sealed class CopyRankTests
         Assert.Equal("twoaaaaaaaaaaaaa", Assert.Single(after.Parted).Article.Id);
         // An edit that keeps most of the text also keeps its copies.
         Assert.Empty(
-            ArticleVersioning
-                .ApplyReceived(
+            Decisions
+                .Receive(
                     before,
                     CreateCopy("one", 2, Text + "<p>The mayor spoke of the better part of a summer.</p>", name: "n"),
                     DefaultSite,

@@ -23,12 +23,7 @@ public sealed class CopyRulesTests
         Assert.Equal(["twoaaaaaaaaaaaaa"], stored.Article.AlsoAs);
         Assert.Equal(first.Article.Path, stored.Article.Path);
         Assert.Null(
-            ArticleVersioning.ApplyReceived(
-                stored,
-                CreateCopy("two", 1, headline: "City closes bridge"),
-                DefaultSite,
-                Eight
-            )
+            Decisions.Receive(stored, CreateCopy("two", 1, headline: "City closes bridge"), DefaultSite, Eight)
         );
     }
 
@@ -129,13 +124,13 @@ public sealed class CopyRulesTests
         );
         Assert.Equal((ArticleStatus.Published, "ONE"), (stored.Article.Status, stored.Article.Source.Name));
         Assert.Empty(GetOtherSources(stored));
-        Assert.Null(ArticleVersioning.ApplyReceived(stored, CreateCopy("two", 1.5), DefaultSite, Eight));
+        Assert.Null(Decisions.Receive(stored, CreateCopy("two", 1.5), DefaultSite, Eight));
     }
 
     [Fact]
     public void A_kill_applies_to_the_copies_of_all_sources()
     {
-        var killed = ArticleOrders.Apply(
+        var killed = Decisions.Order(
             ApplyCopies(CreateCopy("one"), CreateCopy("two", 1)),
             new ArticleOrdered
             {
@@ -147,7 +142,7 @@ public sealed class CopyRulesTests
             Eight.AddHours(2)
         );
         foreach (var source in new[] { "one", "two" })
-            killed = ArticleVersioning.ApplyReceived(killed, CreateCopy(source, 3), DefaultSite, Eight.AddHours(3));
+            killed = Decisions.Receive(killed, CreateCopy(source, 3), DefaultSite, Eight.AddHours(3));
         Assert.Equal(ArticleStatus.Withdrawn, killed!.Article.Status);
     }
 
@@ -155,7 +150,7 @@ public sealed class CopyRulesTests
     public void A_copy_with_a_new_text_leaves_the_article()
     {
         var before = ApplyCopies(CreateCopy("one"), CreateCopy("two", 1));
-        var next = ArticleVersioning.ApplyReceived(before, CreateCopy("two", 2, OtherText), DefaultSite, Eight)!;
+        var next = Decisions.Receive(before, CreateCopy("two", 2, OtherText), DefaultSite, Eight)!;
         Assert.False(next.Has("twoaaaaaaaaaaaaa"));
         Assert.Empty(next.Article.AlsoFrom);
         Assert.Empty(next.Article.AlsoAs);
@@ -202,7 +197,7 @@ public sealed class CopyRulesTests
         var edited = Text.Replace("until repairs are done", "until repairs are done, which may take the summer");
         var before = ApplyCopies(CreateCopy("one", name: "n"), CreateCopy("two", 1, name: "n"));
         var edit = CreateCopy("two", 2, edited, name: "n");
-        var after = ArticleVersioning.ApplyReceived(before, edit, DefaultSite, Eight)!;
+        var after = Decisions.Receive(before, edit, DefaultSite, Eight)!;
         Assert.Equal((before.Article.Version, before.Article.Body), (after.Article.Version, after.Article.Body));
         Assert.Equal(["TWO"], GetOtherSources(after));
         var conflict = CopyConflictDetector.FindLeadConflict(before, edit, after)!;

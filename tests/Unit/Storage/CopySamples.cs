@@ -56,7 +56,7 @@ internal static class CopySamples
     {
         StoredArticle? current = null;
         foreach (var copy in copies)
-            current = ArticleVersioning.ApplyReceived(current, copy, DefaultSite, copy.ReceivedAt) ?? current;
+            current = Decisions.Receive(current, copy, DefaultSite, copy.ReceivedAt) ?? current;
         return current!;
     }
 

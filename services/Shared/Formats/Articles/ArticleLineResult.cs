@@ -13,4 +13,10 @@ public sealed record ArticleLineResult(int Line, int Status)
 
     /// <summary>The problem and its remedy; null if the article is accepted.</summary>
     public string? Detail { get; init; }
+
+    /// <summary>Fields of the stored article that the line leaves out, and which it empties.</summary>
+    public IReadOnlyList<string>? Cleared { get; init; }
+
+    /// <summary>Effects of the line that its sender may not expect.</summary>
+    public string? Notice { get; init; }
 }

@@ -49,7 +49,7 @@ public sealed record ArticleRequest
     /// <summary>Name of the story. Articles of one story, such as translations, link to each other.</summary>
     public string? Story { get; init; }
 
-    /// <summary>Time of first publication (RFC 3339); now if left out.</summary>
+    /// <summary>Time of first publication (RFC 3339); now if left out. A coming time is an embargo.</summary>
     public DateTimeOffset? FirstPublished { get; init; }
 
     /// <summary>Time of the last change (RFC 3339). The newer of two copies counts.</summary>
@@ -78,7 +78,6 @@ public sealed record ArticleRequest
     public SourceRequest? Source { get; init; }
 
     /// <summary><c>Published</c>, or <c>Withdrawn</c> to remove the article from the site.</summary>
-    [JsonConverter(typeof(JsonStringEnumConverter<ArticleStatus>))]
     public ArticleStatus Status { get; init; }
 
     /// <summary>
@@ -97,7 +96,9 @@ public sealed record ArticleRequest
     /// <param name="json">The request.</param>
     /// <param name="timeZone">Time zone of the publication (<c>Site:TimeZone</c>), if it is known.</param>
     public static Result<ArticleRequest> Parse(byte[] json, string? timeZone) =>
-        SourcePlace.Assume(SourcePlace.FindByTimeZone(timeZone), () => JsonInput.Parse<ArticleRequest>(json));
+        SourcePlace.Assume(SourcePlace.FindByTimeZone(timeZone), () =>
+            JsonInput.Parse<ArticleRequest>(json, SourcePlace.Current?.Zone)
+        );
 
     /// <summary>Converts the request for normalising.</summary>
     public ArticleDraft ToDraft() =>
@@ -118,6 +119,7 @@ public sealed record ArticleRequest
             FirstPublished = FirstPublished,
             Updated = Updated,
             Embargo = Embargo,
+            IsScheduledByDate = true,
             Urgency = Urgency,
             Kind = Kind,
             LiveEnded = LiveEnded,

@@ -11,9 +11,10 @@ namespace Broadsheet.Formats.Articles;
 public sealed class EmbargoConverter : JsonConverter<DateTimeOffset>
 {
     public override DateTimeOffset Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
-        reader.TokenType == JsonTokenType.String && EmbargoParser.Parse(reader.GetString()!) is { } end
-            ? end
-            : throw new JsonException();
+        reader.TokenType != JsonTokenType.String ? throw new JsonException()
+        : reader.TryGetDateTime(out var exact) && exact.Kind != DateTimeKind.Unspecified ? reader.GetDateTimeOffset()
+        : EmbargoParser.Parse(reader.GetString()!) is { } end ? end
+        : throw new JsonException();
 
     public override void Write(Utf8JsonWriter writer, DateTimeOffset value, JsonSerializerOptions options) =>
         writer.WriteStringValue(value);

@@ -7,12 +7,12 @@ namespace Broadsheet.Formats.Articles;
 public static class JsonInput
 {
     /// <summary>Reads a value. The problem names the place in the JSON and the remedy.</summary>
-    public static Result<T> Parse<T>(ReadOnlySpan<byte> json)
+    public static Result<T> Parse<T>(ReadOnlySpan<byte> json, TimeZoneInfo? zone = null)
         where T : class
     {
         try
         {
-            return JsonSerializer.Deserialize<T>(json, JsonDefaults.Options) is { } value
+            return JsonSerializer.Deserialize<T>(json, InputOptions.GetForZone(zone ?? TimeZoneInfo.Utc)) is { } value
                 ? value
                 : new Problem("The body is null. Send a JSON object.");
         }

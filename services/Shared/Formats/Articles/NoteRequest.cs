@@ -16,4 +16,10 @@ public sealed record NoteRequest
 
     /// <summary>Time of the note (RFC 3339); now if left out.</summary>
     public DateTimeOffset? Time { get; init; }
+
+    /// <summary>
+    /// Shows readers the words that this version changes, or else those of the last change. Off if left out, because
+    /// the earlier words may be unlawful.
+    /// </summary>
+    public bool? ShowChanges { get; init; }
 }

@@ -19,4 +19,7 @@ internal sealed record AcceptedArticle(string Id, string Page, string Receipts)
 
     /// <summary>Why readers may not see the sent article, or not all of its pictures; null if they will.</summary>
     public string? Notice { get; init; }
+
+    /// <summary>Id of the plan that the text becomes, if it is under embargo and the article is public.</summary>
+    public string? Plan { get; init; }
 }

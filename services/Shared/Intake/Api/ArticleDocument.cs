@@ -44,6 +44,7 @@ internal static class ArticleDocument
                     Text = note.Text,
                     Language = note.Language,
                     Time = note.Time,
+                    ShowChanges = note.ShowChanges,
                 }),
             ],
         };

@@ -8,7 +8,12 @@ namespace Broadsheet.Intake.Api;
 /// Stores the articles of a request in batches, and answers each with a line. One batch is stored while the next is
 /// read. Two are never stored at the same time, so that the lines of an article stay in order.
 /// </summary>
-internal sealed class ArticleLineBatch(Outbox outbox, IAcceptanceStore store, SiteOptions site)
+internal sealed class ArticleLineBatch(
+    Outbox outbox,
+    IAcceptanceStore store,
+    ArticlePreviewer previewer,
+    SiteOptions site
+)
 {
     // Articles that are stored together.
     private const int Size = 100;
@@ -44,20 +49,38 @@ internal sealed class ArticleLineBatch(Outbox outbox, IAcceptanceStore store, Si
         CancellationToken cancellation
     )
     {
-        // The last of several lines with the same article counts. Unchanged articles are answered, but not accepted
-        // again.
-        var fresh = new Dictionary<string, PendingArticle>();
+        if (lines.Count == 0)
+            return [];
         var known = await Task.WhenAll(lines.Select(line => store.FindAsync(line.Incoming.Article.Id, cancellation)));
-        foreach (var ((_, incoming), receipts) in lines.Zip(known))
-            if (receipts?.Fingerprint != incoming.Fingerprint)
-                fresh[incoming.Article.Id] = incoming;
+        var reports = await previewer.PreviewAsync(
+            [.. lines.Select(line => line.Incoming)],
+            [.. known.OfType<ReceiptState>().Select(receipts => receipts.Id)],
+            cancellation
+        );
+        var (fresh, results) = (new Dictionary<string, PendingArticle>(), new List<ArticleLineResult>());
+        foreach (var ((number, incoming), receipts, report) in lines.Zip(known, reports))
+        {
+            var id = incoming.Article.Id;
+            var accepted = new ArticleLineResult(number, StatusCodes.Status202Accepted)
+            {
+                Id = id,
+                Page = site.AddressOf($"/articles/{id}"),
+            };
+            if (report.Refusal is { } refusal)
+                results.Add(new(number, refusal.Status) { Id = id, Detail = refusal.Detail });
+            // An unchanged article is not accepted again, so that a repeated import undoes no edits.
+            else if (receipts?.Fingerprint == incoming.Fingerprint && !fresh.ContainsKey(id))
+                results.Add(accepted);
+            else
+            {
+                // The last of several lines with the same article counts.
+                fresh[id] = incoming;
+                results.Add(accepted with { Cleared = report.Cleared, Notice = report.Notice });
+            }
+        }
         if (fresh.Count > 0)
             await outbox.AcceptAsync(fresh.Values, cancellation);
-        return lines.Select(line => new ArticleLineResult(line.Number, StatusCodes.Status202Accepted)
-        {
-            Id = line.Incoming.Article.Id,
-            Page = site.AddressOf($"/articles/{line.Incoming.Article.Id}"),
-        });
+        return results;
     }
 
     private sealed record PendingLine(int Number, PendingArticle Incoming);

@@ -65,7 +65,12 @@ internal static class ArticleLinesApi
         var cancellation = request.HttpContext.RequestAborted;
         var by = RequestActor.GetName(request);
         var answers = new List<ArticleLineResult>();
-        var batch = new ArticleLineBatch(outbox, store, site.Value);
+        var batch = new ArticleLineBatch(
+            outbox,
+            store,
+            request.HttpContext.RequestServices.GetRequiredService<ArticlePreviewer>(),
+            site.Value
+        );
         var (number, overruns) = (0, 0);
         try
         {

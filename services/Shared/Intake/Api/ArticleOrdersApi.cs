@@ -114,6 +114,8 @@ internal static class ArticleOrdersApi
         var cancellation = request.HttpContext.RequestAborted;
         if (await services.GetRequiredService<IAcceptanceStore>().FindAsync(id, cancellation) is null)
             return ArticlesApi.ArticleNotFound(id);
+        if (EntityVersion.Parse(request.Headers.IfMatch) is not { } expected)
+            return EntityVersion.Unreadable.ToHttpResult();
         var now = services.GetRequiredService<TimeProvider>().Now();
         var order = complete(
             new ArticleOrdered
@@ -124,7 +126,22 @@ internal static class ArticleOrdersApi
                 By = RequestActor.GetName(request),
             }
         );
-        await services.GetRequiredService<Outbox>().AcceptAsync(order, cancellation);
-        return ArticlesApi.ToAcceptedResult(id, services.GetRequiredService<IOptions<SiteOptions>>().Value);
+        var storage = services.GetRequiredService<StorageClient>();
+        // A plain kill waits for nothing, so that it is accepted during an outage too.
+        var state = expected > 0 || order.Revive ? await storage.FindSettledStateAsync(id, cancellation) : default;
+        if (expected == 0)
+            await services.GetRequiredService<Outbox>().AcceptAsync(order, cancellation);
+        else if ((state.Problem ?? (await storage.OrderAsync(order, expected, cancellation)).Problem) is { } problem)
+            return problem.ToHttpResult();
+        return TypedResults.Accepted(
+            $"/api/articles/{id}",
+            ArticlesApi.ToAcceptedArticle(id, services.GetRequiredService<IOptions<SiteOptions>>().Value) with
+            {
+                Notice =
+                    order.Revive && state.Value is { IsWithdrawnBySource: true }
+                        ? "Its source has withdrawn the article, or it has expired, so it stays off the site."
+                        : null,
+            }
+        );
     }
 }

@@ -3,10 +3,11 @@ using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Intake.Articles;
+using Broadsheet.Site;
 
 namespace Broadsheet.Intake.Api;
 
-/// <summary>Changes single members of an article by a JSON merge patch (RFC 7396).</summary>
+/// <summary>Turns a JSON merge patch (RFC 7396) or a whole article into an edit of single fields.</summary>
 internal static class ArticlePatch
 {
     // For each member, copies its cleaned value into the changed article. All other members stay the same.
@@ -24,6 +25,7 @@ internal static class ArticlePatch
         ["topics"] = (current, patched) => current with { Topics = patched.Topics },
         ["story"] = (current, patched) => current with { Story = patched.Story },
         ["firstPublished"] = (current, patched) => current with { FirstPublished = patched.FirstPublished },
+        ["embargo"] = (current, patched) => current with { Embargo = patched.Embargo },
         ["urgency"] = (current, patched) => current with { Urgency = patched.Urgency },
         ["kind"] = (current, patched) => current with { Kind = patched.Kind },
         ["liveEnded"] = (current, patched) => current with { LiveEnded = patched.LiveEnded },
@@ -33,37 +35,83 @@ internal static class ArticlePatch
         ["notes"] = (current, patched) => current with { Notes = patched.Notes },
     };
 
-    /// <summary>The article after the patch, or what is wrong with the patch.</summary>
-    public static Result<Article> Apply(Article current, JsonObject patch, SourceDefaults defaults, DateTimeOffset now)
+    /// <summary>The edit that a patch makes, or what is wrong with the patch.</summary>
+    public static Result<ArticleEdit> Apply(Article current, JsonObject patch, SiteOptions site, DateTimeOffset now)
     {
         if (patch.Select(member => member.Key).FirstOrDefault(name => !Members.ContainsKey(name)) is { } unknown)
             return new Problem(
                 $"{unknown}: this member cannot be changed. Give some of: {string.Join(", ", Members.Keys)}."
             );
-        var document = JsonSerializer
-            .SerializeToNode(ArticleDocument.FromArticle(current), JsonDefaults.Options)!
-            .AsObject();
+        var document = ToJson(ArticleDocument.FromArticle(current));
         Merge(document, patch);
-        // "und" means that the language was not recognised. Clients cannot set it.
-        if (!patch.ContainsKey("language") && current.Language == "und")
-            document.Remove("language");
-        document["guid"] = current.Id;
-        return JsonInput
-            .Parse<ArticleRequest>(JsonSerializer.SerializeToUtf8Bytes(document, JsonDefaults.Options))
-            .Then(request =>
-                ArticleNormalizer
-                    .ToArticle(request.ToDraft(), defaults, now)
-                    .Then<Article>(cleaned =>
-                        cleaned with
-                        {
-                            Notes = ArticleNotes.Clean(request.Notes, current.Notes, current.Language, now),
-                        }
-                    )
-            )
-            .Then<Article>(patched =>
-                patch.Aggregate(current, (article, member) => Members[member.Key](article, patched))
+        return ArticleRequest
+            .Parse(JsonSerializer.SerializeToUtf8Bytes(document, JsonDefaults.Options), site.TimeZone)
+            .Then(sent =>
+                CreateEdit(
+                    current,
+                    sent,
+                    [.. patch.Select(member => member.Key)],
+                    ArticleNotes.Clean(sent.Notes, current.Notes, current.Language, now),
+                    site,
+                    now
+                )
             );
     }
+
+    /// <summary>
+    /// The edit that a whole article makes: of the fields that differ from what <c>GET</c> gives. The others are not
+    /// cleaned again, so sending an article back changes nothing. Its notes are added to those that are there.
+    /// </summary>
+    public static Result<ArticleEdit> Replace(
+        Article current,
+        ArticleRequest sent,
+        SiteOptions site,
+        DateTimeOffset now
+    )
+    {
+        sent = sent with { FirstPublished = sent.FirstPublished ?? current.FirstPublished, Unknown = null };
+        var (before, after) = (ToJson(ArticleDocument.FromArticle(current)), ToJson(sent));
+        var fields = Members.Keys.Where(name => !JsonNode.DeepEquals(before[name], after[name])).ToList();
+        return CreateEdit(current, sent, fields, ArticleNotes.Add(current, sent.Notes, now), site, now)
+            .Then<ArticleEdit>(edit => edit with { IsWhole = true });
+    }
+
+    private static Result<ArticleEdit> CreateEdit(
+        Article current,
+        ArticleRequest sent,
+        List<string> fields,
+        IReadOnlyList<ArticleNote> notes,
+        SiteOptions site,
+        DateTimeOffset now
+    )
+    {
+        var isRedated = fields.Contains("firstPublished");
+        if (isRedated && ArticleNormalizer.IsComing(sent.FirstPublished, now) && sent.FirstPublished != sent.Embargo)
+            return new Problem("firstPublished: this time has not come yet. To schedule the article, set embargo.");
+        var draft = sent.ToDraft() with
+        {
+            FirstPublished = isRedated ? sent.FirstPublished : null,
+            // "und" means that the language was not recognised. Clients cannot set it.
+            Language = fields.Contains("language") ? sent.Language : null,
+            // A withdrawn article must be whole too, because it may be published again.
+            Status = ArticleStatus.Published,
+            // A flash from a feed has only a headline, which must not stop edits of other fields.
+            Body = current.Body.Length == 0 && !fields.Contains("body") ? "-" : sent.Body,
+        };
+        return ArticleNormalizer
+            .ToArticle(draft, PendingArticleFactory.GetDefaults(site, draft.SourceName), now)
+            .Then<ArticleEdit>(cleaned => new ArticleEdit
+            {
+                Version = current.Version,
+                Fields = fields,
+                Article = fields.Aggregate(current, (article, name) =>
+                    Members[name](article, cleaned with { Status = sent.Status, Notes = notes })
+                ),
+            });
+    }
+
+    private static JsonObject ToJson(ArticleRequest article) =>
+        JsonSerializer.SerializeToNode(article, JsonDefaults.Options)!.AsObject();
 
     // RFC 7396, section 2.
     private static void Merge(JsonObject target, JsonObject patch)

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Broadsheet.Access;
+using Broadsheet.Intake.Acceptances;
 
 namespace Broadsheet.Intake.Api;
 
@@ -16,7 +17,7 @@ internal static class ArticleReadApi
                 "List articles in the order of their last change: state, section, source, text, since, limit, after"
             );
         Forward(HttpMethods.Get, "/articles/{id}/versions", "/articles/{0}/versions")
-            .WithSummary("List the versions of an article: when, who and why");
+            .WithSummary("List the versions of an article: when, who and why; limit, after");
         Forward(HttpMethods.Get, "/articles/{id}/versions/{item}", "/articles/{0}/versions/{1}")
             .WithSummary("Read one version of an article");
         Forward(HttpMethods.Get, "/articles/{id}/diff", "/articles/{0}/diff")
@@ -43,17 +44,47 @@ internal static class ArticleReadApi
             .WithSummary("Stream all articles that readers get, one a line; since limits it to later changes");
 
         RouteHandlerBuilder Forward(string method, string pattern, string target, HttpMethod? sentAs = null) =>
-            api.MapMethods(pattern, [method], async (HttpContext context, StorageClient storage) =>
+            api.MapMethods(pattern, [method], async (HttpRequest request) =>
                 {
+                    var context = request.HttpContext;
                     var path = string.Format(
                         CultureInfo.InvariantCulture,
                         target,
                         Uri.EscapeDataString(context.GetRouteValue("id")?.ToString() ?? ""),
                         Uri.EscapeDataString(context.GetRouteValue("item")?.ToString() ?? "")
                     );
-                    var query = context.Request.QueryString.Add("by", RequestActor.GetName(context.Request));
-                    await storage.ForwardAsync(context, sentAs ?? new HttpMethod(method), path + query);
+                    // Storage keeps the words of withdrawn articles out of a redacted export.
+                    var query = HttpMethods.IsGet(method)
+                        ? request.QueryString.Add("redact", "true")
+                        : QueryString.Empty;
+                    return await ForwardAsync(context, sentAs ?? new HttpMethod(method), path, query);
                 })
                 .ProducesProblem(404);
+    }
+
+    /// <summary>Forwards a request with its sender and <c>If-Match</c>, after the writes that came before it.</summary>
+    public static async Task<IResult> ForwardAsync(
+        HttpContext context,
+        HttpMethod method,
+        string path,
+        QueryString query
+    )
+    {
+        var pending = context.RequestServices.GetRequiredService<PendingWrites>();
+        var isSettled = context.GetRouteValue("id") is string id
+            ? await pending.WaitForArticleAsync(id, context.RequestAborted)
+            : await pending.WaitForRecentAsync(context.RequestAborted);
+        if (method != HttpMethod.Get)
+        {
+            if (EntityVersion.Parse(context.Request.Headers.IfMatch) is not { } expected)
+                return EntityVersion.Unreadable.ToHttpResult();
+            if (!isSettled)
+                return PendingWrites.Late.ToHttpResult();
+            query = query.Add("by", RequestActor.GetName(context.Request));
+            if (expected > 0)
+                query = query.Add("version", expected.ToString(CultureInfo.InvariantCulture));
+        }
+        await context.RequestServices.GetRequiredService<StorageClient>().ForwardAsync(context, method, path + query);
+        return Results.Empty;
     }
 }

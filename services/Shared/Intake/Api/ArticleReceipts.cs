@@ -46,6 +46,15 @@ internal sealed record ArticleReceipts(
     /// <summary>Number of planned changes.</summary>
     public int? Plans { get; init; }
 
+    /// <summary>Number of the planned changes that were stopped and need the desk.</summary>
+    public int? StoppedPlans { get; init; }
+
+    /// <summary>Whether its source has killed or withheld the article, or it has expired.</summary>
+    public bool? IsWithdrawnBySource { get; init; }
+
+    /// <summary>Time at which its source ends the right to publish it.</summary>
+    public DateTimeOffset? Expires { get; init; }
+
     /// <summary>The note that readers get instead of a killed article.</summary>
     public KillNotice? Kill { get; init; }
 

@@ -52,49 +52,41 @@ internal static class ArticlesApi
     {
         if (ArticleLinesApi.IsLinesRequest(request))
             return await ArticleLinesApi.AcceptLinesAsync(request, outbox, store, site, options, time);
-        var sent = await ReadAsync(request, site.Value, options.Value, time);
-        return sent.Ok
-            ? await ArticleStatement.AcceptAsync(request, sent.Value.Request, sent.Value.Article)
-            : sent.Problem.ToHttpResult();
+        var sent = await ReadAsync(request, site.Value);
+        var pending = sent.Then(article =>
+            PendingArticleFactory.Create(article, RequestActor.GetName(request), site.Value, options.Value, time.Now())
+        );
+        return pending.Ok
+            ? await ArticleStatement.AcceptAsync(request, sent.Value!, pending.Value)
+            : pending.Problem.ToHttpResult();
     }
 
     private static async Task<IResult> PutAsync(
         string id,
         HttpRequest request,
-        IOptions<SiteOptions> site,
-        IOptions<IngestionOptions> options,
-        TimeProvider time
+        ArticleEditSender sender,
+        IOptions<SiteOptions> site
     )
     {
-        var sent = await ReadAsync(request, site.Value, options.Value, time);
-        return sent.Ok
-            ? await ArticleStatement.ReplaceAsync(id, request, sent.Value.Request, sent.Value.Article.Article)
-            : sent.Problem.ToHttpResult();
+        var sent = await ReadAsync(request, site.Value);
+        return sent.Ok ? await sender.ReplaceAsync(id, request, sent.Value) : sent.Problem.ToHttpResult();
     }
 
-    private static async Task<Result<SentArticle>> ReadAsync(
-        HttpRequest request,
-        SiteOptions site,
-        IngestionOptions options,
-        TimeProvider time
-    ) =>
-        (await RequestBody.ReadBytesAsync(request))
-            .Then(body => ArticleRequest.Parse(body, site.TimeZone))
-            .Then(sent =>
-                PendingArticleFactory
-                    .Create(sent, RequestActor.GetName(request), site, options, time.Now())
-                    .Then<SentArticle>(article => new SentArticle(sent, article))
-            );
+    private static async Task<Result<ArticleRequest>> ReadAsync(HttpRequest request, SiteOptions site) =>
+        (await RequestBody.ReadBytesAsync(request)).Then(body => ArticleRequest.Parse(body, site.TimeZone));
 
     private static async Task<Results<Ok<ArticleReceipts>, ProblemHttpResult>> GetAsync(
         string id,
         HttpResponse response,
         IAcceptanceStore store,
         StorageClient storage,
+        PendingWrites pending,
         IOptions<SiteOptions> site,
         CancellationToken cancellation
     )
     {
+        // If a write is late, the response counts it under waiting.
+        await pending.WaitForArticleAsync(id, cancellation);
         if (await store.FindAsync(id, cancellation) is not { } receipts)
             return ArticleNotFound(id);
         // Storage may have a newer version than the receipts.
@@ -123,6 +115,9 @@ internal static class ArticlesApi
                 IsKeptByDesk = state?.IsKeptByDesk,
                 Proposals = state?.Proposals,
                 Plans = state?.Plans,
+                StoppedPlans = state?.StoppedPlans,
+                IsWithdrawnBySource = state?.IsWithdrawnBySource,
+                Expires = state?.Article.Expires,
                 Kill = state?.Article.Kill,
                 Article = state is null ? null : ArticleDocument.FromArticle(state.Article),
             }
@@ -136,13 +131,7 @@ internal static class ArticlesApi
             statusCode: StatusCodes.Status404NotFound
         );
 
-    /// <summary>The answer for an accepted article or order, with the addresses to follow it.</summary>
-    public static Accepted<AcceptedArticle> ToAcceptedResult(string id, SiteOptions site) =>
-        TypedResults.Accepted($"/api/articles/{id}", ToAcceptedArticle(id, site));
-
     /// <summary>The answer for an accepted article, with the addresses to follow it.</summary>
     public static AcceptedArticle ToAcceptedArticle(string id, SiteOptions site) =>
         new(id, site.AddressOf($"/articles/{id}"), site.AddressOf($"/api/articles/{id}"));
-
-    private sealed record SentArticle(ArticleRequest Request, PendingArticle Article);
 }

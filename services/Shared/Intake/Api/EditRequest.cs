@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
+using Broadsheet.Intake.Articles;
 
 namespace Broadsheet.Intake.Api;
 
@@ -10,8 +11,6 @@ namespace Broadsheet.Intake.Api;
 /// </summary>
 internal sealed record EditRequest(JsonObject Patch, string? Note, DateTimeOffset? Time)
 {
-    private const int MaxNote = 1_000;
-
     // A patch with the same member twice is ambiguous.
     private static readonly JsonDocumentOptions Strict = new() { AllowDuplicateProperties = false, MaxDepth = 32 };
 
@@ -24,8 +23,10 @@ internal sealed record EditRequest(JsonObject Patch, string? Note, DateTimeOffse
         try
         {
             content = JsonNode.Parse(body, documentOptions: Strict);
+            // Strings are decoded when they are first used, which fails for half a surrogate pair.
+            _ = content?.ToJsonString();
         }
-        catch (JsonException exception)
+        catch (Exception exception) when (exception is JsonException or InvalidOperationException)
         {
             return new Problem($"The body is not the JSON object that is expected: {exception.Message}");
         }
@@ -34,8 +35,8 @@ internal sealed record EditRequest(JsonObject Patch, string? Note, DateTimeOffse
         var (note, time) = (patch["note"]?.ToString(), patch["time"]?.ToString());
         patch.Remove("note");
         patch.Remove("time");
-        if (note?.Length > MaxNote)
-            return new Problem($"note: give at most {MaxNote} characters.");
+        if (ArticleNotes.CheckReason(note) is { } tooLong)
+            return tooLong;
         if (time is null)
             return new EditRequest(patch, note, null);
         return WallTime.Parse(time, zone) is { } parsed

@@ -23,4 +23,10 @@ internal static class EntityVersion
     /// <summary>The problem of a header that cannot be read.</summary>
     public static Problem Unreadable { get; } =
         new("If-Match: send the ETag of GET /api/articles/{id} as it was, for example \"5\".");
+
+    /// <summary>The problem of <c>If-None-Match: *</c> on an article that exists; null without that header.</summary>
+    public static Problem? CheckAbsent(HttpRequest request) =>
+        request.Headers.IfNoneMatch == "*"
+            ? new Problem("The article exists already. Use another guid, or leave If-None-Match out.", 412)
+            : null;
 }

@@ -1,17 +1,37 @@
 using System.Text.Json;
 using Broadsheet.Access;
 using Broadsheet.Contracts;
+using Broadsheet.Intake.Acceptances;
 using Broadsheet.Intake.Pictures;
+using Microsoft.AspNetCore.Mvc;
 
 namespace Broadsheet.Intake.Api;
 
 /// <summary>Reads and changes stored articles at Storage, over HTTP.</summary>
-public sealed class StorageClient(IHttpClientFactory clients)
+public sealed class StorageClient(IHttpClientFactory clients, PendingWrites pending)
 {
     private static readonly Problem Unreachable = new(
-        "The article store cannot be reached. Nothing was changed; try again in a moment.",
+        "The article store cannot be reached. Try again in a moment.",
         StatusCodes.Status503ServiceUnavailable
     );
+
+    /// <summary>The state of an article after all writes that were accepted so far; 503 if they are late.</summary>
+    public async Task<Result<ArticleState>> FindSettledStateAsync(string id, CancellationToken cancellation) =>
+        await pending.WaitForArticleAsync(id, cancellation)
+            ? await FindStateAsync(id, cancellation)
+            : PendingWrites.Late;
+
+    /// <summary>The effects that copies would have now, in their order. Nothing is stored.</summary>
+    public Task<Result<ChangeReport[]>> PreviewAsync(ArticleReceived[] copies, CancellationToken cancellation) =>
+        PostAsync<ArticleReceived[], ChangeReport[]>("/articles/previews", copies, cancellation);
+
+    /// <summary>Executes an order on a version. Status 412: the article has a newer one.</summary>
+    public Task<Result<ArticleStored>> OrderAsync(ArticleOrdered order, int version, CancellationToken cancellation) =>
+        PostAsync<ArticleOrdered, ArticleStored>(
+            $"/articles/{Uri.EscapeDataString(order.ArticleId)}/orders?version={version}",
+            order,
+            cancellation
+        );
 
     /// <summary>The current state of an article. Status 404: Storage does not have it. Status 503: no answer.</summary>
     public async Task<Result<ArticleState>> FindStateAsync(string id, CancellationToken cancellation)
@@ -84,8 +104,9 @@ public sealed class StorageClient(IHttpClientFactory clients)
             context.Response.StatusCode = (int)response.StatusCode;
             context.Response.ContentType = response.Content.Headers.ContentType?.ToString();
             context.Response.Headers.CacheControl = "no-store";
-            if (response.Headers.ETag is { } tag)
-                context.Response.Headers.ETag = tag.ToString();
+            foreach (var name in (string[])["ETag", "Link", "As-Of"])
+                if (response.Headers.TryGetValues(name, out var values))
+                    context.Response.Headers[name] = values.ToArray();
             await response.Content.CopyToAsync(context.Response.Body, cancellation);
         }
         catch (Exception exception) when (IsUnreachable(exception, cancellation) && !context.Response.HasStarted)
@@ -101,11 +122,11 @@ public sealed class StorageClient(IHttpClientFactory clients)
             return (await response.Content.ReadFromJsonAsync<T>(JsonDefaults.Options, cancellation))!;
         if ((int)response.StatusCode >= 500)
             return Unreachable;
-        var problem = await response.Content.ReadFromJsonAsync<JsonElement>(cancellation);
-        return new Problem(
-            problem.TryGetProperty("detail", out var detail) ? detail.GetString()! : response.ReasonPhrase ?? "",
-            (int)response.StatusCode
-        );
+        var problem = (await response.Content.ReadFromJsonAsync<ProblemDetails>(cancellation))!;
+        return new Problem(problem.Detail ?? response.ReasonPhrase ?? "", (int)response.StatusCode)
+        {
+            Extensions = problem.Extensions.AsReadOnly(),
+        };
     }
 
     private static bool IsUnreachable(Exception exception, CancellationToken cancellation) =>

@@ -39,6 +39,7 @@ public static class ArticleNormalizer
     /// <param name="now">Present time, for times that the draft lacks.</param>
     public static Result<Article> ToArticle(ArticleDraft draft, SourceDefaults defaults, DateTimeOffset now)
     {
+        draft = Schedule(draft, now);
         var address = WebAddress.Resolve(draft.Address, defaults.Address);
         if (draft.Headline?.Length > MaxHeadline * PlainText.MaxRawPerKeptCharacter)
             return TooLong(draft.Headline);
@@ -117,6 +118,20 @@ public static class ArticleNormalizer
             Source = CreateSource(draft, defaults, address),
         };
     }
+
+    /// <summary>Whether a time is still to come. The sender's clock may be a little fast.</summary>
+    public static bool IsComing(DateTimeOffset? time, DateTimeOffset now) => time > now.AddMinutes(5);
+
+    // Storage dates an article under embargo by its release. A coming date would outrank its corrections and its kill.
+    private static ArticleDraft Schedule(ArticleDraft draft, DateTimeOffset now) =>
+        draft.Embargo > now && draft.FirstPublished > now ? draft with { FirstPublished = null }
+        : draft.IsScheduledByDate && IsComing(KeepIfPlausible(draft.FirstPublished, now), now)
+            ? draft with
+            {
+                FirstPublished = null,
+                Embargo = draft.FirstPublished,
+            }
+        : draft;
 
     private static Source CreateSource(ArticleDraft draft, SourceDefaults defaults, Uri? address) =>
         new()
@@ -198,7 +213,7 @@ public static class ArticleNormalizer
     /// change.
     /// </summary>
     public static bool HasAssumedTimes(ArticleDraft draft, DateTimeOffset now) =>
-        (KeepIfPlausible(draft.FirstPublished, now) ?? KeepIfPlausible(draft.Updated, now)) is null;
+        (KeepIfPlausible(Schedule(draft, now).FirstPublished, now) ?? KeepIfPlausible(draft.Updated, now)) is null;
 
     // Faults that the sender of a request should correct. For other sources, the normaliser corrects them itself.
     private static Problem? ValidateStrictly(ArticleDraft draft, SourceDefaults defaults, DateTimeOffset now)
@@ -216,6 +231,12 @@ public static class ArticleNormalizer
                 return new Problem(
                     $"{name}: {time.Value.UtcDateTime:yyyy-MM-dd'T'HH:mm:ss'Z'} is not a time between the year 1600 and two days from now; correct it or leave it out."
                 );
+        if (
+            draft.Pictures.Any(picture =>
+                picture is { Address: null, MediaId: not null } && !Rendition.IsMediumId(picture.MediaId)
+            )
+        )
+            return new Problem("pictures: a mediaId is the id that POST /api/media returns, 32 hexadecimal digits.");
         if (draft.Urgency is < 1 or > 9)
             return new Problem("urgency: give a whole number from 1 (a flash) to 9.");
         return null;

@@ -28,7 +28,8 @@ internal static class PendingArticleFactory
         IngestionOptions options,
         DateTimeOffset now
     ) =>
-        Create(draft, site, options, now)
+        ArticleNotes.CheckReason(sent.Note)
+        ?? Create(draft, site, options, now)
             .Then<PendingArticle>(pending =>
                 pending with
                 {
@@ -40,8 +41,8 @@ internal static class PendingArticleFactory
                     {
                         By = by,
                         Note = sent.Note,
-                        // An article without a source is the site's own.
-                        IsDesk = string.IsNullOrWhiteSpace(sent.Source?.Name),
+                        // An article without a source is the site's own, and GET names the site as its source.
+                        IsDesk = string.IsNullOrWhiteSpace(sent.Source?.Name) || sent.Source.Name == site.Name,
                         IsUndated = sent.Updated is null,
                     },
                 }

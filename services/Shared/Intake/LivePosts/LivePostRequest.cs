@@ -10,8 +10,12 @@ internal sealed record LivePostRequest
     /// <summary>The client's identifier of the post. Sending the same guid again changes the post.</summary>
     public string? Guid { get; init; }
 
-    /// <summary>Title of the post; an empty one is removed.</summary>
-    public string? Headline { get; init; }
+    /// <summary>Title of the post; an empty one or null removes it.</summary>
+    public string? Headline
+    {
+        get;
+        init => field = value ?? "";
+    }
 
     /// <summary>The text as HTML; elements outside the supported subset are removed.</summary>
     public string? Body { get; init; }

@@ -40,7 +40,12 @@ internal static class LivePostsApi
             .ProducesProblem(412);
     }
 
-    private static async Task<IResult> PostAsync(string id, HttpRequest request, LivePostSender sender)
+    private static async Task<IResult> PostAsync(
+        string id,
+        HttpRequest request,
+        LivePostSender sender,
+        StorageClient storage
+    )
     {
         var post = await RequestBody.ReadJsonAsync<LivePostRequest>(request);
         if (!post.Ok)
@@ -48,11 +53,7 @@ internal static class LivePostsApi
         // A post without text must have pictures.
         var sent = post.Value with { Body = post.Value.Body ?? "" };
         // The article may have been accepted a moment ago.
-        var article = await ArticleEditsApi.FindStateAsync(
-            id,
-            request.HttpContext.RequestServices,
-            request.HttpContext.RequestAborted
-        );
+        var article = await storage.FindSettledStateAsync(id, request.HttpContext.RequestAborted);
         return article.Ok
             ? await SendAsync(
                 article.Value.Article.Id,

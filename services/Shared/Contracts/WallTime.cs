@@ -1,10 +1,9 @@
 using System.Globalization;
-using Broadsheet.Contracts;
 
-namespace Broadsheet.Intake.Api;
+namespace Broadsheet.Contracts;
 
 /// <summary>Reads times that the desk enters: with an offset, or in the site's time zone.</summary>
-internal static class WallTime
+public static class WallTime
 {
     /// <summary>
     /// Reads a time; null if it is not one. If the clocks skip the time, it is an hour later. If they show it twice, it
@@ -12,7 +11,16 @@ internal static class WallTime
     /// </summary>
     public static DateTimeOffset? Parse(string text, TimeZoneInfo zone)
     {
-        if (!DateTime.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.RoundtripKind, out var time))
+        // 05/06/2027 is May or June, so a date must begin with its year or name its month.
+        var isUnambiguous =
+            text.TrimStart().TakeWhile(char.IsAsciiDigit).Count() == 4
+            || CultureInfo.InvariantCulture.DateTimeFormat.AbbreviatedMonthNames.Any(month =>
+                month.Length > 0 && text.Contains(month, StringComparison.OrdinalIgnoreCase)
+            );
+        if (
+            !isUnambiguous
+            || !DateTime.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.RoundtripKind, out var time)
+        )
             return null;
         if (time.Kind != DateTimeKind.Unspecified)
             return new DateTimeOffset(time).ToUniversalTime().TruncateToMilliseconds();

@@ -1,0 +1,46 @@
+using Broadsheet.Contracts;
+using Broadsheet.Storage.Copies;
+
+namespace Broadsheet.Storage.Articles;
+
+/// <summary>A request to change an article. <see cref="ArticleDecision"/> decides every one.</summary>
+internal abstract record ArticleCommand
+{
+    /// <summary>The version that the sender has read; null if the command holds for any.</summary>
+    public int? ExpectedVersion { get; init; }
+
+    /// <summary>A whole copy has arrived from a source or by <c>POST</c>.</summary>
+    public sealed record Receive(ArticleReceived Copy) : ArticleCommand;
+
+    /// <summary>A copy no longer matches its article and becomes one of its own.</summary>
+    public sealed record SplitOff(SourceCopy Copy) : ArticleCommand;
+
+    /// <summary>The desk changes fields, now or at a time.</summary>
+    /// <param name="Change">The change.</param>
+    /// <param name="EarlierText">The version that <see cref="StoredArticle.EarlierTextVersion"/> names.</param>
+    public sealed record Edit(ArticleEdit Change, Article? EarlierText = null) : ArticleCommand;
+
+    /// <summary>An operator kills, revives or pins.</summary>
+    public sealed record Order(ArticleOrdered Ordered) : ArticleCommand;
+
+    public sealed record MovePlan(string PlanId, DateTimeOffset Time) : ArticleCommand;
+
+    public sealed record CancelPlan(string PlanId) : ArticleCommand;
+
+    public sealed record TakeProposal(string ProposalId, string? By) : ArticleCommand;
+
+    public sealed record IgnoreProposal(string ProposalId) : ArticleCommand;
+
+    public sealed record RemovePicture(string MediumId, string? By) : ArticleCommand;
+
+    public sealed record LinkStory(string Story) : ArticleCommand;
+
+    /// <summary>Another article was pinned at this place.</summary>
+    public sealed record DisplacePin(int Place) : ArticleCommand;
+
+    /// <summary>The time of a plan, or the end of a pin, an embargo or the right to publish has come.</summary>
+    public sealed record ApplyDue : ArticleCommand;
+
+    /// <summary>An earlier release stored the article.</summary>
+    public sealed record Upgrade(IReadOnlyList<StoredArticle> Versions) : ArticleCommand;
+}

@@ -1,0 +1,76 @@
+using System.Text;
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Storage.Articles;
+
+/// <summary>Tells differences that matter to readers from those that do not.</summary>
+internal static partial class ArticleComparison
+{
+    /// <summary>Whether pages would be equal. Lists have no value equality, so the JSON is compared.</summary>
+    public static bool HasSameContent(Article a, Article b) =>
+        SerializeContent(a).AsSpan().SequenceEqual(SerializeContent(b));
+
+    /// <summary>
+    /// Whether the source's own text and pictures are equal. Other sources and our local picture copies are ignored,
+    /// and so are the queries of URLs: many servers write a new token into them for each request.
+    /// </summary>
+    public static bool HasSameSourceContent(Article before, Article after, bool isRedated)
+    {
+        // Spaces and emphasis depend on our cleaner too, so they count only if the source dates the copy as changed.
+        if (!isRedated && GetLetters(before) == GetLetters(after))
+            after = after with { Headline = before.Headline, Standfirst = before.Standfirst, Body = before.Body };
+        return RemoveQueries(SerializeContent(RemoveAdditions(before)))
+            == RemoveQueries(SerializeContent(RemoveAdditions(after)));
+    }
+
+    /// <summary>Whether a source gives a copy a time of change of its own, later than a known one.</summary>
+    public static bool IsRedated(Article copy, DateTimeOffset known) =>
+        copy.Updated > known && copy.Updated > copy.FirstPublished;
+
+    private static string GetLetters(Article article) =>
+        Spacing().Replace($"{article.Headline}|{article.Standfirst}|{article.Body}", "");
+
+    [GeneratedRegex(@"\s|&nbsp;|<br>|</?(?:em|strong)>", RegexOptions.None, RegexTimeout.Milliseconds)]
+    private static partial Regex Spacing();
+
+    private static string RemoveQueries(byte[] json) => AddressQuery().Replace(Encoding.UTF8.GetString(json), "");
+
+    private static Article RemoveAdditions(Article article) =>
+        LocalPictures.RemoveFrom(article) with
+        {
+            Embargo = null,
+            Expires = null,
+            AlsoFrom = [],
+            AlsoAs = [],
+            // A site that moves has not changed its articles.
+            Source = article.Source with
+            {
+                Address = null,
+            },
+        };
+
+    private static byte[] SerializeContent(Article article) =>
+        JsonSerializer.SerializeToUtf8Bytes(
+            article with
+            {
+                Version = 0,
+                Path = null,
+                Edition = null,
+                SectionPath = null,
+                Updated = default,
+                Names = [],
+                Source = article.Source with { Id = null },
+            },
+            JsonDefaults.Options
+        );
+
+    // In JSON, an ampersand may be written as \u0026.
+    [GeneratedRegex(
+        @"(?<=https?://[^""\\\s?<>]{1,2000})\?(?:[^""\\\s<>]|\\u[0-9a-fA-F]{4})*",
+        RegexOptions.None,
+        RegexTimeout.Milliseconds
+    )]
+    private static partial Regex AddressQuery();
+}

@@ -1,0 +1,118 @@
+using Broadsheet.Contracts;
+using Broadsheet.Site;
+using Broadsheet.Storage.Copies;
+using static Broadsheet.Storage.Articles.ArticleCommand;
+
+namespace Broadsheet.Storage.Articles;
+
+/// <summary>
+/// Decides every change of an article, as a pure function. The rule of a command says only what the article should be.
+/// <see cref="ArticleVersioning"/> then works out version, URL, dates and visibility, alike for all commands.
+/// </summary>
+internal static class ArticleDecision
+{
+    /// <summary>
+    /// The article to store in place of <paramref name="current"/>; the same object if nothing changes. Status 404: the
+    /// article, plan or proposal does not exist. 409: its state forbids the command. 412: it has changed meanwhile.
+    /// </summary>
+    public static Result<StoredArticle> Decide(
+        StoredArticle? current,
+        ArticleCommand command,
+        SiteOptions site,
+        DateTimeOffset now
+    )
+    {
+        if (current is null)
+            return command switch
+            {
+                Receive(var copy) => ArticleVersioning.Complete(
+                    null,
+                    ReceivedCopies.CreateArticle(copy, now),
+                    site,
+                    now
+                ),
+                SplitOff(var copy) => ArticleVersioning.Complete(
+                    null,
+                    ReceivedCopies.CreateArticle(copy, now),
+                    site,
+                    now
+                ),
+                _ => new Problem("There is no such article. GET /api/articles lists them.", 404),
+            };
+        if (command is Upgrade(var versions))
+            return ArticleUpgrade.Apply(current, versions, site, now);
+        if (command.ExpectedVersion is { } expected && !current.HasContentOf(expected))
+            return DescribeOutdated(current, expected);
+        if (command is Edit or TakeProposal && current.Article.Kill is not null)
+            return DescribeKilled(current);
+
+        var before = current.Unmask();
+        return ApplyRule(before, command, site, now)
+            .Then<StoredArticle>(wanted =>
+                ReferenceEquals(wanted, before)
+                    ? current
+                    : ArticleVersioning.Complete(
+                        current,
+                        command is Receive or Edit or TakeProposal
+                            ? ArticleSchedule.StopOverruled(before.Article, wanted)
+                            : wanted,
+                        site,
+                        now,
+                        (command as Edit)?.EarlierText
+                    )
+            );
+    }
+
+    /// <summary>The refusal of a text for a killed article.</summary>
+    public static Problem DescribeKilled(StoredArticle killed) =>
+        new(
+            $"Article {killed.Id} is killed, so this text would be shown nowhere. "
+                + $"Revive it first: POST /api/articles/{killed.Id}/revive.",
+            409
+        );
+
+    private static Result<StoredArticle> ApplyRule(
+        StoredArticle stored,
+        ArticleCommand command,
+        SiteOptions site,
+        DateTimeOffset now
+    ) =>
+        command switch
+        {
+            Receive(var copy) => ReceivedCopies.Apply(stored, copy, site, now),
+            Edit(var change, _) => ArticleEdits.Apply(stored, change, now),
+            Order(var order) => ArticleOrders.Apply(stored, order, now),
+            MovePlan(var id, var time) => ArticleSchedule.MovePlan(stored, id, time, now),
+            CancelPlan(var id) => ArticleSchedule.CancelPlan(stored, id),
+            TakeProposal(var id, var by) => CopyProposals.Accept(stored, id, by, now),
+            IgnoreProposal(var id) => CopyProposals.Ignore(stored, id),
+            RemovePicture(var id, var by) => ArticleOrders.RemovePicture(stored, id, by),
+            LinkStory(var story) => stored.Change(
+                stored.Article with
+                {
+                    Story = story,
+                },
+                null,
+                "Linked to near copies of the same report"
+            ),
+            DisplacePin(var place) => ArticleOrders.DisplacePin(stored, place),
+            ApplyDue => ArticleSchedule.ApplyDue(stored, now),
+            _ => throw new ArgumentException($"{command.GetType().Name} needs a new article.", nameof(command)),
+        };
+
+    private static Problem DescribeOutdated(StoredArticle current, int expected) =>
+        new(
+            $"The article is at version {current.Article.Version} now, "
+                + $"made by {current.ChangedBy ?? "the site itself"}; "
+                + $"the change was made to version {expected}. Read the article again and repeat the change.",
+            412
+        )
+        {
+            Extensions = new Dictionary<string, object?>
+            {
+                ["version"] = current.Article.Version,
+                ["by"] = current.ChangedBy,
+                ["stored"] = current.StoredAt,
+            },
+        };
+}

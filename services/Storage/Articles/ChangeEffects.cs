@@ -1,0 +1,131 @@
+using Broadsheet.Contracts;
+using Broadsheet.Storage.Copies;
+
+namespace Broadsheet.Storage.Articles;
+
+/// <summary>Describes a decision for the sender of the change, by comparing the article before and after it.</summary>
+internal static class ChangeEffects
+{
+    /// <summary>The effects of a copy that a client sends.</summary>
+    public static ChangeReport DescribeCopy(
+        StoredArticle before,
+        StoredArticle after,
+        ArticleReceived copy,
+        DateTimeOffset now
+    )
+    {
+        var sent = copy.Article;
+        if (before.Article.Kill is not null)
+            return new() { Refusal = ArticleDecision.DescribeKilled(before) };
+        if (ReferenceEquals(before, after))
+            return new()
+            {
+                Notice =
+                    $"Your text is from {sent.Updated:u}, the current version from {before.Newest.Updated:u}. "
+                    + "The older text is not shown; leave updated out to replace the newer one.",
+            };
+        if (!before.IsKeptByDesk || copy.Origin is { IsDesk: true } || sent.Status == ArticleStatus.Withdrawn)
+            return Describe(
+                before,
+                after,
+                sent,
+                isWhole: sent.Status == ArticleStatus.Published && sent.Id == after.ShownId,
+                now
+            );
+        return new()
+        {
+            Notice = after.Others.Any(other => other.IsProposal && other.Article.Id == sent.Id)
+                ? $"The desk keeps this article. Your text waits as a proposal: /api/articles/{after.Id}/proposals"
+                : "The desk keeps this article, and has seen your text before.",
+        };
+    }
+
+    /// <summary>The effects of a change that was made or planned.</summary>
+    public static ChangeReport Describe(
+        StoredArticle before,
+        StoredArticle after,
+        Article sent,
+        bool isWhole,
+        DateTimeOffset now
+    )
+    {
+        var plan = after.Plans.FirstOrDefault(plan => !before.Plans.Any(old => ReferenceEquals(old.To, plan.To)));
+        List<string> cleared = isWhole ? [.. FindCleared(before.Article, sent)] : [];
+        if (isWhole && !(sent.Embargo > now) && (before.Article.Embargo > now || PublishesPlannedText(before, after)))
+            cleared.Add(ArticleMerge.Embargo);
+        return new()
+        {
+            Cleared = cleared.Count > 0 ? cleared : null,
+            Plan = plan?.Id,
+            Notice = ChangeReport.JoinNotices(ListNotices(before, after, sent, plan, now)),
+        };
+    }
+
+    /// <summary>The plans that a change has stopped.</summary>
+    public static IEnumerable<PlannedChange> FindStoppedPlans(StoredArticle before, StoredArticle after) =>
+        after.Plans.Where(plan =>
+            plan.Problem is not null && before.Plans.Any(old => old.Id == plan.Id && old.Problem is null)
+        );
+
+    /// <summary>Members that the current version has and the stated article does not.</summary>
+    internal static IReadOnlyList<string> FindCleared(Article current, Article stated) =>
+        [
+            .. new (string Name, bool IsCleared)[]
+            {
+                ("standfirst", current.Standfirst is not null && stated.Standfirst is null),
+                ("bylines", current.Bylines.Count > 0 && stated.Bylines.Count == 0),
+                ("dateline", current.Dateline is not null && stated.Dateline is null),
+                ("pictures", current.Pictures.Count > 0 && stated.Pictures.Count == 0),
+                ("videos", current.Videos.Count > 0 && stated.Videos.Count == 0),
+                ("topics", current.Topics.Count > 0 && stated.Topics.Count == 0),
+                ("story", current.Story is not null && !StoryNames.IsGenerated(current.Story) && stated.Story is null),
+                ("urgency", current.Urgency is not null && stated.Urgency is null),
+                ("kind", current.Kind is not null && stated.Kind is null),
+                ("liveEnded", current.LiveEnded is not null && stated.LiveEnded is null),
+                ("keyPoints", current.KeyPoints is not null && stated.KeyPoints is null),
+                ("section", !current.Section.SequenceEqual(stated.Section)),
+            }
+                .Where(member => member.IsCleared)
+                .Select(member => member.Name),
+        ];
+
+    private static bool PublishesPlannedText(StoredArticle before, StoredArticle after) =>
+        before.Plans.Any(plan =>
+            plan is { Problem: null, To.Embargo: not null }
+            && ArticleMerge
+                .FindChanges(before.Article, after.Article)
+                .Except(ArticleMerge.FindChanges(plan.To, after.Article))
+                .Any()
+        );
+
+    private static IEnumerable<string> ListNotices(
+        StoredArticle before,
+        StoredArticle after,
+        Article sent,
+        PlannedChange? plan,
+        DateTimeOffset now
+    )
+    {
+        if (plan is not null && plan.Time == sent.Embargo && before.IsPublic)
+            yield return $"The article is public, so readers keep its present text until {plan.Time:u}.";
+        if (before.Plans.FirstOrDefault(old => old.Id == plan?.Id && old.Problem is null) is { } replaced)
+            yield return $"This text replaces the one that was planned for {replaced.Time:u}.";
+        foreach (var stopped in FindStoppedPlans(before, after))
+            yield return $"The plan {stopped.Id} for {stopped.Time:u} is stopped. {stopped.Problem}";
+        if (after.IsRecalled && !before.IsRecalled)
+            yield return $"The article was public before. It is off the site until {after.Article.Embargo:u}.";
+        if (after.StatusBeforeOrder is not null && before.StatusBeforeOrder is not null)
+            yield return after.Article.Expires <= now
+                ? "The article has expired, so readers do not get it."
+                : "Its source has withdrawn the article, so readers do not get it.";
+        if (
+            sent
+                .Notes.Except(before.Article.Notes)
+                .Any(note =>
+                    note.ShowChanges == true
+                    && after.Article.Notes.Any(shown => shown.IsSameAs(note) && shown.Changes is null)
+                )
+        )
+            yield return "showChanges shows nothing: it needs a new note, sent with or after a change of public words.";
+    }
+}

@@ -1,0 +1,182 @@
+using Broadsheet.Contracts;
+using Broadsheet.Site;
+using Broadsheet.Storage.Copies;
+
+namespace Broadsheet.Storage.Articles;
+
+/// <summary>Decides how a received copy changes the stored article.</summary>
+internal static class ReceivedCopies
+{
+    /// <summary>The article that a first copy makes.</summary>
+    public static StoredArticle CreateArticle(ArticleReceived received, DateTimeOffset now) =>
+        new()
+        {
+            Article = received.Article with { Names = [] },
+            StoredAt = now,
+            Newest = CopyStamp.FromCopy(received, isFirst: true),
+            Names = received.Article.Names,
+            Rank = SourceRank.FromCopy(received).Kept,
+            FirstPublicVersion = 0,
+            IsFromSource = received.Origin?.By is null,
+            ChangedBy = GetSender(received),
+            ChangeNote = received.Origin?.Note,
+        };
+
+    /// <summary>The article that a copy makes when it leaves another one.</summary>
+    public static StoredArticle CreateArticle(SourceCopy copy, DateTimeOffset now) =>
+        new()
+        {
+            Article = copy.Article,
+            StoredAt = now,
+            Newest = copy.Newest,
+            Names = copy.Standing.Names,
+            Rank = copy.Rank,
+            FirstPublicVersion = 0,
+        };
+
+    /// <summary>
+    /// The article after a copy; the same object if a newer copy is known. If the result does not include the copy
+    /// (<see cref="StoredArticle.Has"/>), store that as an article of its own.
+    /// </summary>
+    public static StoredArticle Apply(
+        StoredArticle current,
+        ArticleReceived received,
+        SiteOptions site,
+        DateTimeOffset now
+    )
+    {
+        var isDesk = received.Origin is { IsDesk: true };
+        if (
+            isDesk
+            && received.Article.Id == current.ShownId
+            && CopyStamp.FromCopy(received, isFirst: false).CompareTo(current.Newest) <= 0
+        )
+            return current;
+        var next =
+            current.Article.Kill is not null || (current.IsKeptByDesk && !isDesk)
+                ? KeepBeside(current, received, site, now)
+            : received.Article.Id == current.ShownId ? ApplyShownCopy(current, received, now)
+            : CopyRules.ApplyCopy(current, received, now);
+        return next?.Change(next.Article, GetSender(received), received.Origin?.Note) ?? current;
+    }
+
+    /// <summary>The article with the content of a newer copy. Id, pin, notes and first publication are kept.</summary>
+    public static Article ReplaceContent(StoredArticle stored, Article received)
+    {
+        var current = stored.Article;
+        return LocalPictures.CarryOver(received, current) with
+        {
+            Id = current.Id,
+            // If the source gives no time, Ingestion assumes the time of receipt, which is later. So the earlier time
+            // is the source's.
+            FirstPublished =
+                received.FirstPublished < current.FirstPublished && !stored.IsScheduled
+                    ? received.FirstPublished
+                    : current.FirstPublished,
+            Pin = current.Pin,
+            PinnedUntil = current.PinnedUntil,
+            Notes = [.. current.Notes, .. received.Notes.Where(note => !current.Notes.Any(note.IsSameAs))],
+            Story = received.Story ?? (StoryNames.IsGenerated(current.Story) ? current.Story : null),
+            Names = [],
+        };
+    }
+
+    /// <summary>Gives the article a source's content, its other sources and its time of change.</summary>
+    public static StoredArticle ShowContent(
+        StoredArticle stored,
+        Article content,
+        CopyStamp copy,
+        bool isRedated = false
+    ) =>
+        stored with
+        {
+            Article = CopyRules.AddOtherSources(content, stored) with
+            {
+                // A source may edit without a new time of change. Its copy is then dated by the time of receipt, so
+                // that readers see that the article changed.
+                Updated =
+                    ArticleComparison.HasSameSourceContent(stored.Article, content, isRedated) ? stored.Article.Updated
+                    : copy.Updated > stored.Article.Updated ? copy.Updated
+                    : copy.ReceivedAt,
+            },
+        };
+
+    private static StoredArticle? KeepBeside(
+        StoredArticle current,
+        ArticleReceived received,
+        SiteOptions site,
+        DateTimeOffset now
+    )
+    {
+        var copy = received.Article;
+        // The desk's own copy may lead in place of the source that brought the article.
+        var mayOrder =
+            copy.Id == current.ShownId || (copy.Id == current.Id && current.Article.Source.Name == site.Name);
+        var next = CopyProposals.KeepBeside(current, received);
+        return next is not null && mayOrder && received.Origin is not { IsDesk: true }
+            ? SourceOrders.Apply(next, copy, current.CopyOf(copy.Id), now)
+            : next;
+    }
+
+    private static StoredArticle? ApplyShownCopy(StoredArticle current, ArticleReceived received, DateTimeOffset now)
+    {
+        var (article, copy) = (received.Article, CopyStamp.FromCopy(received, isFirst: false));
+        if (copy.CompareTo(current.Newest) <= 0)
+            return null;
+        var (isDesk, isWithdrawal) = (received.Origin is { IsDesk: true }, article.Status == ArticleStatus.Withdrawn);
+        // The desk takes a source's article over by POST as by PUT. Any other copy replaces the one kept beside.
+        var updated =
+            isDesk && current.IsFromSource && (current.IsKeptByDesk || !isWithdrawal)
+                ? ArticleEdits.KeepByDesk(current, now)
+                : current with
+                {
+                    Others = [.. current.Others.Where(other => other.Article.Id != article.Id)],
+                };
+        updated = updated with { Newest = copy, Names = CopyRules.MergeNames(current.Names, article.Names) };
+        if (isWithdrawal)
+            return Withdraw(updated, copy, isDesk);
+
+        var expires = isDesk ? current.Article.Expires : article.Expires;
+        var content = ReplaceContent(current, article) with { Expires = expires };
+        if (isDesk && current is { IsFromSource: true, StatusBeforeOrder: not null })
+            content = content with { Status = ArticleStatus.Withdrawn };
+        if (current.IsPublic && article.Embargo > now)
+            return ArticleSchedule.PlanWholeArticle(
+                updated with
+                {
+                    Article = current.Article with { Expires = expires },
+                },
+                content,
+                GetSender(received),
+                received.Origin?.Note,
+                isDesk
+            );
+        updated = updated with { Rank = SourceRank.FromCopy(received).Kept };
+        return ShowContent(
+            CopyRules.SplitUnrelatedCopies(updated, current.Article, content),
+            content,
+            copy,
+            ArticleComparison.IsRedated(article, current.Newest.Updated)
+        );
+    }
+
+    private static StoredArticle Withdraw(StoredArticle current, CopyStamp copy, bool isDesk)
+    {
+        current = ArticleSchedule.StopPlans(current, plan =>
+            plan.Id == current.ShownId ? "The article was withdrawn." : null
+        );
+        // Another source still has a copy: the article stays and shows that one.
+        if (!current.IsKeptByDesk && CopyRules.FindReplacement(current) is { } replacement)
+            return CopyRules.ReplaceShownCopy(current, replacement, ArticleStatus.Withdrawn, copy);
+        var withdrawn = ShowContent(current, current.Article with { Status = ArticleStatus.Withdrawn }, copy);
+        return withdrawn with
+        {
+            StatusBeforeOrder =
+                !isDesk ? current.StatusBeforeOrder ?? current.Article.Status
+                : current.StatusBeforeOrder is null ? null
+                : ArticleStatus.Withdrawn,
+        };
+    }
+
+    private static string GetSender(ArticleReceived received) => received.Origin?.By ?? received.Article.Source.Name;
+}
