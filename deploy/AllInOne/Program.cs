@@ -8,6 +8,7 @@ using Broadsheet.Rendering;
 using Broadsheet.Search;
 using Broadsheet.Site;
 using Broadsheet.Storage;
+using Broadsheet.Tool;
 using MassTransit;
 
 const string About = """
@@ -15,11 +16,16 @@ const string About = """
       --urls URL      public address to listen on, by default http://localhost:8080
       --Data FOLDER   where everything is kept, by default ./data
       --no-samples    do not load the sample articles at the first start
+      import PATH…    send files of articles to a running site; see import --help
 
     """;
 
+if (args is ["import", ..])
+    return await ToolCommands.RunAsync(args);
 if (CommandHelp.PrintIfRequested(args, About))
     return 0;
+if (CommandHelp.RejectUnknown(args))
+    return 2;
 if (HealthProbe.RunIfRequested(args, "http://localhost:8080") is { } exitCode)
     return exitCode;
 MemoryTrimmer.ConfigureAllocator();

@@ -1,33 +1,3 @@
-using System.CommandLine;
-using System.CommandLine.Help;
 using Broadsheet.Tool;
-using Broadsheet.Tool.Backup;
-using Broadsheet.Tool.Diagnosis;
 
-var broadsheet = new Command(
-    "broadsheet",
-    """
-    The command line for operators of a Broadsheet site.
-    Without a command, ./broadsheet starts the site in one process. Its options are --urls URL, --Data FOLDER and --no-samples.
-    """
-)
-{
-    StatusCommand.Create(),
-    DoctorCommand.Create(),
-    FailedCommand.Create(),
-    BackupCommand.Create(),
-    RestoreCommand.Create(),
-    ImportCommand.Create(),
-    ExportCommand.Create(),
-    RebuildCommand.Create(),
-    KeysCommand.Create(),
-    ConfigCommand.Create(),
-    new HelpOption(),
-    new VersionOption(),
-    GlobalOptions.Address,
-    GlobalOptions.Key,
-    GlobalOptions.Json,
-};
-var parsed = broadsheet.Parse(args);
-var exitCode = await parsed.InvokeAsync();
-return parsed.Errors.Count > 0 ? 2 : exitCode;
+return await ToolCommands.RunAsync(args);

@@ -5,6 +5,8 @@ using Broadsheet.Site;
 
 if (CommandHelp.PrintIfRequested(args, SearchService.About))
     return 0;
+if (CommandHelp.RejectUnknown(args))
+    return 2;
 if (HealthProbe.RunIfRequested(args) is { } exitCode)
     return exitCode;
 return Startup.Run(

@@ -34,4 +34,33 @@ public static class CommandHelp
             return false;
         return true;
     }
+
+    /// <summary>
+    /// Prints an error if an argument is neither an option nor a setting. .NET would skip it and start the server.
+    /// Returns whether it printed anything; then the caller should end with exit code 2.
+    /// </summary>
+    public static bool RejectUnknown(string[] args)
+    {
+        if (FindUnknown(args) is not { } unknown)
+            return false;
+        Console.Error.WriteLine(
+            $"Unknown command “{unknown}”. Give settings as --Name=value; see --help. "
+                + "Commands such as status and backup belong to the broadsheet tool (Broadsheet.Tool)."
+        );
+        return true;
+    }
+
+    // .NET reads Name=value, --Name=value, /Name=value, --Name value and /Name value.
+    internal static string? FindUnknown(string[] args)
+    {
+        var rest = new Queue<string>(args.Where(argument => argument is not ("--no-samples" or "--health" or "--")));
+        while (rest.TryDequeue(out var argument))
+        {
+            if (argument.Length == 0 || argument.Contains('=', StringComparison.Ordinal))
+                continue;
+            if (argument is not (['-', '-', ..] or ['/', ..]) || !rest.TryDequeue(out _))
+                return argument;
+        }
+        return null;
+    }
 }

@@ -37,7 +37,7 @@ public sealed class ProjectReferenceTests
         ["services/Shared/Sources"] = ("Access Contracts Fetching Formats Hosting Intake Site Stores", ""),
         ["services/Shared/Subscribers"] = ("Access Contracts Fetching Formats Hosting Site Stores", ""),
         ["services/Ingestion"] = (
-            "Access Contracts Fetching Formats Hosting Intake Site Sources Stores Subscribers",
+            "Access Contracts Fetching Formats Hosting Intake Site Sources Stores Subscribers Tool",
             "Microsoft.AspNetCore.OpenApi"
         ),
         ["services/Storage"] = ("Contracts Hosting Imaging Site Stores", "DiffPlex"),

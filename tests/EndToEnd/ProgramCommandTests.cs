@@ -1,0 +1,76 @@
+using System.Diagnostics;
+using Broadsheet.Tests.EndToEnd.Backups;
+using Broadsheet.Tests.EndToEnd.Shapes;
+using Xunit;
+
+namespace Broadsheet.Tests.EndToEnd;
+
+/// <summary>Commands that are given to the servers' programs.</summary>
+[Collection("own processes")]
+public sealed class ProgramCommandTests
+{
+    private readonly string folder = TestEnvironment.CreateFolder("program-command");
+
+    [Theory]
+    [InlineData("deploy/AllInOne")]
+    [InlineData("services/Ingestion")]
+    [InlineData("services/Storage")]
+    [InlineData("services/Search")]
+    [InlineData("services/Rendering")]
+    [InlineData("gateway")]
+    public async Task An_unknown_command_starts_no_server(string project)
+    {
+        var (exitCode, error) = await RunAsync(project, "status");
+        Assert.Equal(2, exitCode);
+        Assert.Contains("Unknown command “status”", error);
+        Assert.Empty(Directory.GetFileSystemEntries(folder));
+    }
+
+    [Theory]
+    [InlineData("deploy/AllInOne")]
+    [InlineData("services/Ingestion")]
+    public async Task Import_sends_files_to_a_running_site(string project)
+    {
+        await using var target = await StoreSite.StartAsync("sqlite");
+        await File.WriteAllTextAsync(
+            Path.Combine(folder, "owls.json"),
+            """{"headline": "Owls return", "section": "News", "language": "en", "body": "<p>To the tower.</p>"}"""
+        );
+        var (exitCode, error) = await RunAsync(
+            project,
+            "import",
+            "owls.json",
+            "--to",
+            target.Site.Address.ToString(),
+            "--key",
+            target.Site.Key
+        );
+        Assert.True(exitCode == 0, error);
+        await TestSite.WaitUntilAsync("the article", async () =>
+            (await target.GetAsync("/")).Contains("Owls return", StringComparison.Ordinal)
+        );
+    }
+
+    private async Task<(int ExitCode, string Error)> RunAsync(string project, params string[] arguments)
+    {
+        using var process = Process.Start(
+            new ProcessStartInfo("dotnet", [TestEnvironment.GetProgramPath(project), .. arguments])
+            {
+                WorkingDirectory = folder,
+                RedirectStandardOutput = true,
+                RedirectStandardError = true,
+                Environment = { ["ASPNETCORE_URLS"] = $"http://127.0.0.1:{TestEnvironment.FindFreePort()}" },
+            }
+        )!;
+        try
+        {
+            using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+            await process.WaitForExitAsync(timeout.Token);
+            return (process.ExitCode, await process.StandardError.ReadToEndAsync());
+        }
+        finally
+        {
+            process.Kill();
+        }
+    }
+}
