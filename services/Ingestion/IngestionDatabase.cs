@@ -1,4 +1,5 @@
 using Broadsheet.Access;
+using Broadsheet.Ingestion.Backup;
 using Broadsheet.Ingestion.FailedMessages;
 using Broadsheet.Ingestion.Mirrors;
 using Broadsheet.Ingestion.Removals;
@@ -23,6 +24,7 @@ internal sealed class IngestionDatabase(string path) : IDisposable
                 + SqliteSourceStore.Schema
                 + SqliteApiKeyStore.Schema
                 + SqliteOperatorSessionStore.Schema
+                + SqliteRestoreLogStore.Schema
                 + SqliteMirrorStore.Schema
                 + SqliteSubscriptionStore.Schema
                 + SqliteSubscriberStore.Schema

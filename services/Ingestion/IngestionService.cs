@@ -83,6 +83,7 @@ public static class IngestionService
             builder.Services.AddSingleton<ISubscriberStore>(_ => new MongoSubscriberStore(database.Value));
             builder.Services.AddSingleton<IApiKeyStore>(_ => new MongoApiKeyStore(database.Value));
             builder.Services.AddSingleton<IOperatorSessionStore>(_ => new MongoOperatorSessionStore(database.Value));
+            builder.Services.AddSingleton<IRestoreLogStore>(_ => new MongoRestoreLogStore(database.Value));
             builder.Services.AddSingleton<IMirrorStore>(_ => new MongoMirrorStore(database.Value));
             builder.Services.AddSingleton<IFailedMessageStore>(_ => new MongoFailedMessageStore(database.Value));
             builder.Services.AddSingleton<IRemovalStore>(_ => new MongoRemovalStore(database.Value));
@@ -100,6 +101,7 @@ public static class IngestionService
         Add<ISubscriberStore>((sqlite, _) => new SqliteSubscriberStore(sqlite));
         Add<IApiKeyStore>((sqlite, _) => new SqliteApiKeyStore(sqlite));
         Add<IOperatorSessionStore>((sqlite, _) => new SqliteOperatorSessionStore(sqlite));
+        Add<IRestoreLogStore>((sqlite, _) => new SqliteRestoreLogStore(sqlite));
         Add<IMirrorStore>((sqlite, _) => new SqliteMirrorStore(sqlite));
         Add<IFailedMessageStore>((sqlite, _) => new SqliteFailedMessageStore(sqlite));
         Add<IRemovalStore>((sqlite, _) => new SqliteRemovalStore(sqlite));

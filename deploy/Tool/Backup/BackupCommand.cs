@@ -10,8 +10,8 @@ using Broadsheet.Contracts;
 namespace Broadsheet.Tool.Backup;
 
 /// <summary>
-/// <c>broadsheet backup FOLDER</c>: copies everything that cannot be rebuilt from a running site into a folder. Writes
-/// only what the folder does not have yet. <c>broadsheet backup verify FOLDER</c> checks every file.
+/// <c>broadsheet backup FOLDER</c>: copies everything that cannot be rebuilt from a running site into a folder. Each
+/// run adds a generation, and writes only what the folder does not have yet.
 /// </summary>
 internal static class BackupCommand
 {
@@ -28,41 +28,80 @@ internal static class BackupCommand
         verify.WithAction(
             async (_, parsed, cancellation) => await VerifyAsync(parsed.GetValue(verified)!, parsed, cancellation)
         );
+        var list = new Command("list", "List the generations of a backup, the newest first") { verified };
+        list.WithAction((_, parsed, cancellation) => ListAsync(parsed.GetValue(verified)!, parsed, cancellation));
+        var keep = new Option<int>("--keep")
+        {
+            Description = "Number of generations to keep",
+            HelpName = "COUNT",
+            DefaultValueFactory = _ => 14,
+        };
         return new Command("backup", "Back up a running site into a folder; the backup contains secrets of the site")
         {
             target,
+            keep,
             verify,
+            list,
         }.WithAction(
             async (site, parsed, cancellation) =>
-                await BackUpAsync(site, parsed.GetValue(target)!, parsed, cancellation)
+                await BackUpAsync(site, parsed.GetValue(target)!, parsed.GetValue(keep), parsed, cancellation)
         );
     }
 
     private static async Task<int> VerifyAsync(string path, ParseResult parsed, CancellationToken cancellation)
     {
         var folder = new BackupFolder(path);
-        var manifest = await folder.ReadManifestAsync(cancellation)
-            ?? throw new CommandException($"There is no backup in {path}.");
-        await folder.VerifyAsync(manifest, new ProgressLine(), cancellation);
-        WriteSummary(manifest, parsed, $"The backup of {Output.FormatTime(manifest.CreatedAt)} is intact", []);
+        var generations = await folder.ListGenerationsAsync(cancellation);
+        await folder.VerifyAsync(generations, new ProgressLine(), cancellation);
+        WriteSummary(
+            generations[0],
+            parsed,
+            $"The backup of {Output.FormatTime(generations[0].CreatedAt)} is intact "
+                + $"({Output.Count(generations.Count, "generation")} checked)",
+            new JsonObject { ["generations"] = generations.Count }
+        );
+        return 0;
+    }
+
+    private static async Task<int> ListAsync(string path, ParseResult parsed, CancellationToken cancellation)
+    {
+        var generations = await new BackupFolder(path).ListGenerationsAsync(cancellation);
+        if (parsed.GetValue(GlobalOptions.Json))
+            Output.WriteJson(new JsonArray([.. generations.Select(manifest => AddFacts(manifest, []))]));
+        else
+            foreach (var manifest in generations)
+            {
+                var articles = Output.Count(
+                    manifest.Parts.Single(part => part.Name == ArticleInventory.PartName).Count,
+                    "article"
+                );
+                Console.WriteLine($"{manifest.Generation}  {Output.FormatTime(manifest.CreatedAt)}  {articles}");
+            }
         return 0;
     }
 
     private static async Task<int> BackUpAsync(
         SiteClient site,
         string path,
+        int keep,
         ParseResult parsed,
         CancellationToken cancellation
     )
     {
+        if (keep < 1)
+            throw new CommandException("--keep must be at least 1.");
         var started = Stopwatch.GetTimestamp();
         var createdAt = DateTimeOffset.UtcNow;
         var folder = new BackupFolder(path);
         var progress = new ProgressLine();
         var contents = await site.GetAsync<AvailableParts>("/api/backup", cancellation);
         var known = new Dictionary<string, PictureRecord>();
-        if (await folder.ReadManifestAsync(cancellation) is { } previous)
-            await foreach (var picture in folder.ReadPicturesAsync(previous, cancellation))
+        using var writing = folder.LockForWriting();
+        var previous = await folder.ReadManifestAsync(cancellation);
+        if (previous is null or { Format: 1 })
+            folder.RestrictAccess();
+        if (previous is not null)
+            await foreach (var picture in folder.ReadPicturesAsync([previous], cancellation))
                 known[picture.Medium.Id] = picture;
 
         var parts = new List<PartManifest>();
@@ -78,6 +117,8 @@ internal static class BackupCommand
                 progress.Show($"{name}: {segments.Count.ToString("N0", CultureInfo.InvariantCulture)}");
             }
             parts.Add(await segments.CompleteAsync(name, cancellation));
+            if (name == ArticleInventory.PartName && previous is not null)
+                await RequireSameSiteAsync(folder, previous, parts, progress, cancellation);
         }
         var manifest = new BackupManifest
         {
@@ -86,7 +127,7 @@ internal static class BackupCommand
             Parts = parts,
         };
         await folder.WriteManifestAsync(manifest, cancellation);
-        folder.DeleteUnused(manifest);
+        await folder.PruneAsync(keep, cancellation);
         progress.Clear();
         var seconds = Stopwatch.GetElapsedTime(started).TotalSeconds;
         WriteSummary(
@@ -101,7 +142,30 @@ internal static class BackupCommand
         return 0;
     }
 
-    private static async IAsyncEnumerable<byte[]> ReadLinesAsync(
+    // Otherwise a nightly job would push the good generations out after the site has lost its data.
+    private static async Task RequireSameSiteAsync(
+        BackupFolder folder,
+        BackupManifest previous,
+        List<PartManifest> parts,
+        ProgressLine progress,
+        CancellationToken cancellation
+    )
+    {
+        var now = await ArticleInventory.ReadAsync(folder, parts, progress, cancellation);
+        var lost = now.CountLost(await ArticleInventory.ReadAsync(folder, previous.Parts, progress, cancellation));
+        if (lost == 0)
+            return;
+        await folder.PruneAsync(int.MaxValue, cancellation);
+        progress.Clear();
+        throw new CommandException(
+            $"The site lacks {Output.Count(lost, "article")} of the backup of {Output.FormatTime(previous.CreatedAt)}: "
+                + "it is another site, or it has lost data. The backup is unchanged. "
+                + "Restore it, or back up this site into a new folder."
+        );
+    }
+
+    /// <summary>The site's records of a part, as lines.</summary>
+    public static async IAsyncEnumerable<byte[]> ReadLinesAsync(
         SiteClient site,
         string part,
         [EnumeratorCancellation] CancellationToken cancellation
@@ -163,16 +227,22 @@ internal static class BackupCommand
             JsonSerializer.SerializeToUtf8Bytes(picture, JsonDefaults.Options);
     }
 
+    private static JsonObject AddFacts(BackupManifest manifest, JsonObject facts)
+    {
+        facts["generation"] = manifest.Generation;
+        facts["createdAt"] = manifest.CreatedAt;
+        facts["records"] = new JsonObject(
+            manifest.Parts.Select(part => KeyValuePair.Create(part.Name, (JsonNode?)part.Count))
+        );
+        return facts;
+    }
+
     /// <summary>Prints how many records a backup has.</summary>
     public static void WriteSummary(BackupManifest manifest, ParseResult parsed, string sentence, JsonObject facts)
     {
         if (parsed.GetValue(GlobalOptions.Json))
         {
-            facts["createdAt"] = manifest.CreatedAt;
-            facts["records"] = new JsonObject(
-                manifest.Parts.Select(part => KeyValuePair.Create(part.Name, (JsonNode?)part.Count))
-            );
-            Output.WriteJson(facts);
+            Output.WriteJson(AddFacts(manifest, facts));
             return;
         }
         var records = manifest.Parts.Select(part =>

@@ -8,32 +8,90 @@ using Broadsheet.Contracts;
 namespace Broadsheet.Tool.Backup;
 
 /// <summary>
-/// The files of a backup: <c>backup.json</c>, <c>records/{hash}.gz</c> and <c>pictures/{id}</c>. Files are written
-/// under a temporary name and then moved. <c>backup.json</c> is written last, so a backup that was interrupted leaves
-/// the one before it intact.
+/// The files of a backup. Each generation has a table of contents in <c>generations</c>, and all share
+/// <c>records/{hash}.gz</c> and <c>pictures/{id}</c>. <c>backup.json</c> is a copy of the newest table. Tables are
+/// written last, so a backup that was interrupted leaves the earlier ones intact.
 /// </summary>
-internal sealed class BackupFolder(string path)
+internal sealed class BackupFolder(string location)
 {
     /// <summary>The part that lists the pictures.</summary>
     public const string PicturesPart = "pictures";
 
     private const string ManifestName = "backup.json";
-    private const string TemporaryEnding = ".part";
+    private const string LockName = ".lock";
+    private static readonly string[] ContentFolders = ["records", "pictures"];
+
+    private readonly string path = location.Contains("://", StringComparison.Ordinal)
+        ? throw new CommandException(
+            $"{location} is a URL, but backups work only with local folders. Back up into one, then copy it."
+        )
+        : location;
+
+    private long writtenBytes;
 
     /// <summary>Number of bytes written to the disk.</summary>
-    public long WrittenBytes { get; private set; }
+    public long WrittenBytes => writtenBytes;
+
+    private string GetGenerationPath(string name) => Path.Combine(path, "generations", name + ".json");
 
     public string GetPicturePath(string id) => Path.Combine(path, "pictures", id[..2], id);
 
     private string GetSegmentPath(string name) => Path.Combine(path, "records", name[..2], name + ".gz");
 
-    /// <summary>The table of contents, or null if there is no backup in the folder.</summary>
-    /// <exception cref="CommandException">The file is damaged or from a later release.</exception>
-    public async Task<BackupManifest?> ReadManifestAsync(CancellationToken cancellation)
+    /// <summary>Keeps other backups out until it is disposed: one would delete the new files of the other.</summary>
+    public IDisposable LockForWriting() => PrivateFiles.OpenExclusive(Path.Combine(path, LockName));
+
+    /// <summary>Closes existing files to other users, and the folder too unless it also holds other things.</summary>
+    public void RestrictAccess()
     {
-        var file = Path.Combine(path, ManifestName);
-        if (!File.Exists(file))
-            return null;
+        var content = ContentFolders.Select(name => Path.Combine(path, name)).Where(Directory.Exists).ToList();
+        if (File.Exists(Path.Combine(path, ManifestName)))
+            PrivateFiles.Restrict(
+                content.Concat(content.SelectMany(Directory.GetDirectories)).Concat(ListContentFiles())
+            );
+        string?[] own = [ManifestName, LockName, "generations", .. ContentFolders];
+        if (!Directory.EnumerateFileSystemEntries(path).Select(Path.GetFileName).Except(own).Any())
+            PrivateFiles.Restrict([path]);
+    }
+
+    /// <summary>The newest table of contents, or null if there is no backup in the folder.</summary>
+    /// <exception cref="CommandException">The file is damaged or from a later release.</exception>
+    public async Task<BackupManifest?> ReadManifestAsync(CancellationToken cancellation) =>
+        ListManifestFiles().FirstOrDefault() is { } file ? await ReadManifestFileAsync(file, cancellation) : null;
+
+    /// <summary>The table of contents of a generation; of the newest if <paramref name="name"/> is null.</summary>
+    public async Task<BackupManifest> ReadGenerationAsync(string? name, CancellationToken cancellation)
+    {
+        if (name is not null && File.Exists(GetGenerationPath(name)))
+            return await ReadManifestFileAsync(GetGenerationPath(name), cancellation);
+        var newest = await ReadManifestAsync(cancellation)
+            ?? throw new CommandException($"There is no backup in {path}.");
+        return name is null || name == newest.Generation
+            ? newest
+            : throw new CommandException($"There is no generation {name}. See broadsheet backup list {path}.");
+    }
+
+    /// <summary>All generations, the newest first. There is at least one.</summary>
+    public async Task<List<BackupManifest>> ListGenerationsAsync(CancellationToken cancellation)
+    {
+        List<BackupManifest> all = [await ReadGenerationAsync(null, cancellation)];
+        foreach (var file in ListManifestFiles())
+            all.Add(await ReadManifestFileAsync(file, cancellation));
+        return [.. all.DistinctBy(manifest => manifest.Generation)];
+    }
+
+    private IEnumerable<string> ListManifestFiles()
+    {
+        var generations = Path.Combine(path, "generations");
+        var files = Directory.Exists(generations) ? Directory.GetFiles(generations, "*.json") : [];
+        return files
+            .OrderDescending(StringComparer.Ordinal)
+            .Prepend(Path.Combine(path, ManifestName))
+            .Where(File.Exists);
+    }
+
+    private static async Task<BackupManifest> ReadManifestFileAsync(string file, CancellationToken cancellation)
+    {
         BackupManifest? manifest = null;
         try
         {
@@ -47,32 +105,39 @@ internal sealed class BackupFolder(string path)
             // The exception below describes the problem.
         }
         if (manifest is null || manifest.Checksum != ComputeChecksum(manifest))
-            throw new CommandException($"{file} is damaged. Use another copy of the backup.");
-        return manifest.Format == BackupManifest.CurrentFormat
+            throw new CommandException($"{file} is damaged. Remove it to use the other generations, or use a copy.");
+        return manifest.Format <= BackupManifest.CurrentFormat
             ? manifest
             : throw new CommandException(
                 $"{file} has format {manifest.Format}. Use the release that wrote it, or a later one."
             );
     }
 
-    public Task WriteManifestAsync(BackupManifest manifest, CancellationToken cancellation) =>
-        WriteFileAsync(
-            Path.Combine(path, ManifestName),
-            JsonSerializer.SerializeToUtf8Bytes(
-                manifest with
-                {
-                    Checksum = ComputeChecksum(manifest),
-                },
-                JsonDefaults.Options
-            ),
-            cancellation
-        );
+    /// <summary>Adds a generation and makes it the newest.</summary>
+    public async Task WriteManifestAsync(BackupManifest manifest, CancellationToken cancellation)
+    {
+        // Format 1 has only backup.json.
+        if (await ReadManifestAsync(cancellation) is { Format: 1 } previous)
+            await WriteAsync(GetGenerationPath(previous.Generation), previous);
+        await WriteAsync(GetGenerationPath(manifest.Generation), manifest);
+        await WriteAsync(Path.Combine(path, ManifestName), manifest);
 
-    /// <summary>Writes a segment unless it is there, and returns its name.</summary>
+        Task WriteAsync(string file, BackupManifest contents)
+        {
+            var complete = contents with { Checksum = ComputeChecksum(contents) };
+            return WriteFileAsync(
+                file,
+                JsonSerializer.SerializeToUtf8Bytes(complete, JsonDefaults.Options),
+                cancellation
+            );
+        }
+    }
+
+    /// <summary>Writes a segment unless it is there and intact, and returns its name.</summary>
     public async Task<string> WriteSegmentAsync(byte[] content, CancellationToken cancellation)
     {
         var name = Hash(content);
-        if (File.Exists(GetSegmentPath(name)))
+        if (File.Exists(GetSegmentPath(name)) && await FindSegmentAsync(name, cancellation) is not null)
             return name;
         using var compressed = new MemoryStream();
         await using (var gzip = new GZipStream(compressed, CompressionLevel.Fastest, leaveOpen: true))
@@ -83,7 +148,14 @@ internal sealed class BackupFolder(string path)
 
     /// <summary>The content of a segment.</summary>
     /// <exception cref="CommandException">It is missing or damaged.</exception>
-    public async Task<byte[]> ReadSegmentAsync(string name, CancellationToken cancellation)
+    public async Task<byte[]> ReadSegmentAsync(string name, CancellationToken cancellation) =>
+        await FindSegmentAsync(name, cancellation)
+        ?? throw new CommandException(
+            $"The backup is damaged: {GetSegmentPath(name)} is missing or has changed. Restore another generation "
+                + "or copy, and back up into a new folder."
+        );
+
+    private async Task<byte[]?> FindSegmentAsync(string name, CancellationToken cancellation)
     {
         try
         {
@@ -91,14 +163,11 @@ internal sealed class BackupFolder(string path)
             await using var gzip = new GZipStream(file, CompressionMode.Decompress);
             using var content = new MemoryStream();
             await gzip.CopyToAsync(content, cancellation);
-            return Hash(content.ToArray()) == name ? content.ToArray() : throw new InvalidDataException();
+            return Hash(content.ToArray()) == name ? content.ToArray() : null;
         }
         catch (Exception exception) when (exception is IOException or InvalidDataException)
         {
-            throw new CommandException(
-                $"The backup is damaged: {GetSegmentPath(name)} is missing or has changed. Use another copy of "
-                    + "the backup."
-            );
+            return null;
         }
     }
 
@@ -119,13 +188,13 @@ internal sealed class BackupFolder(string path)
         }
     }
 
-    /// <summary>The pictures of a backup.</summary>
+    /// <summary>The pictures of some generations. A picture may be listed more than once.</summary>
     public async IAsyncEnumerable<PictureRecord> ReadPicturesAsync(
-        BackupManifest manifest,
+        IReadOnlyList<BackupManifest> generations,
         [EnumeratorCancellation] CancellationToken cancellation
     )
     {
-        foreach (var part in manifest.Parts.Where(part => part.Name == PicturesPart))
+        var part = new PartManifest(PicturesPart, 0, [.. ListSegments(generations, PicturesPart)]);
         await foreach (var line in ReadLinesAsync(part, cancellation))
             yield return JsonSerializer.Deserialize<PictureRecord>(line, JsonDefaults.Options)!;
     }
@@ -152,10 +221,17 @@ internal sealed class BackupFolder(string path)
 
     /// <summary>Reads every file and compares it with its checksum.</summary>
     /// <exception cref="CommandException">A file is missing or damaged.</exception>
-    public async Task VerifyAsync(BackupManifest manifest, ProgressLine progress, CancellationToken cancellation)
+    public async Task VerifyAsync(
+        IReadOnlyList<BackupManifest> generations,
+        ProgressLine progress,
+        CancellationToken cancellation
+    )
     {
-        var (files, pictures) = (0, ReadPicturesAsync(manifest, cancellation));
-        foreach (var segment in manifest.Parts.SelectMany(part => part.Segments))
+        var (files, pictures) = (
+            0,
+            ReadPicturesAsync(generations, cancellation).DistinctBy(picture => picture.Medium.Id)
+        );
+        foreach (var segment in ListSegments(generations))
         {
             await ReadSegmentAsync(segment, cancellation);
             progress.Show($"{Output.Count(++files, "file")} checked");
@@ -168,24 +244,40 @@ internal sealed class BackupFolder(string path)
         progress.Clear();
     }
 
-    /// <summary>Deletes the segments that the backup no longer needs, and what an interrupted backup left.</summary>
-    public void DeleteUnused(BackupManifest manifest)
+    /// <summary>Deletes all but the newest generations, and then the files that no generation needs.</summary>
+    public async Task PruneAsync(int keep, CancellationToken cancellation)
     {
-        var used = manifest.Parts.SelectMany(part => part.Segments).Select(GetSegmentPath).ToHashSet();
-        var records = Path.Combine(path, "records");
-        if (Directory.Exists(records))
-            foreach (var file in Directory.EnumerateFiles(records, "*", SearchOption.AllDirectories).ToList())
-                if (!used.Contains(file))
-                    File.Delete(file);
+        var all = await ListGenerationsAsync(cancellation);
+        var kept = all.Take(keep).ToList();
+        var used = ListSegments(kept).Select(GetSegmentPath).ToHashSet();
+        await foreach (var picture in ReadPicturesAsync(kept, cancellation))
+            used.Add(GetPicturePath(picture.Medium.Id));
+        foreach (var old in all.Skip(keep))
+            File.Delete(GetGenerationPath(old.Generation));
+        foreach (var file in ListContentFiles().Where(file => !used.Contains(file)))
+            File.Delete(file);
     }
+
+    // Only files that are named after a hash, because the folder may also hold the operator's own.
+    private IEnumerable<string> ListContentFiles() =>
+        ContentFolders
+            .Select(name => Path.Combine(path, name))
+            .Where(Directory.Exists)
+            .SelectMany(folder => Directory.GetDirectories(folder, "??"))
+            .SelectMany(Directory.GetFiles)
+            .Where(file => Path.GetFileName(file).TakeWhile(char.IsAsciiHexDigitLower).Count() >= 32);
+
+    private static IEnumerable<string> ListSegments(IReadOnlyList<BackupManifest> generations, string? name = null) =>
+        generations
+            .SelectMany(manifest => manifest.Parts)
+            .Where(part => name is null || part.Name == name)
+            .SelectMany(part => part.Segments)
+            .Distinct();
 
     private async Task WriteFileAsync(string file, byte[] content, CancellationToken cancellation)
     {
-        Directory.CreateDirectory(Path.GetDirectoryName(file)!);
-        var temporary = file + TemporaryEnding;
-        await File.WriteAllBytesAsync(temporary, content, cancellation);
-        File.Move(temporary, file, overwrite: true);
-        WrittenBytes += content.Length;
+        await PrivateFiles.WriteAsync(file, content, cancellation);
+        Interlocked.Add(ref writtenBytes, content.Length);
     }
 
     private static string ComputeChecksum(BackupManifest manifest) =>

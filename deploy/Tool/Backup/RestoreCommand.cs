@@ -14,43 +14,48 @@ namespace Broadsheet.Tool.Backup;
 /// </summary>
 internal static class RestoreCommand
 {
+    private const string PublicationPart = "publication";
     private const int RequestsAtOnce = 4;
     private const int MaxRequestBytes = 2 * 1024 * 1024;
     private static readonly TimeSpan VisibleLimit = TimeSpan.FromMinutes(30);
 
-    public static Command Create()
+    private static readonly Argument<string> Source = new("FOLDER") { Description = "Folder of the backup" };
+    private static readonly Option<bool> Resume = new("--continue")
     {
-        var source = new Argument<string>("FOLDER") { Description = "Folder of the backup" };
-        var resume = new Option<bool>("--continue")
-        {
-            Description = "Write into a site that has articles, for example after an interrupted restore",
-        };
-        return new Command("restore", "Restore a backup into a new site, on SQLite or MongoDB")
-        {
-            source,
-            resume,
-        }.WithAction(
-            (site, parsed, cancellation) =>
-                RestoreAsync(site, parsed.GetValue(source)!, parsed.GetValue(resume), parsed, cancellation)
-        );
-    }
+        Description = "Write into a site that has articles: finish a restore, or apply a later backup",
+    };
+    private static readonly Option<string?> Generation = new("--generation")
+    {
+        Description = "Generation to restore, as backup list names it; by default the newest",
+        HelpName = "NAME",
+    };
+    private static readonly Option<string?> PublicationFolder = new("--publication")
+    {
+        Description = "Write the publication's files into this new folder instead of sending them to the site",
+        HelpName = "FOLDER",
+    };
 
-    private static async Task<int> RestoreAsync(
-        SiteClient site,
-        string path,
-        bool resume,
-        ParseResult parsed,
-        CancellationToken cancellation
-    )
+    public static Command Create() =>
+        new Command("restore", "Restore a backup into a new site, on SQLite or MongoDB")
+        {
+            Source,
+            Resume,
+            Generation,
+            PublicationFolder,
+        }.WithAction(RestoreAsync);
+
+    private static async Task<int> RestoreAsync(SiteClient site, ParseResult parsed, CancellationToken cancellation)
     {
         var started = Stopwatch.GetTimestamp();
-        var folder = new BackupFolder(path);
+        var folder = new BackupFolder(parsed.GetValue(Source)!);
         var progress = new ProgressLine();
-        var manifest = await folder.ReadManifestAsync(cancellation)
-            ?? throw new CommandException($"There is no backup in {path}.");
-        await folder.VerifyAsync(manifest, progress, cancellation);
+        var local = parsed.GetValue(PublicationFolder);
+        if (Directory.Exists(local) && Directory.EnumerateFileSystemEntries(local).Any())
+            throw new CommandException($"{local} is not empty. Give a new folder with --publication.");
+        var manifest = await folder.ReadGenerationAsync(parsed.GetValue(Generation), cancellation);
+        await folder.VerifyAsync([manifest], progress, cancellation);
         var contents = await site.GetAsync<AvailableParts>("/api/backup", cancellation);
-        if (!contents.Empty && !resume)
+        if (!contents.Empty && !parsed.GetValue(Resume))
             throw new CommandException(
                 "The site already has articles, so nothing was changed. Restore into a new site that was started with "
                     + "--no-samples, or use --continue to add the backup to this one."
@@ -60,42 +65,121 @@ internal static class RestoreCommand
                 $"The site does not know the backup's {unknown.Name}, so nothing was changed. Update the site first."
             );
 
+        var articles = await ArticleInventory.ReadAsync(folder, manifest.Parts, progress, cancellation);
+        var log = new RestoreLog(site);
+        await log.BeginAsync(folder, manifest, articles, contents, cancellation);
         // In reverse order, so that acceptances come last: the site delivers them at once.
-        foreach (var part in manifest.Parts.Reverse())
+        var parts = manifest.Parts.Where(part => part.Name != PublicationPart).Reverse().ToList();
+        // Removals come first, so that a removed webhook hears of no restored article.
+        foreach (var part in parts)
+            await log.ApplyRemovalsAsync(part.Name, cancellation);
+        foreach (var part in parts)
             if (part.Name == BackupFolder.PicturesPart)
                 await RestorePicturesAsync(site, folder, manifest, progress, cancellation);
             else
-                await RestorePartAsync(site, folder, part, progress, cancellation);
+                await RestorePartAsync(
+                    site,
+                    folder,
+                    part,
+                    part.Name == ArticleInventory.PartName ? articles.OutdatedLines : [],
+                    progress,
+                    cancellation
+                );
         foreach (var target in new[] { "pages", "search" })
             await site.PostAsync($"/api/rebuild/{target}", null, cancellation);
+        var (isComplete, advice) = await RestorePublicationAsync(site, folder, manifest, log, local, cancellation);
         var written = Stopwatch.GetElapsedTime(started).TotalSeconds;
         if (await FindLastArticleAsync(folder, manifest, cancellation) is { } last)
             await WaitUntilVisibleAsync(site, last, progress, cancellation);
         progress.Clear();
         var seconds = Stopwatch.GetElapsedTime(started).TotalSeconds;
+        List<string> notes = [.. new[] { await log.DescribeOthersAsync(cancellation), advice }.OfType<string>()];
+        var outcome = contents.Empty
+            ? string.Create(CultureInfo.InvariantCulture, $"and on the site after {seconds:0.0} s")
+            : $"with {Output.Count(log.RemovedCount, "removal")}; pages and search are catching up";
         BackupCommand.WriteSummary(
             manifest,
             parsed,
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"The backup is restored after {written:0.0} s and on the site after {seconds:0.0} s"
+                $"The backup is {(isComplete ? "" : "partly ")}restored after {written:0.0} s {outcome}"
             ),
-            new JsonObject { ["secondsToRestore"] = written, ["secondsToVisible"] = seconds }
+            new JsonObject
+            {
+                ["secondsToRestore"] = written,
+                ["secondsToVisible"] = seconds,
+                ["removed"] = log.RemovedCount,
+                ["notes"] = JsonSerializer.SerializeToNode(notes),
+            }
         );
-        return 0;
+        if (!parsed.GetValue(GlobalOptions.Json))
+            notes.ForEach(Console.WriteLine);
+        return isComplete ? 0 : 1;
+    }
+
+    private static async Task<(bool IsComplete, string? Advice)> RestorePublicationAsync(
+        SiteClient site,
+        BackupFolder folder,
+        BackupManifest manifest,
+        RestoreLog log,
+        string? local,
+        CancellationToken cancellation
+    )
+    {
+        if (manifest.Parts.FirstOrDefault(part => part.Name == PublicationPart) is not { } files)
+            return (true, "This backup has no publication.json, logo or static pages. Copy them from the old site.");
+        if (local is not null)
+        {
+            var root = Path.TrimEndingDirectorySeparator(Path.GetFullPath(local)) + Path.DirectorySeparatorChar;
+            await foreach (var line in folder.ReadLinesAsync(files, cancellation))
+            {
+                using var record = JsonDocument.Parse(line);
+                var file = Path.GetFullPath(record.RootElement.GetProperty("id").GetString()!, root);
+                if (!file.StartsWith(root, StringComparison.Ordinal))
+                    throw new CommandException($"The backup names {file}, which is outside {local}. Use another copy.");
+                Directory.CreateDirectory(Path.GetDirectoryName(file)!);
+                await File.WriteAllBytesAsync(
+                    file,
+                    record.RootElement.GetProperty("content").GetBytesFromBase64(),
+                    cancellation
+                );
+            }
+            return (true, $"Wrote {Output.Count(files.Count, "file")} to {local}. Deploy them and restart the site.");
+        }
+        try
+        {
+            var removedBefore = log.RemovedCount;
+            await RestorePartAsync(site, folder, files, [], new ProgressLine(), cancellation);
+            await log.ApplyRemovalsAsync(PublicationPart, cancellation);
+            return (
+                true,
+                files.Count > 0 || log.RemovedCount > removedBefore
+                    ? "Restart the site to load the publication's files. In a cluster, every service needs them."
+                    : null
+            );
+        }
+        catch (CommandException exception)
+        {
+            return (
+                false,
+                $"The site could not store the publication's files ({exception.Message}). "
+                    + "Repeat with --continue --publication FOLDER, and deploy that folder."
+            );
+        }
     }
 
     private static async Task RestorePartAsync(
         SiteClient site,
         BackupFolder folder,
         PartManifest part,
+        HashSet<long> skippedLines,
         ProgressLine progress,
         CancellationToken cancellation
     )
     {
         var done = 0L;
         await Parallel.ForEachAsync(
-            ChunkAsync(folder.ReadLinesAsync(part, cancellation)),
+            ChunkAsync(folder.ReadLinesAsync(part, cancellation).Where((_, line) => !skippedLines.Contains(line))),
             new ParallelOptions { MaxDegreeOfParallelism = RequestsAtOnce, CancellationToken = cancellation },
             async (chunk, stopping) =>
             {
@@ -137,7 +221,7 @@ internal static class RestoreCommand
     {
         var done = 0;
         await Parallel.ForEachAsync(
-            folder.ReadPicturesAsync(manifest, cancellation),
+            folder.ReadPicturesAsync([manifest], cancellation),
             new ParallelOptions { MaxDegreeOfParallelism = RequestsAtOnce, CancellationToken = cancellation },
             async (picture, stopping) =>
             {
@@ -163,7 +247,7 @@ internal static class RestoreCommand
         CancellationToken cancellation
     )
     {
-        var articles = manifest.Parts.Single(part => part.Name == "articles");
+        var articles = manifest.Parts.Single(part => part.Name == ArticleInventory.PartName);
         string? last = null;
         await foreach (
             var line in folder.ReadLinesAsync(

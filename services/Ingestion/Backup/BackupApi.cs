@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Broadsheet.Intake.Pictures;
 using Broadsheet.Stores.Backup;
 
@@ -15,6 +16,13 @@ internal static class BackupApi
     {
         var backup = api.MapGroup("/backup").ExcludeFromDescription();
         backup.MapGet("", ListPartsAsync);
+        backup.MapGet("/restore-log", async (IRestoreLogStore log, CancellationToken cancellation) =>
+            Results.Text(await log.FindAsync(cancellation) ?? "{}", "application/json")
+        );
+        backup
+            .MapPost("/restore-log", SetRestoreLogAsync)
+            .WithMetadata(new Microsoft.AspNetCore.Mvc.RequestSizeLimitAttribute(MaxBodyBytes));
+        backup.MapDelete("/{part}", RemoveRecordAsync);
         backup.MapGet("/{part}", ReadPartAsync);
         backup
             .MapPost("/{part}", RestorePartAsync)
@@ -43,7 +51,8 @@ internal static class BackupApi
             [
                 .. parts.Where(part => part.Service == IngestionBackup.Service).Select(part => part.Name),
                 .. storage.Parts,
-            ]
+            ],
+            [.. parts.Where(part => part.Remove is not null).Select(part => part.Name)]
         );
     }
 
@@ -63,11 +72,42 @@ internal static class BackupApi
         if (FindOwn(parts, part) is not { } own)
             await ForwardAsync(context, Uri.EscapeDataString(part));
         else
-            await context.Response.WriteAsJsonAsync(
-                await own.RestoreLinesAsync(context.Request.Body, context.RequestAborted),
-                context.RequestAborted
+            await ChangeAsync(context, async () =>
+                Results.Ok(await own.RestoreLinesAsync(context.Request.Body, context.RequestAborted))
             );
     }
+
+    private static Task RemoveRecordAsync(string part, string id, HttpContext context, IEnumerable<BackupPart> parts) =>
+        ChangeAsync(context, async () =>
+        {
+            if (FindOwn(parts, part)?.Remove is not { } remove)
+                return Results.NotFound();
+            await remove(id, context.RequestAborted);
+            return Results.NoContent();
+        });
+
+    // Containers mount the publication read-only. The tool passes the reason on to the operator.
+    private static async Task ChangeAsync(HttpContext context, Func<Task<IResult>> change)
+    {
+        IResult result;
+        try
+        {
+            result = await change();
+        }
+        catch (Exception exception)
+            when (exception
+                    is InvalidDataException
+                        or UnauthorizedAccessException
+                        or (IOException and not BadHttpRequestException)
+            )
+        {
+            result = Results.Problem(exception.Message, statusCode: StatusCodes.Status409Conflict);
+        }
+        await result.ExecuteAsync(context);
+    }
+
+    private static Task SetRestoreLogAsync(JsonElement json, IRestoreLogStore log, CancellationToken cancellation) =>
+        log.SetAsync(json.GetRawText(), cancellation);
 
     private static BackupPart? FindOwn(IEnumerable<BackupPart> parts, string name) =>
         parts.FirstOrDefault(part => part.Service == IngestionBackup.Service && part.Name == name);

@@ -12,7 +12,7 @@ namespace Broadsheet.Ingestion.Backup;
 
 /// <summary>
 /// The parts of a backup that Ingestion stores. Acceptances are read before Storage's parts, so that an article that is
-/// confirmed meanwhile is in one of them.
+/// confirmed meanwhile is in one of them. Parts are restored in reverse order.
 /// </summary>
 internal static class IngestionBackup
 {
@@ -23,6 +23,18 @@ internal static class IngestionBackup
 
     public static void AddIngestionBackup(this IServiceCollection services)
     {
+        services.AddSingleton<PublicationBackup>();
+        services.AddBackupPart<PublicationBackup, PublicationBackup.FileRecord>(
+            Service,
+            "publication",
+            (files, cancellation) => files.ReadFilesAsync(cancellation),
+            (files, file, cancellation) => files.RestoreFileAsync(file, cancellation),
+            (files, id, _) =>
+            {
+                files.SetAside(id);
+                return Task.CompletedTask;
+            }
+        );
         services.AddBackupPart<IAcceptanceStore, Acceptance>(
             Service,
             "acceptances",
@@ -45,13 +57,23 @@ internal static class IngestionBackup
                     last => store.ListReceiptsAsync(last?.Id ?? "", PageSize, cancellation),
                     cancellation
                 ),
-            (store, receipt, cancellation) => store.RestoreReceiptAsync(receipt, cancellation)
+            async (store, receipt, cancellation) =>
+            {
+                var known = await store.FindAsync(receipt.Id, cancellation);
+                if (known is null || known.Version <= receipt.Version || known.Received < receipt.Received)
+                    await store.RestoreReceiptAsync(receipt, cancellation);
+            }
         );
         services.AddBackupPart<ISourceStore, FeedSource>(
             Service,
             "sources",
             (store, cancellation) => BackupPaging.ReadListAsync(() => store.ListAsync(cancellation)),
-            (store, source, cancellation) => store.AddAsync(source, cancellation)
+            async (store, source, cancellation) =>
+            {
+                if (!await store.AddAsync(source, cancellation))
+                    await store.ReplaceAsync(source, cancellation);
+            },
+            (store, id, cancellation) => store.RemoveAsync(id, cancellation)
         );
         services.AddBackupPart<ISourceStore, SourceNote>(
             Service,
@@ -63,13 +85,25 @@ internal static class IngestionBackup
             Service,
             "subscriptions",
             (store, cancellation) => BackupPaging.ReadListAsync(() => store.ListAsync(cancellation)),
-            (store, subscription, cancellation) => store.SetAsync(subscription, cancellation)
+            (store, subscription, cancellation) => store.SetAsync(subscription, cancellation),
+            (store, id, cancellation) => store.RemoveAsync(id, cancellation)
+        );
+        services.AddBackupPart<ISubscriberStore, Delivery>(
+            Service,
+            "deliveries",
+            (store, cancellation) =>
+                BackupPaging.ReadPagesAsync<Delivery>(
+                    last => store.ListDeliveriesAfterAsync(last?.Id ?? "", PageSize, cancellation),
+                    cancellation
+                ),
+            RestoreDeliveryAsync
         );
         services.AddBackupPart<ISubscriberStore, Subscriber>(
             Service,
             "subscribers",
             (store, cancellation) => BackupPaging.ReadListAsync(() => store.ListAsync(cancellation)),
-            (store, subscriber, cancellation) => store.SetAsync(subscriber, cancellation)
+            (store, subscriber, cancellation) => store.SetAsync(subscriber, cancellation),
+            (store, id, cancellation) => store.RemoveAsync(id, cancellation)
         );
         services.AddBackupPart<IMirrorStore, MirrorState>(
             Service,
@@ -86,7 +120,8 @@ internal static class IngestionBackup
             {
                 if (await store.FindAsync(key.Hash, cancellation) is null)
                     await store.AddAsync(key, cancellation);
-            }
+            },
+            (store, hash, cancellation) => store.RemoveAsync(hash, evenTheLast: true, cancellation)
         );
         services.AddBackupPart<IFailedMessageStore, FailedMessage>(
             Service,
@@ -96,8 +131,30 @@ internal static class IngestionBackup
             {
                 if (await store.FindAsync(message.Id, cancellation) is null)
                     await store.AddAsync(message, cancellation);
+            },
+            async (store, id, cancellation) =>
+            {
+                if (await store.FindAsync(id, cancellation) is { } message)
+                    await store.RemoveAsync(message, cancellation);
             }
         );
+    }
+
+    private static async Task RestoreDeliveryAsync(
+        ISubscriberStore store,
+        Delivery delivery,
+        CancellationToken cancellation
+    )
+    {
+        if (await store.ChangeDeliveryAsync(delivery.Id, Merge, cancellation) is null)
+            await store.AddDeliveriesAsync([delivery], cancellation);
+
+        // A webhook's message that this site has delivered or cancelled meanwhile is not sent again.
+        Delivery Merge(Delivery known) =>
+            delivery is { MessageId: not null, Due: not null }
+            && (known.IsSuperseded || known.Accepted >= delivery.Created)
+                ? known
+                : delivery;
     }
 
     private static async IAsyncEnumerable<FailedMessage> ReadFailedAsync(

@@ -93,7 +93,8 @@ public static class Telemetry
     /// <summary>The time at which the newest file or folder in a folder was written, or null if it is empty.</summary>
     internal static DateTimeOffset? GetLastWriteTime(string folder) =>
         new DirectoryInfo(folder)
-            .EnumerateFileSystemInfos()
+            // A backup that fails also writes files, but not its table of contents.
+            .EnumerateFileSystemInfos(File.Exists(Path.Combine(folder, "backup.json")) ? "backup.json" : "*")
             .Select(entry => (DateTimeOffset?)new DateTimeOffset(entry.LastWriteTimeUtc))
             .Max();
 }

@@ -83,7 +83,8 @@ public static class PublicationFile
         }
     }
 
-    private static bool NamesFile(string setting) =>
+    /// <summary>Whether a setting, given by its full name, is the path of a file or folder.</summary>
+    public static bool NamesFile(string setting) =>
         FileSettings.Any(name => setting.Equals(SectionPrefix + name, StringComparison.OrdinalIgnoreCase))
         || (
             setting.StartsWith(SectionPrefix + nameof(SiteOptions.Authors) + ":", StringComparison.OrdinalIgnoreCase)

@@ -9,6 +9,9 @@ public interface ISubscriberStore
     /// <summary>Subscribers with one of the tags.</summary>
     Task<IReadOnlyList<Subscriber>> ListByTagAsync(IReadOnlyCollection<string> tags, CancellationToken cancellation);
 
+    /// <summary>Deliveries with a higher id, in the order of their ids, for backups.</summary>
+    Task<IReadOnlyList<Delivery>> ListDeliveriesAfterAsync(string id, int limit, CancellationToken cancellation);
+
     /// <summary>Number of subscribers.</summary>
     Task<long> CountAsync(CancellationToken cancellation);
 

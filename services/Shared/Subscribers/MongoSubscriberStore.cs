@@ -37,6 +37,17 @@ public sealed class MongoSubscriberStore(IMongoDatabase database) : ISubscriberS
             .Find(Builders<Subscriber>.Filter.In(subscriber => subscriber.Tag, tags))
             .ToListAsync(cancellation);
 
+    public async Task<IReadOnlyList<Delivery>> ListDeliveriesAfterAsync(
+        string id,
+        int limit,
+        CancellationToken cancellation
+    ) =>
+        await deliveries
+            .Find(Builders<Delivery>.Filter.Gt(delivery => delivery.Id, id))
+            .SortBy(delivery => delivery.Id)
+            .Limit(limit)
+            .ToListAsync(cancellation);
+
     public Task<long> CountAsync(CancellationToken cancellation) =>
         subscribers.EstimatedDocumentCountAsync(cancellationToken: cancellation);
 

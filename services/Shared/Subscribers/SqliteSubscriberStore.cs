@@ -39,6 +39,22 @@ public sealed class SqliteSubscriberStore(SqliteDatabase sqlite) : ISubscriberSt
             )
         );
 
+    public Task<IReadOnlyList<Delivery>> ListDeliveriesAfterAsync(
+        string id,
+        int limit,
+        CancellationToken cancellation
+    ) =>
+        Task.FromResult<IReadOnlyList<Delivery>>(
+            sqlite.Read(connection =>
+                connection.Query(
+                    row => row.GetDocument<Delivery>(0),
+                    "SELECT json FROM deliveries WHERE id > $id ORDER BY id LIMIT $limit",
+                    ("$id", id),
+                    ("$limit", limit)
+                )
+            )
+        );
+
     public Task<long> CountAsync(CancellationToken cancellation) =>
         Task.FromResult(
             sqlite.Read(connection => connection.Query(row => row.GetInt64(0), "SELECT count(*) FROM subscribers"))[0]

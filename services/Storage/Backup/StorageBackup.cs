@@ -26,7 +26,7 @@ internal static class StorageBackup
             Service,
             "articles",
             ReadArticlesAsync,
-            RestoreArticleAsync
+            (store, record, cancellation) => ArticleRestore.RestoreVersionsAsync(store, record.Versions, cancellation)
         );
         services.AddBackupPart<IArticleStore, StoredClaim>(
             Service,
@@ -53,7 +53,7 @@ internal static class StorageBackup
                         ),
                     cancellation
                 ),
-            (store, post, cancellation) => store.SaveAsync(post, 0, cancellation)
+            ArticleRestore.RestorePostAsync
         );
         services.AddBackupPart<IMediaStore, Medium>(
             Service,
@@ -140,29 +140,6 @@ internal static class StorageBackup
             foreach (var record in records)
                 yield return await record;
             (after, lastId) = (page[^1].StoredAt, page[^1].Id);
-        }
-    }
-
-    // Plays the versions in their order, so that the store fills its history and its lookup tables as it always does.
-    private static async Task RestoreArticleAsync(
-        IArticleStore store,
-        ArticleRecord record,
-        CancellationToken cancellation
-    )
-    {
-        while (true)
-        {
-            var current = await store.FindAsync(record.Versions[^1].Id, cancellation);
-            if (current is not null && current.Id != record.Versions[^1].Id)
-                current = null;
-            var next = record.Versions.FirstOrDefault(version =>
-                current is null || version.Article.Version > current.Article.Version
-            );
-            if (next is null)
-                return;
-            // The sweep must not announce a version that is about to be replaced.
-            var isLast = ReferenceEquals(next, record.Versions[^1]);
-            await store.SaveAsync(isLast ? next : next with { Announced = true }, current, cancellation);
         }
     }
 

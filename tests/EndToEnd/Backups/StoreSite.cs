@@ -12,7 +12,7 @@ internal sealed class StoreSite : IAsyncDisposable
 
     public OneProcessSite Site { get; } = new();
 
-    /// <summary>Starts a site on <c>sqlite</c> or <c>mongodb</c>. <paramref name="prepare"/> can fill its store.</summary>
+    /// <summary>Starts a site on <c>sqlite</c> or <c>mongodb</c>, optionally with prepared data.</summary>
     public static async Task<StoreSite> StartAsync(string store, Func<OneProcessSite, Task>? prepare = null)
     {
         var started = new StoreSite();

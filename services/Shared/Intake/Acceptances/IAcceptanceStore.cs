@@ -43,7 +43,7 @@ public interface IAcceptanceStore
     /// </summary>
     Task<IReadOnlyList<ReceiptState>> ListReceiptsAsync(string after, int limit, CancellationToken cancellation);
 
-    /// <summary>Restores a receipt from a backup, unless the article has one.</summary>
+    /// <summary>Restores a receipt from a backup, in place of the one that the article has.</summary>
     Task RestoreReceiptAsync(ReceiptState receipt, CancellationToken cancellation);
 
     /// <summary>Number of an article's unconfirmed acceptances.</summary>

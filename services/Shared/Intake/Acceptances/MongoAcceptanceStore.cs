@@ -244,7 +244,7 @@ public sealed class MongoAcceptanceStore : IAcceptanceStore
         AddStep("storedAs", receipt.Version, receipt.Stored, receipt.Path);
         AddStep("indexed", receipt.Indexed.Version, receipt.Indexed.At);
         AddStep("visible", receipt.Visible.Version, receipt.Visible.At);
-        return WriteAsync([Update(receipt.Id, new BsonDocument("$setOnInsert", members))], cancellation);
+        return WriteAsync([Update(receipt.Id, new BsonDocument("$set", members))], cancellation);
 
         void AddStep(string step, int version, DateTimeOffset? at, string? path = null)
         {

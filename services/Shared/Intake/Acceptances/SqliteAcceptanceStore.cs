@@ -202,13 +202,13 @@ public sealed class SqliteAcceptanceStore(SqliteDatabase sqlite, DiskSpaceMonito
             {
                 if (receipt.PartOf is { } whole)
                     connection.Execute(
-                        "INSERT OR IGNORE INTO parts (id, article) VALUES ($id, $article)",
+                        "INSERT OR REPLACE INTO parts (id, article) VALUES ($id, $article)",
                         ("$id", receipt.Id),
                         ("$article", whole)
                     );
                 return connection.Execute(
                     """
-                    INSERT OR IGNORE INTO receipts (id, received, fingerprint, version, stored, path, indexed_version,
+                    INSERT OR REPLACE INTO receipts (id, received, fingerprint, version, stored, path, indexed_version,
                         indexed, visible_version, visible)
                     VALUES ($id, $received, $fingerprint, $version, $stored, $path, $indexedVersion, $indexed,
                         $visibleVersion, $visible)

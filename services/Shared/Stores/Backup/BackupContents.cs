@@ -3,4 +3,5 @@ namespace Broadsheet.Stores.Backup;
 /// <summary>The answer to the question what a site can back up.</summary>
 /// <param name="Empty">Whether the site has no article, so that a backup can be restored into it.</param>
 /// <param name="Parts">Names of the parts, in the order in which they must be read and restored.</param>
-public sealed record BackupContents(bool Empty, IReadOnlyList<string> Parts);
+/// <param name="Removable">The parts whose records a restore can remove.</param>
+public sealed record BackupContents(bool Empty, IReadOnlyList<string> Parts, IReadOnlyList<string>? Removable = null);

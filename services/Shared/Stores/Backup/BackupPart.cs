@@ -18,12 +18,14 @@ public abstract class BackupPart(string service, string name)
     /// <summary>Name of the part in the API and in backups.</summary>
     public string Name => name;
 
+    /// <summary>Removes the record with an id, if it is there. Null if a site never removes such records.</summary>
+    public Func<string, CancellationToken, Task>? Remove { get; init; }
+
     /// <summary>Writes all records as JSON lines.</summary>
     public abstract Task WriteLinesAsync(Stream output, CancellationToken cancellation);
 
     /// <summary>
-    /// Restores records from JSON lines and returns how many. A record that is there already stays as it is, so that a
-    /// restore can be repeated.
+    /// Restores records from JSON lines and returns how many. A restore can be repeated.
     /// </summary>
     public abstract Task<int> RestoreLinesAsync(Stream input, CancellationToken cancellation);
 }
@@ -32,7 +34,7 @@ public abstract class BackupPart(string service, string name)
 /// <param name="service">The service that has the store.</param>
 /// <param name="name">Name of the part.</param>
 /// <param name="read">Reads all records, in an order in which old records keep their place.</param>
-/// <param name="restore">Writes one record unless it is there.</param>
+/// <param name="restore">Writes one record in place of an earlier state.</param>
 /// <typeparam name="T">The record.</typeparam>
 public sealed class BackupPart<T>(
     string service,

@@ -10,13 +10,15 @@ public static class BackupRegistration
     /// <param name="service">Name of the service, see <see cref="BackupPart.Service"/>.</param>
     /// <param name="name">Name of the part.</param>
     /// <param name="read">Reads all records.</param>
-    /// <param name="restore">Writes a record back. Does nothing if it is there already.</param>
+    /// <param name="restore">Writes a record back, in place of an earlier state.</param>
+    /// <param name="remove">Removes a record by its id, see <see cref="BackupPart.Remove"/>.</param>
     public static void AddBackupPart<TStore, T>(
         this IServiceCollection services,
         string service,
         string name,
         Func<TStore, CancellationToken, IAsyncEnumerable<T>> read,
-        Func<TStore, T, CancellationToken, Task> restore
+        Func<TStore, T, CancellationToken, Task> restore,
+        Func<TStore, string, CancellationToken, Task>? remove = null
     )
         where TStore : notnull
         where T : class =>
@@ -28,6 +30,9 @@ public static class BackupRegistration
                 name,
                 cancellation => read(store, cancellation),
                 (record, cancellation) => restore(store, record, cancellation)
-            );
+            )
+            {
+                Remove = remove is null ? null : (id, cancellation) => remove(store, id, cancellation),
+            };
         });
 }

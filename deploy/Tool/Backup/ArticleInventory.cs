@@ -1,0 +1,62 @@
+using System.Text.Json;
+
+namespace Broadsheet.Tool.Backup;
+
+/// <summary>
+/// The articles in a backup. They identify its site: a site never deletes an article, and no other site stored it at
+/// the same moment. Unlike an id of the site, this also notices a lost database and an unfinished restore.
+/// </summary>
+internal sealed class ArticleInventory
+{
+    public const string PartName = "articles";
+
+    private readonly Dictionary<string, (long Line, int Version, long? FirstStored)> articles = [];
+
+    /// <summary>Positions of records that a later one replaces, since the article changed during the backup.</summary>
+    public HashSet<long> OutdatedLines { get; } = [];
+
+    public static async Task<ArticleInventory> ReadAsync(
+        BackupFolder folder,
+        IEnumerable<PartManifest> parts,
+        ProgressLine progress,
+        CancellationToken cancellation
+    )
+    {
+        var (inventory, position) = (new ArticleInventory(), 0L);
+        await foreach (var line in folder.ReadLinesAsync(parts.Single(part => part.Name == PartName), cancellation))
+        {
+            using var record = JsonDocument.Parse(line);
+            var versions = record.RootElement.GetProperty("versions");
+            var (first, current) = (versions[0], versions[versions.GetArrayLength() - 1].GetProperty("article"));
+            var id = current.GetProperty("id").GetString()!;
+            if (inventory.articles.TryGetValue(id, out var earlier))
+                inventory.OutdatedLines.Add(earlier.Line);
+            // The end of an embargo changes the time of storing.
+            long? stored = first.GetProperty("article").TryGetProperty("embargo", out _)
+                ? null
+                : first.GetProperty("storedAt").GetDateTimeOffset().ToUnixTimeMilliseconds();
+            inventory.articles[id] = (position++, current.GetProperty("version").GetInt32(), stored);
+            progress.Show($"{Output.Count(position, "article")} compared");
+        }
+        return inventory;
+    }
+
+    /// <summary>The oldest articles by id, each with the Unix time in milliseconds of its first version.</summary>
+    public Dictionary<string, long> GetOrigin() =>
+        articles
+            .Where(article => article.Value.FirstStored is not null)
+            .OrderBy(article => article.Value.FirstStored)
+            .Take(20)
+            .ToDictionary(article => article.Key, article => article.Value.FirstStored!.Value);
+
+    /// <summary>Whether these articles are from the site with that origin. An empty origin fits every site.</summary>
+    public bool HasOrigin(Dictionary<string, long> origin) =>
+        origin.Count == 0
+        || origin.Any(article => articles.GetValueOrDefault(article.Key).FirstStored == article.Value);
+
+    /// <summary>Number of an earlier backup's articles that are missing here, or here in an older version.</summary>
+    public int CountLost(ArticleInventory earlier) =>
+        HasOrigin(earlier.GetOrigin())
+            ? earlier.articles.Count(article => articles.GetValueOrDefault(article.Key).Version < article.Value.Version)
+            : earlier.articles.Count;
+}

@@ -1,0 +1,148 @@
+using System.Net;
+using System.Net.Http.Json;
+using System.Text.Json.Nodes;
+using Broadsheet.Tests.EndToEnd.Shapes;
+using Xunit;
+
+namespace Broadsheet.Tests.EndToEnd.Backups;
+
+/// <summary>A backup keeps what the site needs, and no later run destroys it.</summary>
+[Collection("own processes")]
+public sealed class BackupSafetyTests
+{
+    private readonly string folder = TestEnvironment.CreateFolder("safe-backup");
+
+    [Theory]
+    [InlineData("sqlite")]
+    [InlineData("mongodb")]
+    public async Task An_empty_or_another_site_cannot_replace_a_backup(string store)
+    {
+        await using var origin = await StoreSite.StartAsync("sqlite");
+        await using var other = await StoreSite.StartAsync(store);
+        await origin.PublishAsync("bridge");
+        await origin.RunAsync(0, "backup", folder);
+        var files = ListFiles();
+
+        Assert.Contains("lacks 1 article", await other.RunAsync(2, "backup", folder));
+        await other.PublishAsync("bridge");
+        Assert.Contains("another site", await other.RunAsync(2, "backup", folder));
+
+        Assert.Equal(files, ListFiles());
+        Assert.Contains("articles 1,", await other.RunAsync(0, "backup", "verify", folder));
+    }
+
+    [Fact]
+    public async Task Earlier_generations_can_be_restored_until_they_expire()
+    {
+        await using var origin = await StoreSite.StartAsync("sqlite");
+        foreach (var guid in new[] { "bridge", "ferry", "owls" })
+        {
+            await origin.PublishAsync(guid);
+            var before = ListFiles();
+            await origin.RunAsync(0, "backup", folder, "--keep", "2");
+            Assert.Equal(guid == "owls", before.Except(ListFiles()).Any(file => Path.GetExtension(file) == ".gz"));
+        }
+        var generations = JsonNode.Parse(await origin.RunAsync(0, "backup", "list", folder, "--json"))!.AsArray();
+        Assert.Equal([3, 2], generations.Select(generation => (int)generation!["records"]!["articles"]!));
+
+        await using var copy = await StoreSite.StartAsync("sqlite");
+        await copy.RunAsync(0, "restore", folder, "--generation", (string)generations[1]!["generation"]!);
+        Assert.Contains("About ferry", await copy.GetAsync("/api/export"));
+        Assert.Contains("lacks 1 article", await copy.RunAsync(2, "backup", folder));
+        await copy.RunAsync(0, "restore", folder, "--continue");
+        await copy.RunAsync(0, "backup", folder);
+    }
+
+    [Fact]
+    public async Task A_URL_is_rejected_as_the_folder()
+    {
+        await using var site = await StoreSite.StartAsync("sqlite");
+        foreach (var command in new[] { "backup", "restore" })
+            Assert.Contains("only with local folders", await site.RunAsync(2, command, "s3://bucket/paper"));
+        Assert.False(Directory.Exists("s3:"));
+    }
+
+    [Fact]
+    public async Task Only_the_owner_can_read_a_backup()
+    {
+        await using var site = await StoreSite.StartAsync("sqlite");
+        await site.PublishAsync("bridge");
+        await site.RunAsync(0, "backup", folder);
+        AssertOwnerOnly(folder);
+    }
+
+    [Fact]
+    public async Task The_restored_site_has_the_name_logo_and_pages_of_the_publication()
+    {
+        var files = new Dictionary<string, string>
+        {
+            ["publication.json"] = """{"name": "The Selm Courier", "logo": "art/logo.svg"}""",
+            ["art/logo.svg"] = """<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 90 30"/>""",
+            ["pages/about.md"] = "# About\n\nSince 1887.",
+            ["pages/jobs.md"] = "# Jobs",
+            ["root/ads.txt"] = "No sellers",
+        };
+        await using var origin = await StoreSite.StartAsync("sqlite", async site =>
+        {
+            foreach (var (name, text) in files)
+            {
+                Directory.CreateDirectory(Path.GetDirectoryName(Path.Combine(site.Data, name))!);
+                await File.WriteAllTextAsync(Path.Combine(site.Data, name), text);
+            }
+        });
+        await using var copy = await StoreSite.StartAsync("sqlite");
+        await origin.RunAsync(0, "backup", folder);
+        Assert.Contains("Restart the site", await copy.RunAsync(0, "restore", folder));
+        var local = Path.Combine(copy.Site.Folder, "local");
+        await copy.RunAsync(0, "restore", folder, "--publication", local);
+        Assert.Equal(
+            files,
+            Directory
+                .GetFiles(local, "*", SearchOption.AllDirectories)
+                .ToDictionary(file => Path.GetRelativePath(local, file), File.ReadAllText)
+        );
+
+        File.Delete(Path.Combine(origin.Site.Data, "pages/jobs.md"));
+        await origin.RunAsync(0, "backup", folder);
+        await copy.RunAsync(0, "restore", folder, "--continue");
+        await copy.Site.Server.StopAsync();
+        await copy.Site.RestartAsync();
+        Assert.Contains("The Selm Courier", await copy.GetAsync("/"));
+        Assert.Contains("Since 1887.", await copy.GetAsync("/about"));
+        Assert.Equal("No sellers", await copy.GetAsync("/ads.txt"));
+        Assert.Equal(HttpStatusCode.NotFound, (await copy.Site.Reader.GetAsync("/jobs")).StatusCode);
+
+        // A file in the place of a folder keeps even root from writing.
+        Directory.Delete(Path.Combine(copy.Site.Data, "root"), recursive: true);
+        await File.WriteAllTextAsync(Path.Combine(copy.Site.Data, "root"), "");
+        Assert.Contains("--publication FOLDER", await copy.RunAsync(1, "restore", folder, "--continue"));
+    }
+
+    [Fact]
+    public async Task A_restore_writes_no_file_that_is_not_the_publications()
+    {
+        await using var site = await StoreSite.StartAsync("sqlite");
+        var content = """{"rootFiles": ".."}"""u8.ToArray();
+        foreach (var id in new[] { "../outside.md", "api-key", "pages/../appsettings.json", "publication.json" })
+        {
+            using var response = await site.Site.Operator.PostAsJsonAsync(
+                "/api/backup/publication",
+                new { id, content }
+            );
+            Assert.Equal(HttpStatusCode.Conflict, response.StatusCode);
+            Assert.False(File.Exists(Path.GetFullPath(id, site.Site.Data)));
+        }
+    }
+
+    internal static void AssertOwnerOnly(string folder)
+    {
+        const UnixFileMode Owner = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
+        if (!OperatingSystem.IsWindows())
+            foreach (
+                var path in Directory.GetFileSystemEntries(folder, "*", SearchOption.AllDirectories).Append(folder)
+            )
+                Assert.Equal((path, UnixFileMode.None), (path, File.GetUnixFileMode(path) & ~Owner));
+    }
+
+    private string[] ListFiles() => [.. Directory.GetFiles(folder, "*", SearchOption.AllDirectories).Order()];
+}
