@@ -122,6 +122,6 @@ public sealed class GatewayOptions
     [Range(typeof(TimeSpan), "00:00:01", "01:00:00")]
     public TimeSpan ReadCountInterval { get; set; } = TimeSpan.FromMinutes(1);
 
-    /// <summary>Send <c>Cache-Tag</c> and <c>Surrogate-Key</c> to clients, for a CDN that purges by tag.</summary>
+    /// <summary>Send <c>Cache-Tag</c> and <c>Surrogate-Key</c> even without <c>Cdn:PurgeAddress</c>.</summary>
     public bool ShowTags { get; set; }
 }

@@ -37,7 +37,9 @@ public static class GatewayService
     public static void Add(WebApplicationBuilder builder)
     {
         builder.AddValidatedOptions<GatewayOptions>("Gateway");
-        builder.AddProcessReport(ServiceName);
+        builder.AddProcessReport(ServiceName, services =>
+            services.GetRequiredService<IOptions<GatewayOptions>>().Value.LifeWhileCutOff
+        );
         AddServer(builder);
         AddPages(builder);
         AddCdn(builder);
@@ -131,9 +133,19 @@ public static class GatewayService
         builder.AddValidatedOptions<CdnOptions>("Cdn");
         builder
             .Services.AddHttpClient(CdnPurger.HttpClientName, client => client.Timeout = TimeSpan.FromSeconds(10))
+            // A redirect would turn the purge into a GET, whose 200 confirms nothing.
+            .ConfigurePrimaryHttpMessageHandler(() => new SocketsHttpHandler { AllowAutoRedirect = false })
             .RemoveAllLoggers();
+        builder
+            .Services.AddHttpClient(CdnPurger.QueueClientName, client =>
+            {
+                client.ConfigureForService(builder.Configuration, "ingestion");
+                client.Timeout = TimeSpan.FromSeconds(4);
+            })
+            .RemoveAllLoggers();
+        builder.AddWarning(CdnPurger.ServiceName, services => services.GetRequiredService<CdnPurger>().Warning);
         if (!string.IsNullOrEmpty(builder.Configuration["Cdn:PurgeAddress"]))
-            builder.AddProcessReport(CdnPurger.ServiceName);
+            builder.AddProcessReport(CdnPurger.ServiceName, _ => TimeSpan.Zero);
         builder.Services.AddSingleton<CdnPurger>();
         builder.Services.AddHostedService(services => services.GetRequiredService<CdnPurger>());
     }
@@ -162,17 +174,14 @@ public static class GatewayService
         var live = app.Services.GetRequiredService<LiveHub>();
         bus.Lost += live.ClearHistory;
         bus.Restored += live.RequestResync;
-        // Also at start: nobody purged the CDN for changes that happened while no gateway ran.
         var cdn = app.Services.GetRequiredService<CdnPurger>();
-        bus.Restored += cdn.QueueAllPages;
-        cdn.WithdrawnPurged += withdrawn =>
-            _ = RemovalReceipts.PublishAsync(
-                app.Services.GetRequiredService<IBus>(),
-                CdnPurger.ServiceName,
-                withdrawn,
-                app.Services.GetRequiredService<TimeProvider>().Now(),
-                app.Lifetime.ApplicationStopping
-            );
+        var wasLost = false;
+        bus.Lost += () => wasLost = true;
+        bus.Restored += () =>
+        {
+            if (wasLost)
+                cdn.QueueAllPages();
+        };
         var hosts = app.Services.GetRequiredService<SiteHosts>();
         hosts.Changed += () => live.DisconnectFormerMirrors(hosts.Table);
 

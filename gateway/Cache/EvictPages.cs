@@ -33,7 +33,7 @@ internal sealed class EvictPages(
             ]
         );
         warm.QueueChanged(changed);
-        cdn.QueueTags(changed.Tags, changed.Withdrawn);
+        cdn.Wake();
         live.QueueChanges(changed);
         return RemovalReceipts.PublishAsync(
             bus,

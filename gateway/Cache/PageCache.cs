@@ -1,4 +1,5 @@
 using Broadsheet.Hosting.Concurrency;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Metrics;
 using Microsoft.Extensions.Options;
 
@@ -9,7 +10,7 @@ namespace Broadsheet.Gateway.Cache;
 /// Concurrent readers of a page share one rendering, and never get a page rendered before a change that preceded their
 /// request. An expired page that no event has named is served once more while it is refreshed. While Rendering is
 /// unreachable, cached pages are served at any age, except withdrawn ones. One page at a time is then requested to
-/// detect when Rendering is back.
+/// detect when Rendering is back. Without the broker too, that ends after <see cref="CutOffTimer.Limit"/>.
 /// </summary>
 /// <remarks>
 /// <see cref="S3FifoStore"/> bounds the memory; <see cref="InvalidationLog"/> orders changes and renderings. General
@@ -26,6 +27,7 @@ internal sealed class PageCache(RenderingClient rendering, IOptions<GatewayOptio
     private readonly S3FifoStore store = new(options.Value.CacheMegabytes * 1024L * 1024);
     private readonly SingleFlight<string, RenderOutcome> renderings = new(StringComparer.Ordinal);
     private readonly InvalidationLog invalidations = new();
+    private readonly CutOffTimer cutOff = new(time);
     private volatile bool isDisconnected = true;
     private volatile bool isRenderingDown;
     private long nextProbeAt;
@@ -56,7 +58,7 @@ internal sealed class PageCache(RenderingClient rendering, IOptions<GatewayOptio
             if (TryServe(target, out var cached))
                 return cached;
             var outcome = await renderings.RunAsync(target, RenderPageAsync).WaitAsync(cancellation);
-            if (outcome.IsFailed && FindStale(target) is { Page: not null } stale)
+            if (outcome.IsFailed && !cutOff.IsExpired && FindStale(target) is { Page: not null } stale)
                 return stale;
             // A rendering that began before this request may miss a change. Then the loop runs again and starts a newer
             // one.
@@ -86,7 +88,7 @@ internal sealed class PageCache(RenderingClient rendering, IOptions<GatewayOptio
             result = new(entry.Page, CacheState.Hit, age);
             return true;
         }
-        if (isRenderingDown)
+        if (isRenderingDown && !cutOff.IsExpired)
         {
             ProbeRendering(entry.Target);
             result = new(entry.Page, CacheState.Stale, age);
@@ -127,7 +129,11 @@ internal sealed class PageCache(RenderingClient rendering, IOptions<GatewayOptio
     }
 
     /// <summary>Shortens page lifetimes, because events may be missed from now on.</summary>
-    public void OnBusLost() => isDisconnected = true;
+    public void OnBusLost()
+    {
+        isDisconnected = true;
+        cutOff.OnBusLost();
+    }
 
     /// <summary>
     /// Marks all pages as outdated, because events may have been missed, and restores the normal lifetime.
@@ -135,6 +141,11 @@ internal sealed class PageCache(RenderingClient rendering, IOptions<GatewayOptio
     public void OnBusRestored()
     {
         invalidations.InvalidateAll();
+        // Kills may have been reported complete without this process, so its pages must not come back as stale ones.
+        if (cutOff.IsExpired)
+            foreach (var entry in store.All)
+                store.Remove(entry.Target);
+        cutOff.OnBusRestored();
         isDisconnected = false;
     }
 

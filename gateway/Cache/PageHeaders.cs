@@ -10,8 +10,9 @@ namespace Broadsheet.Gateway.Cache;
 /// </summary>
 internal sealed class PageHeaders(IOptions<GatewayOptions> options, IOptions<CdnOptions> cdn)
 {
-    private readonly bool showTags = options.Value.ShowTags;
+    private readonly bool showTags = options.Value.ShowTags || !string.IsNullOrEmpty(cdn.Value.PurgeAddress);
     private readonly string? cacheControl = cdn.Value.CacheControl;
+    private readonly string cdnControl = cdn.Value.CdnControl;
 
     /// <summary>
     /// Creates all headers except <c>Date</c>, <c>Age</c> and <c>Content-Length</c>. <paramref name="coding"/> is the
@@ -25,18 +26,25 @@ internal sealed class PageHeaders(IOptions<GatewayOptions> options, IOptions<Cdn
     {
         if (page.IsCompressible)
             yield return new("Vary", "Accept-Encoding");
+        // The purge for a stale page has passed already, so the CDN must not keep it.
+        var isForCdn = page.IsCacheable && cacheControl is not null && state != CacheState.Stale;
         foreach (var header in page.Headers)
-            if (header.Key == "Cache-Control" && page.IsCacheable && cacheControl is not null)
+            if (header.Key == "Cache-Control" && isForCdn)
+            {
                 yield return new("Cache-Control", cacheControl);
+                yield return new("CDN-Cache-Control", cdnControl);
+                yield return new("Surrogate-Control", cdnControl);
+            }
             else if (coding is not null || header.Key != "Content-Type")
                 yield return header;
         if (page.ETag is not null)
             yield return new("ETag", page.ETag);
         yield return new("X-Cache", state.ToHeaderValue());
-        if (showTags && page.Tags.Length > 0)
+        if (showTags && (isForCdn || page.Tags.Length > 0))
         {
-            yield return new(PageHeaderNames.CacheTag, string.Join(',', page.Tags.Append(CdnPurger.AllPagesTag)));
-            yield return new("Surrogate-Key", string.Join(' ', page.Tags.Append(CdnPurger.AllPagesTag)));
+            var tags = CdnTags.ForPage(page.Tags);
+            yield return new(PageHeaderNames.CacheTag, string.Join(',', tags));
+            yield return new("Surrogate-Key", string.Join(' ', tags));
         }
         if (coding is ContentCoding.Brotli or ContentCoding.Gzip)
             yield return new("Content-Encoding", coding == ContentCoding.Brotli ? "br" : "gzip");

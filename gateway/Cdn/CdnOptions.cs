@@ -32,18 +32,27 @@ public sealed class CdnOptions : IValidatableObject
 
     /// <summary>Maximum number of tags per purge request.</summary>
     [Range(1, 10_000)]
-    public int TagsPerPurge { get; set; } = 30;
+    public int TagsPerPurge { get; set; } = 100;
+
+    /// <summary>Maximum number of purge requests per minute. Cloudflare's Free plan allows 5.</summary>
+    [Range(1, 300)]
+    public int PurgesPerMinute { get; set; } = 300;
 
     /// <summary>The value of <c>Cache-Control</c> for cacheable pages; null to keep Rendering's own.</summary>
-    internal string? CacheControl =>
-        Life <= TimeSpan.Zero
-            ? null
-            : string.Create(
-                CultureInfo.InvariantCulture,
-                $"public, max-age=0, s-maxage={Life.TotalSeconds:0}, "
-                    + $"stale-while-revalidate={StaleWhileRevalidate.TotalSeconds:0}, "
-                    + $"stale-if-error={StaleIfError.TotalSeconds:0}"
-            );
+    internal string? CacheControl => Life <= TimeSpan.Zero ? null : "public, max-age=0, s-maxage=" + Lifetimes;
+
+    /// <summary>
+    /// The value of <c>CDN-Cache-Control</c> (RFC 9213) and <c>Surrogate-Control</c>. Cloudflare serves nothing stale
+    /// beside <c>s-maxage</c>.
+    /// </summary>
+    internal string CdnControl => "max-age=" + Lifetimes;
+
+    private string Lifetimes =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"{Life.TotalSeconds:0}, stale-while-revalidate={StaleWhileRevalidate.TotalSeconds:0}, "
+                + $"stale-if-error={StaleIfError.TotalSeconds:0}"
+        );
 
     /// <inheritdoc />
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)

@@ -1,15 +1,21 @@
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Messaging;
+using Broadsheet.Hosting.Metrics;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Gateway.Cdn;
 
 /// <summary>
-/// Sends changed tags to the CDN, in batches, and retries until it accepts them. Tags that change meanwhile join the
-/// queue once each, so the queue is never longer than the number of tags of the site.
+/// Takes batches of changed tags from Ingestion's queue and sends them to the CDN. Every gateway asks, and one gets
+/// them. A rejected batch is halved until it passes or one tag is left.
 /// </summary>
 internal sealed partial class CdnPurger(
     IHttpClientFactory clients,
     IOptions<CdnOptions> options,
+    IConfiguration configuration,
     TimeProvider time,
     ILogger<CdnPurger> logger
 ) : BackgroundService
@@ -17,128 +23,173 @@ internal sealed partial class CdnPurger(
     /// <summary>Name of the HTTP client for purge requests.</summary>
     public const string HttpClientName = "cdn";
 
-    /// <summary>Name of the CDN in receipts.</summary>
+    /// <summary>Name of the HTTP client for Ingestion's queue.</summary>
+    public const string QueueClientName = "purges";
+
+    /// <summary>Name of the CDN in reports and health checks.</summary>
     public const string ServiceName = "cdn";
 
-    /// <summary>The tag of all pages, which purges them at once.</summary>
-    public const string AllPagesTag = "site";
+    private const int MaxLoggedLength = 500;
+    private const int IdleSteps = 10;
 
-    private static readonly TimeSpan BatchDelay = TimeSpan.FromMilliseconds(50);
-    private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromSeconds(30);
+    // Also lies between taking a batch and sending it, so that the other gateways have evicted its pages.
+    private static readonly TimeSpan StepInterval = TimeSpan.FromMilliseconds(200);
 
     private readonly CdnOptions options = options.Value;
-    private readonly HashSet<string> queuedTags = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, WithdrawnVersion> withdrawnByTag = new(StringComparer.Ordinal);
-    private readonly SemaphoreSlim tagsQueued = new(0, 1);
+    private readonly string release = HashRelease(configuration);
+    private int limit = options.Value.TagsPerPurge;
+    private int failures;
+    private int quietSteps;
+    private int gaps;
+    private int reportedGaps;
+    private bool hasPolled;
+    private PurgeBatch? batch;
+    private PurgeOutcome? outcome;
 
-    /// <summary>
-    /// Raised when the CDN has accepted the purge of withdrawn articles. Handlers must return at once and not throw.
-    /// </summary>
-    public event Action<IReadOnlyList<WithdrawnVersion>>? WithdrawnPurged;
+    /// <summary>A sentence for the health check; null if purging works.</summary>
+    public string? Warning { get; private set; }
 
-    /// <summary>Queues changed tags, some of them of withdrawn articles. Returns at once.</summary>
-    public void QueueTags(IReadOnlyCollection<string> tags, params IReadOnlyCollection<WithdrawnVersion> withdrawn)
-    {
-        if (string.IsNullOrEmpty(options.PurgeAddress) || tags.Count == 0)
-            return;
-        lock (queuedTags)
-        {
-            queuedTags.UnionWith(tags);
-            foreach (var version in withdrawn)
-                withdrawnByTag[ArticleTag.FromId(version.ArticleId)] = version;
-            if (tagsQueued.CurrentCount == 0)
-                tagsQueued.Release();
-        }
-    }
+    /// <summary>Name under which this process asks for the lease.</summary>
+    internal string Process { get; init; } = ProcessReporter.ProcessName;
 
-    /// <summary>Queues a purge of all pages, because events may have been missed. Returns at once.</summary>
-    public void QueueAllPages() => QueueTags([AllPagesTag]);
+    /// <summary>Asks for tags more often for a while, because pages have changed.</summary>
+    public void Wake() => Volatile.Write(ref quietSteps, 0);
+
+    /// <summary>Has all pages purged, because this gateway may have given the CDN outdated ones.</summary>
+    public void QueueAllPages() => Interlocked.Increment(ref gaps);
 
     /// <inheritdoc />
     protected override async Task ExecuteAsync(CancellationToken stopping)
     {
-        var failures = 0;
-        while (true)
+        while (!string.IsNullOrEmpty(options.PurgeAddress))
         {
-            await tagsQueued.WaitAsync(stopping);
-            await Task.Delay(BatchDelay, time, stopping);
-            while (TakeBatch() is { Length: > 0 } tags)
-                try
-                {
-                    await SendPurgeAsync(tags, stopping);
-                    if (TakeWithdrawn(tags) is { Count: > 0 } withdrawn)
-                        WithdrawnPurged?.Invoke(withdrawn);
-                    if (failures > 0)
-                        Log.PurgeRestored(logger);
-                    failures = 0;
-                }
-                catch (Exception exception)
-                    when (exception is HttpRequestException or TaskCanceledException
-                        && !stopping.IsCancellationRequested
-                    )
-                {
-                    if (++failures == 1)
-                        Log.PurgeFailed(logger, exception.Message);
-                    lock (queuedTags)
-                        queuedTags.UnionWith(tags);
-                    await Task.Delay(
-                        TimeSpan.FromTicks(
-                            Math.Min(
-                                MaxRetryDelay.Ticks,
-                                TimeSpan.FromMilliseconds(250).Ticks << Math.Min(failures, 10)
-                            )
-                        ),
-                        time,
-                        stopping
-                    );
-                }
+            await Task.Delay(StepInterval, time, stopping);
+            var quiet = Interlocked.Increment(ref quietSteps);
+            if (quiet < IdleSteps || quiet % IdleSteps == 0)
+                await StepAsync(stopping);
         }
     }
 
-    // Removed before the request: a tag that changes meanwhile must be sent again.
-    private string[] TakeBatch()
+    /// <summary>Sends the batch that the last step took, reports the outcome, and takes the next.</summary>
+    internal async Task StepAsync(CancellationToken stopping)
     {
-        lock (queuedTags)
+        if (batch is { Purges.Count: > 0 })
+            outcome = Pace(await SendAsync(batch, stopping));
+        batch = null;
+        try
         {
-            string[] tags = [.. queuedTags.Take(options.TagsPerPurge)];
-            queuedTags.ExceptWith(tags);
-            return tags;
+            var knownGaps = Volatile.Read(ref gaps);
+            var poll = new PurgePoll(Process, release, limit, knownGaps != reportedGaps, outcome)
+            {
+                IsFirst = !hasPolled,
+            };
+            using var response = await clients
+                .CreateClient(QueueClientName)
+                .PostAsJsonAsync(PurgePoll.Path, poll, JsonDefaults.Options, stopping);
+            response.EnsureSuccessStatusCode();
+            batch = (await response.Content.ReadFromJsonAsync<PurgeBatch>(JsonDefaults.Options, stopping))!;
+            (hasPolled, outcome, reportedGaps, Warning) = (true, null, knownGaps, batch.Warning);
+            if (batch.Purges.Count > 0)
+                Wake();
         }
+        catch (Exception exception) when (!stopping.IsCancellationRequested)
+        {
+            if (Warning is null)
+                Log.QueueUnreachable(logger, exception.Message);
+            Warning = "The CDN may serve outdated or killed pages: Ingestion, which queues purges, does not respond.";
+        }
+        SiteMetrics.CdnFailing.Record(Warning is null ? 0 : 1);
     }
 
-    private List<WithdrawnVersion> TakeWithdrawn(string[] tags)
+    // Sets the size of the next batch and the pause before it.
+    private PurgeOutcome Pace(PurgeOutcome sent)
     {
-        var purged = new List<WithdrawnVersion>();
-        lock (queuedTags)
-            foreach (var tag in tags)
-                if (withdrawnByTag.Remove(tag, out var version))
-                    purged.Add(version);
-        return purged;
+        var count = sent.Batch.Purges.Count;
+        var isSplit = sent.IsRejected && count > 1;
+        if (isSplit)
+            limit = count / 2;
+        else if (sent.IsRejected)
+            limit = options.TagsPerPurge;
+        else if (sent.Failure is null)
+            limit = Math.Min(options.TagsPerPurge, limit + 1);
+        failures =
+            sent.Failure is null ? 0
+            : isSplit ? failures
+            : failures + 1;
+        var backOffSeconds = failures == 0 ? 0 : Math.Min(30, Math.Pow(2, failures - 2));
+        var leastSeconds = Math.Max(60.0 / options.PurgesPerMinute, backOffSeconds);
+        return sent with { Pause = TimeSpan.FromSeconds(Math.Clamp(sent.Pause.TotalSeconds, leastSeconds, 3_600)) };
     }
 
-    private async Task SendPurgeAsync(string[] tags, CancellationToken stopping)
+    private async Task<PurgeOutcome> SendAsync(PurgeBatch sent, CancellationToken stopping)
     {
+        var tags = sent.Purges.Select(purge => CdnTags.Encode(purge.Id)).ToList();
         using var request = new HttpRequestMessage(HttpMethod.Post, options.PurgeAddress)
         {
-            Content = JsonContent.Create(new { tags }),
+            Content = new StringContent(JsonSerializer.Serialize(new { tags }), Encoding.UTF8, "application/json"),
         };
         request.Headers.TryAddWithoutValidation("Surrogate-Key", string.Join(' ', tags));
         foreach (var (name, value) in options.PurgeHeaders)
             request.Headers.TryAddWithoutValidation(name, value);
-        using var response = await clients.CreateClient(HttpClientName).SendAsync(request, stopping);
-        response.EnsureSuccessStatusCode();
+        try
+        {
+            using var response = await clients.CreateClient(HttpClientName).SendAsync(request, stopping);
+            var body = await response.Content.ReadAsStringAsync(stopping);
+            if (response.IsSuccessStatusCode && !DeniesSuccess(body))
+                return new(sent, TimeSpan.Zero);
+            var (status, retry) = ((int)response.StatusCode, response.Headers.RetryAfter);
+            Log.PurgeFailed(logger, tags.Count, status, body[..Math.Min(body.Length, MaxLoggedLength)]);
+            return new(
+                sent,
+                retry?.Delta ?? retry?.Date - time.Now() ?? TimeSpan.Zero,
+                IsRejected: status is 400 or 413 or 422 or 431,
+                $"a purge failed with status {status}"
+            );
+        }
+        catch (Exception exception) when (!stopping.IsCancellationRequested)
+        {
+            Log.PurgeFailed(logger, tags.Count, null, exception.Message);
+            return new(sent, TimeSpan.Zero, Failure: "its purge endpoint does not respond");
+        }
+    }
+
+    // Cloudflare states the result in the body. Other endpoints may respond with anything.
+    private static bool DeniesSuccess(string body)
+    {
+        try
+        {
+            return JsonElement.Parse(body) is { ValueKind: JsonValueKind.Object } result
+                && result.TryGetProperty("success", out var success)
+                && success.ValueKind == JsonValueKind.False;
+        }
+        catch (JsonException)
+        {
+            return false;
+        }
+    }
+
+    private static string HashRelease(IConfiguration configuration)
+    {
+        var settings = configuration
+            .GetSection("Site")
+            .AsEnumerable()
+            .OrderBy(setting => setting.Key, StringComparer.Ordinal);
+        var build = typeof(CdnPurger).Module.ModuleVersionId;
+        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(build + string.Concat(settings))));
     }
 
     private static partial class Log
     {
         [LoggerMessage(
             Level = LogLevel.Warning,
-            Message = "Purging the CDN failed ({Reason}). Retrying until it succeeds; "
-                + "readers may get outdated pages from the CDN meanwhile"
+            Message = "The CDN did not purge {Count} tags (status {Status}): {Reason}"
         )]
-        public static partial void PurgeFailed(ILogger logger, string reason);
+        public static partial void PurgeFailed(ILogger logger, int count, int? status, string reason);
 
-        [LoggerMessage(Level = LogLevel.Information, Message = "Purging the CDN works again")]
-        public static partial void PurgeRestored(ILogger logger);
+        [LoggerMessage(
+            Level = LogLevel.Warning,
+            Message = "Could not read the queue of CDN purges ({Reason}); retrying"
+        )]
+        public static partial void QueueUnreachable(ILogger logger, string reason);
     }
 }

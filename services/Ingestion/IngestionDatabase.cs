@@ -29,6 +29,7 @@ internal sealed class IngestionDatabase(string path) : IDisposable
                 + SqliteSubscriptionStore.Schema
                 + SqliteSubscriberStore.Schema
                 + SqliteFailedMessageStore.Schema
+                + SqlitePurgeStore.Schema
                 + SqliteRemovalStore.Schema,
             upgrades: [SqliteApiKeyStore.Upgrade, SqliteApiKeyStore.ScopesUpgrade]
         );

@@ -1,4 +1,5 @@
 using Broadsheet.Access;
+using Broadsheet.Contracts;
 using Broadsheet.Fetching;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
@@ -56,6 +57,8 @@ public static class IngestionService
         builder.AddIntake();
         builder.AddSources();
         builder.AddSubscribers();
+        builder.Services.AddSingleton<PurgeQueue>();
+        builder.Services.AddSingleton<KillReportReader>();
         builder.Services.AddSingleton<FailedMessageService>();
         builder.Services.AddHostedService(services => services.GetRequiredService<FailedMessageService>());
         builder.Services.AddIngestionBackup();
@@ -86,6 +89,7 @@ public static class IngestionService
             builder.Services.AddSingleton<IRestoreLogStore>(_ => new MongoRestoreLogStore(database.Value));
             builder.Services.AddSingleton<IMirrorStore>(_ => new MongoMirrorStore(database.Value));
             builder.Services.AddSingleton<IFailedMessageStore>(_ => new MongoFailedMessageStore(database.Value));
+            builder.Services.AddSingleton<IPurgeStore>(_ => new MongoPurgeStore(database.Value));
             builder.Services.AddSingleton<IRemovalStore>(_ => new MongoRemovalStore(database.Value));
             return;
         }
@@ -104,6 +108,7 @@ public static class IngestionService
         Add<IRestoreLogStore>((sqlite, _) => new SqliteRestoreLogStore(sqlite));
         Add<IMirrorStore>((sqlite, _) => new SqliteMirrorStore(sqlite));
         Add<IFailedMessageStore>((sqlite, _) => new SqliteFailedMessageStore(sqlite));
+        Add<IPurgeStore>((sqlite, _) => new SqlitePurgeStore(sqlite));
         Add<IRemovalStore>((sqlite, _) => new SqliteRemovalStore(sqlite));
 
         void Add<T>(Func<SqliteDatabase, IServiceProvider, T> create)
@@ -119,6 +124,7 @@ public static class IngestionService
         bus.AddConsumer<RecordReceipts>();
         bus.AddConsumer<RecordFailedMessage>();
         bus.AddConsumer<RecordRemovals>();
+        bus.AddConsumer<QueuePurges>();
         bus.AddSubscriberConsumers();
     }
 
@@ -138,6 +144,11 @@ public static class IngestionService
         operators.MapBackup();
         operators.MapStatus();
         routes.MapMirrorsForServices();
+        routes
+            .MapPost(PurgePoll.Path, (PurgePoll poll, PurgeQueue queue, CancellationToken cancellation) =>
+                queue.PollAsync(poll, cancellation)
+            )
+            .ExcludeFromDescription();
         routes.MapWebSub();
         routes.MapHub();
         routes.MapOps();

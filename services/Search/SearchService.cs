@@ -17,6 +17,9 @@ public static class SearchService
     /// <summary>The first line of <c>--help</c>.</summary>
     public const string About = "Broadsheet search: keeps an index of all articles and answers queries.";
 
+    // Three runs of the export while the broker is away.
+    private static readonly TimeSpan MaxLag = TimeSpan.FromSeconds(30);
+
     /// <summary>Registers the services of Search.</summary>
     public static void Add(WebApplicationBuilder builder)
     {
@@ -28,7 +31,7 @@ public static class SearchService
         builder.Services.AddSingleton(services => new Lazy<ArticleIndex>(services.GetRequiredService<ArticleIndex>));
         builder.Services.AddSingleton<LivePostIndexer>();
         builder.Services.AddHostedService<IndexRefresher>();
-        builder.AddProcessReport(ServiceName);
+        builder.AddProcessReport(ServiceName, _ => MaxLag);
         builder.AddExportSync<IndexExportSync, ArticlePublished>("index");
     }
 
@@ -44,5 +47,17 @@ public static class SearchService
     }
 
     /// <summary>Maps the routes.</summary>
-    public static void Map(IEndpointRouteBuilder routes) => SearchApi.Map(routes);
+    public static void Map(IEndpointRouteBuilder routes) =>
+        SearchApi.Map(routes.MapGroup("").AddEndpointFilter(RejectIfCutOffAsync));
+
+    private static async ValueTask<object?> RejectIfCutOffAsync(
+        EndpointFilterInvocationContext context,
+        EndpointFilterDelegate next
+    ) =>
+        context.HttpContext.RequestServices.GetRequiredService<IndexExportSync>().IsCutOff(MaxLag)
+            ? TypedResults.Problem(
+                "Search cannot check for withdrawn articles at the moment. Try again later.",
+                statusCode: StatusCodes.Status503ServiceUnavailable
+            )
+            : await next(context);
 }

@@ -116,7 +116,7 @@ public abstract class TakedownTests(TestSite site)
             Assert.False(await HasMarkerAsync(output), $"{output} still has the article. {report}");
         Assert.Equal("Letter of 3 May", report["reason"]!.GetValue<string>());
         Assert.Equal(
-            ["gateway", "rendering", "search", "storage"],
+            ["gateway", "hub", "rendering", "search", "storage"],
             report["targets"]!.AsArray().Select(target => target!["service"]!.GetValue<string>()).Distinct().Order()
         );
     }

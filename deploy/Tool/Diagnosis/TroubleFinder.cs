@@ -119,6 +119,7 @@ internal static class TroubleFinder
                 name switch
                 {
                     "disk" => "Make room or enlarge the disk. When it is full, the site accepts no articles.",
+                    "cdn" => "Check Cdn__PurgeAddress and its token. The gateways' logs have the CDN's response.",
                     "queue" => $"Look at the log of {process.Name}. If it has no errors, start another process of it.",
                     _ => $"Look at the log of {process.Name}.",
                 }

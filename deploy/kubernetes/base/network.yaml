@@ -44,6 +44,14 @@ spec:
         - podSelector: { matchLabels: { app.kubernetes.io/name: rabbitmq } }
       ports:
         - { port: 5672, protocol: TCP }
+    # The purge API of a CDN: the internet, but no private networks.
+    - to:
+        - ipBlock:
+            cidr: 0.0.0.0/0
+            except: [10.0.0.0/8, 100.64.0.0/10, 169.254.0.0/16, 172.16.0.0/12, 192.168.0.0/16]
+        - ipBlock: { cidr: "::/0", except: ["fc00::/7", "fe80::/10"] }
+      ports:
+        - { port: 443, protocol: TCP }
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -54,7 +62,7 @@ spec:
   policyTypes: [Ingress, Egress]
   ingress:
     - from:
-        - podSelector: { matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [gateway] }] }
+        - podSelector: { matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [gateway, ingestion] }] }
       ports:
         - { port: http, protocol: TCP }
   egress:
@@ -80,7 +88,7 @@ spec:
   policyTypes: [Ingress, Egress]
   ingress:
     - from:
-        - podSelector: { matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [gateway, rendering] }] }
+        - podSelector: { matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [gateway, rendering, ingestion] }] }
       ports:
         - { port: http, protocol: TCP }
   egress:
@@ -107,7 +115,7 @@ spec:
         - { port: http, protocol: TCP }
   egress:
     - to:
-        - podSelector: { matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [storage] }] }
+        - podSelector: { matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [storage, rendering, search] }] }
       ports:
         - { port: http, protocol: TCP }
     - to:

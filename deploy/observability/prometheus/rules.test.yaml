@@ -313,3 +313,22 @@ tests:
     alert_rule_test:
       - alertname: DiskFull
         eval_time: 3m
+  - name: "CdnPurgeFailing fires: purges fail for six minutes"
+    interval: 1m
+    input_series:
+      - { series: 'broadsheet_cdn_failing{instance="a"}', values: '1x6' }
+    alert_rule_test:
+      - alertname: CdnPurgeFailing
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: { severity: page }
+            exp_annotations:
+              runbook: docs/runbooks/machines.md#cdnpurgefailing
+              summary: 'The CDN is not purged: it may serve outdated or killed pages'
+  - name: "CdnPurgeFailing stays quiet: a purge succeeds in between"
+    interval: 1m
+    input_series:
+      - { series: 'broadsheet_cdn_failing{instance="a"}', values: '1 1 1 0 1 1 1' }
+    alert_rule_test:
+      - alertname: CdnPurgeFailing
+        eval_time: 6m

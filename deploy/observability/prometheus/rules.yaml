@@ -180,6 +180,13 @@ groups:
         annotations:
           summary: "The database answers no process"
           runbook: docs/runbooks/machines.md#databaseunreachable
+      - alert: CdnPurgeFailing
+        expr: max(broadsheet_cdn_failing) == 1
+        for: 5m
+        labels: { severity: page }
+        annotations:
+          summary: "The CDN is not purged: it may serve outdated or killed pages"
+          runbook: docs/runbooks/machines.md#cdnpurgefailing
       - alert: DiskNearlyFull
         expr: min by (instance, folder) (broadsheet_disk_free_bytes / broadsheet_disk_size_bytes) < 0.1
         for: 1m

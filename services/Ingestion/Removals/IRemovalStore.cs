@@ -11,7 +11,10 @@ internal interface IRemovalStore
     /// <summary>Records that a process is running. A report of a process that stops removes it.</summary>
     Task RecordAsync(ProcessReported reported, CancellationToken cancellation);
 
-    /// <summary>Records that a process no longer serves an article.</summary>
+    /// <summary>
+    /// Records that a process no longer serves an article. Its first receipt for a version counts, but the CDN's last:
+    /// a CDN can fetch the article again.
+    /// </summary>
     Task RecordAsync(ArticleRemoved removed, CancellationToken cancellation);
 
     /// <summary>Processes that have reported since a time.</summary>

@@ -30,10 +30,11 @@ internal sealed class MongoRemovalStore(IMongoDatabase database) : IRemovalStore
     public async Task RecordAsync(ArticleRemoved removed, CancellationToken cancellation)
     {
         var id = $"{removed.ArticleId}/{removed.Service}/{removed.Process}";
+        var replaced = removed.Service == PurgeQueue.ServiceName ? removed.Version : removed.Version - 1;
         try
         {
             await removals.ReplaceOneAsync(
-                removal => removal.Id == id && removal.Receipt.Version < removed.Version,
+                removal => removal.Id == id && removal.Receipt.Version <= replaced,
                 new RemovalDocument(id, removed),
                 new ReplaceOptions { IsUpsert = true },
                 cancellation

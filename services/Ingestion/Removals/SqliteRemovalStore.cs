@@ -48,7 +48,7 @@ internal sealed class SqliteRemovalStore(SqliteDatabase sqlite) : IRemovalStore
                     INSERT INTO removals (article, service, process, version, json)
                     VALUES ($article, $service, $process, $version, $json)
                     ON CONFLICT DO UPDATE SET version = excluded.version, json = excluded.json
-                        WHERE excluded.version > version
+                        WHERE excluded.version > version OR (excluded.version = version AND service = 'cdn')
                     """,
                     ("$article", removed.ArticleId),
                     ("$service", removed.Service),

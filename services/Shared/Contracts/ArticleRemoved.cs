@@ -12,7 +12,7 @@ public sealed record ArticleRemoved
     /// <summary>The version that withdrew it.</summary>
     public required int Version { get; init; }
 
-    /// <summary><c>search</c>, <c>gateway</c>, or <c>cdn</c> for the CDN that a gateway purges.</summary>
+    /// <summary><c>search</c>, <c>gateway</c>, <c>hub</c>, or <c>cdn</c> for the CDN that a gateway purges.</summary>
     public required string Service { get; init; }
 
     /// <summary>Name of the process, see <see cref="ProcessReported"/>.</summary>

@@ -17,6 +17,12 @@ public sealed record ProcessReported
     /// <summary>Time of this report.</summary>
     public required DateTimeOffset ReportedAt { get; init; }
 
+    /// <summary>
+    /// Longest time for which it serves a withdrawn article once it has long been without the broker. Null from an
+    /// earlier release.
+    /// </summary>
+    public TimeSpan? MaxLag { get; init; }
+
     /// <summary>Whether this is the last report, because the process stops.</summary>
     public bool IsStopping { get; init; }
 }

@@ -45,7 +45,7 @@ public static partial class Health
     /// Adds a condition that will become a problem. <paramref name="getWarning"/> returns a sentence, or null if all is
     /// well.
     /// </summary>
-    internal static void AddWarning(
+    public static void AddWarning(
         this IHostApplicationBuilder builder,
         string name,
         Func<IServiceProvider, string?> getWarning

@@ -29,6 +29,11 @@ public sealed partial class DeliveryWorker(
 
     private readonly ConcurrentDictionary<string, int> changedTags = [];
     private readonly WebhookOrder order = new(store, time);
+
+    // Confirmations wait for a round of deliveries, then for the outside hub. The kill report asks again for lost ones.
+    private readonly ConcurrentQueue<Func<CancellationToken, Task>> awaitingDelivery = new();
+    private readonly ConcurrentQueue<Func<CancellationToken, Task>> awaitingPing = new();
+    private volatile bool isFeedUnreadable;
     private DateTimeOffset nextCleaning;
     private bool hasStarted;
 
@@ -39,6 +44,22 @@ public sealed partial class DeliveryWorker(
         foreach (var tag in changed.Tags)
             if (!ArticleTag.TryGetId(tag, out _))
                 changedTags.AddOrUpdate(tag, Math.Max(1, articles), (_, count) => count + articles);
+    }
+
+    /// <summary>
+    /// Calls <paramref name="confirm"/> once marked feeds are posted to their subscribers. Failing and slow ones are
+    /// not awaited, because anyone can subscribe; their deliveries are stored by then.
+    /// </summary>
+    public async Task ConfirmAfterDeliveryAsync(
+        IReadOnlyCollection<string> tags,
+        Func<CancellationToken, Task> confirm,
+        CancellationToken cancellation
+    )
+    {
+        if (outsideHub.IsConfigured || (await store.ListByTagAsync(tags, cancellation)).Count > 0)
+            awaitingDelivery.Enqueue(confirm);
+        else
+            await confirm(cancellation);
     }
 
     /// <inheritdoc />
@@ -87,6 +108,8 @@ public sealed partial class DeliveryWorker(
     /// <summary>Queues the changes of feeds, and delivers all that is due to subscribers that answer fast.</summary>
     internal async Task DeliverChangesAsync(CancellationToken cancellation)
     {
+        var confirmations = TakeAll(awaitingDelivery);
+        isFeedUnreadable = false;
         var changes = changedTags
             .Keys.Select(tag => (Tag: tag, IsChanged: changedTags.TryRemove(tag, out var count), Count: count))
             .Where(change => change.IsChanged)
@@ -101,6 +124,11 @@ public sealed partial class DeliveryWorker(
             outsideHub.MarkChanged(changes.Keys);
         }
         await DeliverDueAsync(isSlow: false, cancellation);
+        foreach (var confirm in isFeedUnreadable ? [] : confirmations)
+            if (outsideHub.IsConfigured)
+                awaitingPing.Enqueue(confirm);
+            else
+                await confirm(cancellation);
         if (time.Now() >= nextCleaning)
             await CleanAsync(cancellation);
     }
@@ -108,8 +136,18 @@ public sealed partial class DeliveryWorker(
     /// <summary>Delivers all that is due to subscribers that failed or were slow last time.</summary>
     internal async Task DeliverSlowAsync(CancellationToken cancellation)
     {
-        await outsideHub.PingIfDueAsync(cancellation);
+        var confirmations = TakeAll(awaitingPing);
+        if (await outsideHub.PingIfDueAsync(cancellation))
+            await Task.WhenAll(confirmations.Select(confirm => confirm(cancellation)));
         await DeliverDueAsync(isSlow: true, cancellation);
+    }
+
+    private static List<T> TakeAll<T>(ConcurrentQueue<T> queue)
+    {
+        var taken = new List<T>();
+        while (queue.TryDequeue(out var item))
+            taken.Add(item);
+        return taken;
     }
 
     private async Task DeliverDueAsync(bool isSlow, CancellationToken cancellation)
@@ -191,6 +229,7 @@ public sealed partial class DeliveryWorker(
             catch (HttpRequestException exception)
             {
                 // Rendering does not answer, which is not the subscriber's fault.
+                isFeedUnreadable = true;
                 Log.Failed(logger, exception.Message);
                 await store.ChangeDeliveryAsync(
                     delivery.Id,

@@ -28,6 +28,8 @@ public sealed partial class OutsideHub(
     private DateTimeOffset nextPing;
     private TimeSpan pause = TimeSpan.FromSeconds(5);
 
+    public bool IsConfigured => address is not null;
+
     /// <summary>Notes changed lists by their cache tags.</summary>
     public void MarkChanged(IEnumerable<string> tags)
     {
@@ -37,27 +39,35 @@ public sealed partial class OutsideHub(
     }
 
     /// <summary>Tells the hub of changes. A failed ping is repeated after a pause that doubles each time.</summary>
-    public async Task PingIfDueAsync(CancellationToken cancellation)
+    /// <returns>Whether the hub knows all changes that were noted before the call.</returns>
+    public async Task<bool> PingIfDueAsync(CancellationToken cancellation)
     {
         if (address is null || time.Now() < nextPing)
-            return;
+            return false;
         List<string> lists;
+        bool isAll;
         lock (changedLists)
+        {
             lists = [.. changedLists.Take(MaxTopics / FeedFiles.Length)];
+            // Before the ping: a list that changes meanwhile needs another one.
+            changedLists.ExceptWith(lists);
+            isAll = changedLists.Count == 0;
+        }
         if (lists.Count == 0)
-            return;
+            return true;
         var topics = lists.SelectMany(list => FeedFiles.Select(file => site.Value.AddressOf($"{list}/{file}")));
         var attempt = await sender.PingAsync(address, topics, cancellation);
         if (attempt.IsAccepted)
         {
-            lock (changedLists)
-                changedLists.ExceptWith(lists);
             pause = TimeSpan.FromSeconds(5);
-            return;
+            return isAll;
         }
+        lock (changedLists)
+            changedLists.UnionWith(lists);
         Log.Failed(logger, address.Host, attempt.Error);
         nextPing = time.Now() + pause;
         pause = pause * 2 < LongestPause ? pause * 2 : LongestPause;
+        return false;
     }
 
     /// <summary>

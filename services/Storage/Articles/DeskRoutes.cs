@@ -19,6 +19,7 @@ internal static class DeskRoutes
         article.MapGet("/state", GetStateAsync);
         article.MapPost("/edits", EditAsync);
         article.MapPost("/orders", OrderAsync);
+        article.MapPost("/withdrawal", WithdrawalRepeat.AnnounceAsync);
         article.MapGet("/plans", ListPlansAsync);
         article.MapPut(
             "/plans/{plan}",

@@ -4,6 +4,7 @@ using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.Unit.Gateway.Cdn;
 using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Distributed;
@@ -12,8 +13,8 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 [Trait("duration", "long")]
 public sealed class RemovalReceiptTests(ITestOutputHelper output)
 {
-    // Storage and the read model, which their processes share, three gateways and two Search processes.
-    private const int Targets = 1 + 1 + 3 + 2;
+    // Storage, the read model and the hub, which their processes share, three gateways and two Search processes.
+    private const int Targets = 3 + 3 + 2;
 
     // Ten new processes compile their code during the first rounds.
     private static readonly int WarmUpRounds = MeasuredTimes.Rounds / 4;
@@ -64,6 +65,26 @@ public sealed class RemovalReceiptTests(ITestOutputHelper output)
         await TestSite.WaitUntilAsync("its receipt after it woke up", async () =>
             (await GetReportAsync(client, last))?["isComplete"]!.GetValue<bool>() == true
         );
+    }
+
+    [Fact]
+    public async Task A_kill_completes_with_a_CDN_that_only_the_new_gateways_know()
+    {
+        await using var cdn = new MockCdn(isFastly: true, TimeProvider.System) { Token = "" };
+        await cdn.StartAsync();
+        await using var site = new DistributedSite { IsBalanced = true };
+        await site.InitializeAsync();
+        var (id, old) = (await PostAsync(site, 0), site["gateway"]);
+        for (var count = 0; count < 2; count++)
+            await site.AddInstance("gateway", "Cdn__PurgeAddress", cdn.Address).StartAsync();
+        await old.StopAsync();
+        using var client = CreateClient(site, site.Key);
+        await KillAsync(client, id);
+        await TestSite.WaitUntilAsync("a complete report", async () =>
+            (await GetReportAsync(client, id))?["isComplete"]!.GetValue<bool>() == true
+        );
+        Assert.Contains("article:" + id, cdn.PurgedTags);
+        Assert.Single(cdn.PurgedTags, "site");
     }
 
     [Fact]

@@ -272,6 +272,7 @@ public sealed class EventFormatTests
                 Process = "gateway-1/1",
                 StartedAt = Noon.AddHours(-1),
                 ReportedAt = Noon,
+                MaxLag = TimeSpan.FromSeconds(5),
                 IsStopping = true,
             },
             new MirrorsChanged

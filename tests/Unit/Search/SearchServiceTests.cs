@@ -11,6 +11,7 @@ using MassTransit;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Search;
@@ -167,12 +168,38 @@ public sealed class SearchServiceTests : IAsyncLifetime
         );
     }
 
+    [Fact(Timeout = 120_000)]
+    public async Task Search_without_the_broker_stops_responding_while_it_cannot_read_the_export()
+    {
+        var time = new FakeTimeProvider(Noon);
+        await StartAsync(time);
+        await storage.WaitForSyncAsync(1, app!);
+        storage.IsDown = true;
+        time.Advance(CutOffTimer.Limit);
+        Assert.Equal(HttpStatusCode.OK, await GetStatusAsync());
+        time.Advance(TimeSpan.FromSeconds(1));
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, await GetStatusAsync());
+        storage.IsDown = false;
+        await TestWait.UntilAsync(async () =>
+        {
+            time.Advance(TimeSpan.FromSeconds(1));
+            return await GetStatusAsync() == HttpStatusCode.OK;
+        });
+
+        async Task<HttpStatusCode> GetStatusAsync()
+        {
+            using var response = await app!.GetTestClient().GetAsync("/api/search?q=x");
+            return response.StatusCode;
+        }
+    }
+
     private Task<string> SearchAsync(string query) => app!.GetTestClient().GetStringAsync("/api/search?" + query);
 
-    private async Task<(IBus Bus, BusLog Log)> StartAsync()
+    private async Task<(IBus Bus, BusLog Log)> StartAsync(TimeProvider? time = null)
     {
         var builder = WebApplication.CreateBuilder(["--Data=" + root]).AddDefaults("search").AddSite();
         builder.WebHost.UseTestServer();
+        builder.Services.AddSingleton(time ?? TimeProvider.System);
         SearchService.Add(builder);
         builder.Services.AddSingleton<BusConnectionMonitor>();
         builder.Services.AddMassTransitTestHarness(SearchService.Consumers);

@@ -108,6 +108,19 @@ public sealed class DeliveryTests : HttpMessageHandler, IHttpClientFactory
         await slow;
     }
 
+    [Fact]
+    public async Task The_hub_confirms_a_change_after_its_delivery_although_one_subscriber_is_away()
+    {
+        await SubscribeAsync("reader", Topic);
+        await SubscribeAsync("other", Topic);
+        away.Add("other");
+        Publish(1);
+        int? delivered = null;
+        await worker.ConfirmAfterDeliveryAsync(["feed"], _ => Task.FromResult(delivered = accepted.Count), None);
+        await worker.DeliverChangesAsync(None);
+        Assert.Equal(1, delivered);
+    }
+
     HttpClient IHttpClientFactory.CreateClient(string name) =>
         new(this, disposeHandler: false) { BaseAddress = name == nameof(Fetcher) ? null : new Uri("http://rendering") };
 

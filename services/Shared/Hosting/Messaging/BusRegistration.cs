@@ -74,6 +74,12 @@ public static class BusRegistration
             else
                 UseMemory(bus);
         });
+        builder.Services.AddSingleton(provider =>
+            ActivatorUtilities.CreateInstance<ProcessReporter>(provider, broker is null)
+        );
+        // After the bus, so that it stops first and its last report still leaves.
+        if (broker is not null)
+            builder.Services.AddHostedService(provider => provider.GetRequiredService<ProcessReporter>());
     }
 
     /// <summary>

@@ -29,6 +29,8 @@ public abstract partial class ExportSync<T>(
     private static readonly TimeSpan Overlap = TimeSpan.FromMinutes(2);
 
     private readonly SemaphoreSlim wake = new(0, 1);
+    private readonly CutOffTimer cutOff = new(time);
+    private long syncedAt = time.GetTimestamp();
     private bool hasCheckpoint;
 
     // Requested rebuilds in total, and those that a complete run has answered.
@@ -37,6 +39,10 @@ public abstract partial class ExportSync<T>(
 
     /// <summary>The reason why the service's data is not complete yet, or null. For its readiness check.</summary>
     public string? NotReadyReason { get; private set; } = "waiting for Storage's export";
+
+    /// <summary>Whether the broker has long been away, and the last complete run began more than a time ago.</summary>
+    public bool IsCutOff(TimeSpan maxLag) =>
+        cutOff.IsExpired && time.GetElapsedTime(Volatile.Read(ref syncedAt)) > maxLag;
 
     /// <summary>Starts a run now instead of at the next interval, because the service has lost its data.</summary>
     /// <param name="missing">The reason to report until the run is complete.</param>
@@ -74,6 +80,11 @@ public abstract partial class ExportSync<T>(
     protected override async Task ExecuteAsync(CancellationToken stopping)
     {
         bus.Restored += Wake;
+        bus.Restored += cutOff.OnBusRestored;
+        bus.Lost += Wake;
+        bus.Lost += cutOff.OnBusLost;
+        if (bus.IsConnected)
+            cutOff.OnBusRestored();
         try
         {
             var pause = TimeSpan.FromMilliseconds(250);
@@ -81,7 +92,9 @@ public abstract partial class ExportSync<T>(
             {
                 try
                 {
+                    var startedAt = time.GetTimestamp();
                     await SyncOnceAsync(stopping);
+                    Volatile.Write(ref syncedAt, startedAt);
                     NotReadyReason = null;
                     pause = TimeSpan.FromMilliseconds(250);
                     await WaitForWakeAsync(bus.IsConnected ? Interval : IntervalWhileCutOff, stopping);
@@ -102,6 +115,7 @@ public abstract partial class ExportSync<T>(
         finally
         {
             bus.Restored -= Wake;
+            bus.Lost -= Wake;
         }
     }
 

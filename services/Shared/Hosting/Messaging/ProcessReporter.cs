@@ -11,8 +11,12 @@ namespace Broadsheet.Hosting.Messaging;
 /// Publishes <see cref="ProcessReported"/> for the services of this process that have data of their own, so that a
 /// process that is down can be named when an article is killed.
 /// </summary>
-public sealed class ProcessReporter(IBus bus, IEnumerable<ReportedService> services, TimeProvider time)
-    : BackgroundService
+public sealed class ProcessReporter(
+    IBus bus,
+    IEnumerable<ReportedService> services,
+    TimeProvider time,
+    bool isOnlyProcess
+) : BackgroundService
 {
     /// <summary>Time between two reports.</summary>
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
@@ -27,6 +31,22 @@ public sealed class ProcessReporter(IBus bus, IEnumerable<ReportedService> servi
     /// so that a process that crashed and came back is not reported as down.
     /// </summary>
     public static string ProcessName { get; } = $"{Environment.MachineName}/{GetNumber():x8}";
+
+    /// <summary>Whether the site has no broker, and so no other process.</summary>
+    public bool IsOnlyProcess => isOnlyProcess;
+
+    /// <summary>The current reports of this process.</summary>
+    public IReadOnlyList<ProcessReported> CreateReports() =>
+        [
+            .. services.Select(service => new ProcessReported
+            {
+                Service = service.Name,
+                Process = ProcessName,
+                StartedAt = startedAt,
+                ReportedAt = time.Now(),
+                MaxLag = service.MaxLag,
+            }),
+        ];
 
     /// <inheritdoc />
     protected override async Task ExecuteAsync(CancellationToken stopping)
@@ -44,8 +64,8 @@ public sealed class ProcessReporter(IBus bus, IEnumerable<ReportedService> servi
     /// <inheritdoc />
     public override async Task StopAsync(CancellationToken cancellationToken)
     {
-        await ReportAsync(isStopping: true);
         await base.StopAsync(cancellationToken);
+        await ReportAsync(isStopping: true);
     }
 
     // Processes on one machine differ in their program, folder or port.
@@ -70,18 +90,8 @@ public sealed class ProcessReporter(IBus bus, IEnumerable<ReportedService> servi
         using var timeout = new CancellationTokenSource(PublishTimeout);
         try
         {
-            foreach (var service in services)
-                await bus.PublishCancellableAsync(
-                    new ProcessReported
-                    {
-                        Service = service.Name,
-                        Process = ProcessName,
-                        StartedAt = startedAt,
-                        ReportedAt = time.Now(),
-                        IsStopping = isStopping,
-                    },
-                    timeout.Token
-                );
+            foreach (var report in CreateReports())
+                await bus.PublishCancellableAsync(report with { IsStopping = isStopping }, timeout.Token);
             return true;
         }
         catch (Exception exception)

@@ -1,5 +1,4 @@
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
 
 namespace Broadsheet.Hosting.Messaging;
@@ -8,9 +7,9 @@ namespace Broadsheet.Hosting.Messaging;
 public static class ProcessReporterRegistration
 {
     /// <summary>Reports that this process runs a service.</summary>
-    public static void AddProcessReport(this IHostApplicationBuilder builder, string service)
-    {
-        builder.Services.AddSingleton(new ReportedService(service));
-        builder.Services.TryAddEnumerable(ServiceDescriptor.Singleton<IHostedService, ProcessReporter>());
-    }
+    public static void AddProcessReport(
+        this IHostApplicationBuilder builder,
+        string service,
+        Func<IServiceProvider, TimeSpan> getMaxLag
+    ) => builder.Services.AddSingleton(services => new ReportedService(service, getMaxLag(services)));
 }

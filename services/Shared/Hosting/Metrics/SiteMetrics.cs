@@ -101,6 +101,10 @@ public static class SiteMetrics
     public static Gauge<long> FailedMessages { get; } =
         Meter.CreateGauge<long>("broadsheet.messages.failed", "{message}", "Messages that wait for an operator.");
 
+    /// <summary>Whether purges of the CDN fail or are late: 1 or 0.</summary>
+    public static Gauge<int> CdnFailing { get; } =
+        Meter.CreateGauge<int>("broadsheet.cdn.failing", "{cdn}", "Whether purges of the CDN fail or are late.");
+
     /// <summary>Whether all queues of this process are connected: 1 or 0.</summary>
     public static Gauge<int> BusConnected { get; } =
         Meter.CreateGauge<int>(

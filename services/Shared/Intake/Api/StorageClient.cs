@@ -49,6 +49,10 @@ public sealed class StorageClient(IHttpClientFactory clients, PendingWrites pend
         }
     }
 
+    /// <summary>Has the withdrawal of an article announced again.</summary>
+    public Task<Result<WithdrawnVersion>> RepeatWithdrawalAsync(string id, CancellationToken cancellation) =>
+        PostAsync<object?, WithdrawnVersion>($"/articles/{Uri.EscapeDataString(id)}/withdrawal", null, cancellation);
+
     /// <summary>Makes an edit. Status 412: the article has a newer version.</summary>
     public Task<Result<ArticleState>> EditAsync(string id, ArticleEdit edit, CancellationToken cancellation) =>
         PostAsync<ArticleEdit, ArticleState>($"/articles/{Uri.EscapeDataString(id)}/edits", edit, cancellation);

@@ -1,17 +1,13 @@
-using System.Collections.Concurrent;
-using System.Net;
-using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
 using Broadsheet.Gateway;
 using Broadsheet.Gateway.Cache;
 using Broadsheet.Gateway.Cdn;
-using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Gateway.Cache;
 
-/// <summary>Rendering of changed pages in advance, and purges of a CDN.</summary>
+/// <summary>Rendering of changed pages in advance, and the headers for a CDN.</summary>
 public sealed class PageWarmingAndPurgeTests : PageCacheTestBase
 {
     private static readonly PagesChanged ArticlePublication = new()
@@ -112,37 +108,6 @@ public sealed class PageWarmingAndPurgeTests : PageCacheTestBase
     }
 
     [Fact]
-    public async Task Failed_CDN_purges_are_retried_until_every_tag_is_purged()
-    {
-        var cdn = new FakeCdn { RemainingFailures = 2 };
-        var options = new CdnOptions
-        {
-            PurgeAddress = "http://cdn.example/purge",
-            TagsPerPurge = 2,
-            PurgeHeaders = { ["X-Key"] = "secret" },
-        };
-        using var purge = new CdnPurger(cdn, Options.Create(options), Time, NullLogger<CdnPurger>.Instance);
-        await purge.StartAsync(CancellationToken.None);
-        purge.QueueTags(["home", "feed"]);
-        purge.QueueTags(["home", "article:a"]);
-        await WaitForPurgesAsync(3);
-        purge.QueueTags(["home"]);
-        await WaitForPurgesAsync(4);
-        purge.QueueAllPages();
-        await WaitForPurgesAsync(5);
-        await purge.StopAsync(CancellationToken.None);
-        Assert.Equal(["article:a", "feed", "home", "home", "site"], cdn.PurgedTags.Order());
-        Assert.All(cdn.Requests, asked => Assert.Equal(("secret", asked.Tags), (asked.Key, asked.SurrogateKey)));
-
-        Task WaitForPurgesAsync(int count) =>
-            TestWait.UntilAsync(() =>
-            {
-                Time.Advance(TimeSpan.FromMilliseconds(100));
-                return cdn.PurgedTags.Count >= count;
-            });
-    }
-
-    [Fact]
     public async Task CDN_caching_and_tag_headers_are_sent_only_if_configured()
     {
         SetRenderedPage("one", "home,article:a");
@@ -177,39 +142,4 @@ public sealed class PageWarmingAndPurgeTests : PageCacheTestBase
                 .Validate(new(new object()))
                 .Any()
         );
-
-    private sealed class FakeCdn : HttpMessageHandler, IHttpClientFactory
-    {
-        public int RemainingFailures { get; set; }
-
-        public ConcurrentQueue<string> PurgedTags { get; } = [];
-
-        public ConcurrentQueue<(string Key, string Tags, string SurrogateKey)> Requests { get; } = [];
-
-        public HttpClient CreateClient(string name) => new(this, disposeHandler: false);
-
-        protected override async Task<HttpResponseMessage> SendAsync(
-            HttpRequestMessage request,
-            CancellationToken cancellationToken
-        )
-        {
-            var tags = JsonNode.Parse(await request.Content!.ReadAsStringAsync(cancellationToken))!["tags"]!
-                .AsArray()
-                .Select(tag => tag!.GetValue<string>())
-                .ToList();
-            Requests.Enqueue(
-                (
-                    request.Headers.GetValues("X-Key").Single(),
-                    string.Join(' ', tags),
-                    request.Headers.GetValues("Surrogate-Key").Single()
-                )
-            );
-            Assert.InRange(tags.Count, 1, 2);
-            if (RemainingFailures-- > 0)
-                return new HttpResponseMessage(HttpStatusCode.BadGateway);
-            foreach (var tag in tags)
-                PurgedTags.Enqueue(tag);
-            return new HttpResponseMessage(HttpStatusCode.OK);
-        }
-    }
 }
