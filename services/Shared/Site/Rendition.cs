@@ -4,7 +4,7 @@ namespace Broadsheet.Site;
 
 /// <summary>
 /// One size, shape and format of a picture: <c>/media/{id}/640.avif</c>, <c>/media/{id}/640-16x9.webp</c>. A picture
-/// has 72 at most, and only those that pages link are created. So requests cannot fill the disk.
+/// has 72 at most, so requests cannot fill the disk.
 /// </summary>
 /// <param name="Ratio">Its shape.</param>
 /// <param name="Width">Its width in pixels, as in its name. The actual width is smaller if the picture is.</param>
@@ -75,7 +75,7 @@ public sealed record Rendition(AspectRatio Ratio, int Width, string Format)
 
     /// <summary>
     /// Renditions that pages, feeds and search engines are given, the most requested first: the original shape and 16:9
-    /// in every format and width, and the largest JPEG in the other shapes. No others are created.
+    /// in every format and width, and the largest JPEG in the other shapes. Others are made on request.
     /// </summary>
     public static IReadOnlyList<Rendition> GetLinkedRenditions(int width, int height) =>
         [

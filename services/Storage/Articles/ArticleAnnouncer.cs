@@ -2,6 +2,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting.Concurrency;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Metrics;
+using Broadsheet.Storage.Media;
 using MassTransit;
 
 namespace Broadsheet.Storage.Articles;
@@ -26,6 +27,7 @@ internal sealed class ArticleAnnouncer(IArticleStore store, IBus bus)
     {
         if (stored.Announced || stored is { WasPublic: false, Article.Status: ArticleStatus.Published })
             return;
+        await PicturePurge.PurgeAsync(store.MediumUses, bus, stored, cancellation);
         // Nobody has the article, so nobody may learn of it by its withdrawal.
         if (!stored.WasPublic)
         {

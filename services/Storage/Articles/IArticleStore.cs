@@ -1,4 +1,5 @@
 using Broadsheet.Storage.Copies;
+using Broadsheet.Storage.Media;
 
 namespace Broadsheet.Storage.Articles;
 
@@ -9,6 +10,9 @@ internal interface IArticleStore
 {
     /// <summary>The index by which copies and similar articles are found.</summary>
     ICopyIndex CopyIndex { get; }
+
+    /// <summary>The index of the media that articles and their posts use.</summary>
+    IMediumUses MediumUses { get; }
 
     /// <summary>
     /// The current version of the article that has this id, or that includes the copy received under this id. Null if

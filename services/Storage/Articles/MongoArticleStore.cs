@@ -2,6 +2,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting.Concurrency;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.Storage.Copies;
+using Broadsheet.Storage.Media;
 using Broadsheet.Stores;
 using MongoDB.Bson;
 using MongoDB.Driver;
@@ -80,6 +81,7 @@ internal sealed class MongoArticleStore : IArticleStore
             new("{ due: 1 }", new CreateIndexOptions<StoredArticle> { Name = "due", Sparse = true })
         );
         CopyIndex = new MongoCopyIndex(database, articles);
+        MediumUses = new MongoMediumUses(database);
         // Writes to this collection need not wait for the journal. The write to articles that follows does, and the
         // journal keeps the order.
         versions = database
@@ -95,6 +97,8 @@ internal sealed class MongoArticleStore : IArticleStore
     }
 
     public ICopyIndex CopyIndex { get; }
+
+    public IMediumUses MediumUses { get; }
 
     private sealed record EarlierVersion(string Id, StoredArticle Stored);
 

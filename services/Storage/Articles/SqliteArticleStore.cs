@@ -3,6 +3,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.Storage.Copies;
 using Broadsheet.Storage.LivePosts;
+using Broadsheet.Storage.Media;
 using Broadsheet.Stores;
 using Microsoft.Data.Sqlite;
 
@@ -24,9 +25,12 @@ internal sealed class SqliteArticleStore : IArticleStore, IDisposable
         );
         copyIndex = new SqliteCopyIndex(database);
         Posts = new SqliteLivePostStore(database);
+        MediumUses = new SqliteMediumUses(database, logger);
     }
 
     public ICopyIndex CopyIndex => copyIndex;
+
+    public IMediumUses MediumUses { get; }
 
     /// <summary>The posts of live blogs, in the same file.</summary>
     public SqliteLivePostStore Posts { get; }

@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Storage.Articles;
+using Broadsheet.Storage.Media;
 using MassTransit;
 
 namespace Broadsheet.Storage.LivePosts;
@@ -42,6 +43,8 @@ internal sealed class LivePostEditor(IArticleStore articles, ILivePostStore post
                 return next.Post;
             if (!await posts.SaveAsync(next, current?.Post.Revision ?? 0, cancellation))
                 continue;
+            if (current is not null)
+                await PurgePicturesAsync(current.Post.Pictures.Except(next.Post.Pictures), cancellation);
             await AnnounceAsync(next, cancellation);
             if (next.Post.IsPinned && current is not { Post.IsPinned: true })
                 foreach (var other in await posts.FindPinnedAsync(article.Id, cancellation))
@@ -63,8 +66,19 @@ internal sealed class LivePostEditor(IArticleStore articles, ILivePostStore post
             await AnnounceAsync(post, cancellation);
     }
 
+    // The post may have been the last use of a withdrawn article's picture.
+    private Task PurgePicturesAsync(IEnumerable<Picture> pictures, CancellationToken cancellation) =>
+        PicturePurge.PurgeAsync(
+            articles.MediumUses,
+            bus,
+            pictures.Select(picture => picture.MediaId).OfType<string>(),
+            time.Now(),
+            cancellation
+        );
+
     private async Task AnnounceAsync(StoredLivePost stored, CancellationToken cancellation)
     {
+        await PurgePicturesAsync(stored.Post.Pictures, cancellation);
         await bus.PublishCancellableAsync(
             new LivePostChanged { Post = stored.ToPublic(), StoredAt = stored.StoredAt },
             cancellation

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Site;
+using Broadsheet.Storage.Articles;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Net.Http.Headers;
 
@@ -39,6 +40,7 @@ internal static class MediaRoutes
         IMediaStore store,
         RenditionService renditions,
         RenditionQueue queue,
+        IArticleStore articles,
         CancellationToken cancellation
     )
     {
@@ -47,6 +49,8 @@ internal static class MediaRoutes
                 $"There is no rendition {name}. Use one of the widths {string.Join(", ", Rendition.Widths)}, "
                     + "for example /media/{id}/640.avif."
             );
+        if (await articles.MediumUses.IsWithdrawnAsync(id, cancellation))
+            return CreateWithdrawnResult(context.Response);
         if (await store.FindRenditionAsync(id, name, cancellation) is { } existing)
             return CreateContentResult(id, rendition, existing, context.Response);
         if (
@@ -56,10 +60,6 @@ internal static class MediaRoutes
             return await store.FindKilledAsync(id, cancellation) is null
                 ? NotFound("There is no such picture, or it is smaller than this width.")
                 : PictureKill.Gone;
-        if (!Rendition.GetLinkedRenditions(medium.Width, medium.Height).Contains(rendition))
-            return NotFound(
-                "No page links the picture in this shape and width. Use an address from a page that shows it."
-            );
         // AVIF takes seconds on a busy machine, so its first readers get WebP. Browsers look at the first bytes, not
         // at the name.
         var quick = rendition.Format == "avif" ? rendition with { Format = "webp" } : rendition;
@@ -67,7 +67,7 @@ internal static class MediaRoutes
         {
             queue.Add(medium, rendition);
             if (await store.FindRenditionAsync(id, quick.Name, cancellation) is { } ready)
-                return CreateTemporaryResult(quick, ready, context.Response);
+                return CreateTemporaryResult(id, quick, ready, context.Response);
         }
         // The gateway sets the client address as the last entry; earlier entries may be forged.
         var client = RenditionService.GetClientKey(
@@ -86,23 +86,40 @@ internal static class MediaRoutes
                 StatusCodes.Status503ServiceUnavailable,
                 "Too many pictures are being resized. Try again in a few seconds."
             );
+        // The article may be withdrawn, and the CDN purged, while the request waits for its rendition.
         return await renditions.CreateRenditionAsync(medium, quick, client, cancellation) is not { } created
                 ? NotFound("There is no such picture.")
+            : await articles.MediumUses.IsWithdrawnAsync(id, cancellation) ? CreateWithdrawnResult(context.Response)
             : quick == rendition ? CreateContentResult(id, rendition, created, context.Response)
-            : CreateTemporaryResult(quick, created, context.Response);
+            : CreateTemporaryResult(id, quick, created, context.Response);
     }
 
-    private static IResult CreateTemporaryResult(Rendition rendition, byte[] content, HttpResponse response)
+    // Not cached, because the picture returns with its article.
+    private static ProblemHttpResult CreateWithdrawnResult(HttpResponse response)
+    {
+        response.Headers.CacheControl = "no-store";
+        return PictureKill.Gone;
+    }
+
+    // Cloudflare reads the first header, Fastly the second. Gateways purge "site" when they may have missed a purge.
+    private static void AddCdnTags(string id, HttpResponse response)
+    {
+        response.Headers[PageHeaderNames.CacheTag] = PictureKill.GetPageTag(id) + ",site";
+        response.Headers["Surrogate-Key"] = PictureKill.GetPageTag(id) + " site";
+    }
+
+    private static IResult CreateTemporaryResult(string id, Rendition rendition, byte[] content, HttpResponse response)
     {
         response.Headers.CacheControl = "public, max-age=60";
+        AddCdnTags(id, response);
         return Results.Bytes(content, rendition.MediaType);
     }
 
     private static IResult CreateContentResult(string id, Rendition rendition, byte[] content, HttpResponse response)
     {
-        // The id is derived from the content, so the response never changes. The tag lets a CDN drop a killed picture.
+        // The id is derived from the content, so the response never changes.
         response.Headers.CacheControl = "public, max-age=31536000, immutable";
-        response.Headers[PageHeaderNames.CacheTag] = PictureKill.GetPageTag(id);
+        AddCdnTags(id, response);
         return Results.Bytes(
             content,
             rendition.MediaType,

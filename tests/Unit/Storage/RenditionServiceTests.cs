@@ -7,6 +7,7 @@ using Broadsheet.Intake.Pictures;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
 using Broadsheet.Storage;
+using Broadsheet.Storage.Articles;
 using Broadsheet.Storage.Media;
 using Broadsheet.Tests.Unit.Intake.Pictures;
 using Microsoft.AspNetCore.Builder;
@@ -30,6 +31,7 @@ public sealed class RenditionServiceTests : IAsyncDisposable
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
 
     private readonly FakeMediaStore store = new();
+    private readonly string folder = Directory.CreateTempSubdirectory("broadsheet-renditions-").FullName;
     private WebApplication? app;
 
     public async ValueTask DisposeAsync()
@@ -37,6 +39,7 @@ public sealed class RenditionServiceTests : IAsyncDisposable
         store.Unblocked.TrySetResult();
         if (app is not null)
             await app.DisposeAsync();
+        Directory.Delete(folder, recursive: true);
     }
 
     private async Task<HttpClient> StartAsync(
@@ -50,6 +53,7 @@ public sealed class RenditionServiceTests : IAsyncDisposable
         builder.Logging.ClearProviders();
         builder
             .Services.AddSingleton<IMediaStore>(store)
+            .AddSingleton<IArticleStore>(_ => new SqliteArticleStore(Path.Combine(folder, "storage.db")))
             .AddSingleton(TimeProvider.System)
             .AddSingleton<RenditionService>()
             .AddSingleton<RenditionQueue>()
@@ -218,12 +222,12 @@ public sealed class RenditionServiceTests : IAsyncDisposable
         Assert.Equal(expected, RenditionService.GetClientKey(forwardedFor, IPAddress.Parse("192.0.2.1")));
 
     [Theory]
-    [InlineData("640-1x1.avif", HttpStatusCode.NotFound)]
-    [InlineData("320-4x3.jpg", HttpStatusCode.NotFound)]
+    [InlineData("640-1x1.avif", HttpStatusCode.OK)]
+    [InlineData("320-4x3.jpg", HttpStatusCode.OK)]
     [InlineData("1920.jpg", HttpStatusCode.NotFound)]
     [InlineData("960-4x3.jpg", HttpStatusCode.OK)]
     [InlineData("320-16x9.webp", HttpStatusCode.OK)]
-    public async Task Only_renditions_that_pages_link_are_created(string name, HttpStatusCode status)
+    public async Task Every_shape_is_created_unless_it_would_enlarge_the_picture(string name, HttpStatusCode status)
     {
         using var client = await StartAsync();
         using var response = await GetAsync(client, $"/media/{AddPicture(1)}/{name}");

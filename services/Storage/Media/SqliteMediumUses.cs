@@ -1,0 +1,108 @@
+using Broadsheet.Contracts;
+using Broadsheet.Stores;
+
+namespace Broadsheet.Storage.Media;
+
+/// <summary>
+/// The uses of media in SQLite, which cannot index the elements of a JSON array. Triggers maintain a table instead, so
+/// it stays right even while an earlier release writes the file after a rollback.
+/// </summary>
+internal sealed partial class SqliteMediumUses : IMediumUses
+{
+    private readonly SqliteDatabase database;
+
+    public SqliteMediumUses(SqliteDatabase database, ILogger? logger)
+    {
+        this.database = database;
+        if (Ask("EXISTS (SELECT 1 FROM sqlite_schema WHERE name = 'medium_uses')"))
+            return;
+        if (logger is not null && Ask("EXISTS (SELECT 1 FROM articles)"))
+            Log.Indexing(logger);
+        database.WriteAsync(connection => connection.Execute(Schema)).GetAwaiter().GetResult();
+    }
+
+    // "post" is empty for the article's own media. "withdrawn" is the article's status. "dropped" marks a use by an
+    // earlier version or by a withdrawn post.
+    private static string Schema =>
+        $"""
+            CREATE TABLE medium_uses (
+                article TEXT NOT NULL, post TEXT NOT NULL, medium TEXT NOT NULL,
+                withdrawn INTEGER NOT NULL, dropped INTEGER NOT NULL, PRIMARY KEY (article, post, medium)
+            ) STRICT, WITHOUT ROWID;
+            CREATE INDEX medium_uses_by_medium ON medium_uses (medium, withdrawn, dropped);
+            INSERT OR IGNORE INTO medium_uses
+                SELECT a.id, '', atom, a.json ->> '$.article.status' IS 'Withdrawn', 1
+                FROM versions v JOIN articles a ON a.id = v.id, json_tree(v.json, '$.article')
+                WHERE key = 'mediaId' AND atom IS NOT NULL;
+            {AddArticles("true")}
+            {AddPosts("true")}
+            CREATE TRIGGER IF NOT EXISTS article_added AFTER INSERT ON articles BEGIN
+                {AddArticles("a.id = new.id")}
+            END;
+            CREATE TRIGGER IF NOT EXISTS article_changed AFTER UPDATE OF json ON articles BEGIN
+                UPDATE medium_uses
+                SET withdrawn = new.json ->> '$.article.status' IS 'Withdrawn', dropped = dropped OR post = ''
+                WHERE article = new.id;
+                {AddArticles("a.id = new.id")}
+            END;
+            CREATE TRIGGER IF NOT EXISTS post_added AFTER INSERT ON live_posts BEGIN
+                {AddPosts("p.id = new.id")}
+            END;
+            CREATE TRIGGER IF NOT EXISTS post_changed AFTER UPDATE OF json ON live_posts BEGIN
+                DELETE FROM medium_uses WHERE article = old.article AND post = old.id;
+                {AddPosts("p.id = new.id")}
+            END;
+            """;
+
+    public Task<bool> IsWithdrawnAsync(string mediumId, CancellationToken cancellation) =>
+        Task.FromResult(
+            Ask(
+                """
+                EXISTS (SELECT 1 FROM medium_uses WHERE medium = $id AND withdrawn = 1)
+                AND NOT EXISTS (SELECT 1 FROM medium_uses WHERE medium = $id AND withdrawn = 0 AND dropped = 0)
+                """,
+                ("$id", mediumId)
+            )
+        );
+
+    public Task<IReadOnlyList<string>> ListDroppedAsync(Article article, CancellationToken cancellation) =>
+        Task.FromResult<IReadOnlyList<string>>(
+            database.Read(connection =>
+                connection.Query(
+                    row => row.GetString(0),
+                    "SELECT DISTINCT medium FROM medium_uses WHERE article = $id AND (withdrawn OR dropped)",
+                    ("$id", article.Id)
+                )
+            )
+        );
+
+    private static string AddArticles(string condition) =>
+        $"""
+            INSERT INTO medium_uses
+                SELECT a.id, '', atom, a.json ->> '$.article.status' IS 'Withdrawn', 0
+                FROM articles a, json_tree(a.json, '$.article')
+                WHERE {condition} AND key = 'mediaId' AND atom IS NOT NULL
+                ON CONFLICT DO UPDATE SET dropped = 0;
+            """;
+
+    private static string AddPosts(string condition) =>
+        $"""
+            INSERT INTO medium_uses
+                SELECT DISTINCT p.article, p.id, atom,
+                    a.json ->> '$.article.status' IS 'Withdrawn', p.json ->> '$.post.status' IS 'Withdrawn'
+                FROM live_posts p LEFT JOIN articles a ON a.id = p.article, json_tree(p.json, '$.post.pictures')
+                WHERE {condition} AND key = 'mediaId' AND atom IS NOT NULL;
+            """;
+
+    private bool Ask(string condition, params (string, object?)[] parameters) =>
+        database.Read(connection => connection.Query(row => row.GetBoolean(0), "SELECT " + condition, parameters)[0]);
+
+    private static partial class Log
+    {
+        [LoggerMessage(
+            Level = LogLevel.Information,
+            Message = "Indexing the pictures of all articles, once; a large archive may take minutes"
+        )]
+        public static partial void Indexing(ILogger logger);
+    }
+}

@@ -1,0 +1,39 @@
+using Broadsheet.Contracts;
+using Broadsheet.Storage.Articles;
+using Broadsheet.Storage.LivePosts;
+using Broadsheet.Stores;
+using Xunit;
+
+namespace Broadsheet.Tests.Stores.Storage;
+
+/// <inheritdoc />
+public sealed class SqliteWithdrawnPictureTests : WithdrawnPictureTests
+{
+    private readonly SqliteArticleStore store;
+
+    public SqliteWithdrawnPictureTests() => store = new SqliteArticleStore(Folder.GetFilePath("storage.db"));
+
+    internal override IArticleStore Store => store;
+
+    internal override ILivePostStore Posts => store.Posts;
+
+    [Fact]
+    public async Task A_file_of_an_earlier_release_is_indexed_when_it_is_opened()
+    {
+        await SaveAsync('a', "1");
+        await AddPostAsync('a', '4');
+        await SaveAsync('a', "25", ArticleStatus.Withdrawn, stills: "3");
+        await SaveAsync('b', "15");
+        await SaveAsync('b', "5");
+        var path = Folder.GetFilePath("storage.db");
+        new SqliteDatabase(path, "DROP TABLE IF EXISTS medium_uses", [SqliteArticleSchema.NumberMigration]).Dispose();
+        new SqliteArticleStore(path).Dispose();
+        Assert.Equal("1234", await ListGoneAsync());
+    }
+
+    public override async ValueTask DisposeAsync()
+    {
+        store.Dispose();
+        await base.DisposeAsync();
+    }
+}
