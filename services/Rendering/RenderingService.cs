@@ -33,10 +33,8 @@ public static class RenderingService
             ));
         else
         {
-            // Raise the number whenever the stored shape changes. The new file is filled from Storage; the old one can
-            // be deleted.
             builder.Services.AddSingleton<IReadModel>(services => new SqliteReadModel(
-                services.GetRequiredService<DataFolder>().GetFilePath("rendering2.db"),
+                services.GetRequiredService<DataFolder>().GetFilePath($"rendering{IReadModel.Shape}.db"),
                 services.GetRequiredService<TimeProvider>(),
                 services.GetRequiredService<ILogger<SqliteReadModel>>()
             ));

@@ -60,7 +60,7 @@ public abstract class LiveUpdateTests(TestSite site)
     }
 
     [Fact]
-    public async Task An_open_article_is_told_the_first_sentence_of_a_note()
+    public async Task An_open_article_is_told_the_text_of_a_note()
     {
         var id = await site.PostArticleAsync(Article("Bridge with three piers"));
         await site.WaitForPathAsync(id);
@@ -70,7 +70,10 @@ public abstract class LiveUpdateTests(TestSite site)
             new { kind = "Correction", text = "The bridge has four piers. We had counted three." }
         );
         Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync());
-        Assert.Contains(id, await ReadUntilAsync(page.Reader, "\"note\":\"The bridge has four piers.\""));
+        Assert.Contains(
+            id,
+            await ReadUntilAsync(page.Reader, "\"note\":\"The bridge has four piers. We had counted three.\"")
+        );
     }
 
     [Fact]

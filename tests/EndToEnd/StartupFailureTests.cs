@@ -76,7 +76,7 @@ public sealed class StartupFailureTests
         );
         await site.WaitForPathAsync(id);
         await site.Server.StopAsync();
-        var (store, model) = (Path.Combine(site.Data, "storage.db"), Path.Combine(site.Data, "rendering2.db"));
+        var (store, model) = (Path.Combine(site.Data, "storage.db"), Path.Combine(site.Data, "rendering3.db"));
         var whole = await File.ReadAllBytesAsync(store);
 
         foreach (var (content, sentence) in new[] { (new byte[whole.Length], "is damaged"), ([], "is empty") })
@@ -92,8 +92,8 @@ public sealed class StartupFailureTests
         await TestSite.WaitUntilAsync("the page from the new read model", async () =>
             await site.GetArticlePageAsync(id) is not null
         );
-        Assert.NotEmpty(Directory.GetFiles(site.Data, "rendering2.db.damaged-*"));
-        Assert.Contains("rendering2.db is damaged", site.Server.Output);
+        Assert.NotEmpty(Directory.GetFiles(site.Data, "rendering3.db.damaged-*"));
+        Assert.Contains("rendering3.db is damaged", site.Server.Output);
     }
 
     // The program's output. Each line is a sentence.

@@ -137,6 +137,7 @@ public abstract class SyndicationTests(TestSite site)
     {
         using var answer = await site.Reader.GetAsync(file);
         var text = await answer.Content.ReadAsStringAsync();
+        text = Regex.Replace(text, "<at:deleted-entry [^>]*>", "");
         // With the articles of other tests there may be several files. The newest articles are in the first one.
         return answer.StatusCode == HttpStatusCode.OK && text.Contains("/sitemaps/news-1.xml", StringComparison.Ordinal)
             ? await ContainsArticleAsync("/sitemaps/news-1.xml", id)

@@ -4,7 +4,7 @@
   'use strict';
   const root = document.documentElement,
     body = document.body,
-    { live, version, digits, several, show, breaking, updated, gone, saved, moment, close, copied } =
+    { live, version, time, digits, several, show, breaking, updated, gone, saved, moment, close, copied } =
       document.currentScript.dataset;
   const all = (selector, from = document) => [...from.querySelectorAll(selector)];
   const idIn = path => /-([a-z0-9]{16})(\/|$)/.exec(path || '')?.[1];
@@ -57,7 +57,7 @@
             (near ? ' · ' + near.replaceAll(' ', '\u00a0') : '');
         else if (near) element.textContent = near;
       } catch {
-        /* A language that the browser does not know: the server's words stay. */
+        // A language that the browser does not know: the server's words stay.
       }
     }
   };
@@ -122,7 +122,7 @@
     try {
       step = +localStorage.size || 0;
     } catch {
-      /* Storage is switched off. */
+      // Storage is switched off.
     }
     resize(step);
     size.hidden = false;
@@ -131,7 +131,7 @@
       try {
         localStorage.size = step;
       } catch {
-        /* The size holds for this page. */
+        // The size holds for this page.
       }
     };
   }
@@ -313,7 +313,8 @@
     if (own && script)
       return change({
         id: own,
-        version: +script.version,
+        // A version with the same update time is no news.
+        version: script.time === time ? known : +script.version,
         headline: now.querySelector('h1').textContent,
         path: location.pathname,
         language: root.lang,

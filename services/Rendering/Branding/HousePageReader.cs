@@ -17,23 +17,6 @@ internal static class HousePageReader
     private const int MaxPages = 50;
     private const int MaxBytes = 256 * 1024;
 
-    // Addresses that the site uses itself.
-    private static readonly string[] Reserved =
-    [
-        "api",
-        "articles",
-        "authors",
-        "health",
-        "latest",
-        "live",
-        "media",
-        "most-read",
-        "ops",
-        "search",
-        "topics",
-        "websub",
-    ];
-
     // HTML in the text is shown as text: pages hold no script, and no style of their own.
     private static readonly MarkdownPipeline Pipeline = new MarkdownPipelineBuilder()
         .UsePipeTables()
@@ -62,7 +45,7 @@ internal static class HousePageReader
     {
         var name = Path.GetFileNameWithoutExtension(file);
         var slug = Slug.Create(name);
-        if (slug.Length == 0 || Reserved.Contains(slug))
+        if (slug.Length == 0 || !ReservedPaths.IsFreeForPage(slug))
             throw new InvalidDataException($"{file}: the site itself uses the address /{slug}; rename the file.");
         if (new FileInfo(file).Length > MaxBytes)
             throw new InvalidDataException($"{file}: a page may have at most {MaxBytes / 1024} KB.");

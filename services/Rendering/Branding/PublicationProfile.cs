@@ -78,9 +78,12 @@ internal sealed class PublicationProfile
         foreach (var (index, section) in sections.Index())
         foreach (var edition in Editions)
         {
-            configuredSections.TryAdd((edition.Segment, Slug.Create(section.Name)), index);
+            configuredSections.TryAdd(
+                (edition.Segment, ReservedPaths.GetSectionSegment(Slug.Create(section.Name))),
+                index
+            );
             if (section.Names.TryGetValue(edition.Language, out var name))
-                configuredSections.TryAdd((edition.Segment, Slug.Create(name)), index);
+                configuredSections.TryAdd((edition.Segment, ReservedPaths.GetSectionSegment(Slug.Create(name))), index);
         }
         foreach (var author in site.Authors)
             authors.TryAdd(

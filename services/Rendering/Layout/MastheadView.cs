@@ -1,4 +1,5 @@
 using Broadsheet.Rendering.ReadModel;
+using Broadsheet.Site;
 
 namespace Broadsheet.Rendering.Layout;
 
@@ -57,7 +58,7 @@ internal static class MastheadView
                 strings
             )}><a href="{edition.Home}">{edition.Name}</a></p>
             <ul>{context.Navigation.Select(section => SafeHtml.Format($"<li><a href=\"/{SectionAddresses.Encode(section.Address)}\">{context.Publication.NameOf(section)}</a></li>"))}</ul>
-            <ul><li><a href="{edition.PathPrefix}/latest">{strings.Latest}</a></li><li><a href="{edition.PathPrefix}/topics">{strings.Topics}</a></li><li><a href="{edition.PathPrefix}/authors">{strings.Authors}</a></li><li><a href="{edition.PathPrefix}/search">{strings.Search}</a></li>{Corrections(context, strings)}<li><a href="{edition.PathPrefix}/saved">{strings.SavedArticles}</a></li><li><a href="{page.Feed
+            <ul><li><a href="{context.GetPath(ReservedPaths.Latest)}">{strings.Latest}</a></li><li><a href="{edition.PathPrefix}/topics">{strings.Topics}</a></li><li><a href="{edition.PathPrefix}/authors">{strings.Authors}</a></li><li><a href="{edition.PathPrefix}/search">{strings.Search}</a></li>{Corrections(context, strings)}<li><a href="{context.GetPath(ReservedPaths.Saved)}">{strings.SavedArticles}</a></li><li><a href="{page.Feed
                 ?? edition.PathPrefix + "/feed.xml"}">{strings.Feed}</a></li>{others}</ul>
             {OwnLinks(context)}
             </div>
@@ -81,7 +82,7 @@ internal static class MastheadView
 
     // A page of the house at this address is among those that are linked anyway.
     private static SafeHtml Corrections(PageContext context, UiStrings strings) =>
-        context.Edition.PathPrefix + "/corrections" is var path
+        context.GetPath(ReservedPaths.Corrections) is var path
         && context.Publication.Pages.Any(page => page.Path == path)
             ? SafeHtml.None
             : SafeHtml.Format($"<li><a href=\"{path}\">{strings.Corrections}</a></li>");

@@ -41,6 +41,16 @@ internal sealed record PageContext(SiteOptions Site, IReadOnlyList<Section> Navi
     /// </summary>
     public IReadOnlyList<string> OtherAddresses { get; init; } = [];
 
+    /// <summary>
+    /// The link to a built-in page. A section of the same name may own the plain URL, so the link then has an
+    /// underscore, which no slug has.
+    /// </summary>
+    public string GetPath(string page)
+    {
+        var address = SectionAddresses.ForPath(Edition.Segment, page);
+        return Edition.PathPrefix + (AllSections.Any(section => section.Address == address) ? "/_" : "/") + page;
+    }
+
     /// <summary>Texts in the language, with times in the publication's zone; null if there are none.</summary>
     public UiStrings? FindStrings(string language) => Publication.FindStrings(language);
 }

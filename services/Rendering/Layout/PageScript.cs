@@ -35,12 +35,13 @@ internal static partial class PageScript
     public static SafeHtml ScriptElement(string language, LiveSubscription? subscription)
     {
         var (messages, strings) = (ScriptMessages.ForLanguage(language), UiStrings.FindOrEnglish(language));
+        var time = SafeHtml.Attribute("data-time", subscription?.Updated);
         var live = subscription is null
             ? SafeHtml.None
             : SafeHtml.Format($" data-live=\"{subscription.Topics}\" data-version=\"{subscription.Version}\"");
         return SafeHtml.Format(
             $"""
-            <script src="{Script.Path}" defer{live}{SafeHtml.Attribute(
+            <script src="{Script.Path}" defer{live}{time}{SafeHtml.Attribute(
                 "data-digits",
                 strings.NumberingSystem
             )} data-several="{messages.Several}" data-show="{messages.Show}" data-breaking="{strings.Breaking}" data-updated="{messages.Updated}" data-gone="{messages.Gone}" data-saved="{messages.Saved}" data-moment="{strings.DateAndTime}" data-close="{messages.Close}" data-copied="{messages.Copied}"></script>

@@ -137,6 +137,12 @@ internal sealed record UiStrings
 
     public required string NoteRetraction { get; init; }
 
+    public required string WhatChanged { get; init; }
+
+    public required string TextRemoved { get; init; }
+
+    public required string TextAdded { get; init; }
+
     public required string WasCorrected { get; init; }
 
     public required string WasUpdated { get; init; }

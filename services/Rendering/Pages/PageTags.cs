@@ -78,7 +78,8 @@ internal static class PageTags
                 .ForArticle(stored.Article)
                 .Union(stored.ListsBefore)
                 .Select(ListNames.PageTagOf)
-                .OfType<string>(),
+                .OfType<string>()
+                .Distinct(),
         ];
 
     /// <summary>The event for several stored versions, each tag once.</summary>
@@ -99,20 +100,22 @@ internal static class PageTags
         };
 
     /// <summary>
-    /// The message to open pages about a version. Null if the model holds another version, or if the article is old or
-    /// under embargo.
+    /// The message to open pages about a version. Null if the model holds another version, if the version is silent,
+    /// or if the article is old or under embargo.
     /// </summary>
     public static PageChange? CreatePageChange(
         Article article,
         DateTimeOffset storedAt,
         StoredVersion stored,
-        DateTimeOffset now
+        DateTimeOffset now,
+        int firstPublicVersion = 1
     ) =>
         stored.Article.Version != article.Version
+        || stored.IsSilent
         || now - storedAt > MaxNewsAge
         || article.Embargo > now
         || (
-            article.Version == 1
+            article.Version == firstPublicVersion
             && article.Status == ArticleStatus.Published
             && now - GetNewsTime(article) > MaxAgeOfNew
         )
@@ -123,28 +126,20 @@ internal static class PageTags
                 Version = article.Version,
                 Kind =
                     article.Status == ArticleStatus.Withdrawn ? PageChangeKind.Withdrawn
-                    : article.Version > 1 ? PageChangeKind.Updated
+                    : article.Version > firstPublicVersion ? PageChangeKind.Updated
                     : PageChangeKind.New,
                 Headline = article.Headline,
                 Path = article.Path!,
                 Language = article.Language,
-                Note = GetFirstSentence(
-                    article
-                        .Notes.LastOrDefault(note =>
-                            note.Version == article.Version && note.Language == article.Language
-                        )
-                        ?.Text
-                ),
+                Note = FindNote(article) is { } note ? BodyView.Truncate(note.Text, MaxNote) : null,
                 Tags =
                     article.Urgency <= UrgentThreshold
                         ? [.. GetChanges(stored), ForUrgent(SectionAddresses.EditionOf(article))]
                         : GetChanges(stored),
             };
 
-    private static string? GetFirstSentence(string? text) =>
-        text is null ? null
-        : text.IndexOf(". ", StringComparison.Ordinal) is var end and > 0 ? text[..(end + 1)]
-        : BodyView.Truncate(text, MaxNote);
+    private static ArticleNote? FindNote(Article article) =>
+        article.Notes.LastOrDefault(note => note.Version == article.Version && note.Language == article.Language);
 
     // The end of an embargo makes an older article news.
     private static DateTimeOffset GetNewsTime(Article article) =>

@@ -20,12 +20,8 @@ internal sealed class SitePages(
 )
 {
     private const int LatestOnHome = 24;
-    private const string LatestPath = "latest";
-    private const string CorrectionsPath = "corrections";
-    private const string MostReadPath = "most-read";
     private const string TopicsPath = "topics";
     private const string AuthorsPath = "authors";
-    private const string SavedPath = "saved";
 
     // The newest articles whose topics and authors are listed, and the length of these lists.
     private const int ArticlesForDirectory = 500;
@@ -95,21 +91,23 @@ internal sealed class SitePages(
             return address == edition.Home
                 ? await GetHomeAsync(edition, cancellation)
                 : PageResponse.Redirect(edition.Home, permanent: true);
-        // A page of the house about corrections stands above their list.
+        var builtIn = await FindBuiltInAsync(edition, rest, cancellation);
+        // A static page stands above the list of corrections, or of a section, that has the same URL.
         if (
-            rest != CorrectionsPath
-            && publication.Pages.FirstOrDefault(page => Uri.UnescapeDataString(page.Path) == address) is { } housePage
+            publication.Pages.FirstOrDefault(page => Uri.UnescapeDataString(page.Path) == address) is { } housePage
+            && rest != ReservedPaths.Corrections
+            && await model.FindSectionAsync(address[1..], cancellation) is null
         )
         {
             var context = await contexts.BuildAsync(edition, cancellation);
             return PageResponse.FromPage(context, HousePageView.Render(context, housePage)) with
             {
-                Tags = [PageTags.House],
+                Tags = [PageTags.House, PageTags.ForSection(address[1..])],
             };
         }
-        if (rest == MostReadPath)
+        if (builtIn == ReservedPaths.MostRead)
             return await GetMostReadAsync(edition, cancellation);
-        if (rest == SavedPath)
+        if (builtIn == ReservedPaths.Saved)
             return PageResponse.FromPage(
                 await contexts.BuildAsync(edition, cancellation),
                 PageScript.SavedPage(edition.Strings)
@@ -130,6 +128,30 @@ internal sealed class SitePages(
         return await GetListAsync(edition, list.List, list.Page, number, cancellation);
     }
 
+    // A section that had the URL before the built-in page existed keeps it, for its links and its feeds' subscribers.
+    private async Task<string?> FindBuiltInAsync(Edition edition, string rest, CancellationToken cancellation)
+    {
+        var name = rest.StartsWith('_') ? rest[1..] : rest;
+        if (
+            name
+            is not (ReservedPaths.Latest or ReservedPaths.Corrections or ReservedPaths.MostRead or ReservedPaths.Saved)
+        )
+            return null;
+        var older = ListNames.BeforeReserved(SectionAddresses.ForPath(edition.Segment, name));
+        return name == rest && await model.CountArticlesAsync(older, cancellation) > 0 ? null : name;
+    }
+
+    private HousePage? FindStaticPage(string path) => publication.Pages.FirstOrDefault(page => page.Path == path);
+
+    /// <summary>The name of the topic's, author's or section's list at a decoded address, even an empty one.</summary>
+    public static string? FindListName(Edition edition, string rest) =>
+        rest.Split('/', 2) switch
+        {
+            [TopicsPath, var name] => ListNames.Topic(edition.Segment, name),
+            [AuthorsPath, var name] => ListNames.Author(edition.Segment, name),
+            _ => ListNames.IsSection(rest) ? SectionAddresses.ForPath(edition.Segment, rest) : null,
+        };
+
     // The path of the page that was probably meant by an address at which there is nothing.
     private async Task<string?> FindMeantPathAsync(string address, CancellationToken cancellation)
     {
@@ -143,7 +165,7 @@ internal sealed class SitePages(
         if (
             feed is null
             && (
-                rest is TopicsPath or AuthorsPath or MostReadPath or SavedPath
+                rest is TopicsPath or AuthorsPath or ReservedPaths.MostRead or ReservedPaths.Saved
                 || publication.Pages.Any(housePage => Uri.UnescapeDataString(housePage.Path) == page)
             )
         )
@@ -161,27 +183,27 @@ internal sealed class SitePages(
         CancellationToken cancellation
     )
     {
-        var strings = edition.Strings;
-        if (rest == LatestPath)
+        var (strings, builtIn) = (edition.Strings, await FindBuiltInAsync(edition, rest, cancellation));
+        if (builtIn == ReservedPaths.Latest)
             return (
                 edition.ListName,
                 new ListPage(
                     strings.Latest,
                     strings.Language,
-                    $"{edition.PathPrefix}/{LatestPath}",
+                    $"{edition.PathPrefix}/{rest}",
                     ListNames.PageTagOf(edition.ListName)!
                 )
                 {
                     IsByTime = true,
                 }
             );
-        if (rest == CorrectionsPath)
+        if (builtIn == ReservedPaths.Corrections)
             return (
                 ListNames.Corrections(edition.Segment),
                 new ListPage(
                     strings.Corrections,
                     strings.Language,
-                    $"{edition.PathPrefix}/{CorrectionsPath}",
+                    $"{edition.PathPrefix}/{rest}",
                     ListNames.PageTagOf(ListNames.Corrections(edition.Segment))!
                 )
             );
@@ -229,7 +251,7 @@ internal sealed class SitePages(
         CancellationToken cancellation
     )
     {
-        var address = (edition.Segment.Length == 0 ? "" : edition.Segment + "/") + path;
+        var address = SectionAddresses.ForPath(edition.Segment, path);
         if (await model.FindSectionAsync(address, cancellation) is not { } section)
             return null;
         var subsections = await model.ListSubsectionsAsync(
@@ -247,6 +269,7 @@ internal sealed class SitePages(
             )
             {
                 Section = section,
+                Introduction = FindStaticPage("/" + SectionAddresses.Encode(section.Address)),
                 Below = [.. subsections.OrderBy(section => section.Name, StringComparer.InvariantCulture)],
             }
         );
@@ -270,7 +293,7 @@ internal sealed class SitePages(
                 CorrectionsView.Render(
                     edition,
                     page,
-                    publication.Pages.FirstOrDefault(housePage => housePage.Path == page.Path),
+                    FindStaticPage($"{edition.PathPrefix}/{ReservedPaths.Corrections}"),
                     corrected,
                     range
                 )
@@ -338,7 +361,7 @@ internal sealed class SitePages(
         var context = await contexts.BuildAsync(edition, cancellation);
         return PageResponse.FromPage(
             context,
-            MostReadView.Render(context, $"{edition.PathPrefix}/{MostReadPath}", articles)
+            MostReadView.Render(context, context.GetPath(ReservedPaths.MostRead), articles)
         ) with
         {
             Tags = [ListNames.PageTagOf(edition.ListName)!, .. articles.Select(PageTags.ForArticle)],

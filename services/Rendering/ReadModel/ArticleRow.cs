@@ -16,6 +16,8 @@ internal sealed class ArticleRow
     public IReadOnlyList<string> ListsBefore { get; init; } = [];
     public DateTimeOffset FirstPublished { get; init; }
     public DateTimeOffset StoredAt { get; init; }
+    public DateTimeOffset Updated { get; init; }
+    public DateTimeOffset? UpdatedBefore { get; init; }
 
     [BsonIgnoreIfNull]
     public DateTimeOffset? NotedAt { get; init; }
@@ -35,6 +37,7 @@ internal sealed class ArticleRow
             Lists = ListNames.ForArticle(version.Article),
             FirstPublished = version.Article.FirstPublished,
             StoredAt = version.StoredAt,
+            Updated = version.Article.Updated,
             NotedAt = version.Article.Notes.Max(note => (DateTimeOffset?)note.Time),
             Summary = Serialize(ArticleSummary.Create(version.Article)),
             Article = Serialize(version.Article),

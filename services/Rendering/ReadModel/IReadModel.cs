@@ -4,10 +4,16 @@ namespace Broadsheet.Rendering.ReadModel;
 
 /// <summary>
 /// The data that pages are made from. It comes from Storage alone and can be deleted at any time. Withdrawn articles
-/// stay in it, on no list, so that their address answers 410 and a late older version does not restore them.
+/// stay in it, so that their address answers 410 and a late older version does not restore them.
 /// </summary>
 internal interface IReadModel
 {
+    /// <summary>
+    /// Suffix of the file and the collections. Raise it whenever the stored shape or the names of lists change. The new
+    /// ones are filled from Storage; the old ones can be deleted.
+    /// </summary>
+    const string Shape = "3";
+
     /// <summary>
     /// Raised when all data was lost and must be read from Storage again. Handlers must return at once.
     /// </summary>

@@ -16,20 +16,40 @@ internal static class ListNames
     public const string All = "";
 
     private const string CorrectionsPrefix = "corrections:";
+    private const string WithdrawnPrefix = "withdrawn:";
 
     /// <summary>
-    /// All lists of an article. A withdrawn one is only where its copies' addresses are looked up, so that these say
-    /// that it is gone.
+    /// All lists of an article. A withdrawn one is only among the deletion marks of its feeds, and where its copies'
+    /// addresses are looked up. Lists are stored: a change here or in <see cref="Slug"/> needs a new <see
+    /// cref="IReadModel.Shape"/>.
     /// </summary>
     public static IReadOnlyList<string> ForArticle(Article article)
     {
-        if (article.Status != ArticleStatus.Published)
-            return [.. article.AlsoAs.Select(MergedCopy).Distinct()];
         var edition = SectionAddresses.EditionOf(article);
-        var lists = new List<string> { All, Edition(edition) };
+        var lists = new List<string> { Edition(edition) };
         lists.AddRange(SectionAddresses.LevelsInEdition(article));
-        lists.AddRange(article.Topics.Select(topic => Topic(edition, topic)).OfType<string>());
-        lists.AddRange(article.Bylines.Select(byline => Author(edition, byline.Name)).OfType<string>());
+        lists.AddRange(
+            article
+                .Topics.SelectMany(topic => Spell(topic, article))
+                .Select(topic => Topic(edition, topic))
+                .OfType<string>()
+        );
+        lists.AddRange(
+            article
+                .Bylines.SelectMany(byline => Spell(byline.Name, article))
+                .Select(name => Author(edition, name))
+                .OfType<string>()
+        );
+        if (article.Notes.Count > 0)
+            lists.Add(Corrections(edition));
+        if (article.Status != ArticleStatus.Published)
+            return [.. lists.Select(Withdrawn).Union(article.AlsoAs.Select(MergedCopy))];
+        // The releases that stored no section path had none of the built-in lists either.
+        if (
+            article.SectionPath is null
+            && SectionAddresses.ForArticle(article) != ArticleAddress.GetSectionPath(article)
+        )
+            lists.Add(BeforeReserved(SectionAddresses.LevelsInEdition(article)[0]));
         if (article.Story is { Length: > 0 } story)
             lists.Add(Story(story));
         lists.AddRange(article.AlsoAs.Select(MergedCopy));
@@ -39,10 +59,14 @@ internal static class ListNames
             lists.Add(Breaking(edition));
         if (article.Videos.Count > 0)
             lists.Add(TvVideo.List);
-        if (article.Notes.Count > 0)
-            lists.Add(Corrections(edition));
-        return [.. lists.Distinct()];
+        return [All, .. lists.Distinct()];
     }
+
+    /// <summary>The withdrawn articles of a list that has feeds.</summary>
+    public static string Withdrawn(string list) => WithdrawnPrefix + list;
+
+    /// <summary>Articles of an outermost section that are older than the built-in page of the same name.</summary>
+    public static string BeforeReserved(string section) => "before-reserved:" + section;
 
     /// <summary>All articles of the edition with this segment.</summary>
     public static string Edition(string edition) => "edition:" + (edition.Length == 0 ? "first" : edition);
@@ -90,6 +114,7 @@ internal static class ListNames
         || list.StartsWith("breaking:", StringComparison.Ordinal)
         || list == TvVideo.List
             ? null
+        : list.StartsWith(WithdrawnPrefix, StringComparison.Ordinal) ? PageTagOf(list[WithdrawnPrefix.Length..])
         : list.IndexOf(':', StringComparison.Ordinal) is var colon and > 0
             ? list[..(colon + 1)] + SectionAddresses.Encode(list[(colon + 1)..])
         : PageTags.ForSection(list);
@@ -110,9 +135,13 @@ internal static class ListNames
     public static string? FindDisplayName(string list, Article article)
     {
         var edition = SectionAddresses.EditionOf(article);
-        return article.Topics.FirstOrDefault(topic => Topic(edition, topic) == list)
+        return article.Topics.FirstOrDefault(topic => Spell(topic, article).Any(name => Topic(edition, name) == list))
             ?? article.Bylines.FirstOrDefault(byline => Author(edition, byline.Name) == list)?.Name;
     }
+
+    // The releases that stored no section path had C++ at /topics/c. Their articles keep that URL alive.
+    private static string[] Spell(string name, Article article) =>
+        article.SectionPath is null ? [name, name.Replace('+', ' ').Replace('#', ' ')] : [name];
 
     private static string? BuildName(string kind, string edition, string name) =>
         Slug.Create(name) is { Length: > 0 } slug ? kind + (edition.Length == 0 ? "" : edition + "/") + slug : null;

@@ -48,7 +48,13 @@ internal sealed class MongoArticleWriter(IMongoCollection<ArticleRow> articles)
         if (before is null)
             return (new StoredVersion(article, []), SectionChange.Describes);
         if (before.Version >= row.Version)
-            return (new StoredVersion(ArticleRow.Parse(before.Article), before.ListsBefore), SectionChange.Moved);
+            return (
+                new StoredVersion(ArticleRow.Parse(before.Article), before.ListsBefore)
+                {
+                    UpdatedBefore = before.UpdatedBefore,
+                },
+                SectionChange.Moved
+            );
         var summary = ArticleRow.Parse(before.Summary);
         return (
             StoredVersion.Replacing(summary, before.Lists, article),
@@ -66,6 +72,7 @@ internal sealed class MongoArticleWriter(IMongoCollection<ArticleRow> articles)
             new BsonArray
             {
                 new BsonDocument("$literal", row.ToBsonDocument()),
+                new BsonDocument("updatedBefore", "$updated"),
                 new BsonDocument(
                     "listsBefore",
                     new BsonDocument("$ifNull", new BsonArray { "$lists", new BsonArray() })

@@ -15,7 +15,7 @@ internal sealed class MongoLivePosts(IMongoDatabase database)
     private static readonly BsonDocument PostOnly = new("post", 1);
 
     private readonly IMongoCollection<BsonDocument> posts = database.GetCollection<BsonDocument>(
-        "livePosts" + MongoReadModel.Shape
+        "livePosts" + IReadModel.Shape
     );
 
     /// <summary>Writes a post unless the same or a newer revision is known.</summary>

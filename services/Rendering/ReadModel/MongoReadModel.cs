@@ -10,10 +10,6 @@ namespace Broadsheet.Rendering.ReadModel;
 /// </summary>
 internal sealed class MongoReadModel : IReadModel, IDisposable
 {
-    // Raised whenever the stored shape changes. The new collections are filled from Storage; the old ones can be
-    // dropped.
-    internal const string Shape = "2";
-
     // Limits the age of cached lists if a process of an earlier release, which does not mark its changes, writes to the
     // same database.
     private static readonly TimeSpan MaxListAge = TimeSpan.FromMinutes(1);
@@ -31,11 +27,14 @@ internal sealed class MongoReadModel : IReadModel, IDisposable
     {
         // These writes do not wait for the journal. FlushAsync does, which covers them all.
         var unjournaled = database.Settings.WriteConcern.With(journal: false);
-        var rows = database.GetCollection<ArticleRow>("articles" + Shape).WithWriteConcern(unjournaled);
+        var rows = database.GetCollection<ArticleRow>("articles" + IReadModel.Shape).WithWriteConcern(unjournaled);
         (articles, writer) = (new(rows), new(rows));
-        sections = new(database.GetCollection<SectionRow>("sections" + Shape).WithWriteConcern(unjournaled), articles);
-        checkpoints = database.GetCollection<CheckpointRow>("checkpoint" + Shape);
-        var states = database.GetCollection<BsonDocument>("states" + Shape);
+        sections = new(
+            database.GetCollection<SectionRow>("sections" + IReadModel.Shape).WithWriteConcern(unjournaled),
+            articles
+        );
+        checkpoints = database.GetCollection<CheckpointRow>("checkpoint" + IReadModel.Shape);
+        var states = database.GetCollection<BsonDocument>("states" + IReadModel.Shape);
         (listVersions, journal) = (new(states.WithWriteConcern(unjournaled)), states);
         livePosts = new(database);
     }

@@ -85,13 +85,19 @@ internal sealed partial class ReadModelUpdater
         if (complete.Count == 0)
             return;
         var hasNewSection = await HasNewSectionAsync(complete, cancellation);
-        var stored = await model.StoreAsync(complete, cancellation);
+        var stored = await model.StoreAsync(complete.ConvertAll(DateWithdrawal), cancellation);
         var now = time.Now();
         // Open pages get no messages about articles that a rebuild reads.
         var changes = receipts
             ? complete
                 .Zip(stored, (version, storedVersion) =>
-                    PageTags.CreatePageChange(version.Article, version.StoredAt, storedVersion, now)
+                    PageTags.CreatePageChange(
+                        version.Article,
+                        version.StoredAt,
+                        storedVersion,
+                        now,
+                        version.FirstPublicVersion ?? 1
+                    )
                 )
                 .OfType<PageChange>()
             : [];
@@ -109,6 +115,15 @@ internal sealed partial class ReadModelUpdater
         foreach (var version in complete)
             SiteMetrics.RecordNewest("pages", version.StoredAt);
     }
+
+    // A withdrawn article is listed only as a deletion mark, which is dated and sorted by the withdrawal.
+    private static ArticlePublished DateWithdrawal(ArticlePublished version) =>
+        version.Article.Status == ArticleStatus.Withdrawn
+            ? version with
+            {
+                Article = version.Article with { FirstPublished = version.StoredAt, Updated = version.StoredAt },
+            }
+            : version;
 
     // Whether an article is the first in its outermost section, which the navigation then shows. With more sections
     // than it could ever hold, nobody looks.

@@ -13,8 +13,24 @@ internal static class SectionAddresses
     /// <summary>The parent of the first edition's outermost sections.</summary>
     public const string All = "";
 
-    /// <summary>The address of the article's section.</summary>
-    public static string ForArticle(Article article) => ArticleAddress.GetSectionPath(article);
+    /// <summary>
+    /// The address of the article's section. An article whose path begins with a segment that was reserved later keeps
+    /// its path, and is listed with the newer articles of its section.
+    /// </summary>
+    public static string ForArticle(Article article) =>
+        AvoidReserved(EditionOf(article), ArticleAddress.GetSectionPath(article));
+
+    /// <summary>The address of the section at a decoded path within an edition.</summary>
+    public static string ForPath(string edition, string path) =>
+        AvoidReserved(edition, edition.Length == 0 ? path : $"{edition}/{path}");
+
+    private static string AvoidReserved(string edition, string address)
+    {
+        var (segments, outermost) = (address.Split('/'), edition.Length == 0 ? 0 : 1);
+        if (outermost < segments.Length)
+            segments[outermost] = ReservedPaths.GetSectionSegment(segments[outermost]);
+        return string.Join('/', segments);
+    }
 
     /// <summary>The segment of the article's edition; empty for the first edition.</summary>
     public static string EditionOf(Article article) => ArticleAddress.GetEdition(article);

@@ -22,18 +22,19 @@ internal static class SqliteArticleWriter
                     row.GetInt32(0),
                     row.GetDocument<Article>(1),
                     row.GetDocument<string[]>(2),
-                    row.GetDocument<string[]>(3)
+                    row.GetDocument<string[]>(3),
+                    row.IsDBNull(4) ? null : DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(4))
                 ),
-                "SELECT version, article, lists, lists_before FROM articles WHERE id = $id",
+                "SELECT version, article, lists, lists_before, updated_before FROM articles WHERE id = $id",
                 ("$id", article.Id)
             )
             .SingleOrDefault();
         if (known is not null && known.Version >= article.Version)
-            return new StoredVersion(known.Article, known.ListsBefore);
+            return new StoredVersion(known.Article, known.ListsBefore) { UpdatedBefore = known.UpdatedBefore };
         var lists = ListNames.ForArticle(article);
         if (known is not null)
             RemoveFromLists(connection, known);
-        WriteArticle(connection, version, lists, known?.Lists ?? []);
+        WriteArticle(connection, version, lists, known);
         changedLists.UnionWith(lists.Concat(known?.Lists ?? []));
         return known is null
             ? new StoredVersion(article, [])
@@ -73,7 +74,7 @@ internal static class SqliteArticleWriter
         SqliteConnection connection,
         ArticlePublished version,
         IReadOnlyList<string> lists,
-        IReadOnlyList<string> listsBefore
+        KnownVersion? known
     )
     {
         var article = version.Article;
@@ -82,9 +83,10 @@ internal static class SqliteArticleWriter
         connection.Execute(
             """
             INSERT OR REPLACE INTO articles (
-                id, version, status, path, lists, lists_before, first_published, stored_at, summary, article)
+                id, version, status, path, lists, lists_before, updated_before, first_published, stored_at,
+                summary, article)
             VALUES (
-                $id, $version, $status, $path, $lists, $before, $first, $stored,
+                $id, $version, $status, $path, $lists, $before, $updated, $first, $stored,
                 CAST($summary AS TEXT), CAST($article AS TEXT))
             """,
             ("$id", article.Id),
@@ -92,7 +94,8 @@ internal static class SqliteArticleWriter
             ("$status", article.Status.ToString()),
             ("$path", article.Path),
             ("$lists", listsJson),
-            ("$before", JsonSerializer.Serialize(listsBefore, JsonDefaults.Options)),
+            ("$before", JsonSerializer.Serialize(known?.Lists ?? [], JsonDefaults.Options)),
+            ("$updated", known?.Article.Updated.ToUnixTimeMilliseconds()),
             ("$first", firstPublished),
             ("$stored", version.StoredAt.ToUnixTimeMilliseconds()),
             ("$summary", Serialize(ArticleSummary.Create(article))),
@@ -109,5 +112,11 @@ internal static class SqliteArticleWriter
     private static byte[] Serialize(Article article) =>
         JsonSerializer.SerializeToUtf8Bytes(article, JsonDefaults.Options);
 
-    private sealed record KnownVersion(int Version, Article Article, string[] Lists, string[] ListsBefore);
+    private sealed record KnownVersion(
+        int Version,
+        Article Article,
+        string[] Lists,
+        string[] ListsBefore,
+        DateTimeOffset? UpdatedBefore
+    );
 }

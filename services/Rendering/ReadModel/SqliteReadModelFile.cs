@@ -13,7 +13,7 @@ internal sealed class SqliteReadModelFile(string path, TimeProvider time, ILogge
     private const string Schema = """
         CREATE TABLE IF NOT EXISTS articles (
             id TEXT PRIMARY KEY, version INTEGER NOT NULL, status TEXT NOT NULL, path TEXT NOT NULL,
-            lists TEXT NOT NULL, lists_before TEXT NOT NULL,
+            lists TEXT NOT NULL, lists_before TEXT NOT NULL, updated_before INTEGER,
             first_published INTEGER NOT NULL, stored_at INTEGER NOT NULL, summary TEXT NOT NULL, article TEXT NOT NULL);
         CREATE INDEX IF NOT EXISTS articles_by_day ON articles (status, first_published DESC, id, stored_at);
         CREATE TABLE IF NOT EXISTS listed (

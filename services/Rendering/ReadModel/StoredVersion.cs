@@ -24,12 +24,23 @@ internal sealed record StoredVersion(Article Article, IReadOnlyList<string> List
     /// </summary>
     public bool IsCardChanged { get; init; } = true;
 
+    /// <summary>Update time of the version before; null if there was none. Stored, like its lists.</summary>
+    public DateTimeOffset? UpdatedBefore { get; init; }
+
+    /// <summary>Whether the version is no news for readers, as after a pin or a repair of its markup.</summary>
+    public bool IsSilent =>
+        Article.Updated == UpdatedBefore
+        && Article.Status == ArticleStatus.Published
+        && ListsBefore.Contains(ListNames.All)
+        && Article.Notes.All(note => note.Version != Article.Version);
+
     /// <summary>The result of replacing an older version.</summary>
     public static StoredVersion Replacing(Article before, IReadOnlyList<string> listsBefore, Article article)
     {
         var isHeadlineChanged = !GetHeadline(before).Equals(GetHeadline(article));
         return new(article, listsBefore)
         {
+            UpdatedBefore = before.Updated,
             IsHeadlineChanged = isHeadlineChanged,
             IsCardChanged =
                 isHeadlineChanged

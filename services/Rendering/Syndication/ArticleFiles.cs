@@ -19,6 +19,7 @@ internal sealed class ArticleFiles(
     {
         if (ArticleUrls.FindArticleId(page) is not { } id || await model.FindAsync(id, cancellation) is not { } article)
             return await messages.NotFoundAsync(cancellation);
+        var feed = await FeedPosts.AddAsync(CreateFeed(article), model, cancellation);
         return ArticleUrls.Resolve(page, article) switch
         {
             ArticleUrlState.Gone => await messages.GoneAsync(article, cancellation),
@@ -26,14 +27,14 @@ internal sealed class ArticleFiles(
             {
                 Article = article,
             },
-            _ when format.Write(CreateFeed(article), article) is { } content => new PageResponse(
+            _ when format.Write(feed, article) is { } content => new PageResponse(
                 StatusCodes.Status200OK,
                 format.MediaType + "; charset=utf-8",
                 content
             )
             {
                 Article = article,
-                Tags = [PageTags.ForArticle(article)],
+                Tags = [PageTags.ForArticle(article), .. FeedPosts.GetTags(feed)],
             },
             _ => await messages.NotFoundAsync(cancellation),
         };

@@ -7,11 +7,15 @@ namespace Broadsheet.Rendering.Syndication;
 /// <summary>Atom 1.0 (RFC 4287). Pages are linked as in RFC 5005; Media RSS describes pictures and videos.</summary>
 internal static class AtomFeedWriter
 {
+    // RFC 6721.
+    private const string Tombstones = "http://purl.org/atompub/tombstones/1.0";
+
     public static byte[] Write(FeedContent feed) =>
         XmlDocumentWriter.Write(xml =>
         {
             xml.WriteStartElement("feed", XmlDocumentWriter.AtomNamespace);
             xml.WriteAttributeString("xmlns", "media", null, XmlDocumentWriter.MediaNamespace);
+            xml.WriteAttributeString("xmlns", "at", null, Tombstones);
             Language(xml, feed.Language);
             xml.WriteText("id", feed.AddressOf(FeedFormat.Atom, 1), XmlDocumentWriter.AtomNamespace);
             xml.WriteText("title", feed.Title, XmlDocumentWriter.AtomNamespace);
@@ -31,6 +35,13 @@ internal static class AtomFeedWriter
                 feed.Site.AddressOf(PublicationProfile.For(feed.Site).Icons.Small.Path),
                 XmlDocumentWriter.AtomNamespace
             );
+            foreach (var article in feed.Withdrawn)
+                xml.WriteEmptyElement(
+                    "deleted-entry",
+                    Tombstones,
+                    ("ref", feed.IdOf(article)),
+                    ("when", article.Updated.ToRfc3339())
+                );
             foreach (var article in feed.Articles)
                 Entry(xml, feed, article);
         });
@@ -57,7 +68,7 @@ internal static class AtomFeedWriter
                 ("href", lead.Address)
             );
         xml.WriteText("published", article.FirstPublished.ToRfc3339(), XmlDocumentWriter.AtomNamespace);
-        xml.WriteText("updated", article.Updated.ToRfc3339(), XmlDocumentWriter.AtomNamespace);
+        xml.WriteText("updated", feed.GetLastChange(article).ToRfc3339(), XmlDocumentWriter.AtomNamespace);
         // An entry without an author would inherit the feed's (section 4.1.2), which is the site.
         foreach (
             var name in article.Bylines.Count > 0

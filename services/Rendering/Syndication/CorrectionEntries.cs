@@ -32,7 +32,7 @@ internal static class CorrectionEntries
             Standfirst = note.Text,
             Body = $"<p>{WebUtility.HtmlEncode(note.Text)}</p>",
             FirstPublished = note.Time,
-            Updated = note.Time,
+            Updated = article.Status == ArticleStatus.Withdrawn ? article.Updated : note.Time,
             Source = article.Source,
             Path = article.Path,
             Edition = article.Edition,

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
@@ -9,29 +10,51 @@ namespace Broadsheet.Rendering.Syndication;
 internal static class FeedBodyWriter
 {
     /// <summary>
-    /// Lead picture, text, videos and sound recordings with absolute addresses; null if the rights allow only the
-    /// summary. Ingestion has sanitised the body: it has no script, style or relative address.
+    /// Notes, lead picture, text, posts, videos and audio with absolute addresses. If the rights allow only the
+    /// summary: the notes with the summary, or null without notes. Ingestion has sanitised the body.
     /// </summary>
     public static string? Write(FeedContent feed, Article article)
     {
+        var publication = PublicationProfile.For(feed.Site);
+        var strings = publication.FindStrings(article.Language) ?? publication.EditionOf(article).Strings;
+        var notes = SafeHtml.Join(
+            article
+                .Notes.OrderByDescending(note => note.Time)
+                .Select(note =>
+                    SafeHtml.Format($"<p><strong>{NotesView.GetName(note.Kind, strings)}:</strong> {note.Text}</p>\n")
+                )
+        );
         if (!feed.Syndication.MayCarryWhole(article.Source.Name))
-            return null;
-        var html = SafeHtml
-            .Format($"{Lead(feed, article)}{SafeHtml.FromTrusted(WriteText(feed.Site, article))}{Media(article)}")
-            .ToString();
-        return html.Length > 0 ? html : null;
+            return notes.IsEmpty ? null : SafeHtml.Format($"{notes}<p>{FeedContent.SummaryOf(article)}</p>").ToString();
+        var lead = article.Pictures.Take(1).Select(picture => Figure(feed.Site, article, picture));
+        var text = SafeHtml.FromTrusted(WriteText(feed.Site, article));
+        var posts = feed.Posts[article.Id].Select(post => Post(feed.Site, article, post, strings));
+        var html = SafeHtml.Format($"{notes}{lead}{text}{posts}{Media(article)}");
+        return html.IsEmpty ? null : html.ToString();
     }
 
-    private static SafeHtml Lead(FeedContent feed, Article article)
+    /// <summary>The text and the pictures of a post, with absolute addresses.</summary>
+    public static SafeHtml WritePost(SiteOptions site, Article article, LivePost post)
     {
-        // A picture in the text is not repeated above it.
-        if (
-            article.Pictures.Count == 0
-            || PictureUrls.Find(feed.Site, article.Pictures[0]) is not { } image
-            || PictureView.IsInText(article.Pictures[0], article)
-        )
+        var content = article with { Body = post.Body, Pictures = post.Pictures };
+        var pictures = post.Pictures.Select(picture => Figure(site, content, picture));
+        return SafeHtml.Format($"{SafeHtml.FromTrusted(WriteText(site, content))}{pictures}");
+    }
+
+    private static SafeHtml Post(SiteOptions site, Article article, LivePost post, UiStrings strings)
+    {
+        var link = site.AddressOf(LivePostsView.GetPath(article, post));
+        var time = CardView.Time(post.Published, strings, exact: true);
+        return SafeHtml.Format(
+            $"\n<h2><a href=\"{link}\">{time}</a> {post.Headline}</h2>\n{WritePost(site, article, post)}"
+        );
+    }
+
+    private static SafeHtml Figure(SiteOptions site, Article article, Picture picture)
+    {
+        // A picture in the text is not repeated beside it.
+        if (PictureUrls.Find(site, picture) is not { } image || PictureView.IsInText(picture, article))
             return SafeHtml.None;
-        var picture = article.Pictures[0];
         var words = string.Join(
             ' ',
             new[] { picture.Caption, picture.Credit is null ? null : $"({picture.Credit})" }.Where(text =>

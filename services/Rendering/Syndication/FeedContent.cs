@@ -26,6 +26,12 @@ internal sealed record FeedContent
     /// <summary>The articles with their bodies, newest first.</summary>
     public required IReadOnlyList<Article> Articles { get; init; }
 
+    /// <summary>Withdrawn articles, the latest first. Only id, version and update time may be shown.</summary>
+    public IReadOnlyList<Article> Withdrawn { get; init; } = [];
+
+    /// <summary>The pinned and the latest posts of live blogs, by the id of the article.</summary>
+    public ILookup<string, LivePost> Posts { get; init; } = Array.Empty<LivePost>().ToLookup(post => post.ArticleId);
+
     /// <summary>Page number, from 1.</summary>
     public int PageNumber { get; init; } = 1;
 
@@ -36,7 +42,11 @@ internal sealed record FeedContent
     /// The latest change of its articles. It is not the current time, so that the same articles produce the same feed.
     /// </summary>
     public DateTimeOffset Updated =>
-        Articles.Count > 0 ? Articles.Max(article => article.Updated) : DateTimeOffset.UnixEpoch;
+        Articles.Concat(Withdrawn).Select(GetLastChange).DefaultIfEmpty(DateTimeOffset.UnixEpoch).Max();
+
+    /// <summary>The latest change of an article or of its posts in this feed.</summary>
+    public DateTimeOffset GetLastChange(Article article) =>
+        Posts[article.Id].Select(post => post.Updated).Append(article.Updated).Max();
 
     /// <summary>Address of the hub that tells subscribers of changes: the site's own, unless another is set.</summary>
     public string Hub => Syndication.Hub is { Length: > 0 } hub ? hub : Site.AddressOf("/websub");

@@ -26,6 +26,9 @@ internal sealed record FeedFormat(string File, string MediaType, string Name, Fu
     /// <summary>Formats of feed readers, to which pages link.</summary>
     public static IReadOnlyList<FeedFormat> ForReaders { get; } = [Rss, Atom, Json];
 
+    /// <summary>Whether the feed names its withdrawn articles.</summary>
+    public bool HasDeletionMarks => this == Atom || this == Ninjs;
+
     /// <summary>Path of the feed for the list at <paramref name="path"/>.</summary>
     public string PathFor(string path) => path.TrimEnd('/') + "/" + File;
 

@@ -42,7 +42,10 @@ internal sealed class FeedPages(
         var articles = isCorrections
             ? await model.ListCorrectedAsync(found.Address, skip, take, cancellation)
             : await model.ListArticlesAsync(found.Address, skip, take, bodies: true, cancellation);
-        if (articles.Count == 0 && number > 1)
+        var withdrawn = format.HasDeletionMarks
+            ? await model.ListArticlesAsync(ListNames.Withdrawn(found.Address), skip, take, bodies: false, cancellation)
+            : [];
+        if (articles.Count + withdrawn.Count == 0 && (number > 1 || !found.HasPage))
             return await messages.NotFoundAsync(cancellation);
         var feed = new FeedContent
         {
@@ -54,27 +57,40 @@ internal sealed class FeedPages(
             Articles = isCorrections
                 ? CorrectionEntries.Create(articles.Take(PageSize), found.Language)
                 : [.. articles.Take(PageSize)],
+            Withdrawn = isCorrections
+                ? CorrectionEntries.Create(withdrawn.Take(PageSize), found.Language)
+                : [.. withdrawn.Take(PageSize)],
             PageNumber = number,
-            HasMore = articles.Count > PageSize,
+            HasMore = articles.Count > PageSize || withdrawn.Count > PageSize,
         };
+        feed = await FeedPosts.AddAsync(feed, model, cancellation);
         return new PageResponse(StatusCodes.Status200OK, format.MediaType + "; charset=utf-8", format.Write(feed))
         {
-            Tags = [found.Tag, .. articles.Take(PageSize).Select(PageTags.ForArticle)],
+            Tags = [found.Tag, .. articles.Take(PageSize).Select(PageTags.ForArticle), .. FeedPosts.GetTags(feed)],
         };
     }
 
-    private async Task<(string Title, string Path, string Language, string Address, string Tag)?> FindListAsync(
-        string list,
-        CancellationToken cancellation
-    )
+    private sealed record FeedList(
+        string Title,
+        string Path,
+        string Language,
+        string Address,
+        string Tag,
+        bool HasPage = true
+    );
+
+    private async Task<FeedList?> FindListAsync(string list, CancellationToken cancellation)
     {
         var (edition, inside) = PublicationProfile.For(site.Value).EditionIn(list.Trim('/'));
         if (list == "/" || list.StartsWith("//", StringComparison.Ordinal))
             return null;
         if (inside.Length == 0)
-            return (edition.Name, edition.Home, edition.Language, edition.ListName, PageTags.Feed);
-        return await pages.GetListAsync(edition, inside, cancellation) is var (name, page)
-            ? ($"{page.Name} | {edition.Name}", page.Path, page.Language, name, ListNames.PageTagOf(name)!)
+            return new(edition.Name, edition.Home, edition.Language, edition.ListName, PageTags.Feed);
+        if (await pages.GetListAsync(edition, inside, cancellation) is var (name, page))
+            return new($"{page.Name} | {edition.Name}", page.Path, page.Language, name, page.Tag);
+        // A list loses its page with its last article, but its subscribers still need the deletion mark.
+        return SitePages.FindListName(edition, inside) is { } emptied && ListNames.PageTagOf(emptied) is { } tag
+            ? new(edition.Name, SectionAddresses.Encode(list), edition.Language, emptied, tag, HasPage: false)
             : null;
     }
 }

@@ -93,7 +93,7 @@ internal static class JsonFeedWriter
         if (summary.Length > 0)
             json.WriteString("summary", summary);
         json.WriteString("date_published", article.FirstPublished.ToRfc3339());
-        json.WriteString("date_modified", article.Updated.ToRfc3339());
+        json.WriteString("date_modified", feed.GetLastChange(article).ToRfc3339());
         json.WriteString("language", article.Language);
         Authors(json, article.Bylines.Select(byline => byline.Name));
         json.WriteStartArray("tags");

@@ -26,6 +26,11 @@ internal static class NinjsWriter
             json.WriteStartArray("items");
             foreach (var article in feed.Articles)
                 WriteItem(json, feed, article);
+            foreach (var article in feed.Withdrawn)
+            {
+                StartItem(json, feed, article, "canceled");
+                json.WriteEndObject();
+            }
             json.WriteEndArray();
             if (feed.HasMore)
                 json.WriteString("next", feed.AddressOf(FeedFormat.Ninjs, feed.PageNumber + 1));
@@ -43,9 +48,8 @@ internal static class NinjsWriter
         return stream.ToArray();
     }
 
-    private static void WriteItem(Utf8JsonWriter json, FeedContent feed, Article article)
+    private static void StartItem(Utf8JsonWriter json, FeedContent feed, Article article, string status)
     {
-        var isWhole = feed.Syndication.MayCarryWhole(article.Source.Name);
         json.WriteStartObject();
         json.WriteString("uri", feed.IdOf(article));
         json.WriteStartObject("standard");
@@ -54,11 +58,17 @@ internal static class NinjsWriter
         json.WriteString("schema", Schema);
         json.WriteEndObject();
         json.WriteString("type", "text");
-        json.WriteString("representationType", isWhole ? "full" : "partial");
         json.WriteString("version", article.Version.ToString(CultureInfo.InvariantCulture));
-        json.WriteString("firstCreated", article.FirstPublished.ToRfc3339Milliseconds());
         json.WriteString("versionCreated", article.Updated.ToRfc3339Milliseconds());
-        json.WriteString("pubStatus", "usable");
+        json.WriteString("pubStatus", status);
+    }
+
+    private static void WriteItem(Utf8JsonWriter json, FeedContent feed, Article article)
+    {
+        var isWhole = feed.Syndication.MayCarryWhole(article.Source.Name);
+        StartItem(json, feed, article, "usable");
+        json.WriteString("representationType", isWhole ? "full" : "partial");
+        json.WriteString("firstCreated", article.FirstPublished.ToRfc3339Milliseconds());
         if (article.Urgency is { } urgency)
             json.WriteNumber("urgency", urgency);
         json.WriteString("language", article.Language);
@@ -90,7 +100,7 @@ internal static class NinjsWriter
         if (article.Kind is { } kind)
             WriteList(json, "genres", [kind.ToString()], name => WriteNamed(json, name, null));
         WriteList(json, "infoSources", [article.Source, .. article.AlsoFrom], source => WriteSource(json, source));
-        WriteAssociations(json, feed.Site, article);
+        WriteAssociations(json, feed.Site, article, [.. feed.Posts[article.Id]]);
         json.WriteEndObject();
     }
 
@@ -103,7 +113,7 @@ internal static class NinjsWriter
         json.WriteEndObject();
     }
 
-    private static void WriteAssociations(Utf8JsonWriter json, SiteOptions site, Article article)
+    private static void WriteAssociations(Utf8JsonWriter json, SiteOptions site, Article article, List<LivePost> posts)
     {
         var pictures = article
             .Pictures.Where(picture => !PictureView.IsInText(picture, article))
@@ -115,7 +125,7 @@ internal static class NinjsWriter
             .Where(entry => SafeUrl.RequireHttp(entry.Video.Address) is not null)
             .ToList();
         var audio = article.Audio.Where(file => SafeUrl.RequireHttp(file.Address) is not null).ToList();
-        if (pictures.Count + videos.Count + audio.Count == 0)
+        if (pictures.Count + videos.Count + audio.Count + posts.Count == 0)
             return;
         json.WriteStartArray("associations");
         foreach (var (number, (picture, file)) in pictures.Index())
@@ -124,7 +134,24 @@ internal static class NinjsWriter
             WriteVideo(json, site, number, video, captions);
         foreach (var (number, file) in audio.Index())
             WriteAudio(json, number, file);
+        foreach (var post in posts)
+            WritePost(json, site, article, post);
         json.WriteEndArray();
+    }
+
+    private static void WritePost(Utf8JsonWriter json, SiteOptions site, Article article, LivePost post)
+    {
+        json.WriteStartObject();
+        json.WriteString("name", "post-" + post.Id);
+        json.WriteString("uri", site.AddressOf($"/articles/{article.Id}#post-{post.Id}"));
+        json.WriteString("type", "text");
+        json.WriteString("version", post.Revision.ToString(CultureInfo.InvariantCulture));
+        json.WriteString("firstCreated", post.Published.ToRfc3339Milliseconds());
+        json.WriteString("versionCreated", post.Updated.ToRfc3339Milliseconds());
+        WriteText(json, "by", string.Join(", ", post.Bylines.Select(byline => byline.Name)));
+        WriteValues(json, "headlines", [("main", post.Headline)]);
+        WriteValues(json, "bodies", [("main", FeedBodyWriter.WritePost(site, article, post).ToString())], "text/html");
+        json.WriteEndObject();
     }
 
     private static void WritePicture(Utf8JsonWriter json, int number, Picture picture, PictureFile file)

@@ -49,7 +49,7 @@ internal static class RssFeedWriter
             xml.WriteText("creator", byline.Name, Dublin);
         foreach (var category in FeedContent.CategoriesOf(article))
             xml.WriteText("category", category);
-        xml.WriteText("description", FeedContent.SummaryOf(article));
+        xml.WriteDescription(FeedContent.SummaryOf(article));
         if (FeedBodyWriter.Write(feed, article) is { } body)
             xml.WriteText("encoded", body, Content);
         // At most one (RSS best practices). Where its length in bytes is unknown they recommend 0.

@@ -52,6 +52,13 @@ internal static partial class XmlDocumentWriter
         xml.WriteEndElement();
     }
 
+    /// <summary>Writes plain text as the description of an RSS item, which readers take for HTML.</summary>
+    public static void WriteDescription(this XmlWriter xml, string text) =>
+        xml.WriteText(
+            "description",
+            new StringBuilder(text).Replace("&", "&amp;").Replace("<", "&lt;").Replace(">", "&gt;").ToString()
+        );
+
     /// <summary>Writes an attribute unless its value is null.</summary>
     public static void WriteAttribute(this XmlWriter xml, string name, object? value)
     {

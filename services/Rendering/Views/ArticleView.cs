@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.ReadModel;
+using Broadsheet.Site;
 
 namespace Broadsheet.Rendering.Views;
 
@@ -85,7 +86,7 @@ internal static class ArticleView
                     strings
                 )}
                 </div>
-                {LivePostsView.Render(article, related.Posts, context.Site, strings, embeds)}{NotesView.Render(article, strings, NotesView.Anchor)}{MediaView.Audio(article)}{(leadsWithVideo ? SafeHtml.None : videos)}{MediaView.Pictures(
+                {LivePostsView.Render(article, related.Posts, context.Site, strings, embeds)}{NotesView.Render(article, strings, isOwnPage: true)}{MediaView.Audio(article)}{(leadsWithVideo ? SafeHtml.None : videos)}{MediaView.Pictures(
                     lead,
                     others,
                     strings
@@ -160,7 +161,7 @@ internal static class ArticleView
     private static SafeHtml About(Article article, PageContext context, UiStrings strings)
     {
         var updated =
-            (article.Version > 1 || article.Kind == ArticleKind.Live) && article.Updated > article.FirstPublished
+            article.Updated > article.FirstPublished
                 ? SafeHtml.Format(
                     $"<p class=\"meta updated\">{PageLayout.Fill(strings.Updated, "{moment}", CardView.Time(article.Updated, strings, exact: true))}</p>\n"
                 )
@@ -186,7 +187,9 @@ internal static class ArticleView
             $"""
             <button type="button" data-listen aria-pressed="false" hidden><span>{strings.Listen}</span></button>
             <button type="button" data-size aria-label="{strings.TextSize}" hidden>Aa</button>
-            <button type="button" data-save="{context.Edition.PathPrefix}/saved" aria-pressed="false" hidden><span>{strings.Save}</span></button>
+            <button type="button" data-save="{context.GetPath(
+                ReservedPaths.Saved
+            )}" aria-pressed="false" hidden><span>{strings.Save}</span></button>
 
             """
         );

@@ -2,6 +2,7 @@ using System.Globalization;
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.ReadModel;
+using Broadsheet.Site;
 
 namespace Broadsheet.Rendering.Views;
 
@@ -107,7 +108,9 @@ internal static class BandView
             BandLayout.Opinion => SafeHtml.Format($"<h2>{strings.Opinion}</h2>"),
             BandLayout.Strip or BandLayout.Gallery => SafeHtml.Format($"<h2>{strings.Watch}</h2>"),
             _ when band.IsContinued => SafeHtml.None,
-            _ => SafeHtml.Format($"<h2><a href=\"{context.Edition.PathPrefix}/latest\">{strings.MoreNews}</a></h2>"),
+            _ => SafeHtml.Format(
+                $"<h2><a href=\"{context.GetPath(ReservedPaths.Latest)}\">{strings.MoreNews}</a></h2>"
+            ),
         };
     }
 }

@@ -2,6 +2,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
+using Broadsheet.Site;
 
 namespace Broadsheet.Rendering.Views;
 
@@ -160,7 +161,9 @@ internal static class HomeView
             ? SafeHtml.None
             : SafeHtml.Format(
                 $"""
-                <div class="latest"><h2><a href="{context.Edition.PathPrefix}/latest">{context.Strings.Latest}</a></h2>
+                <div class="latest"><h2><a href="{context.GetPath(
+                    ReservedPaths.Latest
+                )}">{context.Strings.Latest}</a></h2>
                 <ol>{headlines.Select(article => Headline(article, context))}</ol></div>
 
                 """

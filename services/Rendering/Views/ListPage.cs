@@ -14,6 +14,9 @@ internal sealed record ListPage(string Name, string Language, string Path, strin
     /// <summary>The section; null for topics and authors.</summary>
     public Section? Section { get; init; }
 
+    /// <summary>The static page at the same URL, which stands above the list; null if there is none.</summary>
+    public HousePage? Introduction { get; init; }
+
     /// <summary>Sections directly below it.</summary>
     public IReadOnlyList<Section> Below { get; init; } = [];
 

@@ -28,6 +28,12 @@ internal static class ListView
         // An article with a picture may stand before newer ones.
         if (leading.Find(CardView.HasPicture) is { } first)
             leading = [first, .. leading.Where(article => article != first)];
+        var introduction = SafeHtml.None;
+        if (number is null && list.Introduction is { } page)
+        {
+            list = list with { Name = page.Title, Language = page.Edition.Language };
+            introduction = SafeHtml.Format($"<div class=\"body block\">\n{page.Body}</div>\n");
+        }
         return new WebPage
         {
             Strings = strings,
@@ -48,7 +54,7 @@ internal static class ListView
                     number is null ? SafeHtml.None : SafeHtml.Format($"<p class=\"meta\">{number}</p>")
                 )}
                 </header>
-                {Lead(leading, context)}{Days([.. articles.Skip(leading.Count)], list, context)}
+                {introduction}{Lead(leading, context)}{Days([.. articles.Skip(leading.Count)], list, context)}
                 {PageLinks(leaf.NewerAddress(list.Path), leaf.OlderAddress(list.Path), strings.Newer, strings.Older, strings)}
                 """
             ),

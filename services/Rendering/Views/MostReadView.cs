@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Site;
 
 namespace Broadsheet.Rendering.Views;
 
@@ -30,7 +31,7 @@ internal static class MostReadView
             ? SafeHtml.None
             : SafeHtml.Format(
                 $"""
-                <h2{PageLayout.LangAttributes(strings.Language)}><a href="{context.Edition.PathPrefix}/most-read">{strings.MostRead}</a></h2>
+                <h2{PageLayout.LangAttributes(strings.Language)}><a href="{context.GetPath(ReservedPaths.MostRead)}">{strings.MostRead}</a></h2>
                 <ol>{context.MostRead.Take(most).Select(article => SafeHtml.Format(
                     $"<li><a href=\"{article.Path}\"{PageLayout.LangAttributes(article.Language, strings)}>{article.Headline}</a></li>\n"
                 ))}</ol>

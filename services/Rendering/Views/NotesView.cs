@@ -7,23 +7,52 @@ namespace Broadsheet.Rendering.Views;
 internal static class NotesView
 {
     /// <summary>Id of the notes on their article's own page.</summary>
-    public const string Anchor = "notes";
+    private const string Anchor = "notes";
 
     /// <summary>The notes, or nothing if the article has none.</summary>
-    public static SafeHtml Render(Article article, UiStrings strings, string? id = null)
+    public static SafeHtml Render(Article article, UiStrings strings, bool isOwnPage = false)
     {
         if (article.Notes.Count == 0)
             return SafeHtml.None;
         var notes = article
-            .Notes.OrderByDescending(note => note.Time)
-            .Select(note =>
-                SafeHtml.Format(
-                    $"<li><b>{GetName(note.Kind, strings)}</b> {CardView.Time(note.Time, strings, exact: true)} <span{PageLayout.LangAttributes(note.Language)}>{note.Text}</span></li>\n"
-                )
-            )
+            .Notes.Index()
+            .OrderByDescending(entry => entry.Item.Time)
+            .Select(entry =>
+            {
+                var (note, anchor) = (entry.Item, $"changes-{entry.Index + 1}");
+                var changes =
+                    note is not { ShowChanges: true, Changes.Length: > 0 } ? SafeHtml.None
+                    : isOwnPage ? RenderChanges(note.Changes, anchor, article.Language, strings)
+                    : SafeHtml.Format($"<a href=\"{article.Path}#{anchor}\">{strings.WhatChanged}</a>");
+                return SafeHtml.Format(
+                    $"<li><b>{GetName(note.Kind, strings)}</b> {CardView.Time(note.Time, strings, exact: true)} <span{PageLayout.LangAttributes(note.Language)}>{note.Text}</span>{changes}</li>\n"
+                );
+            })
             .ToList();
+        var id = isOwnPage ? Anchor : null;
         var language = PageLayout.LangAttributes(strings.Language);
         return SafeHtml.Format($"<ul class=\"notes\"{SafeHtml.Attribute("id", id)}{language}>\n{notes}</ul>\n");
+    }
+
+    // Most screen readers do not announce del and ins, so each gets a hidden label. The anchor is inside the details,
+    // which makes browsers open them for a link.
+    private static SafeHtml RenderChanges(string changes, string anchor, string language, UiStrings strings)
+    {
+        var text = SafeHtml.FromTrusted(
+            changes
+                .Replace("<del>", "<del>" + CreateLabel(strings.TextRemoved), StringComparison.Ordinal)
+                .Replace("<ins>", "<ins>" + CreateLabel(strings.TextAdded), StringComparison.Ordinal)
+        );
+        return SafeHtml.Format(
+            $"""
+            <details><summary>{strings.WhatChanged}</summary>
+            <p id="{anchor}" aria-hidden="true"><del>{strings.TextRemoved}</del> · <ins>{strings.TextAdded}</ins></p>
+            <div{PageLayout.LangAttributes(language)} data-nosnippet>{text}</div></details>
+            """
+        );
+
+        SafeHtml CreateLabel(string word) =>
+            SafeHtml.Format($"<i class=\"unseen\" lang=\"{strings.Language}\"> {word}: </i>");
     }
 
     /// <summary>The word on a card for the article's gravest note, such as Corrected; empty without notes.</summary>

@@ -22,8 +22,8 @@ public sealed record PageChange
     public required string Language { get; init; }
 
     /// <summary>
-    /// First sentence of the note for readers that came with this version, in the language of the headline; null if
-    /// there is none.
+    /// The note for readers that came with this version, in the language of the headline, cut to 200 characters; null
+    /// if there is none.
     /// </summary>
     public string? Note { get; init; }
 

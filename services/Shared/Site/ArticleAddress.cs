@@ -16,22 +16,6 @@ public static class ArticleAddress
     // Year, month, day and slug.
     private const int SegmentsAfterSection = 4;
 
-    // First segments that are taken by other public routes.
-    private static readonly HashSet<string> ReservedSegments =
-    [
-        "api",
-        "articles",
-        "assets",
-        "authors",
-        "events",
-        "health",
-        "ops",
-        "pictures",
-        "search",
-        "sitemaps",
-        "topics",
-    ];
-
     /// <summary>
     /// The article with path, edition and section path, made from language, section, headline and the day of first
     /// publication in the publication's time zone.
@@ -45,8 +29,10 @@ public static class ArticleAddress
         foreach (var (depth, name) in article.Section.Index())
         {
             var slug = Slug.Create(name) is { Length: > 0 } segment ? segment : "section";
-            if (depth == 0 && (ReservedSegments.Contains(slug) || site.Editions.Any(other => other.Segment == slug)))
-                slug += "-section";
+            if (depth == 0)
+                slug = site.Editions.Any(other => other.Segment == slug)
+                    ? slug + "-section"
+                    : ReservedPaths.GetSectionSegment(slug);
             segments.Add(slug);
         }
         var path = new StringBuilder();

@@ -57,7 +57,7 @@ public sealed class MongoReadModelTests : ReadModelTests
     {
         var plan = await database!.RunCommandAsync<BsonDocument>(
             BsonDocument.Parse(
-                $$"""{ "explain": { "find": "articles{{MongoReadModel.Shape}}", "filter": { "status": "Published", "firstPublished": { "$gte": { "$date": "2026-05-01T00:00:00Z" } } }, "sort": { "firstPublished": -1, "_id": 1 } } }"""
+                $$"""{ "explain": { "find": "articles{{IReadModel.Shape}}", "filter": { "status": "Published", "firstPublished": { "$gte": { "$date": "2026-05-01T00:00:00Z" } } }, "sort": { "firstPublished": -1, "_id": 1 } } }"""
             )
         );
         var winning = plan["queryPlanner"]["winningPlan"].ToString()!;
@@ -70,7 +70,7 @@ public sealed class MongoReadModelTests : ReadModelTests
     {
         var plan = await database!.RunCommandAsync<BsonDocument>(
             BsonDocument.Parse(
-                $$"""{ "explain": { "find": "articles{{MongoReadModel.Shape}}", "filter": { "lists": "news" }, "sort": { "firstPublished": -1, "_id": 1 } } }"""
+                $$"""{ "explain": { "find": "articles{{IReadModel.Shape}}", "filter": { "lists": "news" }, "sort": { "firstPublished": -1, "_id": 1 } } }"""
             )
         );
         var winning = plan["queryPlanner"]["winningPlan"].ToString()!;

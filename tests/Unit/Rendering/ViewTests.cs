@@ -287,12 +287,12 @@ public sealed partial class ViewTests
     }
 
     [Fact]
-    public void The_update_time_is_shown_only_for_a_later_version_with_a_later_time()
+    public void The_update_time_is_shown_only_if_it_is_after_the_first_publication()
     {
         var article = ArticleSamples.Plain();
         Assert.DoesNotContain("meta updated", RenderArticle(article));
         Assert.DoesNotContain("meta updated", RenderArticle(article with { Version = 2 }));
-        Assert.DoesNotContain("meta updated", RenderArticle(article with { Updated = article.Updated.AddHours(1) }));
+        Assert.Contains("meta updated", RenderArticle(article with { Updated = article.Updated.AddHours(1) }));
         Assert.Contains(
             "Updated <time datetime=\"2026-05-03T12:59:00Z\"",
             RenderArticle(article with { Version = 2, Updated = article.Updated.AddHours(1) })

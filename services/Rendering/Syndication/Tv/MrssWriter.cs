@@ -53,7 +53,7 @@ internal static class MrssWriter
         xml.WriteString(video.Id);
         xml.WriteEndElement();
         xml.WriteText("pubDate", video.Article.FirstPublished.ToRfc822());
-        xml.WriteText("description", video.LongDescription ?? video.ShortDescription);
+        xml.WriteDescription(video.LongDescription ?? video.ShortDescription);
         xml.WriteText("title", video.Title, XmlDocumentWriter.MediaNamespace);
         // At most 200 characters.
         xml.WriteText("description", video.ShortDescription, XmlDocumentWriter.MediaNamespace);

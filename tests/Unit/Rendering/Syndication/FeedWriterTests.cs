@@ -115,7 +115,7 @@ public sealed class FeedWriterTests
             ["News", "Politics", "owls", "peace and other very long topics"],
             item.Elements("category").Select(name => name.Value)
         );
-        Assert.Equal("They met at dusk <in the barn>.", item.Element("description")!.Value);
+        Assert.Equal("They met at dusk &lt;in the barn&gt;.", item.Element("description")!.Value);
         Assert.Contains(
             "<title>Owls &#x26; mice",
             SyndicationSamples.DecodeUtf8(

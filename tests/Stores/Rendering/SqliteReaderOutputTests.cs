@@ -1,0 +1,4 @@
+namespace Broadsheet.Tests.Stores.Rendering;
+
+/// <inheritdoc />
+public sealed class SqliteReaderOutputTests : ReaderOutputTests;
