@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using Broadsheet.Formats;
+using Broadsheet.Formats.Agency;
 
 namespace Broadsheet.Tool;
 
@@ -53,7 +54,10 @@ internal static class ImportCommand
 
     private static async Task<int> ImportAsync(SiteClient site, Arguments arguments, CancellationToken cancellation)
     {
-        var sender = new ImportSender(site.Http, TimeProvider.System);
+        // A notice is printed at once, because a later run skips its file. It starts below the progress bar.
+        var sender = new ImportSender(site.Http, TimeProvider.System, notice =>
+            Console.WriteLine(Console.IsOutputRedirected ? notice : Environment.NewLine + notice)
+        );
 
         var files = arguments.Paths.SelectMany(path => FindFiles(path, arguments.Failed)).ToList();
         var done = File.Exists(arguments.Journal)
@@ -66,7 +70,7 @@ internal static class ImportCommand
         using var turn = new SemaphoreSlim(1);
         await using var journal = new StreamWriter(arguments.Journal, append: true) { AutoFlush = false };
         await Parallel.ForEachAsync(
-            left.Chunk(Batch),
+            ApMediaPairs.SplitIntoBatches(left, file => file.Path, Batch),
             new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellation },
             async (batch, stopping) =>
             {

@@ -6,12 +6,13 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
 using Broadsheet.Formats;
+using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Articles;
 
 namespace Broadsheet.Tool;
 
 /// <summary>Sends files to a site's API, and repeats this while the site does not answer.</summary>
-internal sealed class ImportSender(HttpClient client, TimeProvider time)
+internal sealed class ImportSender(HttpClient client, TimeProvider time, Action<string> report)
 {
     private const int AtOnce = 8;
     private const int MaxLines = 500;
@@ -60,14 +61,14 @@ internal sealed class ImportSender(HttpClient client, TimeProvider time)
                 documents.Add((file, content));
         }
         await Parallel.ForEachAsync(
-            documents,
+            ApMediaPairs.Join(documents),
             new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellation },
             async (document, stopping) =>
-                results[document.File] = await SendDocumentAsync(
-                    ArticleFile.GetMediaType(document.File)!,
-                    document.Content,
-                    stopping
-                )
+            {
+                var reason = await SendDocumentAsync(document.Path, document.Content, stopping);
+                foreach (var file in document.TextPaths.Append(document.Path))
+                    results[file] = reason;
+            }
         );
         foreach (var part in SplitIntoParts(lines, line => line.Line.Length))
         foreach (var (line, reason) in await SendPartAsync([.. part.Select(line => line.Line)], cancellation))
@@ -127,10 +128,16 @@ internal sealed class ImportSender(HttpClient client, TimeProvider time)
             .ToList();
     }
 
-    private async Task<string?> SendDocumentAsync(string mediaType, byte[] content, CancellationToken cancellation)
+    private async Task<string?> SendDocumentAsync(string file, byte[] content, CancellationToken cancellation)
     {
+        var mediaType = ArticleFile.GetMediaType(file) ?? "application/octet-stream";
         var (status, text) = await PostAsync("/api/documents", mediaType, content, cancellation);
-        return status == HttpStatusCode.Accepted ? null : GetDetail(status, text);
+        if (status != HttpStatusCode.Accepted)
+            return GetDetail(status, text);
+        var response = JsonNode.Parse(text)!;
+        foreach (var notice in (response["dropped"]?.AsArray() ?? []).Append(response["notice"]).OfType<JsonNode>())
+            report($"{file}: {notice}");
+        return null;
     }
 
     private async Task<(HttpStatusCode Status, string Text)> PostAsync(

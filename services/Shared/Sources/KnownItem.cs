@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using Broadsheet.Contracts;
+using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Text;
 
 namespace Broadsheet.Sources;
@@ -79,6 +80,12 @@ public sealed record KnownItem
                 ? RenamedMatch
             : 0;
     }
+
+    /// <summary>Whether a draft has this item's guid, link or title.</summary>
+    public bool SharesName(ArticleDraft draft) =>
+        (draft.Guid is { } guid && Guid == Hash(ToKey(guid.Trim())))
+        || (draft.Address is { } address && Link == Hash(ToKey(address)))
+        || Title == Hash(PlainText.ToLine(draft.Headline) ?? "");
 
     /// <summary>Keys to find other versions of the item. Two versions share at least one of them.</summary>
     public IEnumerable<string> GetKeys()

@@ -376,7 +376,6 @@ public sealed class DraftCleanerTests
     [InlineData("<embargoed/>")]
     [InlineData("<embargoed>HOLD</embargoed>")]
     [InlineData("<embargoed>2026-02-31T06:00:00Z</embargoed>")]
-    [InlineData("<pubStatus qcode=\"stat:withheld\"/>")]
     [InlineData("<pubStatus qcode=\"stat:unknown\"/>")]
     [InlineData("<edNote>EMBARGOED until Monday</edNote>")]
     public void A_NewsML_G2_item_that_may_not_appear_yet_is_held(string meta) =>

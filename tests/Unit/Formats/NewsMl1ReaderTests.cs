@@ -207,7 +207,6 @@ public sealed class NewsMl1ReaderTests
         );
         Assert.Contains("held", WireSample.ReadProblem(Create("Embargoed", change.Replace("WHEN", "HOLD"))));
         Assert.Contains("held", WireSample.ReadProblem(Create("Embargoed")));
-        Assert.Contains("withheld", WireSample.ReadProblem(Create("Withheld")));
         Assert.Contains("held", WireSample.ReadProblem(Create("Draft")));
     }
 

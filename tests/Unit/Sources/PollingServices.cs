@@ -62,6 +62,7 @@ internal sealed class PollingServices : IDisposable
                 NullLogger<HubSubscriber>.Instance
             ),
             this.options,
+            Options.Create(Site),
             time,
             NullLogger<FeedPoller>.Instance
         );
@@ -73,6 +74,8 @@ internal sealed class PollingServices : IDisposable
             time
         );
     }
+
+    public SiteOptions Site { get; } = new();
 
     public SqliteSourceStore Sources { get; }
 

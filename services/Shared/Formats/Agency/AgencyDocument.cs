@@ -205,7 +205,9 @@ public sealed record AgencyDocument(IReadOnlyList<ArticleDraft> Items, IReadOnly
     {
         if (ApMediaReader.FindItems(root) is { Count: > 0 } apItems)
             // Programs that fetch the text of an item put it beside the item.
-            return ReadAll(root, apItems, item => ApMediaReader.Read(item, root.Object("nitf")?.Text("body_html")));
+            return ReadAll(root, apItems, item =>
+                ApMediaReader.Read(item, item.Has("nitf") || apItems.Count > 1 ? item : root)
+            );
         if (DigitalwiresReader.FindEntries(root) is { Count: > 0 } entries)
             return ReadAll(root, entries, DigitalwiresReader.Read);
         if (NinjsReader.IsNinjs(root))
@@ -246,17 +248,19 @@ public sealed record AgencyDocument(IReadOnlyList<ArticleDraft> Items, IReadOnly
                 .Where(item => !item.IsTruncated)
                 .Select(item =>
                     read(item)
-                        .Then<ArticleDraft>(draft =>
-                            EmbargoNotice.Apply(
-                                draft,
-                                item.FindTexts()
-                                    // Superdesk gives local times too, with a zone that is wrong.
-                                    .OrderByDescending(text => text.Name.StartsWith("utc_", StringComparison.Ordinal))
-                                    .Select(text =>
-                                        EmbargoNotice.IsReleaseName(text.Name) ? $"EMBARGO: {text.Value}" : text.Value
-                                    )
-                            )
-                        )
+                        .Then<ArticleDraft>(draft => NewsAgency.AssumePlace(draft.SourceName, () => EmbargoNotice.Apply(
+                                    draft,
+                                    item.FindTexts()
+                                        // Superdesk gives local times too, with a zone that is wrong.
+                                        .OrderByDescending(text =>
+                                            text.Name.StartsWith("utc_", StringComparison.Ordinal)
+                                        )
+                                        .Select(text =>
+                                            EmbargoNotice.IsReleaseName(text.Name)
+                                                ? $"EMBARGO: {text.Value}"
+                                                : text.Value
+                                        )
+                                )))
                 ),
             root.IsTruncated ? [TruncationNotice] : []
         );
@@ -268,7 +272,10 @@ public sealed record AgencyDocument(IReadOnlyList<ArticleDraft> Items, IReadOnly
     internal static Result<AgencyDocument> Clean(AgencyDocument document)
     {
         var news = WithdrawKilled(document, EditorialMessage.IsKill);
-        return Collect(news.Items.Select(DraftCleaner.Clean), news.Dropped)
+        return Collect(
+                news.Items.Select(draft => NewsAgency.AssumePlace(draft.SourceName, () => DraftCleaner.Clean(draft))),
+                news.Dropped
+            )
             .Then<AgencyDocument>(clean => clean with { Files = document.Files });
     }
 

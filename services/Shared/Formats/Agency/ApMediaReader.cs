@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Xml.Linq;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Feeds;
@@ -26,22 +27,38 @@ internal static class ApMediaReader
         return [.. items.Take(FeedReader.MaxItems)];
     }
 
+    /// <summary>Whether an item is a story for publication whose text is in another file.</summary>
+    public static bool LacksText(LenientJsonObject item) =>
+        item.Text("type") is null or "text"
+        && item.Text("pubstatus") is null or "usable" or "embargoed"
+        && !new[] { "nitf", "body_html", "body_text" }.Any(item.Has);
+
     /// <summary>Reads an item, or explains why it is not an article.</summary>
     /// <param name="item">The item.</param>
-    /// <param name="text">Its text as HTML, where a program has added it; otherwise null.</param>
-    public static Result<ArticleDraft> Read(LenientJsonObject item, string? text)
+    /// <param name="holder">The item or response to which a program may have added the text as <c>nitf</c>.</param>
+    public static Result<ArticleDraft> Read(LenientJsonObject item, LenientJsonObject holder) =>
+        SourcePlace.Assume(SourcePlace.FindByCountry("US"), () =>
+            ReadItem(item, holder)
+                .Then<ArticleDraft>(draft => AgencyOrder.AddExpiry(draft, "expires", item.Text("expires")))
+        );
+
+    private static Result<ArticleDraft> ReadItem(LenientJsonObject item, LenientJsonObject holder)
     {
         var guid = item.Object("altids")!.Text("itemid") ?? item.Text("uri");
         var status = item.Text("pubstatus")?.ToLowerInvariant() ?? "usable";
         var editorialTypes = item.Texts("editorialtypes").Select(type => type.ToLowerInvariant()).ToList();
         if (status is "canceled" or "cancelled" || editorialTypes.Exists(type => type is "kill" or "elimination"))
-            return new ArticleDraft { Guid = guid, Status = ArticleStatus.Withdrawn };
-        if (status != "usable" || editorialTypes.Contains("withhold"))
+            return AgencyOrder.Create(guid, item.Text("headline"), null, isWithheld: false);
+        if (status == "withheld" || editorialTypes.Contains("withhold"))
+            return AgencyOrder.Create(guid, item.Text("headline"), item.Text("versioncreated"), isWithheld: true);
+        if (status is not ("usable" or "embargoed"))
             return new Problem($"The item is {status} (pubstatus), so it is held; send it again when it is usable.");
         if (EditorialMessage.FindType(editorialTypes, item.Text("headline")) is { } message)
             return message;
         var embargoed =
-            item.Has("embargoed") || editorialTypes.Contains("holdforrelease") ? item.Text("embargoed") ?? "" : null;
+            status == "embargoed" || item.Has("embargoed") || editorialTypes.Contains("holdforrelease")
+                ? item.Text("embargoed") ?? ""
+                : null;
         if (EmbargoParser.Read(embargoed, "embargoed", out var embargo) is { } held)
             return held;
         var draft = new ArticleDraft
@@ -76,15 +93,39 @@ internal static class ApMediaReader
         var type = item.Text("type");
         if (type is "picture" or "graphic" or "video" or "audio")
             return ReadVisual(item, type, draft);
-        if ((item.Text("body_html") ?? item.Text("body_text") ?? text) is { } body)
+        if ((item.Text("body_html") ?? item.Text("body_text") ?? holder.Object("nitf")?.Text("body_html")) is { } body)
             return draft with { Body = AgencyText.ToHtml(body) };
+        if (holder.Text("nitf") is { } xml)
+            return LenientXmlParser.Parse(xml).Then<ArticleDraft>(nitf => AddText(draft, nitf));
         var story = item.Object("renditions")?.Object("nitf")?.Text("href");
         return new Problem(
             $"“{draft.Headline ?? "The item"}” has no text: the AP Media API gives that in a file of its own (NITF"
                 + $"{(story is null ? "" : ", at " + PlainText.Truncate(story.Split('?')[0], 120))}). "
-                + "Fetch that file with your key and send it as XML."
+                + "Fetch that file with your key and add its XML to this item as the string nitf, "
+                + "or import both files together."
         );
     }
+
+    private static Result<ArticleDraft> AddText(ArticleDraft draft, XElement nitf) =>
+        nitf.Annotation<LenientXmlParser.Truncation>() is not null
+            ? new Problem("nitf: the text breaks off before its end; fetch it again.")
+            : NitfReader
+                .Read(nitf, draft.Embargo)
+                .Then<ArticleDraft>(text =>
+                    draft with
+                    {
+                        Status = text.Status,
+                        Headline = draft.Headline ?? text.Headline,
+                        Standfirst = draft.Standfirst ?? text.Standfirst,
+                        Bylines = draft.Bylines.Count > 0 ? draft.Bylines : text.Bylines,
+                        Dateline = draft.Dateline ?? text.Dateline,
+                        Body = text.Body,
+                        Pictures = text.Pictures,
+                        Videos = text.Videos,
+                        Embargo = text.Embargo,
+                        Expires = text.Expires,
+                    }
+                );
 
     private static Result<ArticleDraft> ReadVisual(LenientJsonObject item, string type, ArticleDraft draft)
     {

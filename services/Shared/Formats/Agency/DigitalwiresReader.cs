@@ -33,19 +33,24 @@ internal static class DigitalwiresReader
         ];
 
     /// <summary>Reads an entry, or explains why it is not an article.</summary>
-    public static Result<ArticleDraft> Read(LenientJsonObject entry)
+    public static Result<ArticleDraft> Read(LenientJsonObject entry) =>
+        SourcePlace.Assume(SourcePlace.FindByCountry("DE"), () => ReadEntry(entry));
+
+    private static Result<ArticleDraft> ReadEntry(LenientJsonObject entry)
     {
         var guid = entry.Text("urn");
         var status = entry.Text("pubstatus")?.ToLowerInvariant() ?? "usable";
         if (guid is null)
             return new Problem("urn: every entry needs one; the same urn is the same article.");
         if (status is "canceled" or "cancelled")
-            return new ArticleDraft { Guid = guid, Status = ArticleStatus.Withdrawn };
+            return AgencyOrder.Create(guid, entry.Text("headline"), null, isWithheld: false);
+        if (status == "withheld")
+            return AgencyOrder.Create(guid, entry.Text("headline"), entry.Text("version_created"), isWithheld: true);
         if (status != "usable")
             return new Problem(
                 $"The entry is {PlainText.Truncate(status, 40)} (pubstatus); send it again when it is usable."
             );
-        return SourcePlace.Assume(SourcePlace.FindByCountry("DE"), () => ReadUsable(entry, guid));
+        return ReadUsable(entry, guid);
     }
 
     private static Result<ArticleDraft> ReadUsable(LenientJsonObject entry, string guid)

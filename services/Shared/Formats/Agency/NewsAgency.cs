@@ -65,6 +65,9 @@ internal sealed record NewsAgency(string Name, string Country)
             && Find(name[..end]) is not null
         );
 
+    /// <summary>Reads something whose times are those of an agency, if its name is known.</summary>
+    public static T AssumePlace<T>(string? name, Func<T> read) => SourcePlace.Assume(Find(name)?.Place, read);
+
     /// <summary>The agency with a name, abbreviation or domain; null if it is unknown.</summary>
     public static NewsAgency? Find(string? name) =>
         name is { Length: > 1 and < 60 }

@@ -55,15 +55,12 @@ internal static class NewsMl1Reader
             .Select(NewsMl1Component.GetFormalName)
             .OfType<string>()
             .Select(name => name.ToLowerInvariant());
-        if (status is "canceled" or "cancelled" or "withdrawn" || instructions.Any(name => name is "delete" or "kill"))
+        var isKill =
+            status is "canceled" or "cancelled" or "withdrawn" || instructions.Any(name => name is "delete" or "kill");
+        if (isKill || status == "withheld")
             return guid is not null
-                ? new List<ArticleDraft>
-                {
-                    new() { Guid = guid, Status = ArticleStatus.Withdrawn },
-                }
-                : new Problem("The item is cancelled, but names no article: give it a NewsIdentifier.");
-        if (status == "withheld")
-            return new Problem("The item is withheld (Status); send it again when it is usable.");
+                ? ReadOrders(item, guid, isKill)
+                : new Problem("The item is cancelled or withheld, but names no article: give it a NewsIdentifier.");
         if (
             EditorialMessage.FindType(
                 item.Descendants()
@@ -87,21 +84,54 @@ internal static class NewsMl1Reader
                 return heldText;
             else
                 embargo = new[] { embargo, release }.Max();
-        return ReadComponents(item, guid, embargo, agency);
+        var expiries = XmlElements
+            .FindChildren(management, "StatusWillChange")
+            .Where(change =>
+                NewsMl1Component.GetFormalName(XmlElements.FindChild(change, "FutureStatus"))?.ToLowerInvariant()
+                    is "canceled"
+                        or "cancelled"
+                        or "withheld"
+            )
+            .Select(change => XmlElements.FindChild(change, "DateAndTime")?.Value);
+        var draft = new ArticleDraft
+        {
+            Guid = guid,
+            Embargo = embargo,
+            SourceName = agency,
+        };
+        return AgencyOrder
+            .AddExpiry(draft, "StatusWillChange", expiries)
+            .Then<List<ArticleDraft>>(dated => ReadComponents(item, dated));
     }
 
-    private static Result<List<ArticleDraft>> ReadComponents(
-        XElement item,
-        string? guid,
-        DateTimeOffset? embargo,
-        string? agency
-    )
+    // An order applies to each story of its item.
+    private static List<ArticleDraft> ReadOrders(XElement item, string guid, bool isKill)
     {
-        var components = XmlElements
-            .FindDescendants(item, "NewsComponent")
-            .Where(component => XmlElements.FindChild(component, "ContentItem") is not null)
-            .Take(MaxComponents)
-            .ToList();
+        var order = AgencyOrder.Create(
+            guid,
+            XmlElements.GetText(XmlElements.FindDescendant(item, "HeadLine")),
+            isKill ? null : XmlElements.GetText(XmlElements.FindDescendant(item, "ThisRevisionCreated")),
+            isWithheld: !isKill
+        );
+        var texts = ReadTexts(FindComponents(item).Where(part => NewsMl1Component.FindKind(part) == NewsMl1Kind.Text));
+        return
+        [
+            order,
+            .. texts.Select((text, index) => order with { Guid = ToDraft(order, text, index).Guid }).Skip(1),
+        ];
+    }
+
+    private static List<XElement> FindComponents(XElement item) =>
+        [
+            .. XmlElements
+                .FindDescendants(item, "NewsComponent")
+                .Where(component => XmlElements.FindChild(component, "ContentItem") is not null)
+                .Take(MaxComponents),
+        ];
+
+    private static Result<List<ArticleDraft>> ReadComponents(XElement item, ArticleDraft draft)
+    {
+        var components = FindComponents(item);
         var byKind = components.ToLookup(NewsMl1Component.FindKind);
         var pictures = byKind[NewsMl1Kind.Picture]
             // A company's logo is no picture of its news, and a preview is a small copy of another one.
@@ -116,11 +146,8 @@ internal static class NewsMl1Reader
         var videos = byKind[NewsMl1Kind.Video].Select(NewsMl1Media.ReadVideo).OfType<Video>().ToList();
         var audio = byKind[NewsMl1Kind.Audio].Select(NewsMl1Media.ReadAudio).OfType<AudioFile>().ToList();
         var management = XmlElements.FindChild(item, "NewsManagement");
-        var shared = new ArticleDraft
+        var shared = draft with
         {
-            Guid = guid,
-            Embargo = embargo,
-            SourceName = agency,
             FirstPublished = ReadTime(management, "FirstCreated"),
             Updated = ReadTime(management, "ThisRevisionCreated"),
             Urgency = ReadUrgency(management),
@@ -199,6 +226,7 @@ internal static class NewsMl1Reader
             Language = draft.Language ?? content.Language,
             Rights = draft.Rights ?? content.Rights,
             FirstPublished = draft.FirstPublished ?? content.FirstPublished,
+            Expires = new[] { draft.Expires, content.Expires }.Min(),
             Body = content.Body,
             // The item's pictures and videos go with its first text.
             Pictures = index == 0 ? [.. content.Pictures, .. draft.Pictures] : content.Pictures,

@@ -35,7 +35,12 @@ internal static class NewsMlG2Reader
                     ? reasons[0]
                     : $"The document <{PlainText.Truncate(root.Name.LocalName, 40)}> holds no news item."
             );
-        return new AgencyDocument(NewsMlG2Media.AttachToTexts(items, root, reasons), reasons);
+        // A picture that is killed or withheld must not appear with its text.
+        var recalled = items.FindAll(item =>
+            item.Draft.Status == ArticleStatus.Withdrawn && NewsMlG2Metadata.IsMedium(item.Element)
+        );
+        var drafts = NewsMlG2Media.AttachToTexts([.. items.Except(recalled)], root, reasons);
+        return new AgencyDocument([.. drafts, .. recalled.Select(item => item.Draft)], reasons);
     }
 
     private static bool IsItem(string name) =>
@@ -62,11 +67,20 @@ internal static class NewsMlG2Reader
                 .Any(signal =>
                     NewsMlG2Metadata.ReadCode(signal)?.ToLowerInvariant() is "kill" or "delete" or "withdraw"
                 );
+        if (isCanceled || status == "withheld")
+            return AgencyOrder.Create(
+                guid,
+                XmlElements.GetText(XmlElements.FindDescendant(item, "headline")),
+                XmlElements.GetText(XmlElements.FindChild(itemMeta, "versionCreated")),
+                isWithheld: !isCanceled
+            ) with
+            {
+                SourceName = NewsMlG2Metadata.Read(item, new ArticleDraft(), null).SourceName,
+            };
         var embargoed = XmlElements.FindChild(itemMeta, "embargoed");
         if (
-            EmbargoParser.Read(embargoed?.Value ?? IdfReader.FindStart(itemMeta), "embargoed", out var embargo)
-                is { } held
-            && !isCanceled
+            EmbargoParser.Read(embargoed?.Value ?? IdfReader.FindStart(itemMeta), "embargoed", out var embargo) is
+            { } held
         )
             return held;
         var contentMeta = XmlElements.FindChild(item, "contentMeta");
@@ -83,16 +97,7 @@ internal static class NewsMlG2Reader
             nitfElement is not null && NitfReader.Read(nitfElement) is { Ok: true, Value: var read }
                 ? read
                 : TtTextReader.Read(inlineXml) ?? IdfReader.Read(item) ?? new ArticleDraft();
-        var draft = NewsMlG2Metadata.Read(item, nitf, language) with
-        {
-            Guid = guid,
-            Status = isCanceled ? ArticleStatus.Withdrawn : ArticleStatus.Published,
-            Embargo = embargo ?? nitf.Embargo,
-        };
-        if (isCanceled)
-            return draft;
-        if (status == "withheld")
-            return new Problem("The item is withheld (pubStatus); send it again when it is usable.");
+        var draft = NewsMlG2Metadata.Read(item, nitf, language) with { Guid = guid, Embargo = embargo ?? nitf.Embargo };
         if (status is not (null or "usable"))
             return new Problem(
                 $"pubStatus: “{PlainText.Truncate(status, 40)}” is none of usable, withheld and canceled, "
@@ -113,8 +118,12 @@ internal static class NewsMlG2Reader
         var notes = XmlElements.FindChildren(itemMeta, "edNote").Select(XmlElements.GetText);
         if (EmbargoNotice.ReadNotes(notes, ref embargo) is { } notice)
             return notice;
-        draft = draft with { Embargo = embargo };
-        return NewsMlG2Metadata.IsMedium(item) ? NewsMlG2Media.ReadItem(item, draft) : ReadTextItem(item, draft);
+        var expiries = XmlElements.FindChildren(itemMeta, "expires").Select(XmlElements.GetText);
+        return AgencyOrder
+            .AddExpiry(draft with { Embargo = embargo }, "expires", expiries)
+            .Then<ArticleDraft>(dated =>
+                NewsMlG2Metadata.IsMedium(item) ? NewsMlG2Media.ReadItem(item, dated) : ReadTextItem(item, dated)
+            );
     }
 
     private static Result<ArticleDraft> ReadTextItem(XElement item, ArticleDraft draft)

@@ -47,35 +47,57 @@ internal static class NinjsReader
             : [];
 
     /// <summary>Reads an item, or explains why it is not an article.</summary>
-    public static Result<ArticleDraft> Read(LenientJsonObject item)
+    public static Result<ArticleDraft> Read(LenientJsonObject item) =>
+        NewsAgency.AssumePlace(ReadSourceName(item), () =>
+            ReadItem(item).Then<ArticleDraft>(draft => AgencyOrder.AddExpiry(draft, "expires", item.Text("expires")))
+        );
+
+    private static string? ReadSourceName(LenientJsonObject item) =>
+        new[] { "infoSources", "infosources", "infosource" }
+            .SelectMany(item.Objects)
+            .Select(source => source.Text("name"))
+            .FirstOrDefault()
+        ?? item.Text("source")
+        ?? NinjsMembers.ReadText(item, "copyrightHolder");
+
+    private static Result<ArticleDraft> ReadItem(LenientJsonObject item)
     {
+        var guid = item.Text("guid") ?? item.Text("uri");
+        var headline = HtmlCleaner.ExtractText(
+            item.Text("headline")
+                ?? NinjsMembers.FindValueByRole(item, "headlines", "main")
+                ?? NinjsMembers.FindFirstExtension(item, "headline_")
+                ?? item.Text("title")
+        );
+        var status = NinjsMembers.ReadText(item, "pubStatus")?.Trim().ToLowerInvariant();
+        if (guid is not null && status is "canceled" or "cancelled" or "withheld")
+            return AgencyOrder.Create(
+                guid,
+                headline,
+                NinjsMembers.ReadText(item, "versionCreated"),
+                status == "withheld"
+            ) with
+            {
+                SourceName = ReadSourceName(item),
+            };
         if (NinjsValidator.FindFatalFlaw(item) is { } flaw)
             return new Problem(flaw);
-        var status = NinjsMembers.ReadText(item, "pubStatus");
-        DateTimeOffset? embargo = null;
         if (
-            status != "canceled"
-            && (
-                FindEmbargo(item, out embargo)
+            (
+                FindEmbargo(item, out var embargo)
                 ?? EmbargoNotice.ReadNotes(
                     [HtmlCleaner.ExtractText(NinjsMembers.ReadText(item, "edNote"))],
                     ref embargo
                 )
-            )
-                is { } held
+            ) is
+            { } held
         )
             return held;
         var draft = new ArticleDraft
         {
-            Guid = item.Text("guid") ?? item.Text("uri"),
+            Guid = guid,
             Address = item.Text("uri"),
-            Status = status == "canceled" ? ArticleStatus.Withdrawn : ArticleStatus.Published,
-            Headline = HtmlCleaner.ExtractText(
-                item.Text("headline")
-                    ?? NinjsMembers.FindValueByRole(item, "headlines", "main")
-                    ?? NinjsMembers.FindFirstExtension(item, "headline_")
-                    ?? item.Text("title")
-            ),
+            Headline = headline,
             Language = item.Text("language"),
             Bylines = ReadBylines(item),
             Dateline = item.Text("located"),
@@ -108,18 +130,9 @@ internal static class NinjsReader
             Updated = DateParser.Parse(NinjsMembers.ReadText(item, "versionCreated")),
             Embargo = embargo,
             Urgency = (int?)item.Number("urgency"),
-            SourceName = new[] { "infoSources", "infosources", "infosource" }
-                .SelectMany(item.Objects)
-                .Select(source => source.Text("name"))
-                .FirstOrDefault()
-                ?? item.Text("source")
-                ?? NinjsMembers.ReadText(item, "copyrightHolder"),
+            SourceName = ReadSourceName(item),
             Rights = NinjsMembers.ReadText(item, "copyrightNotice") ?? NinjsMembers.ReadText(item, "copyrightHolder"),
         };
-        if (draft.Status == ArticleStatus.Withdrawn)
-            return draft;
-        if (status == "withheld")
-            return new Problem("The item is withheld (pubStatus); send it again when it is usable.");
         if (
             item.Text("state") == "spiked"
             || item.Object("flags")?.Kind("marked_for_not_publication") == JsonValueKind.True

@@ -26,7 +26,9 @@ internal static class NitfReader
     private static readonly HashSet<string> EditorialNotes = ["editorsnote", "hd", "end", "undef"];
 
     /// <summary>Reads a document, or explains why it is not an article.</summary>
-    public static Result<ArticleDraft> Read(XElement nitf) =>
+    /// <param name="nitf">The document.</param>
+    /// <param name="release">End of the embargo of the item that it belongs to, if that has one.</param>
+    public static Result<ArticleDraft> Read(XElement nitf, DateTimeOffset? release = null) =>
         SourcePlace.Assume(
             NewsAgency
                 .Find(
@@ -34,18 +36,28 @@ internal static class NitfReader
                         ?? XmlElements.GetAttribute(XmlElements.FindDescendant(nitf, "doc.copyright"), "holder")
                 )
                 ?.Place,
-            () => ReadArticle(nitf).Then<ArticleDraft>(draft => EmbargoNotice.Apply(draft, XmlElements.GetTexts(nitf)))
+            () =>
+                ReadArticle(nitf, release)
+                    .Then<ArticleDraft>(draft => EmbargoNotice.Apply(draft, XmlElements.GetTexts(nitf)))
+                    .Then<ArticleDraft>(draft =>
+                        AgencyOrder.AddExpiry(
+                            draft,
+                            "date.expire",
+                            XmlElements.GetAttribute(XmlElements.FindDescendant(nitf, "date.expire"), "norm")
+                        )
+                    )
         );
 
-    private static Result<ArticleDraft> ReadArticle(XElement nitf)
+    private static Result<ArticleDraft> ReadArticle(XElement nitf, DateTimeOffset? release)
     {
         var docData = XmlElements.FindDescendant(nitf, "docdata");
         var head = XmlElements.FindDescendant(nitf, "body.head");
         var content = XmlElements.FindDescendant(nitf, "body.content");
         var status = ReadStatus(nitf);
-        var isKill = status is "canceled" or "cancelled" or "killed";
-        if (FindEmbargo(nitf, out var embargo) is { } held)
+        var isOrder = status is "canceled" or "cancelled" or "killed" or "withheld";
+        if (FindEmbargo(nitf, out var embargo) is { } held && !isOrder && release is null)
             return held;
+        embargo = new[] { embargo, release }.Max();
         // Some agencies give the headline only in the document's title.
         var headline = HtmlCleaner.ExtractText(
             XmlElements.GetValue(
@@ -92,12 +104,16 @@ internal static class NitfReader
                 ?? XmlElements.GetAttribute(XmlElements.FindDescendant(docData, "doc.copyright"), "holder"),
             Rights = XmlElements.GetAttribute(XmlElements.FindDescendant(docData, "doc.copyright"), "holder"),
             Language = FeedReader.FindLanguage(nitf) ?? XmlElements.GetAttribute(nitf, "baselang"),
-            Status = isKill ? ArticleStatus.Withdrawn : ArticleStatus.Published,
         };
-        if (draft.Status == ArticleStatus.Withdrawn)
+        if (isOrder)
             return draft.Guid is not null
-                ? draft
-                : new Problem("The kill names no article: give docdata a doc-id with an id-string.");
+                ? AgencyOrder.Create(draft.Guid, headline, null, status == "withheld") with
+                {
+                    FirstPublished = draft.FirstPublished,
+                    Updated = draft.Updated,
+                    SourceName = draft.SourceName,
+                }
+                : new Problem("The order names no article: give docdata a doc-id with an id-string.");
         if (
             EditorialMessage.FindType(
                 [
@@ -111,7 +127,7 @@ internal static class NitfReader
             { } message
         )
             return message;
-        if (status == "withheld" || (status == "embargoed" && embargo is null))
+        if (status == "embargoed" && embargo is null)
             return new Problem($"The document is {status} (management-status); send it again when it is usable.");
         if (content is null && draft.Standfirst is null)
             return new Problem("The NITF document has no body.content; nothing can be read from it.");

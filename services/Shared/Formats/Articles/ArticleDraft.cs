@@ -13,6 +13,9 @@ public sealed record ArticleDraft
 
     public ArticleStatus Status { get; init; } = ArticleStatus.Published;
 
+    /// <summary>Whether the source withdraws the item only until it sends a usable version.</summary>
+    public bool IsWithheld { get; init; }
+
     /// <summary>BCP 47 tag, as the source gave it.</summary>
     public string? Language { get; init; }
 

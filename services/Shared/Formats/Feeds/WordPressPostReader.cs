@@ -51,8 +51,8 @@ internal static class WordPressPostReader
             Body = ReadRendered(post, "content"),
             BodyBase = page,
             Bylines = [.. (embedded?.Objects("author") ?? []).Select(author => author.Text("name")).OfType<string>()],
-            FirstPublished = DateParser.Parse(post.Text("date_gmt") ?? post.Text("date")),
-            Updated = DateParser.Parse(post.Text("modified_gmt") ?? post.Text("modified")),
+            FirstPublished = ReadTime(post, "date"),
+            Updated = ReadTime(post, "modified"),
             Pictures =
             [
                 .. (embedded?.Objects("wp:featuredmedia") ?? [])
@@ -67,6 +67,9 @@ internal static class WordPressPostReader
             ],
         };
     }
+
+    private static DateTimeOffset? ReadTime(LenientJsonObject post, string name) =>
+        DateParser.Parse(post.Text(name + "_gmt") is { } utc ? utc.TrimEnd('Z') + "Z" : post.Text(name));
 
     private static string? ReadRendered(LenientJsonObject post, string name) => post.Object(name)?.Text("rendered");
 }

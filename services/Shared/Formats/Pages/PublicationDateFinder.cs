@@ -195,7 +195,7 @@ internal static partial class PublicationDateFinder
             DateTimeStyles.AssumeUniversal,
             out var day
         )
-            ? day
+            ? PublicationZone.GetStartOfDay(day.Date)
             : null;
 
     // Pages that are built by a script contain its data.

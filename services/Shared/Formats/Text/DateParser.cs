@@ -8,7 +8,7 @@ namespace Broadsheet.Formats.Text;
 /// <summary>
 /// Parses the dates of feeds, pages and newspapers: RFC 822 and RFC 5322, ISO 8601, asctime, and month names in about
 /// 60 languages. Years of the Persian and the Buddhist calendar, and of Japanese eras, are converted. A time without a
-/// zone is in that of the <see cref="SourcePlace"/>, else in UTC. A date without a time is at midnight UTC.
+/// zone is in <see cref="SourcePlace.CurrentZone"/>. A date without a time is at midnight in the publication's zone.
 /// </summary>
 internal static partial class DateParser
 {
@@ -169,7 +169,7 @@ internal static partial class DateParser
             || day > DateTime.DaysInMonth(year.Value, month.Value)
         )
             return null;
-        var midnight = new DateTimeOffset(year.Value, month.Value, day.Value, 0, 0, 0, TimeSpan.Zero);
+        var midnight = PublicationZone.GetStartOfDay(new DateTime(year.Value, month.Value, day.Value));
         var time = date.Groups["time"] is { Success: true } timeWithinDate
             ? Time().Match(text, timeWithinDate.Index)
             : Time().Match(text, date.Index + date.Length);
@@ -183,7 +183,8 @@ internal static partial class DateParser
             hour = hour % 12 + (IsAfternoon(half) ? 12 : 0);
         var minute = ReadNumber(time, "min") ?? 0;
         var second = Math.Min(ReadNumber(time, "s") ?? 0, 59);
-        if (hour > 24 || minute > 59)
+        // Programs write the year 1 for no date. An offset would move it out of the calendar.
+        if (hour > 24 || minute > 59 || year == 1)
             return midnight;
         var fraction = time.Groups["f"] is { Success: true, Value: var digits }
             ? double.Parse("0." + digits, CultureInfo.InvariantCulture)
@@ -213,7 +214,7 @@ internal static partial class DateParser
         // Single letters are ignored (RFC 5322 section 4.3).
         return isValue && isName && zone.Length > 1 && zone.All(char.IsAsciiLetterUpper)
             ? null
-            : SourcePlace.Current?.Zone?.GetUtcOffset(local) ?? TimeSpan.Zero;
+            : SourcePlace.CurrentZone?.GetUtcOffset(local) ?? TimeSpan.Zero;
     }
 
     /// <summary>

@@ -8,7 +8,7 @@ namespace Broadsheet.Formats.Text;
 /// <summary>
 /// Reads the end of an embargo. A value that is there and not fully understood holds the article, since an article that
 /// is public too early cannot be taken back. A date, or a time without a zone, is in that of the
-/// <see cref="SourcePlace"/>: an agency's country, or the publication for its own articles. If that is unknown, the
+/// <see cref="SourcePlace"/>: an agency's country, or else in the publication's. If both are unknown, the
 /// embargo ends when the time has come everywhere.
 /// </summary>
 internal static partial class EmbargoParser
@@ -153,7 +153,7 @@ internal static partial class EmbargoParser
     private static TimeSpan? FindOffset(string zone, DateTime local)
     {
         if (zone.Length == 0)
-            return SourcePlace.Current?.Zone is { } place ? FindLatestOffset(place, local) : LastOffset;
+            return SourcePlace.CurrentZone is { } place ? FindLatestOffset(place, local) : LastOffset;
         if (zone.IndexOfAny(['+', '-', '−']) >= 0)
             return DateParser.ParseOffset(zone);
         var offsets = TimeZoneNames.FindOffsets(zone, local, SourcePlace.Current?.Country);

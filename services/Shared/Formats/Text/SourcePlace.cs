@@ -66,6 +66,9 @@ internal sealed record SourcePlace
     /// <summary>The place that is assumed on this thread; null if nothing is known.</summary>
     public static SourcePlace? Current => current;
 
+    /// <summary>Zone of times that name none: that of the source, else that of the publication.</summary>
+    public static TimeZoneInfo? CurrentZone => current?.Zone ?? PublicationZone.Current;
+
     /// <summary>Country code (ISO 3166-1, two letters); empty if only the zone is known.</summary>
     public string Country { get; }
 

@@ -51,7 +51,9 @@ internal static class DocumentsApi
         var body = await RequestBody.ReadBytesAsync(request);
         var document = ReadingBudget.Run(options.Value.ReadingBudget, () =>
             body.Then(content =>
-                    DocumentReader.Read(content, request.ContentType, WebAddress.Resolve(address), time.GetUtcNow())
+                    PublicationZone.Assume(site.Value.TimeZone, () =>
+                        DocumentReader.Read(content, request.ContentType, WebAddress.Resolve(address), time.GetUtcNow())
+                    )
                 )
                 .Then<AgencyDocument>(read => TakeMark.Join(read))
         );

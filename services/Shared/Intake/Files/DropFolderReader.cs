@@ -10,8 +10,8 @@ namespace Broadsheet.Intake.Files;
 
 /// <summary>
 /// Reads files of the drop folder that belong together, as agencies deliver them: pictures and the XML that names them,
-/// a package and its items, a story in several parts. If some of the files are still missing, the others are read
-/// later.
+/// a package and its items, AP's JSON and NITF, a story in several parts. If some of the files are still missing, the
+/// others are read later.
 /// </summary>
 internal sealed partial class DropFolderReader(
     TimeSpan readingBudget,
@@ -53,6 +53,7 @@ internal sealed partial class DropFolderReader(
     )
     {
         var (documents, packages) = (new List<DroppedDocument>(), new List<LoadedFile>());
+        var singles = new OrderedDictionary<string, LoadedFile>();
         foreach (var file in files)
         {
             if (file.Length > ArticleFile.MaxBytes)
@@ -66,18 +67,25 @@ internal sealed partial class DropFolderReader(
                 );
             else if (await LoadAsync(file, pictures, cancellation) is { } loaded)
             {
-                var isBrokenOff = loaded.Content.Length > 0 && IsBrokenOff(loaded);
-                if (!isBrokenOff && NewsPackage.IsPackage(loaded.Content))
-                {
+                if (!IsBrokenOff(loaded) && NewsPackage.IsPackage(loaded.Content))
                     packages.Add(loaded);
-                    continue;
-                }
-                var document = Read(loaded, pictures, () =>
-                    ArticleFile.ReadDocument(file.Name, loaded.Content, timeZone)
-                );
-                // The whole items before the break are taken.
-                documents.Add(isBrokenOff && !document.Content.Ok ? document with { Content = BrokenOff } : document);
+                else
+                    singles.Add(file.Name, loaded);
             }
+        }
+        foreach (var joined in ApMediaPairs.Join([.. singles.Select(single => (single.Key, single.Value.Content))]))
+        {
+            var loaded = singles[joined.Path];
+            if (joined.IsHalf && IsYoung(loaded.File))
+                continue;
+            var texts = joined.TextPaths.Select(name => singles[name]).ToList();
+            loaded = loaded with { Pictures = [.. loaded.Pictures, .. texts.SelectMany(text => text.Pictures)] };
+            var (used, content) = Read(loaded, pictures, () =>
+                ArticleFile.ReadDocument(joined.Path, joined.Content, timeZone)
+            );
+            // The whole items before a break are taken.
+            var isBrokenOff = !content.Ok && loaded.Content.Length > 0 && IsBrokenOff(loaded);
+            documents.Add(new([.. used, .. texts.Select(text => text.File)], isBrokenOff ? BrokenOff : content));
         }
         foreach (var package in packages)
             await ReadPackageAsync(package, documents, pictures, cancellation);
@@ -139,7 +147,7 @@ internal sealed partial class DropFolderReader(
         new(
             [loaded.File, .. loaded.Pictures.Select(picture => pictures[picture.Name])],
             ReadingBudget
-                .Run(readingBudget, read)
+                .Run(readingBudget, () => PublicationZone.Assume(timeZone, read))
                 .Then<AgencyDocument>(document => document with { Files = [.. document.Files, .. loaded.Pictures] })
         );
 

@@ -100,12 +100,10 @@ internal sealed partial class DropFolderWatcher(
         progress.Found = Math.Max(progress.Found, progress.Done + progress.Failed + files.Count);
         var pictures = files.Where(DropFolderReader.IsPicture).ToDictionary(file => file.Name);
         var taken = 0;
-        foreach (
-            var batch in files
-                .Where(file => !pictures.ContainsKey(file.Name))
-                .OrderBy(file => file.Name, StringComparer.Ordinal)
-                .Chunk(BatchSize)
-        )
+        var documents = files
+            .Where(file => !pictures.ContainsKey(file.Name))
+            .OrderBy(file => file.Name, StringComparer.Ordinal);
+        foreach (var batch in ApMediaPairs.SplitIntoBatches(documents, file => file.Name, BatchSize))
         {
             taken += await ProcessBatchAsync(folder, batch, pictures, stopping);
             LogProgress(last: false);
@@ -156,7 +154,11 @@ internal sealed partial class DropFolderWatcher(
                         fresh[incoming.Article.Id] = incoming;
             }
             else if (articles.Problem.Status != StatusCodes.Status423Locked)
-                foreach (var file in document.Files.Where(file => !DropFolderReader.IsPicture(file)))
+                foreach (
+                    var file in document.Files.Where(file =>
+                        !DropFolderReader.IsPicture(file) && File.Exists(file.FullName)
+                    )
+                )
                 {
                     await RejectFileAsync(folder, file, articles.Problem.Detail, stopping);
                     moved++;

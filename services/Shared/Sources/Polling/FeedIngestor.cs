@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Fetching;
+using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Feeds;
 using Broadsheet.Formats.Html;
@@ -124,6 +125,7 @@ public sealed class FeedIngestor(
     )
     {
         var found = new List<FeedItem>();
+        var knownByDate = source.State.KnownItems.ToLookup(known => known.Date);
         foreach (var (read, item) in feed.Items.Index())
         {
             if (reading.IsUsedUp)
@@ -131,7 +133,7 @@ public sealed class FeedIngestor(
                 dropped.Add($"{feed.Items.Count - read} items were not read: {reading.Overrun!.Detail}");
                 break;
             }
-            var draft = WithBelievableDates(item, now);
+            var draft = WithBelievableDates(ItemMatcher.KeepKnownDates(item, knownByDate), now);
             if (SectionRule.FindSection(source.SectionRules, item, defaults.Address!) is { } section)
                 draft = draft with { Section = section };
             // A withdrawal needs none.
@@ -177,21 +179,22 @@ public sealed class FeedIngestor(
     {
         return draft with { FirstPublished = Believe(draft.FirstPublished), Updated = Believe(draft.Updated) };
 
-        DateTimeOffset? Believe(DateTimeOffset? date) => date > now || date == DateTimeOffset.UnixEpoch ? null : date;
+        DateTimeOffset? Believe(DateTimeOffset? date) =>
+            date > now || date == DateTimeOffset.UnixEpoch || date?.DateTime == DateTime.UnixEpoch ? null : date;
     }
 
     // If a document has an item several times, the newest version counts. Of equally old ones it is the first, because
-    // feeds begin with the newest.
+    // feeds begin with the newest, unless one is an order.
     private static List<FeedItem> KeepNewestVersions(IReadOnlyList<FeedItem> items, List<string> dropped)
     {
         var kept = new List<FeedItem>();
         foreach (var versions in items.GroupBy(item => item.Article.Id))
         {
-            var newest = versions.MaxBy(item => item.Article.Updated)!;
+            var newest = versions.MaxBy(item => AgencyOrder.GetPrecedence(item.Article))!;
             kept.Add(newest);
             dropped.AddRange(
                 versions
-                    .Where(item => item != newest)
+                    .Where(item => item != newest && newest.Article.Status != ArticleStatus.Withdrawn)
                     .Select(item =>
                         item.Article.Headline == newest.Article.Headline
                             ? $"{Quote(item.Draft)} is in the feed more than once; it is published once."

@@ -6,6 +6,7 @@ using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Feeds;
 using Broadsheet.Formats.Text;
 using Broadsheet.Intake;
+using Broadsheet.Site;
 using Broadsheet.Sources.WebSub;
 using Microsoft.Extensions.Options;
 
@@ -23,6 +24,7 @@ public sealed partial class FeedPoller(
     HostThrottle hosts,
     HubSubscriber subscriptions,
     IOptions<IngestionOptions> options,
+    IOptions<SiteOptions> site,
     TimeProvider time,
     ILogger<FeedPoller> logger
 )
@@ -80,7 +82,7 @@ public sealed partial class FeedPoller(
                     return new Problem(
                         "The source is paused, since reading what it brought took too long; resume it under /ops/sources."
                     );
-                var reading = new SourceReadBudget(queue, source, options.Value);
+                var reading = new SourceReadBudget(queue, source, options.Value, site.Value.TimeZone);
                 var read = await reading.ReadFeedAsync(
                     () => AgencyDocument.ReadFeedOrAgency(content, contentType, address),
                     cancellation
@@ -127,7 +129,7 @@ public sealed partial class FeedPoller(
     private async Task<PollResult> PollExclusiveAsync(FeedSource source, bool postpones, CancellationToken cancellation)
     {
         var host = source.Host ?? new Uri(source.Address).Host;
-        var reading = new SourceReadBudget(queue, source, options.Value);
+        var reading = new SourceReadBudget(queue, source, options.Value, site.Value.TimeZone);
         var most =
             postpones && !queue.IsSlow(host)
                 ? Math.Min(LargeFeedBytes, fetcher.FeedProfile.MaxBytes)

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Text;
 using Broadsheet.Intake.Articles;
 
@@ -25,9 +26,58 @@ internal sealed class ItemMatcher
     /// <summary>Gives each item the id of its article.</summary>
     /// <param name="items">The items of a document, in its order.</param>
     /// <param name="known">Items that the source has listed lately.</param>
-    /// <returns>The items in the same order, and the known items for the next poll.</returns>
+    /// <returns>The stories in the same order, then the orders; and the known items for the next poll.</returns>
     public static (IReadOnlyList<FeedItem> Items, IReadOnlyList<KnownItem> Known) Identify(
         IReadOnlyList<FeedItem> items,
+        IReadOnlyList<KnownItem> known
+    )
+    {
+        var byIsOrder = items.ToLookup(item => item.Draft is { Status: ArticleStatus.Withdrawn, Guid: not null });
+        var (stories, remembered) = IdentifyStories([.. byIsOrder[false]], known);
+        var byGuid = remembered.ToLookup(item => item.Guid);
+        var ids = remembered.Select(item => item.Id).ToHashSet();
+        return (
+            [.. stories, .. byIsOrder[true].Select(order => order with { Article = IdentifyOrder(order) })],
+            remembered
+        );
+
+        // An order has a title and a date of its own, so only its guid counts. A story that has since come back under
+        // another guid is not meant.
+        Article IdentifyOrder(FeedItem order) =>
+            byGuid[KnownItem.FromArticle(order.Article, order.Draft.Guid, null).Guid].FirstOrDefault() is { } story
+                ? order.Article with
+                {
+                    Id = story.Id,
+                }
+            : ids.Contains(order.Article.Id) ? WithOwnId(order.Article, order.Draft.Guid)
+            : order.Article;
+    }
+
+    /// <summary>
+    /// Keeps the dates of a known item that was read in UTC before the publication's zone applied. With other dates it
+    /// could count as another story, and its corrections as older versions.
+    /// </summary>
+    public static ArticleDraft KeepKnownDates(ArticleDraft draft, ILookup<DateTimeOffset?, KnownItem> knownByDate)
+    {
+        return
+            (draft.FirstPublished ?? draft.Updated) is { Offset.Ticks: not 0 } date
+            && !IsKnownAt(date)
+            && IsKnownAt(AsUtc(date))
+            ? draft with
+            {
+                FirstPublished = AsUtc(draft.FirstPublished),
+                Updated = AsUtc(draft.Updated),
+            }
+            : draft;
+
+        bool IsKnownAt(DateTimeOffset? time) => knownByDate[time].Any(known => known.SharesName(draft));
+
+        static DateTimeOffset? AsUtc(DateTimeOffset? time) =>
+            time is { } local ? new DateTimeOffset(local.DateTime, TimeSpan.Zero) : null;
+    }
+
+    private static (IReadOnlyList<FeedItem> Items, IReadOnlyList<KnownItem> Known) IdentifyStories(
+        List<FeedItem> items,
         IReadOnlyList<KnownItem> known
     )
     {

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Formats.Text;
 using Broadsheet.Intake;
 
 namespace Broadsheet.Sources.Polling;
@@ -7,7 +8,7 @@ namespace Broadsheet.Sources.Polling;
 /// Limits the processor time for one poll or delivery of a source. There is a limit for the feed with all its items,
 /// and one for each item. An item that takes too long does not stop the others.
 /// </summary>
-public sealed class SourceReadBudget(ReadingQueue queue, FeedSource source, IngestionOptions options)
+public sealed class SourceReadBudget(ReadingQueue queue, FeedSource source, IngestionOptions options, string timeZone)
 {
     private readonly string host = source.Host ?? new Uri(source.Address).Host;
     private TimeSpan left = options.FeedBudget;
@@ -31,7 +32,12 @@ public sealed class SourceReadBudget(ReadingQueue queue, FeedSource source, Inge
     {
         if (IsUsedUp)
             return UsedUpProblem;
-        var (result, spent) = await queue.RunAsync(host, limit, read, cancellation);
+        var (result, spent) = await queue.RunAsync(
+            host,
+            limit,
+            () => PublicationZone.Assume(timeZone, read),
+            cancellation
+        );
         left -= spent;
         // If little was left of the feed's limit, that limit ended the document, not its own.
         var problem =
