@@ -129,6 +129,7 @@ internal static class SourcesView
                 )
             )}
             {Notes("Refused attempts to replace articles of other sources", source.Conflicts, now)}
+            {Notes("Orders without effect and expired items", source.Notices, now)}
             {Notes("Pictures left out", source.PicturesLeftOut, now)}
             {Notes("Changes of address", source.Moves, now)}
             {Settings(source, formToken)}

@@ -17,4 +17,10 @@ public sealed record CopyOrigin
 
     /// <summary>Whether no time of change was given. The copies are then ordered by the time of receipt.</summary>
     public bool IsUndated { get; init; }
+
+    /// <summary>
+    /// Whether the copy is a source's kill or withholding without a time of change. It applies to the version that was
+    /// received before it. With <see cref="IsUndated"/> it takes that version's time, so that the next one ends it.
+    /// </summary>
+    public bool? IsOpenOrder { get; init; }
 }

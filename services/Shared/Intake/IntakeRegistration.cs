@@ -57,6 +57,7 @@ public static class IntakeRegistration
             client.Timeout = TimeSpan.FromSeconds(3);
         });
         builder.Services.AddSingleton<KilledArticleFinder>();
+        builder.Services.AddSingleton<DeliveryNotices>();
         builder.Services.AddSingleton<MediaClient>();
         builder.Services.AddSingleton<StorageClient>();
         builder.Services.AddSingleton<PendingWrites>();

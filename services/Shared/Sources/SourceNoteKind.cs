@@ -14,4 +14,7 @@ public enum SourceNoteKind
 
     /// <summary>The source is read from another address.</summary>
     Moved,
+
+    /// <summary>An order of the source took nothing off the site, or an item had expired.</summary>
+    Order,
 }

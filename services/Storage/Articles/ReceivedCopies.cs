@@ -52,6 +52,7 @@ internal static class ReceivedCopies
             && CopyStamp.FromCopy(received, isFirst: false).CompareTo(current.Newest) <= 0
         )
             return current;
+        received = OpenOrders.AssignTime(received, current);
         var next =
             current.Article.Kill is not null || (current.IsKeptByDesk && !isDesk)
                 ? KeepBeside(current, received, site, now)

@@ -1,7 +1,9 @@
 using Broadsheet.Fetching;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Ingestion;
 using Broadsheet.Intake;
 using Broadsheet.Intake.Acceptances;
+using Broadsheet.Intake.Api;
 using Broadsheet.Intake.Articles;
 using Broadsheet.Site;
 using Broadsheet.Sources;
@@ -41,13 +43,21 @@ internal sealed class PollingServices : IDisposable
         Queue = queue ?? new ReadingQueue(time);
         var fetcher = new Fetcher(network, this.options.Value.Fetch, time);
         var subscriptions = new SqliteSubscriptionStore(file.Sqlite);
+        var finder = new KilledArticleFinder(network, NullLogger<KilledArticleFinder>.Instance);
+        var bus = new BusConnectionMonitor(NullLogger<BusConnectionMonitor>.Instance);
         Poller = new FeedPoller(
             fetcher,
             Sources,
             new FeedIngestor(
                 Acceptances,
                 new Outbox(Acceptances, null!, null!, null!, null!, time, NullLogger<Outbox>.Instance),
-                new KilledArticleFinder(network, NullLogger<KilledArticleFinder>.Instance),
+                finder,
+                new DeliveryNotices(
+                    new(network, new PendingWrites(Acceptances, bus, this.options, time)),
+                    finder,
+                    time
+                ),
+                Sources,
                 fetcher,
                 time
             ),

@@ -11,6 +11,12 @@ public static class AgencyOrder
     public static (DateTimeOffset Updated, bool IsOrder) GetPrecedence(Article article) =>
         (article.Updated, article.Status == ArticleStatus.Withdrawn);
 
+    /// <summary>Marks an order without a time of change for Storage; null for any other draft.</summary>
+    public static CopyOrigin? FindOrigin(ArticleDraft draft) =>
+        draft is { Status: ArticleStatus.Withdrawn, Updated: null }
+            ? new CopyOrigin { IsOpenOrder = true, IsUndated = draft is { IsWithheld: true, FirstPublished: null } }
+            : null;
+
     /// <summary>The draft of a kill or a withholding. It has no other fields, so their flaws cannot stop it.</summary>
     /// <param name="guid">The item's id.</param>
     /// <param name="headline">Its headline, which helps the desk if the id matches no article.</param>

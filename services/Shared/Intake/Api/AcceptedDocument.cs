@@ -12,4 +12,8 @@ internal sealed record AcceptedDocument(
     string Receipts,
     IReadOnlyList<AcceptedArticle> Articles,
     IReadOnlyList<string> Dropped
-);
+)
+{
+    /// <summary>The notices of all its articles, such as an order that matches none; null if there are none.</summary>
+    public string? Notice { get; init; }
+}

@@ -26,7 +26,8 @@ internal static class DocumentsApi
                     + "dpa-digitalwires, Ritzau, Europa Press, Jimi, IPTC 7901 and ANPA 1312. "
                     + "Also RSS, Atom, JSON Feed and WordPress exports, news by e-mail, and pages as a browser saves "
                     + "them; the address of an HTML page may be given as the parameter address. "
-                    + "The same uri or guid is the same article, and a status of canceled takes it from the site. A "
+                    + "The same uri or guid is the same article. Canceled, withheld and expired items leave the site; "
+                    + "notice says so if an order matches no article. A "
                     + "document may hold several articles: "
                     + "those that cannot be accepted are in the answer's dropped, each with its reason."
             )
@@ -40,6 +41,7 @@ internal static class DocumentsApi
         HttpRequest request,
         string? address,
         Outbox outbox,
+        DeliveryNotices deliveries,
         AttachedPictures attachedPictures,
         KilledArticleFinder killedArticles,
         IOptions<SiteOptions> site,
@@ -73,6 +75,7 @@ internal static class DocumentsApi
                     Dropped = dropped,
                 },
                 outbox,
+                deliveries,
                 site.Value,
                 options.Value,
                 time,
@@ -88,6 +91,7 @@ internal static class DocumentsApi
     private static async Task<Results<Accepted<AcceptedDocument>, ProblemHttpResult>> AcceptAsync(
         AgencyDocument document,
         Outbox outbox,
+        DeliveryNotices deliveries,
         SiteOptions site,
         IngestionOptions options,
         TimeProvider time,
@@ -97,14 +101,23 @@ internal static class DocumentsApi
         var pending = PendingDocument.Create(document, site, options, time.Now());
         if (!pending.Ok)
             return pending.Problem.ToHttpResult();
-        await outbox.AcceptAsync(pending.Value.Articles, cancellation);
+        await outbox.AcceptAsync(PendingDocument.ApplyOrders(pending.Value.Articles), cancellation);
+        var notices = await deliveries.CheckAsync([pending.Value], cancellation);
         var accepted = pending
-            .Value.Articles.Select(article => ArticlesApi.ToAcceptedArticle(article.Article.Id, site))
+            .Value.Articles.Select(article =>
+                ArticlesApi.ToAcceptedArticle(article.Article.Id, site) with
+                {
+                    Notice = notices.GetValueOrDefault(article.Article.Id),
+                }
+            )
             .ToList();
         var first = accepted[0];
         return TypedResults.Accepted(
             first.Receipts,
             new AcceptedDocument(first.Id, first.Page, first.Receipts, accepted, pending.Value.Dropped)
+            {
+                Notice = ChangeReport.JoinNotices(notices.Values),
+            }
         );
     }
 }

@@ -16,6 +16,24 @@ internal sealed record PendingDocument(IReadOnlyList<PendingArticle> Articles, I
 {
     private const int MaxTitle = 80;
 
+    /// <summary>Ids of AP's stories that came without their JSON, and so without the id that a kill names.</summary>
+    public IReadOnlySet<string> WithoutItemId { get; init; } = new HashSet<string>();
+
+    /// <summary>
+    /// Keeps only the deciding version of an article that comes together with an order on it. Both would have the same
+    /// time of receipt, so Storage could not tell which came last.
+    /// </summary>
+    public static List<PendingArticle> ApplyOrders(IEnumerable<PendingArticle> articles) =>
+        [
+            .. articles
+                .GroupBy(pending => pending.Article.Id)
+                .SelectMany(versions =>
+                    versions.Any(pending => pending.Article.Status == ArticleStatus.Withdrawn)
+                        ? [versions.MaxBy(pending => AgencyOrder.GetPrecedence(pending.Article))!]
+                        : versions.AsEnumerable()
+                ),
+        ];
+
     /// <summary>
     /// Normalises the articles of a document. If all are refused, the problem is that of the first one.
     /// </summary>
@@ -27,13 +45,16 @@ internal sealed record PendingDocument(IReadOnlyList<PendingArticle> Articles, I
     )
     {
         var (articles, dropped) = (new List<PendingArticle>(), document.Dropped.ToList());
+        var withoutId = new HashSet<string>();
         Problem? first = null;
         foreach (var draft in document.Items)
         {
             var article = PendingArticleFactory.Create(draft, site, options, now);
             if (article.Ok)
             {
-                articles.Add(article.Value);
+                articles.Add(article.Value with { Origin = AgencyOrder.FindOrigin(draft) });
+                if (draft is { SourceName: "AP", Guid: null, Address: null })
+                    withoutId.Add(article.Value.Article.Id);
                 if (ArticleNormalizer.DescribeExcessMedia(draft) is { } excess)
                     dropped.Add(excess);
             }
@@ -47,6 +68,8 @@ internal sealed record PendingDocument(IReadOnlyList<PendingArticle> Articles, I
                 dropped.Add($"“{PlainText.Truncate(title, MaxTitle)}”: {article.Problem.Detail}");
             }
         }
-        return articles.Count > 0 ? new PendingDocument(articles, dropped) : first ?? new Problem(dropped[0]);
+        return articles.Count > 0
+            ? new PendingDocument(articles, dropped) { WithoutItemId = withoutId }
+            : first ?? new Problem(dropped[0]);
     }
 }

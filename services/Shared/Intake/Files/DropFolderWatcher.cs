@@ -2,6 +2,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Formats.Agency;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Intake.Acceptances;
+using Broadsheet.Intake.Api;
 using Broadsheet.Intake.Articles;
 using Broadsheet.Intake.Pictures;
 using Broadsheet.Site;
@@ -21,6 +22,7 @@ internal sealed partial class DropFolderWatcher(
     DataFolder data,
     AttachedPictures attachedPictures,
     KilledArticleFinder killedArticles,
+    DeliveryNotices deliveries,
     IOptions<IngestionOptions> options,
     IOptions<SiteOptions> site,
     TimeProvider time,
@@ -131,6 +133,7 @@ internal sealed partial class DropFolderWatcher(
     )
     {
         var (good, fresh) = (new List<FileInfo>(), new Dictionary<string, PendingArticle>());
+        var accepted = new List<(string Name, PendingDocument Content)>();
         var moved = 0;
         var done = Directory.CreateDirectory(Path.Combine(folder, "done")).FullName;
         foreach (var document in await reader.ReadAsync(files, pictures, stopping))
@@ -139,19 +142,7 @@ internal sealed partial class DropFolderWatcher(
             if (articles.Ok)
             {
                 good.AddRange(document.Files);
-                if (articles.Value.Dropped.Count > 0)
-                    await WriteReasonsAsync(
-                        Path.Combine(done, document.Files[0].Name),
-                        articles.Value.Dropped,
-                        stopping
-                    );
-                // If two files have the same article, the file with the later name counts.
-                foreach (var incoming in articles.Value.Articles)
-                    if (
-                        (await acceptances.FindAsync(incoming.Article.Id, stopping))?.Fingerprint
-                        != incoming.Fingerprint
-                    )
-                        fresh[incoming.Article.Id] = incoming;
+                accepted.Add((document.Files[0].Name, articles.Value));
             }
             else if (articles.Problem.Status != StatusCodes.Status423Locked)
                 foreach (
@@ -164,12 +155,45 @@ internal sealed partial class DropFolderWatcher(
                     moved++;
                 }
         }
+        // If two files have the same article, the file with the later name counts. A repeated order acts again.
+        foreach (var incoming in PendingDocument.ApplyOrders(accepted.SelectMany(file => file.Content.Articles)))
+            if (
+                incoming.Article.Status == ArticleStatus.Withdrawn
+                || (await acceptances.FindAsync(incoming.Article.Id, stopping))?.Fingerprint != incoming.Fingerprint
+            )
+                fresh[incoming.Article.Id] = incoming;
         if (fresh.Count > 0)
             await outbox.AcceptAsync(fresh.Values, stopping);
+        await ReportAsync(done, accepted, stopping);
         foreach (var file in good.DistinctBy(file => file.Name))
             MoveFile(file, Path.Combine(done, file.Name));
         progress.Done += good.Count;
         return moved + good.Count;
+    }
+
+    private async Task ReportAsync(
+        string done,
+        List<(string Name, PendingDocument Content)> files,
+        CancellationToken stopping
+    )
+    {
+        var byId = await deliveries.CheckAsync(files.ConvertAll(file => file.Content), stopping);
+        foreach (var (name, content) in files)
+        {
+            var notices = content
+                .Articles.Select(pending => byId.GetValueOrDefault(pending.Article.Id))
+                .OfType<string>()
+                .Distinct()
+                .ToList();
+            notices.ForEach(notice => Log.Notice(logger, name, notice));
+            var dropped = await killedArticles.AddCandidatesAsync(content.Dropped, stopping);
+            var path = Path.Combine(done, name + ".reason.txt");
+            if (dropped.Count + notices.Count > 0)
+                await File.WriteAllLinesAsync(path, dropped.Concat(notices), stopping);
+            else if (File.Exists(path))
+                // Agencies use a name again, and this report is that of an earlier file.
+                File.Delete(path);
+        }
     }
 
     private async Task<Result<PendingDocument>> ToPendingDocumentAsync(
@@ -259,6 +283,9 @@ internal sealed partial class DropFolderWatcher(
 
     private static partial class Log
     {
+        [LoggerMessage(Level = LogLevel.Warning, Message = "Drop folder: {Name}: {Notice}")]
+        public static partial void Notice(ILogger logger, string name, string notice);
+
         [LoggerMessage(
             Level = LogLevel.Information,
             Message = "Drop folder: accepted {Done} and refused {Failed} of {Found} files"

@@ -79,6 +79,9 @@ public sealed record SourceReport
     /// <summary>Refused claims of this source to articles of other sources, the newest first.</summary>
     public IReadOnlyList<NoteReport> Conflicts { get; init; } = [];
 
+    /// <summary>Orders that took nothing off the site, and items that had expired, the newest first.</summary>
+    public IReadOnlyList<NoteReport> Notices { get; init; } = [];
+
     /// <summary>Reasons why pictures of this source were left out, the newest first.</summary>
     public IReadOnlyList<NoteReport> PicturesLeftOut { get; init; } = [];
 
@@ -136,6 +139,7 @@ public sealed record SourceReport
             Dropped = state.Dropped,
             Latest = state.Latest,
             Conflicts = [.. noted[SourceNoteKind.Conflict]],
+            Notices = [.. noted[SourceNoteKind.Order]],
             PicturesLeftOut = [.. noted[SourceNoteKind.Pictures]],
             AnnouncedMove = state is { MovedTo: { } movedTo, MovedSince: { } since }
                 ? string.Create(

@@ -7,6 +7,7 @@ using Broadsheet.Formats.Html;
 using Broadsheet.Formats.Pages;
 using Broadsheet.Formats.Text;
 using Broadsheet.Intake.Acceptances;
+using Broadsheet.Intake.Api;
 using Broadsheet.Intake.Articles;
 
 namespace Broadsheet.Sources.Polling;
@@ -16,6 +17,8 @@ public sealed class FeedIngestor(
     IAcceptanceStore acceptances,
     Outbox outbox,
     KilledArticleFinder killedArticles,
+    DeliveryNotices deliveries,
+    ISourceStore sources,
     Fetcher fetcher,
     TimeProvider time
 )
@@ -70,6 +73,12 @@ public sealed class FeedIngestor(
             ? await AddFullTextsAsync(due, source, defaults, dropped, reading, cancellation)
             : [.. due.Select(item => item.Incoming)];
         await outbox.AcceptAsync(incoming, cancellation);
+        var notices = await deliveries.CheckOrdersAsync([.. incoming.Select(item => item.Article)], cancellation);
+        foreach (var (id, text) in notices)
+            await sources.AddNoteAsync(
+                new(source.Id, $"order {id} {now:u}", SourceNoteKind.Order, text, now),
+                cancellation
+            );
         return new FeedIngestResult
         {
             Items = feed.Items.Count,
@@ -106,7 +115,12 @@ public sealed class FeedIngestor(
             fresh += before is null ? 1 : 0;
             changed.Add(
                 new PendingItem(
-                    new PendingArticle(item.Article, fingerprint, Rank: GetRank(source, item.Article, item.Draft)),
+                    new PendingArticle(
+                        item.Article,
+                        fingerprint,
+                        GetRank(source, item.Article, item.Draft),
+                        AgencyOrder.FindOrigin(item.Draft)
+                    ),
                     item
                 )
             );

@@ -1,0 +1,9 @@
+using Broadsheet.Tests.EndToEnd.Shapes;
+using Xunit;
+
+namespace Broadsheet.Tests.EndToEnd.OneProcess;
+
+/// <inheritdoc />
+[Collection("one process")]
+public sealed class OneProcessWireOrderTests(OneProcessSite site)
+    : WireOrderTests(site, Path.Combine(site.Data, "drop"));
