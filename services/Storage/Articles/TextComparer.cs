@@ -21,15 +21,8 @@ internal sealed class TextComparer(CancellationToken cancellation)
     /// <summary>All words of two texts that have a paragraph on each line.</summary>
     public IReadOnlyList<TextChange> Compare(string from, string to)
     {
-        ComparePieces(from + '\n', to + '\n', new LineEndingsPreservingChunker(), CompareParagraphs);
-        var changes = runs.Select(
-            (run, index) =>
-                new TextChange(
-                    run.Kind,
-                    index == runs.Count - 1 ? run.Text.ToString().TrimEnd('\n') : run.Text.ToString()
-                )
-        );
-        return [.. changes.Where(change => change.Text.Length > 0)];
+        ComparePieces(from, to, new LineEndingsPreservingChunker(), CompareParagraphs);
+        return [.. runs.Select(run => new TextChange(run.Kind, run.Text.ToString()))];
     }
 
     private void CompareParagraphs(string[] from, string[] to)

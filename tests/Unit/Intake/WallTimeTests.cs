@@ -1,4 +1,6 @@
+using System.Text;
 using Broadsheet.Contracts;
+using Broadsheet.Formats.Articles;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Intake;
@@ -28,4 +30,19 @@ public sealed class WallTimeTests
             expected is null ? null : DateTimeOffset.Parse(expected, null),
             WallTime.Parse(text, TimeZoneInfo.FindSystemTimeZoneById(zone))
         );
+
+    [Theory]
+    [InlineData("Asia/Tokyo", 3)]
+    [InlineData("UTC", 12)]
+    public void Every_time_of_a_request_is_in_the_zone_of_the_site(string zone, int hour)
+    {
+        var json = """{"firstPublished":T,"updated":T,"embargo":T,"liveEnded":T,"notes":[{"time":T}]}""".Replace(
+            "T",
+            "\"2026-05-03T12:00\""
+        );
+        var sent = ArticleRequest.Parse(Encoding.UTF8.GetBytes(json), zone).Value!;
+        Assert.All([sent.FirstPublished, sent.Updated, sent.Embargo, sent.LiveEnded, sent.Notes![0].Time], time =>
+            Assert.Equal(new DateTimeOffset(2026, 5, 3, hour, 0, 0, TimeSpan.Zero), time)
+        );
+    }
 }

@@ -56,4 +56,33 @@ public sealed class ArticleDifferenceTests
         // The fastest run: a busy machine makes any of them slower, never faster.
         Assert.True(times.Min() < TimeSpan.FromMilliseconds(50), $"The fastest comparison took {times.Min()}.");
     }
+
+    [Fact]
+    public void A_cancelled_comparison_stops() =>
+        Assert.Throws<OperationCanceledException>(() =>
+            ArticleDifference.Compare(CreateArticle("<p>a</p>"), CreateArticle("<p>b</p>"), new CancellationToken(true))
+        );
+
+    [Fact]
+    public void Both_texts_can_be_read_from_any_difference()
+    {
+        var random = new Random(1);
+        for (var round = 0; round < 500; round++)
+        {
+            var (from, to) = (CreateText(), CreateText());
+            var changes = new TextComparer(CancellationToken.None).Compare(from, to);
+            Assert.Equal((from, to), (Join("added"), Join("removed")));
+
+            string Join(string without) =>
+                string.Concat(changes.Where(change => change.Kind != without).Select(change => change.Text));
+        }
+
+        string CreateText() =>
+            string.Join(
+                '\n',
+                Enumerable
+                    .Range(0, random.Next(1, 7))
+                    .Select(_ => string.Join(' ', random.GetItems<char>("abc", random.Next(1, 4))))
+            );
+    }
 }

@@ -1,0 +1,15 @@
+using Broadsheet.Storage.Articles;
+
+namespace Broadsheet.Tests.Stores.Storage;
+
+/// <inheritdoc />
+public sealed class MongoArticleUpgradeTests : ArticleUpgradeTests, IAsyncDisposable
+{
+    private readonly TemporaryDatabase temporary = new();
+
+    public MongoArticleUpgradeTests() => Store = new MongoArticleStore(temporary.Database);
+
+    internal override IArticleStore Store { get; }
+
+    public ValueTask DisposeAsync() => temporary.DisposeAsync();
+}
