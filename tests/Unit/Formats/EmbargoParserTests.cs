@@ -89,7 +89,7 @@ public sealed class EmbargoParserTests
     }
 
     [Theory]
-    [InlineData("2026-05-05", "UTC", "2026-05-05T12:00:00Z")]
+    [InlineData("2026-05-05", "UTC", "2026-05-05T00:00:00Z")]
     [InlineData("2026-05-05", "Asia/Tokyo", "2026-05-04T15:00:00Z")]
     [InlineData("2026-05-05T06:00:00", "America/New_York", "2026-05-05T10:00:00Z")]
     [InlineData("2026-05-05T06:00:00Z", "America/New_York", "2026-05-05T06:00:00Z")]

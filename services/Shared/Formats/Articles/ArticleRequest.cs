@@ -96,7 +96,7 @@ public sealed record ArticleRequest
     /// <param name="json">The request.</param>
     /// <param name="timeZone">Time zone of the publication (<c>Site:TimeZone</c>), if it is known.</param>
     public static Result<ArticleRequest> Parse(byte[] json, string? timeZone) =>
-        SourcePlace.Assume(SourcePlace.FindByTimeZone(timeZone), () =>
+        SourcePlace.Assume(SourcePlace.FindByTimeZone(timeZone) ?? SourcePlace.Utc, () =>
             JsonInput.Parse<ArticleRequest>(json, SourcePlace.Current?.Zone)
         );
 

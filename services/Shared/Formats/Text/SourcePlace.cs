@@ -63,6 +63,9 @@ internal sealed record SourcePlace
 
     private SourcePlace(string country, TimeZoneInfo? zone) => (Country, Zone) = (country, zone);
 
+    /// <summary>The place of a publication without another zone, for its own articles.</summary>
+    public static SourcePlace Utc { get; } = new("", TimeZoneInfo.Utc);
+
     /// <summary>The place that is assumed on this thread; null if nothing is known.</summary>
     public static SourcePlace? Current => current;
 
