@@ -277,15 +277,19 @@
   // cannot know what was missed.
   const own = idIn(location.pathname),
     waiting = new Set(),
-    forget = path =>
-      window.caches?.keys().then(names => names.forEach(name => caches.open(name).then(cache => cache.delete(path))));
+    forget = async id => {
+      for (const name of (await window.caches?.keys()) ?? []) {
+        const cache = await caches.open(name);
+        for (const { url } of await cache.keys()) if (url.includes(id)) cache.delete(url);
+      }
+    };
   let known = +version,
     last = '',
     source,
     retry;
   const change = ({ id, version, kind, headline, path, language, urgent, note }) => {
     if (kind === 'withdrawn') {
-      forget(path);
+      forget(id);
       if (id === own) notice(4, '', gone, location.pathname);
     } else if (id === own) {
       if (version > known) notice(3, updated, note || headline, path, language);

@@ -25,6 +25,11 @@ internal sealed class LivePostUpdater(IReadModel model, IBus bus, IOptions<SiteO
         if (posts.Count == 0)
             return;
         await model.StorePostsAsync(posts, cancellation);
+        // A repeated event may bring a post that was withdrawn since, so open pages get the stored revision.
+        if (isNews)
+            posts = await Task.WhenAll(
+                posts.Select(async post => await model.FindPostAsync(post.Id, cancellation) ?? post)
+            );
         var articles = (
             await model.FindAsync([.. posts.Select(post => post.ArticleId).Distinct()], cancellation)
         ).ToDictionary(article => article.Id);

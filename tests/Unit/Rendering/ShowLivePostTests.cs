@@ -68,6 +68,7 @@ public sealed class ShowLivePostTests : IAsyncLifetime
         var gone = await ShowAsync(post with { Revision = 2, Status = ArticleStatus.Withdrawn }, 2);
         Assert.Equal(Tags, gone.Gone);
         Assert.Equal((2, null), (Assert.Single(gone.Posts).Revision, gone.Posts[0].Html));
+        Assert.Null(Assert.Single((await ShowAsync(post, 3)).Posts).Html);
     }
 
     [Fact(Timeout = 60_000)]
