@@ -32,7 +32,8 @@ internal static partial class ArticleComparison
     private static string GetLetters(Article article) =>
         Spacing().Replace($"{article.Headline}|{article.Standfirst}|{article.Body}", "");
 
-    [GeneratedRegex(@"\s|&nbsp;|<br>|</?(?:em|strong)>", RegexOptions.None, RegexTimeout.Milliseconds)]
+    // Earlier releases wrote a line break at the start of an emphasis as the text "br>".
+    [GeneratedRegex(@"\s|&nbsp;|<br>|br&gt;|</?(?:em|strong)>", RegexOptions.None, RegexTimeout.Milliseconds)]
     private static partial Regex Spacing();
 
     private static string RemoveQueries(byte[] json) => AddressQuery().Replace(Encoding.UTF8.GetString(json), "");

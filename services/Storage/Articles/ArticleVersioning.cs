@@ -52,8 +52,12 @@ internal static class ArticleVersioning
             changes.Count > 0
             || (before.Updated, before.Embargo, before.Kill) != (after.Updated, after.Embargo, after.Kill);
         var isHidden = next.WasPublic && after.Status == ArticleStatus.Withdrawn;
+        // Feed readers keep an entry deleted unless it is newer than its deletion mark (RFC 6721, section 3).
+        var isBack =
+            current is { WasPublic: true, IsPublic: false } && next.IsPublic && after.Updated <= current.StoredAt;
         return next with
         {
+            Article = isBack ? after with { Updated = now } : after,
             StoredAt = now,
             Announced = false,
             ContentVersion = isEdited ? null : current.ContentVersion ?? before.Version,

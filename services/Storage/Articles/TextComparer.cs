@@ -1,6 +1,7 @@
 using System.Text;
 using DiffPlex;
 using DiffPlex.Chunkers;
+using DiffPlex.Model;
 
 namespace Broadsheet.Storage.Articles;
 
@@ -67,7 +68,7 @@ internal sealed class TextComparer(CancellationToken cancellation)
         budget -= cost;
         var diff = Differ.Instance.CreateDiffs(string.Concat(from), string.Concat(to), false, false, chunker);
         var (before, after, position) = (diff.PiecesOld.ToArray(), diff.PiecesNew.ToArray(), 0);
-        foreach (var block in diff.DiffBlocks)
+        foreach (var block in JoinAcrossSpaces(diff))
         {
             Add("same", before[position..block.DeleteStartA]);
             position = block.DeleteStartA + block.DeleteCountA;
@@ -77,6 +78,27 @@ internal sealed class TextComparer(CancellationToken cancellation)
             );
         }
         Add("same", before[position..]);
+    }
+
+    // A space that two rewritten phrases share would cut them into single words.
+    private static List<DiffBlock> JoinAcrossSpaces(DiffResult diff)
+    {
+        var blocks = new List<DiffBlock>();
+        foreach (var block in diff.DiffBlocks)
+            if (
+                blocks is [.., var last]
+                && last.DeleteStartA + last.DeleteCountA == block.DeleteStartA - 1
+                && diff.PiecesOld[block.DeleteStartA - 1] == " "
+            )
+                blocks[^1] = new(
+                    last.DeleteStartA,
+                    last.DeleteCountA + 1 + block.DeleteCountA,
+                    last.InsertStartB,
+                    last.InsertCountB + 1 + block.InsertCountB
+                );
+            else
+                blocks.Add(block);
+        return blocks;
     }
 
     private void Replace(string[] from, string[] to)

@@ -85,4 +85,14 @@ public sealed class ArticleDifferenceTests
                     .Select(_ => string.Join(' ', random.GetItems<char>("abc", random.Next(1, 4))))
             );
     }
+
+    [Fact]
+    public void Readers_get_the_changed_paragraphs_with_whole_phrases() =>
+        Assert.Equal(
+            "<p>The <del>old steam</del><ins>new electric</ins> ferry.</p>",
+            ArticleDifference.ShowChangedParagraphs(
+                CreateArticle("<p>2 &lt; 3</p><p>The old steam ferry.</p>"),
+                CreateArticle("<p>2 &lt; 3</p><p>The new electric ferry.</p>")
+            )
+        );
 }

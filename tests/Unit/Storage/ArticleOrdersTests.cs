@@ -62,6 +62,7 @@ public sealed class ArticleOrdersTests
         Assert.Null(Decisions.Receive(edited, CreateCopy(2, "Again"), Site, Noon));
 
         var revived = Execute(edited, CreateOrder(3));
+        Assert.True(revived.Article.Updated > killed.StoredAt);
         Assert.Equal(
             (ArticleStatus.Published, null, "Bridge closed", 3),
             (revived.Article.Status, revived.Article.Kill, revived.Article.Headline, revived.Article.Version)
