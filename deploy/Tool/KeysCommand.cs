@@ -14,16 +14,33 @@ internal static class KeysCommand
         var scopes = new Option<string[]>("--scope")
         {
             Description = "A right of the key: read, write, kill or operate; all if left out",
+            Arity = ArgumentArity.OneOrMore,
+            AllowMultipleArgumentsPerToken = true,
+        };
+        var sections = new Option<string[]>("--section")
+        {
+            Description = "Limit the key to a section and its subsections, like news/local; all if left out",
+            Arity = ArgumentArity.OneOrMore,
             AllowMultipleArgumentsPerToken = true,
         };
         return new Command("keys", "List, create and remove API keys")
         {
             new Command("list", "List all keys, without the keys themselves").WithAction(ListAsync),
-            new Command("add", "Create a key and print it; it is never shown again") { name, scopes }.WithAction(
+            new Command("add", "Create a key and print it; it is never shown again")
+            {
+                name,
+                scopes,
+                sections,
+            }.WithAction(
                 async (site, parsed, cancellation) =>
                 {
                     using var body = JsonContent.Create(
-                        new { label = parsed.GetValue(name), scopes = parsed.GetValue(scopes) }
+                        new
+                        {
+                            label = parsed.GetValue(name),
+                            scopes = parsed.GetResult(scopes) is null ? null : parsed.GetValue(scopes),
+                            sections = parsed.GetResult(sections) is null ? null : parsed.GetValue(sections),
+                        }
                     );
                     var key = await site.PostAsync("/api/keys", body, cancellation);
                     if (parsed.GetValue(GlobalOptions.Json))
@@ -54,6 +71,7 @@ internal static class KeysCommand
                 Console.WriteLine(
                     $"{key!["id"], -14}{key["label"] ?? "(no name)", -40} "
                         + $"{string.Join(' ', key["scopes"]!.AsArray()), -28}"
+                        + (key["sections"] is JsonArray sections ? $"in {string.Join(", ", sections)}  " : "")
                         + (
                             key["lastUsed"] is { } used
                                 ? $"last used {Output.FormatTime(used.GetValue<DateTimeOffset>())}"

@@ -31,7 +31,7 @@ internal sealed class IngestionDatabase(string path) : IDisposable
                 + SqliteFailedMessageStore.Schema
                 + SqlitePurgeStore.Schema
                 + SqliteRemovalStore.Schema,
-            upgrades: [SqliteApiKeyStore.Upgrade, SqliteApiKeyStore.ScopesUpgrade]
+            upgrades: [SqliteApiKeyStore.Upgrade, SqliteApiKeyStore.ScopesUpgrade, SqliteApiKeyStore.SectionsUpgrade]
         );
 
     public void Dispose() => Sqlite.Dispose();

@@ -133,6 +133,7 @@ public static class IngestionService
     {
         routes.MapApiDescription();
         var api = routes.MapGroup("/api").RequireKey();
+        api.AcceptUnlabelledJson();
         api.MapIntake();
         api.MapKillReport();
         var operators = api.MapGroup("").RequireScope(KeyScope.Operate);

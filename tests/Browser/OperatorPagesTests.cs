@@ -39,6 +39,7 @@ public sealed class OperatorPagesTests(BrowserFixture browser) : IClassFixture<B
 
         await page.GetByRole(AriaRole.Link, new() { Name = "Keys", Exact = true }).ClickAsync();
         await page.GetByLabel("Name: who or what uses the key").FillAsync("the night desk");
+        await page.GetByRole(AriaRole.Checkbox, new() { Name = "write" }).CheckAsync();
         await page.GetByRole(AriaRole.Button, new() { Name = "Create a key" }).ClickAsync();
         Assert.Equal(64, (await page.Locator("code").InnerTextAsync()).Length);
         Assert.Equal(2, await page.Locator(".sources li").CountAsync());

@@ -1,4 +1,6 @@
 using Broadsheet.Access;
+using Broadsheet.Contracts;
+using Broadsheet.Formats.Text;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Broadsheet.Ingestion.Api;
@@ -29,8 +31,15 @@ internal static class KeysApi
     )
     {
         var settings = await RequestBody.ReadOptionalJsonAsync<KeySettings>(request);
+        if (settings.Value?.Unknown?.Keys.FirstOrDefault() is { } unknown)
+            settings = new Problem($"{PlainText.Truncate(unknown, 40)}: a key has only label, scopes and sections.");
         var added = settings.Ok
-            ? await keys.AddAsync(settings.Value.Label, settings.Value.Scopes, request.HttpContext.RequestAborted)
+            ? await keys.AddAsync(
+                settings.Value.Label,
+                settings.Value.Scopes,
+                settings.Value.Sections,
+                request.HttpContext.RequestAborted
+            )
             : settings.Problem;
         request.HttpContext.Response.Headers.CacheControl = "no-store";
         return added.Ok

@@ -29,8 +29,22 @@ internal static class KeyRoutes
     {
         var form = OpsRoutes.GetForm(context);
         var scopes = form["scope"].OfType<string>().ToList();
-        var added = await keys.AddAsync(form["label"], scopes, context.RequestAborted);
-        return await RenderKeysAsync(context, keys, added: added.Value, problem: added.Problem);
+        var sections = form["sections"]
+            .ToString()
+            .Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+        var added = await keys.AddAsync(
+            form["label"],
+            scopes,
+            sections is [] ? null : sections,
+            context.RequestAborted
+        );
+        return await RenderKeysAsync(
+            context,
+            keys,
+            added: added.Value,
+            problem: added.Problem,
+            rejected: added.Ok ? null : form
+        );
     }
 
     private static async Task<IResult> RemoveAsync(string id, HttpContext context, ApiKeyService keys) =>
@@ -43,12 +57,20 @@ internal static class KeyRoutes
         ApiKeyService keys,
         NewKey? added = null,
         string? notice = null,
-        Problem? problem = null
+        Problem? problem = null,
+        IFormCollection? rejected = null
     )
     {
         var all = await keys.ListAsync(context.RequestAborted);
         var site = context.RequestServices.GetRequiredService<IOptions<SiteOptions>>();
-        var view = KeysView.List(all, added, OpsRoutes.GetFormToken(context), notice, problem?.Detail);
+        var view = KeysView.List(
+            all,
+            added,
+            OpsRoutes.GetFormToken(context),
+            notice,
+            problem?.Detail,
+            rejected ?? FormCollection.Empty
+        );
         return OpsRoutes.RenderPage(
             site,
             "Keys",

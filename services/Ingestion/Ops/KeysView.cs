@@ -12,32 +12,50 @@ internal static class KeysView
         NewKey? added,
         string formToken,
         string? notice,
-        string? problem
+        string? problem,
+        IFormCollection entered
     ) =>
         OpsMarkup.Format(
             $"""
             <div class="heading"><h1>Keys</h1>
-            <p class="quiet">Each key gives access to the API and to these pages. Only its hash is stored.</p></div>
+            <p class="quiet">A key gives access to the API. Only its hash is stored.</p></div>
             {OpsPage.Notice(problem, bad: true)}{OpsPage.Notice(notice)}
             {OpsMarkup.If(added is not null, () => New(added!.Key))}
             <form class="panel" method="post" action="/ops/keys/add">
             {OpsPage.FormTokenField(formToken)}
             <h2>Create a key</h2>
-            <div class="line">
-            <label>Name: who or what uses the key<input name="label" maxlength="100" autocomplete="off"></label>
-            <button>Create a key</button>
-            </div>
-            <p class="quiet">Rights of the key. If you choose none, it has all of them.</p>
-            {KeyScope.All.Select(Scope)}
+            <label>Name: who or what uses the key<input name="label" maxlength="100" autocomplete="off"
+            value="{entered["label"].ToString()}"></label>
+            <fieldset class="fields"><legend>Scopes: choose at least one</legend>
+            {KeyScope.All.Select(scope => Scope(scope, entered["scope"].Contains(scope)))}
+            </fieldset>
+            <label>Limit to sections
+            <span class="quiet">One per line, like News / Local. Subsections are included. Leave empty for all.</span>
+            <textarea name="sections" rows="2">{entered["sections"].ToString()}</textarea></label>
+            <div class="actions"><button>Create a key</button></div>
             </form>
-            <section aria-label="All keys"><ul class="sources">{keys.Select(key => Row(key, formToken))}</ul></section>
+            <section aria-label="All keys"><ul class="sources keys">{keys.Select(key =>
+                Row(key, formToken)
+            )}</ul></section>
             """
         );
 
-    private static OpsMarkup Scope(string scope) =>
+    private static OpsMarkup Scope(string scope, bool isChecked) =>
         OpsMarkup.Format(
-            $"""<label class="check"><input type="checkbox" name="scope" value="{scope}">{scope}</label>"""
+            $"""
+            <label class="check"><input type="checkbox" name="scope" value="{scope}" {(isChecked ? "checked" : "")}>
+            <span>{scope}<br><span class="quiet">{DescribeScope(scope)}</span></span></label>
+            """
         );
+
+    private static string DescribeScope(string scope) =>
+        scope switch
+        {
+            KeyScope.Read => "Read articles and their history, embargoed ones too",
+            KeyScope.Write => "Publish, change, schedule and unpublish articles",
+            KeyScope.Kill => "Kill articles and pictures, revive articles",
+            _ => "Manage the whole site and its keys, open these pages",
+        };
 
     private static OpsMarkup New(string key) =>
         OpsMarkup.Format(
@@ -75,7 +93,8 @@ internal static class KeysView
             return "To replace this key, change the setting Ingestion:ApiKey and restart.";
         var hint = key.Hint is null ? "" : $"Begins with {key.Hint} · ";
         var use = key.LastUsed is { } lastUsed ? $"last used {Day(lastUsed)}" : "never used";
-        return $"{hint}created {Day(createdAt)} · {use} · {string.Join(", ", key.Scopes)} · {key.Id}";
+        var sections = string.Join(", ", key.Sections ?? ["all sections"]);
+        return $"{hint}created {Day(createdAt)} · {use} · {string.Join(", ", key.Scopes)} in {sections} · {key.Id}";
     }
 
     private static string Day(DateTimeOffset time) =>

@@ -34,8 +34,7 @@ public static class ApiKeyFilter
                     );
                 }
                 http.Features.Set(key);
-                var scope = http.GetEndpoint()?.Metadata.GetMetadata<RequiredScope>()?.Scope
-                    ?? (HttpMethods.IsGet(http.Request.Method) ? KeyScope.Read : KeyScope.Write);
+                var scope = GetScope(http.GetEndpoint()!.Metadata, http.Request.Method);
                 return KeyScope.Includes(key.Scopes, scope)
                     ? await next(context)
                     : Results.Problem(
@@ -50,4 +49,9 @@ public static class ApiKeyFilter
     /// <summary>Sets the scope that a key needs for an endpoint or a group.</summary>
     public static T RequireScope<T>(this T endpoints, string scope)
         where T : IEndpointConventionBuilder => endpoints.WithMetadata(new RequiredScope(scope));
+
+    /// <summary>The scope that a key needs for an endpoint with this metadata.</summary>
+    public static string GetScope(IEnumerable<object> metadata, string method) =>
+        metadata.OfType<RequiredScope>().LastOrDefault()?.Scope
+        ?? (HttpMethods.IsGet(method) ? KeyScope.Read : KeyScope.Write);
 }

@@ -24,6 +24,9 @@ public sealed record ApiKeyRecord
     /// <summary>Its rights, see <see cref="KeyScope"/>; null for all.</summary>
     public string? Scopes { get; init; }
 
+    /// <summary>The sections that it reaches, see <see cref="Site.SectionLimit"/>; null for all.</summary>
+    public string? Sections { get; init; }
+
     /// <summary>Time of its last use, to about a minute; null if never.</summary>
     public DateTimeOffset? LastUsed { get; init; }
 

@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Text;
+using Broadsheet.Site;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 
@@ -17,6 +18,7 @@ public sealed partial class ApiKeyService(
     private const string ConfiguredKeyId = "settings";
     private const int MaxKeys = 100;
     private const int MaxLabelLength = 100;
+    private const int MaxSectionsLength = 1_000;
 
     /// <summary>All keys: first the key from the settings, then the others from the oldest.</summary>
     public async Task<IReadOnlyList<KeyReport>> ListAsync(CancellationToken cancellation)
@@ -27,7 +29,8 @@ public sealed partial class ApiKeyService(
             key.Hint,
             key.MadeAt,
             key.LastUsed,
-            ToList(key.Scopes)
+            ToList(key.Scopes),
+            key.Sections?.Split(' ')
         ));
         var configured = new KeyReport(
             ConfiguredKeyId,
@@ -42,16 +45,32 @@ public sealed partial class ApiKeyService(
 
     /// <summary>Creates a key, which is shown only this once.</summary>
     /// <param name="label">The operator's name for it.</param>
-    /// <param name="scopes">Its rights, see <see cref="KeyScope"/>; null or none for all.</param>
+    /// <param name="scopes">Its rights, see <see cref="KeyScope"/>; null for all that it can have.</param>
+    /// <param name="sections">Names or paths of the sections to which it is limited; null for all.</param>
     /// <param name="cancellation">Cancels the operation.</param>
     public async Task<Result<NewKey>> AddAsync(
         string? label,
         IReadOnlyList<string>? scopes,
+        IReadOnlyList<string>? sections,
         CancellationToken cancellation
     )
     {
-        if (scopes?.Except(KeyScope.All).Any() == true)
-            return new Problem($"scopes: use some of {string.Join(", ", KeyScope.All)}.");
+        if (scopes is [] || scopes?.Except(KeyScope.All).Any() == true)
+            return new Problem($"scopes: choose at least one of {string.Join(", ", KeyScope.All)}.");
+        if (sections?.Sum(section => section?.Length + 1) > MaxSectionsLength)
+            return new Problem($"sections: give at most {MaxSectionsLength} characters in all.");
+        var paths = sections
+            ?.Select(section => SectionLimit.ToPath(SectionPathParser.Split(section ?? "")))
+            .Distinct()
+            .ToList();
+        if (paths is [] || paths?.Any(path => path.Split('/').Contains("")) == true)
+            return new Problem("sections: name each section, like Sport or News / Local. Leave sections out for all.");
+        if (paths is not null)
+        {
+            scopes ??= [.. KeyScope.All.Except([KeyScope.Operate])];
+            if (scopes.Contains(KeyScope.Operate))
+                return new Problem("scopes: operate reaches the whole site. Leave out either operate or sections.");
+        }
         if (label?.Length > MaxLabelLength)
             return new Problem($"label: give at most {MaxLabelLength} characters.");
         if ((await store.ListAsync(cancellation)).Count >= MaxKeys)
@@ -59,11 +78,19 @@ public sealed partial class ApiKeyService(
         var (key, stored) = ApiKeyRecord.Create(
             PlainText.ToLine(label, MaxLabelLength),
             time.Now(),
-            scopes is { Count: > 0 } ? string.Join(' ', KeyScope.All.Intersect(scopes)) : null
+            scopes is not null ? string.Join(' ', KeyScope.All.Intersect(scopes)) : null
         );
+        stored = stored with { Sections = paths is null ? null : string.Join(' ', paths) };
         await store.AddAsync(stored, cancellation);
         Log.Added(logger, stored.ShortId(), stored.Label);
-        return new NewKey(stored.ShortId(), key, stored.Label, stored.MadeAt, ToList(stored.Scopes));
+        return new NewKey(
+            stored.ShortId(),
+            key,
+            stored.Label,
+            stored.MadeAt,
+            ToList(stored.Scopes),
+            stored.Sections?.Split(' ')
+        );
     }
 
     /// <summary>Removes a key and ends its sessions, in all processes at once; or the problem that keeps it.</summary>
@@ -78,7 +105,7 @@ public sealed partial class ApiKeyService(
             );
         if (!await store.RemoveAsync(key.Hash, evenTheLast: keys.HasConfiguredKey, cancellation))
             return Conflict(
-                "This is the last key, and without one nobody can send anything: make another first, or set "
+                "This is the last key with the scope operate, which creates keys: make another first, or set "
                     + "Ingestion:ApiKey."
             );
         await sessions.RemoveOfKeyAsync(key.Hash, cancellation);

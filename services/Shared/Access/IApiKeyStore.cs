@@ -17,7 +17,7 @@ public interface IApiKeyStore
     Task AddAsync(ApiKeyRecord key, CancellationToken cancellation);
 
     /// <summary>
-    /// Removes a key. Returns false if there is no such key, or if it is the last one and <paramref
+    /// Removes a key. Returns false if there is no such key, or if no other key may operate and <paramref
     /// name="evenTheLast"/> is false.
     /// </summary>
     Task<bool> RemoveAsync(string hash, bool evenTheLast, CancellationToken cancellation);

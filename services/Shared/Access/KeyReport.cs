@@ -8,11 +8,13 @@ namespace Broadsheet.Access;
 /// <param name="MadeAt">Time of its creation; null for the key from the settings.</param>
 /// <param name="LastUsed">Time of its last use, to about a minute; null if there was none.</param>
 /// <param name="Scopes">Its rights, see <see cref="KeyScope"/>.</param>
+/// <param name="Sections">Paths of the sections to which it is limited; null for all.</param>
 public sealed record KeyReport(
     string Id,
     string? Label,
     string? Hint,
     DateTimeOffset? MadeAt,
     DateTimeOffset? LastUsed,
-    IReadOnlyList<string> Scopes
+    IReadOnlyList<string> Scopes,
+    IReadOnlyList<string>? Sections = null
 );

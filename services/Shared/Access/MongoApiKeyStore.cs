@@ -26,6 +26,8 @@ public sealed class MongoApiKeyStore(IMongoDatabase database) : IApiKeyStore
 
         public string? Scopes { get; init; }
 
+        public string? Sections { get; init; }
+
         public DateTimeOffset? LastUsed { get; init; }
 
         public static Document Create(string id, ApiKeyRecord key) =>
@@ -37,6 +39,7 @@ public sealed class MongoApiKeyStore(IMongoDatabase database) : IApiKeyStore
                 Hint = key.Hint,
                 Label = key.Label,
                 Scopes = key.Scopes,
+                Sections = key.Sections,
                 LastUsed = key.LastUsed,
             };
 
@@ -48,6 +51,7 @@ public sealed class MongoApiKeyStore(IMongoDatabase database) : IApiKeyStore
                 Hint = Hint,
                 Label = Label,
                 Scopes = Scopes,
+                Sections = Sections,
                 LastUsed = LastUsed,
             };
     }
@@ -77,14 +81,14 @@ public sealed class MongoApiKeyStore(IMongoDatabase database) : IApiKeyStore
 
     public async Task<bool> RemoveAsync(string hash, bool evenTheLast, CancellationToken cancellation)
     {
-        if (!evenTheLast && await keys.CountDocumentsAsync(_ => true, new CountOptions { Limit = 2 }, cancellation) < 2)
+        if (!evenTheLast && !await HasOtherOperatorAsync(hash, cancellation))
             return false;
         var removed = await keys.FindOneAndDeleteAsync(key => key.Hash == hash, cancellationToken: cancellation);
         if (removed is null)
             return false;
         // If another process has removed the last other key at the same time, this key is restored. This is not
         // cancelled with the request.
-        if (evenTheLast || await keys.Find(_ => true).AnyAsync(CancellationToken.None))
+        if (evenTheLast || await HasOtherOperatorAsync(hash, CancellationToken.None))
             return true;
         await keys.InsertOneAsync(removed, cancellationToken: CancellationToken.None);
         return false;
@@ -96,4 +100,7 @@ public sealed class MongoApiKeyStore(IMongoDatabase database) : IApiKeyStore
             Builders<Document>.Update.Max(key => key.LastUsed, at),
             cancellationToken: cancellation
         );
+
+    private async Task<bool> HasOtherOperatorAsync(string hash, CancellationToken cancellation) =>
+        (await ListAsync(cancellation)).Any(key => key.Hash != hash && KeyScope.Includes(key.Scopes, KeyScope.Operate));
 }

@@ -6,4 +6,12 @@ namespace Broadsheet.Access;
 /// <param name="Label">The operator's name for it.</param>
 /// <param name="MadeAt">Time of its creation.</param>
 /// <param name="Scopes">Its rights, see <see cref="KeyScope"/>.</param>
-public sealed record NewKey(string Id, string Key, string? Label, DateTimeOffset MadeAt, IReadOnlyList<string> Scopes);
+/// <param name="Sections">Paths of the sections to which it is limited; null for all.</param>
+public sealed record NewKey(
+    string Id,
+    string Key,
+    string? Label,
+    DateTimeOffset MadeAt,
+    IReadOnlyList<string> Scopes,
+    IReadOnlyList<string>? Sections = null
+);

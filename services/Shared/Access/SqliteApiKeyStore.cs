@@ -8,7 +8,8 @@ public sealed class SqliteApiKeyStore(SqliteDatabase sqlite) : IApiKeyStore
 {
     public const string Schema = """
         CREATE TABLE IF NOT EXISTS keys (
-            hash TEXT PRIMARY KEY, made_at INTEGER NOT NULL, hint TEXT, label TEXT, last_used INTEGER, scopes TEXT
+            hash TEXT PRIMARY KEY, made_at INTEGER NOT NULL, hint TEXT, label TEXT, last_used INTEGER, scopes TEXT,
+            sections TEXT
         ) STRICT, WITHOUT ROWID;
         """;
 
@@ -23,7 +24,10 @@ public sealed class SqliteApiKeyStore(SqliteDatabase sqlite) : IApiKeyStore
     /// <summary>Adds the scopes of keys.</summary>
     public const string ScopesUpgrade = "ALTER TABLE keys ADD COLUMN scopes TEXT;";
 
-    private const string Columns = "hash, made_at, hint, label, last_used, scopes";
+    /// <summary>Adds the section limits of keys.</summary>
+    public const string SectionsUpgrade = "ALTER TABLE keys ADD COLUMN sections TEXT;";
+
+    private const string Columns = "hash, made_at, hint, label, last_used, scopes, sections";
 
     public Task<ApiKeyRecord?> FindAsync(string hash, CancellationToken cancellation) =>
         Task.FromResult(
@@ -54,7 +58,9 @@ public sealed class SqliteApiKeyStore(SqliteDatabase sqlite) : IApiKeyStore
         sqlite.WriteAsync(
             connection =>
                 connection.Execute(
-                    "DELETE FROM keys WHERE hash = $hash AND ($even OR (SELECT count(*) FROM keys) > 1)",
+                    "DELETE FROM keys WHERE hash = $hash AND ($even OR EXISTS ("
+                        + "SELECT 1 FROM keys WHERE hash <> $hash AND (scopes IS NULL OR instr(scopes, $scope))))",
+                    ("$scope", KeyScope.Operate),
                     ("$hash", hash),
                     ("$even", evenTheLast)
                 ) == 1,
@@ -74,13 +80,14 @@ public sealed class SqliteApiKeyStore(SqliteDatabase sqlite) : IApiKeyStore
 
     private static bool Insert(SqliteConnection connection, ApiKeyRecord key) =>
         connection.Execute(
-            $"INSERT INTO keys ({Columns}) VALUES ($hash, $made, $hint, $label, $used, $scopes)",
+            $"INSERT INTO keys ({Columns}) VALUES ($hash, $made, $hint, $label, $used, $scopes, $sections)",
             ("$hash", key.Hash),
             ("$made", key.MadeAt.ToUnixTimeMilliseconds()),
             ("$hint", key.Hint),
             ("$label", key.Label),
             ("$used", key.LastUsed?.ToUnixTimeMilliseconds()),
-            ("$scopes", key.Scopes)
+            ("$scopes", key.Scopes),
+            ("$sections", key.Sections)
         ) == 1;
 
     private static ApiKeyRecord Read(SqliteDataReader row) =>
@@ -91,6 +98,7 @@ public sealed class SqliteApiKeyStore(SqliteDatabase sqlite) : IApiKeyStore
             Hint = row.IsDBNull(2) ? null : row.GetString(2),
             Label = row.IsDBNull(3) ? null : row.GetString(3),
             Scopes = row.IsDBNull(5) ? null : row.GetString(5),
+            Sections = row.IsDBNull(6) ? null : row.GetString(6),
             LastUsed = row.IsDBNull(4) ? null : DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(4)),
         };
 }

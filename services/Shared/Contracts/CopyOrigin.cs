@@ -23,4 +23,7 @@ public sealed record CopyOrigin
     /// received before it. With <see cref="IsUndated"/> it takes that version's time, so that the next one ends it.
     /// </summary>
     public bool? IsOpenOrder { get; init; }
+
+    /// <summary>The sections to which the sender's key is limited, with spaces between them; null for all.</summary>
+    public string? Sections { get; init; }
 }

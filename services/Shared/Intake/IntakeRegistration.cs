@@ -73,7 +73,8 @@ public static class IntakeRegistration
     /// <summary>Maps the endpoints for articles, live posts, saved pages and pictures.</summary>
     public static void MapIntake(this RouteGroupBuilder api)
     {
-        api.MapArticles();
+        api.RequireOwnSection();
+api.MapArticles();
         api.MapArticleOrders();
         api.MapArticleEdits();
         api.MapArticleReads();

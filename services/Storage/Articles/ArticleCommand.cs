@@ -9,6 +9,9 @@ internal abstract record ArticleCommand
     /// <summary>The version that the sender has read; null if the command holds for any.</summary>
     public int? ExpectedVersion { get; init; }
 
+    /// <summary>The sections to which the sender's key is limited, with spaces between them; null for all.</summary>
+    public string? Sections { get; init; }
+
     /// <summary>A whole copy has arrived from a source or by <c>POST</c>.</summary>
     public sealed record Receive(ArticleReceived Copy) : ArticleCommand;
 

@@ -37,8 +37,17 @@ internal sealed partial class ArticleEditor(
     }
 
     /// <summary>Decides a command now, and stores nothing.</summary>
-    public Result<StoredArticle> Decide(StoredArticle? current, ArticleCommand command) =>
-        ArticleDecision.Decide(current, command, site.Value, time.Now());
+    public Result<StoredArticle> Decide(StoredArticle? current, ArticleCommand command)
+    {
+        var decision = SectionGuard.Check(
+            current,
+            command,
+            ArticleDecision.Decide(current, command, site.Value, time.Now())
+        );
+        if (decision.Problem is { Status: StatusCodes.Status403Forbidden } && current is not null)
+            Log.BeyondSections(logger, current.Id);
+        return decision;
+    }
 
     /// <summary>Executes a command. If another writer is first, it is decided again on the newer article.</summary>
     public async Task<Result<Transition>> ExecuteAsync(
@@ -113,6 +122,12 @@ internal sealed partial class ArticleEditor(
 
     private static partial class Log
     {
+        [LoggerMessage(
+            Level = LogLevel.Warning,
+            Message = "Refused a change of article {Id} beyond its key's sections"
+        )]
+        public static partial void BeyondSections(ILogger logger, string id);
+
         [LoggerMessage(Level = LogLevel.Warning, Message = "Stopped plan {Plan} of article {Id}: {Reason}")]
         public static partial void PlanStopped(ILogger logger, string plan, string id, string? reason);
 

@@ -42,6 +42,7 @@ internal static class ArticleExport
     {
         var cancellation = context.RequestAborted;
         var isRedacted = context.Request.Query.ContainsKey("redact");
+        var sections = SectionLimit.ReadHeader(context.Request);
         if (ParseSince(context.Request.Query["since"], site.Value) is not { } storedAfter)
         {
             await UnreadableSince.ExecuteAsync(context);
@@ -72,7 +73,11 @@ internal static class ArticleExport
             stored = await editor.UpgradeAsync(stored, cancellation);
             var isMark = isRedacted && !stored.IsPublic;
             // An article under embargo is stored again when the embargo ends, and appears then.
-            if (!stored.WasPublic || (isMark && livePosts is not null))
+            if (
+                !stored.WasPublic
+                || (isMark && livePosts is not null)
+                || !SectionLimit.Includes(sections, stored.Article)
+            )
                 return;
             await JsonSerializer.SerializeAsync(
                 context.Response.Body,

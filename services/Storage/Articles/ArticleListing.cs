@@ -17,7 +17,7 @@ internal static class ArticleListing
     // Articles that one request compares with the filters.
     private const int MaxScanned = 10_000;
 
-    public static async Task<IResult> ListAsync(
+    public static async Task<IResult> ListAsync( HttpRequest request,
         IArticleStore store,
         TimeProvider time,
         ArticleEditor editor,
@@ -46,7 +46,7 @@ internal static class ArticleListing
         if (after is not null && !TryParse(after, out position))
             return TypedResults.Problem("after: give the value of next from the page before.", statusCode: 400);
 
-        var filter = new Filter(state, section?.Trim('/'), source, text);
+        var filter = new Filter(state, section?.Trim('/'), source, text, SectionLimit.ReadHeader(request));
         var (found, next) = await FindAsync(store, editor, filter, position, limit, time.Now(), cancellation);
         return TypedResults.Ok(
             new
@@ -118,10 +118,10 @@ internal static class ArticleListing
         return isTime;
     }
 
-    private sealed record Filter(string? State, string? Section, string? Source, string? Text)
+    private sealed record Filter(string? State, string? Section, string? Source, string? Text, string? Limit)
     {
         public bool Matches(StoredArticle stored, DateTimeOffset now) =>
-            (State is null || DeskRoutes.GetStateName(stored, now).Equals(State, StringComparison.OrdinalIgnoreCase))
+            SectionLimit.Includes(Limit, stored.Article) && (State is null || DeskRoutes.GetStateName(stored, now).Equals(State, StringComparison.OrdinalIgnoreCase))
             && (Source is null || stored.Article.Source.Name.Equals(Source, StringComparison.OrdinalIgnoreCase))
             && (Section is null || IsBelow(ArticleAddress.GetSectionPath(stored.Article), Section))
             && (

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Site;
 using Broadsheet.Storage.Copies;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -95,7 +96,7 @@ internal static class DeskRoutes
                 : null;
         var edited = await editor.ExecuteAsync(
             id,
-            new ArticleCommand.Edit(edit, earlier?.Article) { ExpectedVersion = edit.Version },
+            new ArticleCommand.Edit(edit, earlier?.Article) { ExpectedVersion = edit.Version, Sections = edit.Sections },
             cancellation
         );
         if (!edited.Ok)
@@ -143,6 +144,7 @@ internal static class DeskRoutes
         return [.. copies.Zip(known, (copy, stored) => Preview(copy, stored ?? killed.Dequeue()))];
 
         ChangeReport Preview(ArticleReceived copy, StoredArticle? current) =>
+copy.Origin?.Sections is not null && editor.Decide(current, new ArticleCommand.Receive(copy)).Problem is { } refusal ? new() { Refusal = refusal } :
             current is not null
                 ? ChangeEffects.DescribeCopy(
                     current,
@@ -211,7 +213,7 @@ internal static class DeskRoutes
             id,
             command with
             {
-                ExpectedVersion = version,
+                ExpectedVersion = version, Sections = SectionLimit.ReadHeader(context.Request),
             },
             context.RequestAborted
         );

@@ -87,7 +87,8 @@ internal sealed class StoreArticle(
             var (current, conflict) = known is null
                 ? await duplicates.FindExistingAsync(received, signature, cancellation)
                 : (known, null);
-            var next = editor.Decide(current, new ArticleCommand.Receive(received)).Value!;
+            // A copy is refused if its article has left the sections of the sender's key since it was accepted.
+            var next = editor.Decide(current, new ArticleCommand.Receive(received)).Value ?? current!;
             // The process that stored this version may have stopped before it linked the story.
             if (ReferenceEquals(next, current))
                 return new StoreResult(await storyLinker.LinkAsync(current, cancellation), conflict, []);

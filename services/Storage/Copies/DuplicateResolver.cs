@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Site;
 using Broadsheet.Storage.Articles;
 using Microsoft.Extensions.Options;
 
@@ -42,6 +43,12 @@ internal sealed class DuplicateResolver(
             if (await store.WaitForAsync(claim.Holder, LookupInterval, cancellation) is { } holder)
             {
                 var holderArticle = await editor.UpgradeAsync(holder, cancellation);
+                // Joining would change an article that the sender's key does not reach.
+                if (
+                    holderArticle.Article.Kill is null
+                    && !SectionLimit.Includes(received.Origin?.Sections, holderArticle.Article)
+                )
+                    break;
                 if (holderArticle.Has(article.Id) || CopyRules.CanJoin(holderArticle, article, time.Now()))
                     return (holderArticle, null);
                 if (IsName(claim.Key) && CopyRules.IsEligible(holderArticle, article, time.Now()))

@@ -298,4 +298,15 @@ public abstract class SourceAndKeyStoreTests
         Assert.Null(await Sessions.FindAsync("one", none));
         Assert.NotNull(await Sessions.FindAsync("five", none));
     }
+
+    [Fact]
+    public async Task The_last_key_that_may_operate_stays_although_others_exist()
+    {
+        var reader = Key('b') with { Scopes = "read", Sections = "sport news/local" };
+        await Keys.AddAsync(Key('a') with { Scopes = "read operate" }, none);
+        await Keys.AddAsync(reader, none);
+        Assert.Equal(reader, await Keys.FindAsync(reader.Hash, none));
+        Assert.False(await Keys.RemoveAsync(Key('a').Hash, evenTheLast: false, none));
+        Assert.True(await Keys.RemoveAsync(reader.Hash, evenTheLast: false, none));
+    }
 }

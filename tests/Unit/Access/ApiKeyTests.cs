@@ -101,7 +101,7 @@ public sealed class ApiKeyTests
         await using var service = await IngestionFixture.StartAsync();
         using var mine = service.CreateClient(key: null);
         await SignInAsync(mine, IngestionFixture.ApiKey);
-        var made = await SendFormAsync(mine, "/ops/keys/add", ("label", "<b>night desk</b>"));
+        var made = await SendFormAsync(mine, "/ops/keys/add", ("label", "<b>night desk</b>"), ("scope", "operate"));
         Assert.Contains("&lt;b&gt;night desk&lt;/b&gt;", made);
         var key = made.Split("<code>")[1].Split("</code>")[0];
         Assert.Equal(64, key.Length);
@@ -116,6 +116,50 @@ public sealed class ApiKeyTests
         await SendFormAsync(mine, "/ops/sign-out");
         using var gone = await mine.GetAsync("/ops/keys");
         Assert.Equal(HttpStatusCode.Unauthorized, gone.StatusCode);
+    }
+
+    [Fact]
+    public async Task The_operators_page_needs_a_scope_and_limits_a_key_to_sections()
+    {
+        await using var service = await IngestionFixture.StartAsync();
+        using var browser = service.CreateClient(key: null);
+        await SignInAsync(browser, IngestionFixture.ApiKey);
+        var rejected = await SendFormAsync(browser, "/ops/keys/add", ("sections", "Sport"));
+        Assert.DoesNotContain("The new key", rejected);
+        Assert.Contains(">Sport</textarea>", rejected);
+        Assert.Contains(
+            "write in sport, news/local",
+            await SendFormAsync(browser, "/ops/keys/add", ("scope", "write"), ("sections", "Sport\r\nNews / Local"))
+        );
+    }
+
+    [Fact]
+    public async Task A_key_with_sections_changes_nothing_while_Storage_is_down()
+    {
+        await using var service = await IngestionFixture.StartAsync();
+        using var all = service.CreateClient();
+        using var made = await all.PostAsJsonAsync("/api/keys", new { sections = new[] { "News" } });
+        using var limited = service.CreateClient(
+            (await made.Content.ReadFromJsonAsync<JsonNode>())!["key"]!.ToString()
+        );
+        var article = new { headline = "Ferry runs again", body = "<p>Every hour.</p>" };
+        using var posted = await limited.PostAsJsonAsync("/api/articles", article);
+        using var wired = await limited.PostAsJsonAsync(
+            "/api/documents",
+            new
+            {
+                uri = "ferry",
+                type = "text",
+                article.headline,
+                body_html = article.body,
+            }
+        );
+        using var killed = await limited.DeleteAsync("/api/articles/abcdefgh23456777");
+        Assert.All([posted, wired, killed], response =>
+            Assert.Equal(HttpStatusCode.ServiceUnavailable, response.StatusCode)
+        );
+        using var accepted = await all.PostAsJsonAsync("/api/articles", article);
+        Assert.Equal(HttpStatusCode.Accepted, accepted.StatusCode);
     }
 
     private static async Task SignInAsync(HttpClient client, string key)

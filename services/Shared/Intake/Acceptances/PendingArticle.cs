@@ -8,4 +8,9 @@ public sealed record PendingArticle(
     string? Fingerprint,
     CopyRank? Rank = null,
     CopyOrigin? Origin = null
-);
+)
+{
+    /// <summary>The article with the section limit of its sender's key, which Storage enforces.</summary>
+    public PendingArticle LimitTo(string? sections) =>
+        sections is null ? this : this with { Origin = (Origin ?? new()) with { Sections = sections } };
+}

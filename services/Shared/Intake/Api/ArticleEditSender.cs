@@ -81,11 +81,13 @@ internal sealed class ArticleEditSender(
                 {
                     Version = expected > 0 ? expected : edit.Value.Version,
                     By = RequestActor.GetName(request),
+                    Sections = RequestActor.GetSections(request),
                 },
                 cancellation
             );
             if (edited.Value is { } state)
             {
+                state = ResponseRedactor.RedactState(request, state, edit.Value.Note);
                 request.HttpContext.Response.Headers.ETag = EntityVersion.ToTag(state.Article.Version);
                 return TypedResults.Ok(
                     whole is null
@@ -105,7 +107,7 @@ internal sealed class ArticleEditSender(
                 || expected > 0
                 || attempt == MaxAttempts
             )
-                return edited.Problem.ToHttpResult();
+                return ResponseRedactor.RedactProblem(request, edited.Problem).ToHttpResult();
         }
     }
 

@@ -96,7 +96,11 @@ internal static class ArticleLinesApi
                         .Then(sent => PendingArticleFactory.Create(sent, by, site.Value, options.Value, time.Now()));
                 overruns += article.Problem is { IsOverBudget: true } ? 1 : 0;
                 if (article.Ok)
-                    await batch.AddAsync(number, article.Value, cancellation);
+                    await batch.AddAsync(
+                        number,
+                        article.Value.LimitTo(RequestActor.GetSections(request)),
+                        cancellation
+                    );
                 else
                     answers.Add(Refuse(number, article.Problem));
             }

@@ -34,6 +34,7 @@ internal static class ArticleOrdersApi
             .ProducesProblem(404);
         api.MapPut("/articles/{id}/pin", PinAsync)
             .Accepts<PinRequest>("application/json")
+            .RequireAllSections()
             .WithSummary("Pin an article to a place at the top of the home page, for ever or until a time")
             .ProducesProblem(400)
             .ProducesProblem(404);
@@ -132,7 +133,7 @@ internal static class ArticleOrdersApi
         if (expected == 0)
             await services.GetRequiredService<Outbox>().AcceptAsync(order, cancellation);
         else if ((state.Problem ?? (await storage.OrderAsync(order, expected, cancellation)).Problem) is { } problem)
-            return problem.ToHttpResult();
+            return ResponseRedactor.RedactProblem(request, problem).ToHttpResult();
         return TypedResults.Accepted(
             $"/api/articles/{id}",
             ArticlesApi.ToAcceptedArticle(id, services.GetRequiredService<IOptions<SiteOptions>>().Value) with

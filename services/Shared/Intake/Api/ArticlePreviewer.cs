@@ -6,7 +6,7 @@ namespace Broadsheet.Intake.Api;
 
 /// <summary>
 /// Asks Storage what articles would change, before they are accepted. If Storage does not answer, they are accepted
-/// all the same, with a notice.
+/// all the same, with a notice; but not from a key with a section limit, which only Storage can check.
 /// </summary>
 internal sealed class ArticlePreviewer(
     StorageClient storage,
@@ -34,8 +34,11 @@ internal sealed class ArticlePreviewer(
         var isLate = (
             await Task.WhenAll(knownIds.Select(id => pending.WaitForArticleAsync(id, cancellation)))
         ).Contains(false);
+        var isLimited = articles.Any(article => article.Origin?.Sections is not null);
+        if (isLimited && isLate)
+            return [.. articles.Select(_ => new ChangeReport { Refusal = PendingWrites.Late })];
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        if (knownIds.Count == 0)
+        if (knownIds.Count == 0 && !isLimited)
             timeout.CancelAfter(TimeoutForNew);
         try
         {
@@ -54,7 +57,14 @@ internal sealed class ArticlePreviewer(
         {
             // The notice says so.
         }
-        return [.. articles.Select(_ => new ChangeReport { Notice = Unchecked })];
+        return
+        [
+            .. articles.Select(_ =>
+                isLimited
+                    ? new ChangeReport { Refusal = StorageClient.Unreachable }
+                    : new ChangeReport { Notice = Unchecked }
+            ),
+        ];
     }
 
     /// <summary>Refuses an unknown upload, and names killed pictures and missing alternative texts.</summary>

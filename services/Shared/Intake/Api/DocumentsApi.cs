@@ -70,6 +70,7 @@ internal static class DocumentsApi
             var stored = await attachedPictures.StoreAsync(document.Value, cancellation);
             var dropped = await killedArticles.AddCandidatesAsync(stored.Dropped, cancellation);
             return await AcceptAsync(
+                request,
                 stored with
                 {
                     Dropped = dropped,
@@ -89,6 +90,7 @@ internal static class DocumentsApi
     }
 
     private static async Task<Results<Accepted<AcceptedDocument>, ProblemHttpResult>> AcceptAsync(
+        HttpRequest request,
         AgencyDocument document,
         Outbox outbox,
         DeliveryNotices deliveries,
@@ -99,6 +101,8 @@ internal static class DocumentsApi
     )
     {
         var pending = PendingDocument.Create(document, site, options, time.Now());
+        if (pending.Ok)
+            pending = await SectionFilter.CheckDocumentAsync(request, pending.Value);
         if (!pending.Ok)
             return pending.Problem.ToHttpResult();
         await outbox.AcceptAsync(PendingDocument.ApplyOrders(pending.Value.Articles), cancellation);

@@ -20,7 +20,7 @@ internal static class MediaApi
     {
         api.MapPost("/media/{id}/kill", KillAsync)
             .Accepts<ReasonRequest>(isOptional: true, "application/json")
-            .RequireScope(KeyScope.Kill)
+            .RequireScope(KeyScope.Kill).RequireAllSections()
             .WithSummary("Kill a picture: delete it, take it out of every article, and refuse it for ever")
             .ProducesProblem(404);
         api.MapPost("/media", PostAsync)

@@ -1,8 +1,10 @@
+using System.Net;
 using System.Text.Json;
 using Broadsheet.Access;
 using Broadsheet.Contracts;
 using Broadsheet.Intake.Acceptances;
 using Broadsheet.Intake.Pictures;
+using Broadsheet.Site;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Broadsheet.Intake.Api;
@@ -10,7 +12,7 @@ namespace Broadsheet.Intake.Api;
 /// <summary>Reads and changes stored articles at Storage, over HTTP.</summary>
 public sealed class StorageClient(IHttpClientFactory clients, PendingWrites pending)
 {
-    private static readonly Problem Unreachable = new(
+    internal static readonly Problem Unreachable = new(
         "The article store cannot be reached. Try again in a moment.",
         StatusCodes.Status503ServiceUnavailable
     );
@@ -100,11 +102,19 @@ public sealed class StorageClient(IHttpClientFactory clients, PendingWrites pend
         using var request = new HttpRequestMessage(method, target);
         if (context.Request.Headers.Accept is [{ } accept, ..])
             request.Headers.TryAddWithoutValidation("Accept", accept);
+        if (RequestActor.GetSections(context.Request) is { } sections)
+            request.Headers.Add(SectionLimit.Header, Uri.EscapeDataString(sections));
         try
         {
             using var response = await clients
                 .CreateClient(MediaClient.Client)
                 .SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellation);
+            if (response.StatusCode == HttpStatusCode.PreconditionFailed)
+            {
+                var outdated = (await ReadAsync<object>(response, cancellation)).Problem!;
+                await ResponseRedactor.RedactProblem(context.Request, outdated).ToHttpResult().ExecuteAsync(context);
+                return;
+            }
             context.Response.StatusCode = (int)response.StatusCode;
             context.Response.ContentType = response.Content.Headers.ContentType?.ToString();
             context.Response.Headers.CacheControl = "no-store";

@@ -99,8 +99,14 @@ internal static class LivePostsApi
             },
             request.HttpContext.RequestAborted
         );
+        if (!RequestActor.MayRead(request))
+        {
+            var storage = request.HttpContext.RequestServices.GetRequiredService<StorageClient>();
+            var article = await storage.FindStateAsync(articleId, request.HttpContext.RequestAborted);
+            stored = ResponseRedactor.RedactPost(stored, article.Value);
+        }
         if (!stored.Ok)
-            return stored.Problem.ToHttpResult();
+            return ResponseRedactor.RedactProblem(request, stored.Problem).ToHttpResult();
         request.HttpContext.Response.Headers.ETag = EntityVersion.ToTag(stored.Value.Revision);
         return edit.MayCreate && stored.Value.Revision == 1
             ? TypedResults.Created($"/api/articles/{articleId}/posts/{postId}", stored.Value)
