@@ -1,3 +1,5 @@
+using Broadsheet.Formats;
+using Broadsheet.Formats.Articles;
 using Microsoft.OpenApi;
 
 namespace Broadsheet.Ingestion.Api;
@@ -15,16 +17,18 @@ internal static class ApiDescription
             options.ShouldInclude = endpoint =>
                 endpoint.RelativePath?.StartsWith("api/", StringComparison.Ordinal) == true
                 && !endpoint.RelativePath.StartsWith("api/search", StringComparison.Ordinal);
+            options.AddSchemaTransformer(new SchemaDescription());
+            options.AddOperationTransformer(new OperationDescription());
             options.AddDocumentTransformer(
-                (document, _, _) =>
+                async (document, context, cancellation) =>
                 {
                     document.Info.Title = "Broadsheet API";
                     document.Info.Version = "1";
                     document.Info.Description =
                         "Publish articles and saved pages, follow their progress, and manage sources, API keys and mirrors. "
                         + "Errors are problem details (RFC 9457).";
-                    // Without a server address, clients use the host that served this description.
-                    document.Servers?.Clear();
+                    // With a relative URL, clients use the host that served this description.
+                    document.Servers = [new OpenApiServer { Url = "/" }];
                     var components = document.Components ??= new OpenApiComponents();
                     (components.SecuritySchemes ??= new Dictionary<string, IOpenApiSecurityScheme>())["key"] =
                         new OpenApiSecurityScheme
@@ -40,13 +44,78 @@ internal static class ApiDescription
                     ];
                     foreach (var (path, description) in ReadOtherAddresses())
                         document.Paths.Add(path, description);
-                    return Task.CompletedTask;
+                    foreach (var (path, item) in document.Paths)
+                    foreach (var (method, operation) in item.Operations!)
+                        operation.OperationId = OperationDescription.CreateId(method, path);
+                    // An endpoint's metadata has only one type for each status.
+                    GetSuccess(document, "/api/articles", HttpMethod.Post)[ArticleFile.LinesMediaType] = new()
+                    {
+                        Schema = await context.GetOrCreateSchemaAsync(typeof(ArticleLineResult), null, cancellation),
+                    };
+                    GetSuccess(document, "/api/articles/{id}/diff", HttpMethod.Get)["text/html"] = new()
+                    {
+                        Schema = new OpenApiSchema { Type = JsonSchemaType.String },
+                    };
+                    DescribePatch(document, "ArticlePatch", "/api/articles/{id}", HttpMethod.Patch, []);
+                    DescribePatch(document, "PlanRequest", "/api/articles/{id}/plans", HttpMethod.Post, ["time"]);
+                    AddEarlierNames(document);
                 }
             );
         });
 
     public static void MapApiDescription(this IEndpointRouteBuilder routes) =>
         routes.MapOpenApi("/api/{documentName}.json");
+
+    private static IDictionary<string, OpenApiMediaType> GetSuccess(
+        OpenApiDocument document,
+        string path,
+        HttpMethod method
+    ) => document.Paths[path].Operations![method].Responses!["200"].Content!;
+
+    // A merge patch has no type in the code, because it tells null from absent.
+    private static void DescribePatch(
+        OpenApiDocument document,
+        string name,
+        string path,
+        HttpMethod method,
+        HashSet<string> required
+    )
+    {
+        var fields = document
+            .Components!.Schemas![nameof(ArticleRequest)]
+            .Properties!.Where(field => field.Key is not ("guid" or "updated"))
+            .ToDictionary();
+        fields["time"] = new OpenApiSchema
+        {
+            Type = JsonSchemaType.String,
+            Format = "date-time",
+            Description = "Time for which the change is scheduled.",
+        };
+        document.Components.Schemas[name] = new OpenApiSchema
+        {
+            Type = JsonSchemaType.Object,
+            Description = "The fields to change (RFC 7396). Null clears a field; one that is left out stays.",
+            Properties = fields,
+            Required = required,
+            AdditionalPropertiesAllowed = false,
+        };
+        foreach (var body in document.Paths[path].Operations![method].RequestBody!.Content!.Values)
+            body.Schema = new OpenApiSchemaReference(name, document);
+    }
+
+    // Programs with a generated client name these schemas.
+    private static void AddEarlierNames(OpenApiDocument document)
+    {
+        var schemas = document.Components!.Schemas!;
+        var search = schemas["Answer"] = GetSuccess(document, "/api/search", HttpMethod.Get)[
+            "application/json"
+        ].Schema!;
+        schemas["Hit"] = search.Properties!["hits"].Items!;
+        schemas["SectionCount"] = search.Properties["sections"].Items!;
+        schemas["BroughtPicture"] = schemas["UploadedPicture"];
+        schemas["FoundFeed"] = schemas["FeedCandidate"];
+        schemas["TakenArticle"] = schemas["RecentArticle"];
+    }
 
     private static OpenApiPaths ReadOtherAddresses()
     {

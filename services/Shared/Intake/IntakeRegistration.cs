@@ -74,11 +74,12 @@ public static class IntakeRegistration
     public static void MapIntake(this RouteGroupBuilder api)
     {
         api.RequireOwnSection();
-api.MapArticles();
-        api.MapArticleOrders();
-        api.MapArticleEdits();
+        api.MapArticles();
         api.MapArticleReads();
-        api.MapLivePosts();
+        var changes = api.MapGroup("").WithMetadata(ApiParameter.IfMatch);
+        changes.MapArticleOrders();
+        changes.MapArticleEdits();
+        changes.MapLivePosts();
         api.MapDocuments();
         api.MapMedia();
     }

@@ -28,22 +28,21 @@ internal static class ArticleHistory
             return TypedResults.Problem($"limit: give a number from 1 to {MaxLimit}.", statusCode: 400);
         if (await store.FindAsync(id, cancellation) is not { } current)
             return NotFound(id);
-        var versions = new List<object>();
+        var versions = new List<ListedVersion>();
         while (
             Math.Min(PageSize, limit - versions.Count ?? PageSize) is var count and > 0
             && await store.FindVersionsAsync(current.Id, after, count, cancellation) is [.., var last] page
         )
         {
             versions.AddRange(
-                page.Select(stored => new
-                {
+                page.Select(stored => new ListedVersion(
                     stored.Article.Version,
-                    Stored = stored.StoredAt,
-                    By = stored.ChangedBy,
-                    Note = stored.ChangeNote,
+                    stored.StoredAt,
+                    stored.ChangedBy,
+                    stored.ChangeNote,
                     stored.Article.Status,
-                    stored.Article.Headline,
-                })
+                    stored.Article.Headline
+                ))
             );
             after = last.Article.Version;
         }
@@ -83,7 +82,9 @@ internal static class ArticleHistory
         var difference = ArticleDifference.Compare(before.Article, after.Article, cancellation);
         return request.Headers.Accept.ToString().Contains("text/html", StringComparison.OrdinalIgnoreCase)
             ? TypedResults.Content(difference.ToHtml(), "text/html; charset=utf-8")
-            : TypedResults.Ok(difference);
+            : TypedResults.Ok(
+                new VersionDifference(from, to, difference.Text, difference.Members, difference.IsCoarse)
+            );
     }
 
     /// <summary>The answer for an id without an article.</summary>

@@ -17,7 +17,8 @@ internal static class ArticleListing
     // Articles that one request compares with the filters.
     private const int MaxScanned = 10_000;
 
-    public static async Task<IResult> ListAsync( HttpRequest request,
+    public static async Task<IResult> ListAsync(
+        HttpRequest request,
         IArticleStore store,
         TimeProvider time,
         ArticleEditor editor,
@@ -49,25 +50,23 @@ internal static class ArticleListing
         var filter = new Filter(state, section?.Trim('/'), source, text, SectionLimit.ReadHeader(request));
         var (found, next) = await FindAsync(store, editor, filter, position, limit, time.Now(), cancellation);
         return TypedResults.Ok(
-            new
-            {
-                Articles = found.Select(stored => new
-                {
+            new ArticleListPage(
+                found.Select(stored => new ListedArticle(
                     stored.Id,
                     stored.Article.Version,
-                    State = DeskRoutes.GetStateName(stored, time.Now()),
-                    Stored = stored.StoredAt,
-                    By = stored.ChangedBy,
+                    DeskRoutes.GetStateName(stored, time.Now()),
+                    stored.StoredAt,
+                    stored.ChangedBy,
                     stored.Article.Headline,
                     stored.Article.Section,
-                    Source = stored.Article.Source.Name,
+                    stored.Article.Source.Name,
                     stored.Article.Path,
-                    Proposals = stored.Others.Count(other => other.IsProposal),
-                    Plans = stored.Plans.Count,
-                    StoppedPlans = stored.Plans.Count(plan => plan.Problem is not null),
-                }),
-                Next = next is var (storedAt, id) ? $"{storedAt.ToUnixTimeMilliseconds()}-{id}" : null,
-            }
+                    stored.Others.Count(other => other.IsProposal),
+                    stored.Plans.Count,
+                    stored.Plans.Count(plan => plan.Problem is not null)
+                )),
+                next is var (storedAt, id) ? $"{storedAt.ToUnixTimeMilliseconds()}-{id}" : null
+            )
         );
     }
 
@@ -121,7 +120,8 @@ internal static class ArticleListing
     private sealed record Filter(string? State, string? Section, string? Source, string? Text, string? Limit)
     {
         public bool Matches(StoredArticle stored, DateTimeOffset now) =>
-            SectionLimit.Includes(Limit, stored.Article) && (State is null || DeskRoutes.GetStateName(stored, now).Equals(State, StringComparison.OrdinalIgnoreCase))
+            SectionLimit.Includes(Limit, stored.Article)
+            && (State is null || DeskRoutes.GetStateName(stored, now).Equals(State, StringComparison.OrdinalIgnoreCase))
             && (Source is null || stored.Article.Source.Name.Equals(Source, StringComparison.OrdinalIgnoreCase))
             && (Section is null || IsBelow(ArticleAddress.GetSectionPath(stored.Article), Section))
             && (

@@ -96,7 +96,11 @@ internal static class DeskRoutes
                 : null;
         var edited = await editor.ExecuteAsync(
             id,
-            new ArticleCommand.Edit(edit, earlier?.Article) { ExpectedVersion = edit.Version, Sections = edit.Sections },
+            new ArticleCommand.Edit(edit, earlier?.Article)
+            {
+                ExpectedVersion = edit.Version,
+                Sections = edit.Sections,
+            },
             cancellation
         );
         if (!edited.Ok)
@@ -144,8 +148,10 @@ internal static class DeskRoutes
         return [.. copies.Zip(known, (copy, stored) => Preview(copy, stored ?? killed.Dequeue()))];
 
         ChangeReport Preview(ArticleReceived copy, StoredArticle? current) =>
-copy.Origin?.Sections is not null && editor.Decide(current, new ArticleCommand.Receive(copy)).Problem is { } refusal ? new() { Refusal = refusal } :
-            current is not null
+            copy.Origin?.Sections is not null
+            && editor.Decide(current, new ArticleCommand.Receive(copy)).Problem is { } refusal
+                ? new() { Refusal = refusal }
+            : current is not null
                 ? ChangeEffects.DescribeCopy(
                     current,
                     editor.Decide(current, new ArticleCommand.Receive(copy)).Value!,
@@ -164,16 +170,15 @@ copy.Origin?.Sections is not null && editor.Decide(current, new ArticleCommand.R
     ) =>
         await editor.FindAsync(id, cancellation) is { } stored
             ? TypedResults.Ok(
-                stored.Plans.Select(plan => new
-                {
+                stored.Plans.Select(plan => new ListedPlan(
                     plan.Id,
                     plan.Time,
                     plan.By,
                     plan.Note,
-                    Changes = plan.GetFields(),
+                    plan.GetFields(),
                     plan.To.Headline,
-                    plan.Problem,
-                })
+                    plan.Problem
+                ))
             )
             : ArticleHistory.NotFound(id);
 
@@ -186,18 +191,17 @@ copy.Origin?.Sections is not null && editor.Decide(current, new ArticleCommand.R
             ? TypedResults.Ok(
                 stored
                     .Others.Where(other => other.IsProposal)
-                    .Select(other => new
-                    {
-                        Id = other.ProposalId,
-                        Source = other.Article.Source.Name,
-                        Received = other.Newest.ReceivedAt,
+                    .Select(other => new ListedProposal(
+                        other.ProposalId,
+                        other.Article.Source.Name,
+                        other.Newest.ReceivedAt,
                         other.Article.Status,
                         other.Article.Headline,
                         other.Article.Standfirst,
                         other.Article.Body,
-                        Changes = CopyProposals.FindFields(other),
-                        other.Article,
-                    })
+                        CopyProposals.FindFields(other),
+                        other.Article
+                    ))
             )
             : ArticleHistory.NotFound(id);
 
@@ -213,7 +217,8 @@ copy.Origin?.Sections is not null && editor.Decide(current, new ArticleCommand.R
             id,
             command with
             {
-                ExpectedVersion = version, Sections = SectionLimit.ReadHeader(context.Request),
+                ExpectedVersion = version,
+                Sections = SectionLimit.ReadHeader(context.Request),
             },
             context.RequestAborted
         );

@@ -1,4 +1,5 @@
 using System.Text;
+using Broadsheet.Contracts;
 using DiffPlex;
 using DiffPlex.Chunkers;
 using DiffPlex.Model;

@@ -35,7 +35,7 @@ internal static class LivePostRoutes
             return TypedResults.Problem("after: give the value of next from the page before.", statusCode: 400);
         var page = await posts.ListAsync(article.Id, last, limit, cancellation);
         return TypedResults.Ok(
-            new { Posts = page.Select(stored => stored.Post), Next = page.Count < limit ? null : page[^1].Id }
+            new PostListPage(page.Select(stored => stored.Post), page.Count < limit ? null : page[^1].Id)
         );
     }
 

@@ -72,6 +72,6 @@ internal static class PictureKill
             new PagesChanged { Tags = [GetPageTag(id)], ChangedAt = time.Now() },
             cancellation
         );
-        return TypedResults.Ok(new { id, articles = changed });
+        return TypedResults.Ok(new PictureKillReport(id, changed));
     }
 }

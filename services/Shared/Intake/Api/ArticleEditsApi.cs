@@ -39,6 +39,8 @@ internal static class ArticleEditsApi
             .ProducesProblem(404);
         api.MapPut("/articles/{id}/plans/{plan}", MovePlanAsync)
             .WithSummary("Move a planned change to another time")
+            .WithMetadata(new ApiParameter("time", "The new time (RFC 3339).", IsRequired: true))
+            .Produces(204)
             .ProducesProblem(400)
             .ProducesProblem(404);
     }

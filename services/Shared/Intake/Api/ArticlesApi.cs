@@ -24,7 +24,9 @@ internal static class ArticlesApi
                 "application/jsonl"
             )
             .WithSummary("Publish or correct an article, or many: one a line as application/x-ndjson")
+            .WithMetadata(ApiParameter.IfMatch, ApiParameter.IfNoneMatch)
             .Produces<AcceptedArticle>(202)
+            .Produces<ArticleState>(200)
             .ProducesProblem(400)
             .ProducesProblem(413)
             .ProducesProblem(415)
@@ -32,6 +34,7 @@ internal static class ArticlesApi
         api.MapPut("/articles/{id}", PutAsync)
             .Accepts<ArticleRequest>("application/json")
             .WithSummary("Replace a stored article as a whole; If-Match refuses that if a newer version exists")
+            .WithMetadata(ApiParameter.IfMatch)
             .Produces<ArticleState>()
             .ProducesProblem(400)
             .ProducesProblem(404)

@@ -20,8 +20,10 @@ internal static class MediaApi
     {
         api.MapPost("/media/{id}/kill", KillAsync)
             .Accepts<ReasonRequest>(isOptional: true, "application/json")
-            .RequireScope(KeyScope.Kill).RequireAllSections()
+            .RequireScope(KeyScope.Kill)
+            .RequireAllSections()
             .WithSummary("Kill a picture: delete it, take it out of every article, and refuse it for ever")
+            .Produces<PictureKillReport>()
             .ProducesProblem(404);
         api.MapPost("/media", PostAsync)
             .Accepts<byte[]>("image/jpeg", "image/png", "image/webp", "image/avif", "image/gif")

@@ -1,6 +1,6 @@
-namespace Broadsheet.Storage.Articles;
+namespace Broadsheet.Contracts;
 
 /// <summary>A run of words that two versions share, or that only one of them has.</summary>
 /// <param name="Kind"><c>same</c>, <c>removed</c> or <c>added</c>.</param>
 /// <param name="Text">The words.</param>
-internal sealed record TextChange(string Kind, string Text);
+public sealed record TextChange(string Kind, string Text);
