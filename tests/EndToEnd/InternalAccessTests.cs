@@ -11,6 +11,8 @@ public abstract partial class InternalAccessTests
     protected static readonly (string Method, string Path)[] InternalRequests =
     [
         ("GET", "/api/inner/mirrors"),
+        ("POST", "/api/inner/purges"),
+        ("POST", "/articles/previews"),
         ("GET", "/articles/export"),
         ("GET", "/articles/0123456789abcdef/versions"),
         ("GET", "/"),

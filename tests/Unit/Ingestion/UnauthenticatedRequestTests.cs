@@ -296,6 +296,12 @@ public sealed class UnauthenticatedRequestTests : IAsyncLifetime
             foreach (var method in own.Union(withOthers ? ["POST", "PUT"] : []))
                 mapped.Add((method, "/" + string.Join('/', segments)));
         }
+        // Only gateways reach it, with the service token, which this fixture does not ask for.
+        var purges = Broadsheet.Contracts.PurgePoll.Path;
+        Assert.DoesNotContain(Broadsheet.Gateway.Routing.ApiRoutes.PublicPaths, path =>
+            purges.StartsWith(path.Split('{')[0], StringComparison.Ordinal)
+        );
+        mapped.Remove(("POST", purges));
         return mapped;
     }
 
