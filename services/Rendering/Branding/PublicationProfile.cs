@@ -78,12 +78,9 @@ internal sealed class PublicationProfile
         foreach (var (index, section) in sections.Index())
         foreach (var edition in Editions)
         {
-            configuredSections.TryAdd(
-                (edition.Segment, ReservedPaths.GetSectionSegment(Slug.Create(section.Name))),
-                index
-            );
+            AddSection(edition, section.Name, index);
             if (section.Names.TryGetValue(edition.Language, out var name))
-                configuredSections.TryAdd((edition.Segment, ReservedPaths.GetSectionSegment(Slug.Create(name))), index);
+                AddSection(edition, name, index);
         }
         foreach (var author in site.Authors)
             authors.TryAdd(
@@ -245,5 +242,13 @@ internal sealed class PublicationProfile
     {
         var start = EditionIn(address).Edition.Segment is { Length: > 0 } segment ? segment.Length + 1 : 0;
         return start < address.Length && address.IndexOf('/', start) is var slash and >= 0 ? address[..slash] : address;
+    }
+
+    // A section that is older than a built-in page of its name still has the plain slug.
+    private void AddSection(Edition edition, string name, int index)
+    {
+        var slug = Slug.Create(name);
+        configuredSections.TryAdd((edition.Segment, slug), index);
+        configuredSections.TryAdd((edition.Segment, ReservedPaths.GetSectionSegment(slug)), index);
     }
 }
