@@ -117,13 +117,14 @@ public abstract partial class ArticleDeskTests(TestSite site)
             var (path, words) in new[]
             {
                 ("", "CorrectionComment"),
-                ("/corrections", ""),
-                ("/corrections/feed.xml", ""),
+                ("", "The bridge has &lt;four"),
+                ("/corrections", "The bridge has &lt;four"),
+                // An RSS description is HTML inside XML.
+                ("/corrections/feed.xml", "The bridge has &amp;lt;four"),
             }
         )
             await TestSite.WaitUntilAsync($"the note at {path}", async () =>
                 (path.Length == 0 ? await site.GetArticlePageAsync(id) : await site.GetTextAsync(path)) is { } page
-                && page.Contains("The bridge has &lt;four", StringComparison.Ordinal)
                 && page.Contains(words, StringComparison.Ordinal)
             );
         TestContext.Current.TestOutputHelper!.WriteLine(
