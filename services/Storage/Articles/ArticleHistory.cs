@@ -26,7 +26,7 @@ internal static class ArticleHistory
     {
         if (limit is < 1 or > MaxLimit)
             return TypedResults.Problem($"limit: give a number from 1 to {MaxLimit}.", statusCode: 400);
-        if (await store.FindAsync(id, cancellation) is not { } current)
+        if (await store.FindAsync(id, cancellation) is not { } current || current.Id != id)
             return NotFound(id);
         var versions = new List<ListedVersion>();
         while (
