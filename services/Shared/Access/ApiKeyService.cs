@@ -56,7 +56,7 @@ public sealed partial class ApiKeyService(
     )
     {
         if (scopes is [] || scopes?.Except(KeyScope.All).Any() == true)
-            return new Problem($"scopes: choose at least one of {string.Join(", ", KeyScope.All)}.");
+            return new Problem($"scopes: choose at least one of {string.Join(", ", KeyScope.All)}, and no other word.");
         if (sections?.Sum(section => section?.Length + 1) > MaxSectionsLength)
             return new Problem($"sections: give at most {MaxSectionsLength} characters in all.");
         var paths = sections
