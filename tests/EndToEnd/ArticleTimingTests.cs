@@ -55,8 +55,13 @@ public abstract class ArticleTimingTests(TestSite site)
     [Fact]
     public async Task An_article_dated_tomorrow_waits_and_a_date_may_come_with_its_embargo()
     {
-        await story.PostAsync(new { firstPublished = DateTimeOffset.UtcNow.AddDays(1) });
+        var tomorrow = new
+        {
+            firstPublished = DateTimeOffset.FromUnixTimeSeconds(DateTimeOffset.UtcNow.AddDays(1).ToUnixTimeSeconds()),
+        };
+        await story.PostAsync(tomorrow);
         Assert.Equal("embargoed", (await story.ReadAsync())["state"]);
+        Assert.Equal("embargoed", (await story.SendAsync("PUT", story.Create(tomorrow)))["state"]);
         Assert.Equal(202, (await story.PostAsync(new { firstPublished = Later, embargo = Later })).Status);
     }
 
@@ -114,5 +119,14 @@ public abstract class ArticleTimingTests(TestSite site)
         var changed = await story.SendAsync("PATCH", new { headline = "Urgent" });
         Assert.Equal((plan, "1"), (planned["plan"], changed["stoppedPlans"]));
         Assert.Contains(plan, changed["notice"]);
+    }
+
+    [Fact]
+    public async Task An_article_that_a_plan_publishes_is_dated_by_the_plan()
+    {
+        await story.PostAsync(new { status = "Withdrawn", firstPublished = "2020-01-01T00:00:00Z" });
+        await story.ReadAsync();
+        await story.SendAsync("POST /plans", new { time = DateTimeOffset.UtcNow.AddSeconds(4), status = "Published" });
+        Assert.DoesNotContain("/2020/", await site.WaitForPathAsync(story.Id));
     }
 }

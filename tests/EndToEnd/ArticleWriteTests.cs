@@ -236,8 +236,9 @@ public abstract class ArticleWriteTests(TestSite site)
         Assert.Equal("withdrawn", (await story.ReadAsync())["state"]);
         await story.WaitForPageAsync(null);
         Assert.Equal(409, (await story.SendAsync("PUT", story.Create())).Status);
-        await story.SendWireAsync(new { pubstatus = "usable" });
+        await story.SendWireAsync(new { pubstatus = "usable", body_html = "<p>Corrected words.</p>" });
         await story.WaitForPageAsync("By the desk");
+        Assert.Equal("<p>Corrected words.</p>", (await story.ReadAsync())["article.body"]);
     }
 
     [Fact]

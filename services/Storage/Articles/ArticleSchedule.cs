@@ -112,6 +112,8 @@ internal static class ArticleSchedule
             : FindTakeover(current, plan) ?? SourceOrders.FindObjection(current, plan, isExplicit: false, now);
         if (problem is not null)
             return StopPlans(current, other => other.Id == plan.Id ? problem : null);
+        if (!current.WasPublic && plan.GetFields().Contains(ArticleMerge.Status))
+            current = current with { IsScheduled = true };
         // A note is as old as the change that it tells of.
         var notes = plan.To.Notes.Select(note =>
             plan.From.Notes.Any(note.IsSameAs) ? note : note with { Time = plan.Time }

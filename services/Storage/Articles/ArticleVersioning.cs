@@ -40,6 +40,7 @@ internal static class ArticleVersioning
             return next with
             {
                 Article = isSame ? before : after with { Version = before.Version },
+                LastPublic = current.LastPublic ?? FindReplacedText(current, after),
                 ChangedBy = current.ChangedBy,
                 ChangeNote = current.ChangeNote,
             };

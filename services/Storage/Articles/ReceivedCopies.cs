@@ -152,7 +152,12 @@ internal static class ReceivedCopies
                 received.Origin?.Note,
                 isDesk
             );
-        updated = updated with { Rank = SourceRank.FromCopy(received).Kept };
+        updated = ArticleSchedule.StopPlans(updated, plan =>
+            isDesk || plan.IsDesk ? null : "Its source sent a newer version."
+        ) with
+        {
+            Rank = SourceRank.FromCopy(received).Kept,
+        };
         return ShowContent(
             CopyRules.SplitUnrelatedCopies(updated, current.Article, content),
             content,

@@ -1,9 +1,10 @@
 using Broadsheet.Contracts;
+using Broadsheet.Storage.Copies;
 
 namespace Broadsheet.Storage.Articles;
 
 /// <summary>
-/// A source's orders on its article: kill, withhold, release, a later embargo and expiry. They act whoever has edited
+/// A source's orders on its article: kill, withhold, release, embargo and expiry. They act whoever has edited
 /// the words, because the right to publish is the source's.
 /// </summary>
 internal static class SourceOrders
@@ -14,22 +15,30 @@ internal static class SourceOrders
         if (copy.Status == ArticleStatus.Withdrawn)
             return Withdraw(current);
         var article = current.Article;
-        // The desk may have moved the embargo, so only a new time counts. A public article keeps its public words.
-        var isPostponed =
-            !current.IsPublic
-            && copy.Embargo > now
-            && copy.Embargo != previous?.Embargo
-            && !(article.Embargo > copy.Embargo);
-        return current with
+        // An embargo that the desk has moved gives way only to a later one. A public article keeps its public words.
+        var isLater =
+            copy.Embargo > now
+            && !(article.Embargo > copy.Embargo)
+            && (copy.Embargo != previous?.Embargo || current.StatusBeforeOrder is not null);
+        var embargo =
+            !current.IsPublic && (isLater || article.Embargo == previous?.Embargo) ? copy.Embargo : article.Embargo;
+        var next = current with
         {
             Article = article with
             {
                 Status = current.StatusBeforeOrder ?? article.Status,
-                Embargo = isPostponed ? copy.Embargo : article.Embargo,
+                Embargo = embargo,
                 Expires = copy.Expires,
             },
             StatusBeforeOrder = null,
         };
+        // A source releases its new version, not the words that it had killed or held back.
+        var isRelease = current.StatusBeforeOrder is not null || (article.Embargo > now && !(embargo > now));
+        return
+            isRelease
+            && next.Others.FirstOrDefault(other => other.IsProposal && other.Article.Id == copy.Id) is { } proposal
+            ? CopyProposals.Accept(next, proposal.ProposalId, copy.Source.Name, now).Value ?? current
+            : next;
     }
 
     /// <summary>Withdraws the article until its source sends a usable version.</summary>

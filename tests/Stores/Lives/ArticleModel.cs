@@ -57,13 +57,18 @@ internal sealed class ArticleModel(TimeProvider time)
         expires = expiry;
         if (IsKilled || isKeptByDesk)
         {
-            if (!IsPublic && embargo is not null && !(Embargo > embargo))
+            KeepBeside();
+            var wasHeld = Embargo > Now;
+            if (!IsPublic && (Embargo == besideEmbargo || (embargo is not null && !(Embargo > embargo))))
                 Embargo = embargo;
-            (basis, beside, besideEmbargo, isBesideWithdrawn) = (basis ?? beside ?? Text, text, embargo, false);
+            (basis, beside, besideEmbargo, isBesideWithdrawn) = (basis ?? beside, text, embargo, false);
+            if (IsWithdrawnBySource || (wasHeld && Embargo is null))
+                AnswerProposal(isTaken: true);
         }
         else
         {
             (beside, basis) = (null, null);
+            plans.RemoveAll(plan => !plan.IsDesk);
             Replace(text, embargo, isDesk: false);
         }
         IsWithdrawnBySource = false;
@@ -72,7 +77,9 @@ internal sealed class ArticleModel(TimeProvider time)
     public void WithdrawBySource()
     {
         var isLeading = !IsKilled && !isKeptByDesk;
-        (beside, basis) = isLeading ? (null, null) : (beside ?? Text, basis);
+        KeepBeside();
+        if (isLeading)
+            (beside, basis) = (null, null);
         (IsWithdrawnBySource, isBesideWithdrawn) = (true, true);
         plans.RemoveAll(plan => !plan.IsDesk || (isLeading && plan.Id == WholePlan));
     }
@@ -122,7 +129,8 @@ internal sealed class ArticleModel(TimeProvider time)
 
     public void KeepByDesk()
     {
-        (isKeptByDesk, beside) = (true, beside ?? Text);
+        isKeptByDesk = true;
+        KeepBeside();
         plans.RemoveAll(plan => !plan.IsDesk);
     }
 
@@ -165,6 +173,12 @@ internal sealed class ArticleModel(TimeProvider time)
             return;
         Released ??= isScheduled ? date : null;
         PublicWords.UnionWith(Text.Values);
+    }
+
+    private void KeepBeside()
+    {
+        if (beside is null)
+            (beside, besideEmbargo) = (Text, Embargo);
     }
 
     private void Set(Fields changes, bool isDesk)

@@ -69,6 +69,11 @@ internal static class ArticlePatch
         DateTimeOffset now
     )
     {
+        // A coming date is an embargo, as in POST. An article that was read and sent back only repeats the date that
+        // its embargo gave it.
+        var isDateAsRead = (sent.FirstPublished, sent.Updated) == (current.FirstPublished, current.Updated);
+        if (sent.Embargo is null && !isDateAsRead && ArticleNormalizer.IsComing(sent.FirstPublished, now))
+            sent = sent with { Embargo = sent.FirstPublished, FirstPublished = null };
         sent = sent with { FirstPublished = sent.FirstPublished ?? current.FirstPublished, Unknown = null };
         var (before, after) = (ToJson(ArticleDocument.FromArticle(current)), ToJson(sent));
         var fields = Members.Keys.Where(name => !JsonNode.DeepEquals(before[name], after[name])).ToList();
