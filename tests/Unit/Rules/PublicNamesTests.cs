@@ -1,0 +1,108 @@
+using Broadsheet.Gateway.Routing;
+using Broadsheet.Hosting;
+using Broadsheet.Hosting.Messaging;
+using Broadsheet.Ingestion;
+using Broadsheet.Rendering;
+using Broadsheet.Search;
+using Broadsheet.Site;
+using Broadsheet.Storage;
+using Broadsheet.Stores.Backup;
+using MassTransit;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.Data.Sqlite;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+using Xunit;
+
+namespace Broadsheet.Tests.Unit.Rules;
+
+/// <summary>
+/// Names that clients, brokers, stored data and backups of earlier releases rely on. Settings and the fields of events
+/// have their own snapshots: <c>docs/settings.md</c> and <c>Contracts/Approved</c>.
+/// </summary>
+public sealed class PublicNamesTests : IDisposable
+{
+    private readonly string folder = Directory.CreateTempSubdirectory("broadsheet").FullName;
+
+    public void Dispose() => Directory.Delete(folder, recursive: true);
+
+    [Fact]
+    public async Task Routes_queues_tables_and_backup_parts_are_as_approved()
+    {
+        await using var app = BuildServices();
+        List<string> names =
+        [
+            .. ListRoutes(app),
+            .. ApiRoutes.PublicPaths.Select(path => "public " + path),
+            .. ListQueues(),
+        ];
+        names.AddRange(app.Services.GetServices<BackupPart>().Select(part => $"backup {part.Service} {part.Name}"));
+        app.Services.GetRequiredService<IngestionDatabase>();
+        app.Services.GetRequiredService<Broadsheet.Storage.Articles.IArticleStore>();
+        names.AddRange(ListTables("ingestion.db").Concat(ListTables("storage.db")));
+
+        var approved = await File.ReadAllLinesAsync(
+            Path.Combine(ProjectReferenceTests.RepositoryRoot, "tests/Unit/Rules/public-names.txt")
+        );
+        var differences = approved
+            .Except(names)
+            .Select(name => "- " + name)
+            .Concat(names.Except(approved).Order(StringComparer.Ordinal).Select(name => "+ " + name))
+            .ToList();
+        Assert.True(
+            differences.Count == 0,
+            "Add new names to public-names.txt. A missing one breaks earlier releases:\n"
+                + string.Join('\n', differences)
+        );
+    }
+
+    private WebApplication BuildServices()
+    {
+        var builder = WebApplication.CreateBuilder();
+        builder.Configuration["Data"] = folder;
+        builder.AddDefaults("test").AddSite().Logging.ClearProviders();
+        IngestionService.Add(builder);
+        StorageService.Add(builder);
+        SearchService.Add(builder);
+        RenderingService.Add(builder);
+        builder.AddBus(
+            IngestionService.Consumers,
+            StorageService.Consumers,
+            SearchService.Consumers,
+            RenderingService.Consumers
+        );
+        var app = builder.Build();
+        IngestionService.Map(app);
+        StorageService.Map(app);
+        SearchService.Map(app);
+        RenderingService.Map(app);
+        return app;
+    }
+
+    private static IEnumerable<string> ListRoutes(IEndpointRouteBuilder routes) =>
+        from endpoint in routes.DataSources.SelectMany(source => source.Endpoints).OfType<RouteEndpoint>()
+        from method in endpoint.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods ?? ["*"]
+        select $"route {endpoint.RoutePattern.RawText} {method}";
+
+    private static IEnumerable<string> ListQueues() =>
+        from type in ProductAssemblies.All.SelectMany(assembly => assembly.GetTypes())
+        from face in type.GetInterfaces()
+        where face.IsGenericType && face.GetGenericTypeDefinition() == typeof(IConsumer<>)
+        let queue = KebabCaseEndpointNameFormatter.Instance.SanitizeName(type.Name)
+        select $"queue {queue} {MessageUrn.ForTypeString(face.GenericTypeArguments[0])}";
+
+    private IEnumerable<string> ListTables(string file)
+    {
+        using var connection = new SqliteConnection($"Data Source={Path.Combine(folder, file)};Pooling=false");
+        connection.Open();
+        using var query = connection.CreateCommand();
+        query.CommandText = """
+            SELECT t.name || ': ' || group_concat(c.name || ' ' || c.type, ', ')
+            FROM sqlite_schema t, pragma_table_info(t.name) c WHERE t.type = 'table' GROUP BY t.name
+            """;
+        using var rows = query.ExecuteReader();
+        while (rows.Read())
+            yield return $"table {file} {rows.GetString(0)}";
+    }
+}
