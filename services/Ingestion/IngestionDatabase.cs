@@ -1,13 +1,13 @@
-using Broadsheet.Access;
-using Broadsheet.Ingestion.Backup;
-using Broadsheet.Ingestion.FailedMessages;
-using Broadsheet.Ingestion.Mirrors;
-using Broadsheet.Ingestion.Removals;
-using Broadsheet.Intake.Acceptances;
-using Broadsheet.Sources;
-using Broadsheet.Sources.WebSub;
+using Broadsheet.Ingestion.Access;
+using Broadsheet.Ingestion.Admin.Backup;
+using Broadsheet.Ingestion.Admin.FailedMessages;
+using Broadsheet.Ingestion.Admin.Mirrors;
+using Broadsheet.Ingestion.Admin.Removals;
+using Broadsheet.Ingestion.Intake.Acceptances;
+using Broadsheet.Ingestion.Outbound;
+using Broadsheet.Ingestion.Sources;
+using Broadsheet.Ingestion.Sources.WebSub;
 using Broadsheet.Stores;
-using Broadsheet.Subscribers;
 
 namespace Broadsheet.Ingestion;
 

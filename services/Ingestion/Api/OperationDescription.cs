@@ -1,5 +1,5 @@
-using Broadsheet.Access;
-using Broadsheet.Intake.Api;
+using Broadsheet.Ingestion.Access;
+using Broadsheet.Ingestion.Intake.Api;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.AspNetCore.Routing.Patterns;
 using Microsoft.OpenApi;

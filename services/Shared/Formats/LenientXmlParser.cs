@@ -2,8 +2,9 @@ using System.Net;
 using System.Text;
 using System.Xml.Linq;
 using Broadsheet.Contracts;
-using Broadsheet.Formats.Html;
 using Broadsheet.Formats.Text;
+using Broadsheet.Text;
+using Broadsheet.Text.Html;
 
 namespace Broadsheet.Formats;
 

@@ -1,7 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Metrics;
-using Broadsheet.Intake.Acceptances;
-using Broadsheet.Intake.Articles;
+using Broadsheet.Ingestion.Intake.Acceptances;
+using Broadsheet.Ingestion.Intake.Articles;
 using Xunit;
 
 namespace Broadsheet.Tests.Stores.Ingestion;

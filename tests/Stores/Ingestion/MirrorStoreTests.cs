@@ -1,4 +1,4 @@
-using Broadsheet.Ingestion.Mirrors;
+using Broadsheet.Ingestion.Admin.Mirrors;
 using Xunit;
 
 namespace Broadsheet.Tests.Stores.Ingestion;

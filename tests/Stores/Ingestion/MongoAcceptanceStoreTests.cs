@@ -1,4 +1,4 @@
-using Broadsheet.Intake.Acceptances;
+using Broadsheet.Ingestion.Intake.Acceptances;
 using MongoDB.Bson;
 using Xunit;
 

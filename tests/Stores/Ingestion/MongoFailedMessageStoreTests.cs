@@ -1,4 +1,4 @@
-using Broadsheet.Ingestion.FailedMessages;
+using Broadsheet.Ingestion.Admin.FailedMessages;
 using Xunit;
 
 namespace Broadsheet.Tests.Stores.Ingestion;

@@ -1,4 +1,4 @@
-using Broadsheet.Ingestion.Removals;
+using Broadsheet.Ingestion.Admin.Removals;
 using Xunit;
 
 namespace Broadsheet.Tests.Stores.Ingestion;

@@ -1,6 +1,6 @@
-using Broadsheet.Access;
-using Broadsheet.Sources;
-using Broadsheet.Sources.WebSub;
+using Broadsheet.Ingestion.Access;
+using Broadsheet.Ingestion.Sources;
+using Broadsheet.Ingestion.Sources.WebSub;
 using MongoDB.Bson;
 using Xunit;
 

@@ -1,4 +1,4 @@
-using Broadsheet.Subscribers;
+using Broadsheet.Ingestion.Outbound;
 using Xunit;
 
 namespace Broadsheet.Tests.Stores.Ingestion;

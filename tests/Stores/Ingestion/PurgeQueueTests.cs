@@ -1,5 +1,5 @@
 using Broadsheet.Contracts;
-using Broadsheet.Ingestion.Removals;
+using Broadsheet.Ingestion.Admin.Removals;
 using Microsoft.Extensions.Time.Testing;
 using Xunit;
 

@@ -1,8 +1,8 @@
-using Broadsheet.Access;
 using Broadsheet.Contracts;
-using Broadsheet.Fetching;
-using Broadsheet.Sources;
-using Broadsheet.Sources.WebSub;
+using Broadsheet.Ingestion.Access;
+using Broadsheet.Ingestion.Fetching;
+using Broadsheet.Ingestion.Sources;
+using Broadsheet.Ingestion.Sources.WebSub;
 using Xunit;
 
 namespace Broadsheet.Tests.Stores.Ingestion;

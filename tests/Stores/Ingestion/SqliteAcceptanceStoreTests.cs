@@ -1,5 +1,5 @@
 using Broadsheet.Ingestion;
-using Broadsheet.Intake.Acceptances;
+using Broadsheet.Ingestion.Intake.Acceptances;
 
 namespace Broadsheet.Tests.Stores.Ingestion;
 

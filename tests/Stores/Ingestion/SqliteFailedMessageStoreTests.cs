@@ -1,5 +1,5 @@
 using Broadsheet.Ingestion;
-using Broadsheet.Ingestion.FailedMessages;
+using Broadsheet.Ingestion.Admin.FailedMessages;
 
 namespace Broadsheet.Tests.Stores.Ingestion;
 

@@ -1,5 +1,5 @@
 using Broadsheet.Ingestion;
-using Broadsheet.Ingestion.Mirrors;
+using Broadsheet.Ingestion.Admin.Mirrors;
 
 namespace Broadsheet.Tests.Stores.Ingestion;
 

@@ -1,5 +1,5 @@
 using Broadsheet.Ingestion;
-using Broadsheet.Ingestion.Removals;
+using Broadsheet.Ingestion.Admin.Removals;
 
 namespace Broadsheet.Tests.Stores.Ingestion;
 

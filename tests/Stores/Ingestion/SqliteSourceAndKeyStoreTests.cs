@@ -1,7 +1,7 @@
-using Broadsheet.Access;
 using Broadsheet.Ingestion;
-using Broadsheet.Sources;
-using Broadsheet.Sources.WebSub;
+using Broadsheet.Ingestion.Access;
+using Broadsheet.Ingestion.Sources;
+using Broadsheet.Ingestion.Sources.WebSub;
 using Broadsheet.Stores;
 using Xunit;
 

@@ -1,5 +1,5 @@
 using Broadsheet.Ingestion;
-using Broadsheet.Subscribers;
+using Broadsheet.Ingestion.Outbound;
 
 namespace Broadsheet.Tests.Stores.Ingestion;
 

@@ -1,6 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Sources;
+using Broadsheet.Ingestion.Sources;
 
 namespace Broadsheet.Tests.Stores.Storage;
 

@@ -1,8 +1,8 @@
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Intake.Articles;
-using Broadsheet.Sources;
-using Broadsheet.Sources.Polling;
+using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Ingestion.Sources;
+using Broadsheet.Ingestion.Sources.Polling;
 using Broadsheet.Storage.Articles;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;

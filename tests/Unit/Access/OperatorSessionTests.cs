@@ -1,9 +1,9 @@
 using System.Net;
-using Broadsheet.Access;
 using Broadsheet.Ingestion;
-using Broadsheet.Ingestion.Ops;
-using Broadsheet.Sources;
-using Broadsheet.Sources.Admin;
+using Broadsheet.Ingestion.Access;
+using Broadsheet.Ingestion.Admin.Ops;
+using Broadsheet.Ingestion.Sources;
+using Broadsheet.Ingestion.Sources.Admin;
 using Broadsheet.Stores;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Time.Testing;

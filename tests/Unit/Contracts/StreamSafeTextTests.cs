@@ -1,10 +1,10 @@
 using System.Globalization;
 using System.Text;
 using Broadsheet.Contracts;
-using Broadsheet.Formats.Text;
 using Broadsheet.Search.Language;
 using Broadsheet.Site;
 using Broadsheet.Tests.Unit.Rules;
+using Broadsheet.Text;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Contracts;

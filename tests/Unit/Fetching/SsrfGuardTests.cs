@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using Broadsheet.Formats.Text;
+using Broadsheet.Text;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Fetching;

@@ -1,8 +1,8 @@
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Formats.Html;
-using Broadsheet.Intake.Articles;
+using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Text.Html;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Formats;

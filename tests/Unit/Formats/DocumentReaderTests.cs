@@ -1,7 +1,7 @@
 using System.IO.Compression;
 using System.Text;
 using Broadsheet.Formats.Agency;
-using Broadsheet.Formats.Html;
+using Broadsheet.Text.Html;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Formats;

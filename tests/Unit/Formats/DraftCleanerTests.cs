@@ -129,7 +129,7 @@ public sealed class DraftCleanerTests
         );
         Assert.Equal(
             "<p>Boats sail from Lowmere, says Ada Holm.</p>",
-            Broadsheet.Formats.Html.HtmlCleaner.Clean(draft.Body, null).Value!.Html
+            Broadsheet.Text.Html.HtmlCleaner.Clean(draft.Body, null).Value!.Html
         );
         Assert.Equal(["Ada Holm"], draft.Bylines);
         Assert.Equal(["Harbours"], draft.Topics);
@@ -160,7 +160,7 @@ public sealed class DraftCleanerTests
                 Body = body,
             }
         );
-        Assert.Equal("<p>It is open.</p>", Broadsheet.Formats.Html.HtmlCleaner.Clean(draft.Body, null).Value!.Html);
+        Assert.Equal("<p>It is open.</p>", Broadsheet.Text.Html.HtmlCleaner.Clean(draft.Body, null).Value!.Html);
     }
 
     [Theory]
@@ -267,7 +267,7 @@ public sealed class DraftCleanerTests
         );
         Assert.Equal(("OSTER", "Mara Velde"), (draft.Dateline, Assert.Single(draft.Bylines)));
         Assert.Equal(["Sport", "City of Oster"], draft.Topics);
-        var text = Broadsheet.Formats.Html.HtmlCleaner.ExtractText(draft.Body);
+        var text = Broadsheet.Text.Html.HtmlCleaner.ExtractText(draft.Body);
         Assert.Equal("Text straight in the body by Jonas Eick. And a paragraph. Ilse Brandt contributed.", text);
     }
 
@@ -286,7 +286,7 @@ public sealed class DraftCleanerTests
                 "<header><time>03.05.2026</time><ul class=\"slugline\"><li>Verkehr</li></ul></header><section class=\"main\"><p>Die Brücke ist offen.</p></section><section class=\"notepad\">Tel. 030 1</section>"
             )
         );
-        Assert.Equal("Die Brücke ist offen.", Broadsheet.Formats.Html.HtmlCleaner.ExtractText(framed.Body));
+        Assert.Equal("Die Brücke ist offen.", Broadsheet.Text.Html.HtmlCleaner.ExtractText(framed.Body));
     }
 
     [Fact]
@@ -295,7 +295,7 @@ public sealed class DraftCleanerTests
         var draft = WireSample.ReadSingle(
             """{"uri":"urn:x:1","type":"text","copyrightholder":"TT","headline":"Bron öppnar","body_html":"<html><head><title>x</title></head><body><article><h1>Bron öppnar</h1><div class=\"dat\"><span>Trafik</span><span>TT</span></div><div><p>Bron är öppen.</p></div></article></body></html>"}"""
         );
-        Assert.Equal("Bron är öppen.", Broadsheet.Formats.Html.HtmlCleaner.ExtractText(draft.Body));
+        Assert.Equal("Bron är öppen.", Broadsheet.Text.Html.HtmlCleaner.ExtractText(draft.Body));
     }
 
     [Theory]
@@ -322,7 +322,7 @@ public sealed class DraftCleanerTests
     public void A_text_ends_with_its_last_sentence(string marks) =>
         Assert.Equal(
             "It is open.",
-            Broadsheet.Formats.Html.HtmlCleaner.ExtractText(
+            Broadsheet.Text.Html.HtmlCleaner.ExtractText(
                 Clean(new ArticleDraft { Headline = "Bridge opens", Body = "<p>It is open.</p>" + marks }).Body
             )
         );

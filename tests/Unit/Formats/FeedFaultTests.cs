@@ -1,8 +1,8 @@
 using System.Text;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Feeds;
-using Broadsheet.Formats.Html;
 using Broadsheet.Formats.Text;
+using Broadsheet.Text.Html;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Formats;

@@ -1,7 +1,7 @@
 using System.Text;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Feeds;
-using Broadsheet.Formats.Html;
+using Broadsheet.Text.Html;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Formats;

@@ -1,4 +1,4 @@
-using Broadsheet.Formats.Html;
+using Broadsheet.Text.Html;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Formats;

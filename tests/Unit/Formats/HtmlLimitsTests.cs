@@ -1,6 +1,6 @@
 using Broadsheet.Formats.Articles;
-using Broadsheet.Formats.Html;
-using Broadsheet.Intake.Articles;
+using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Text.Html;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Formats;

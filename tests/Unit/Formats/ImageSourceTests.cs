@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Broadsheet.Formats.Html;
+using Broadsheet.Text.Html;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Formats;

@@ -1,4 +1,4 @@
-using Broadsheet.Formats.Text;
+using Broadsheet.Text;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Formats;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using Broadsheet.Contracts;
-using Broadsheet.Formats.Html;
+using Broadsheet.Text.Html;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Formats;

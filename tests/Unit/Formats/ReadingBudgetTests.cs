@@ -1,12 +1,12 @@
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
-using Broadsheet.Formats;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Formats.Html;
-using Broadsheet.Intake;
-using Broadsheet.Intake.Articles;
+using Broadsheet.Ingestion.Intake;
+using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Site;
 using Broadsheet.Tests.Unit.Intake.ProcessingTime;
+using Broadsheet.Text;
+using Broadsheet.Text.Html;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Formats;

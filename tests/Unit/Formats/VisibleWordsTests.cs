@@ -2,8 +2,8 @@ using System.Text;
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Formats.Html;
-using Broadsheet.Intake.Articles;
+using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Text.Html;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Formats;

@@ -7,7 +7,7 @@ using Broadsheet.Hosting;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Settings;
 using Broadsheet.Ingestion;
-using Broadsheet.Intake;
+using Broadsheet.Ingestion.Intake;
 using Broadsheet.Rendering;
 using Broadsheet.Search;
 using Broadsheet.Site;

@@ -1,5 +1,5 @@
 using Broadsheet.Gateway.Hosts;
-using Broadsheet.Ingestion.Mirrors;
+using Broadsheet.Ingestion.Admin.Mirrors;
 using Broadsheet.Site;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Options;

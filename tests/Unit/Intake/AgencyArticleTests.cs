@@ -4,7 +4,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Text;
-using Broadsheet.Intake.Articles;
+using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Tests.Unit.Rules;
 using Xunit;
 

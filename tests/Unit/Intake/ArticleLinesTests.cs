@@ -1,7 +1,7 @@
 using System.IO.Pipelines;
 using System.Text;
 using Broadsheet.Formats;
-using Broadsheet.Intake.Api;
+using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Tool;
 using Xunit;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Intake.Articles;
+using Broadsheet.Ingestion.Intake.Articles;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Intake;

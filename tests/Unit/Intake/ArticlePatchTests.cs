@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Intake.Api;
+using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Site;
 using Broadsheet.Storage.Articles;
 using Xunit;

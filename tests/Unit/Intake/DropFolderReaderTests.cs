@@ -1,6 +1,6 @@
 using System.Text;
 using Broadsheet.Formats.Agency;
-using Broadsheet.Intake.Files;
+using Broadsheet.Ingestion.Intake.Files;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 using Xunit;

@@ -1,4 +1,4 @@
-using Broadsheet.Intake.Files;
+using Broadsheet.Ingestion.Intake.Files;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Intake;

@@ -4,7 +4,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Formats;
 using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Intake.Articles;
+using Broadsheet.Ingestion.Intake.Articles;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Intake;

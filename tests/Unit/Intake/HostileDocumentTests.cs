@@ -1,14 +1,14 @@
 using System.Text;
-using Broadsheet.Access;
 using Broadsheet.Contracts;
 using Broadsheet.Formats;
 using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Feeds;
-using Broadsheet.Formats.Html;
 using Broadsheet.Formats.Pages;
 using Broadsheet.Hosting;
-using Broadsheet.Intake.Articles;
+using Broadsheet.Ingestion.Access;
+using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Text.Html;
 using Microsoft.AspNetCore.Http;
 using Xunit;
 

@@ -1,5 +1,5 @@
 using System.Net;
-using Broadsheet.Intake.Articles;
+using Broadsheet.Ingestion.Intake.Articles;
 using Microsoft.Extensions.Logging.Abstractions;
 using Xunit;
 

@@ -1,6 +1,6 @@
 using Broadsheet.Formats.Articles;
-using Broadsheet.Intake;
-using Broadsheet.Intake.Articles;
+using Broadsheet.Ingestion.Intake;
+using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Site;
 using Xunit;
 

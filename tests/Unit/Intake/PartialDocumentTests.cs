@@ -1,7 +1,7 @@
 using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Intake;
-using Broadsheet.Intake.Articles;
+using Broadsheet.Ingestion.Intake;
+using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Site;
 using Broadsheet.Tests.Unit.Ingestion;
 using Xunit;

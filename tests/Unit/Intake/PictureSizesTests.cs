@@ -1,5 +1,5 @@
 using Broadsheet.Contracts;
-using Broadsheet.Intake.Articles;
+using Broadsheet.Ingestion.Intake.Articles;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Intake;

@@ -3,9 +3,9 @@ using Broadsheet.Contracts;
 using Broadsheet.Formats;
 using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Formats.Html;
-using Broadsheet.Intake.Articles;
+using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Tests.Unit.Rules;
+using Broadsheet.Text.Html;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Intake;

@@ -90,8 +90,8 @@ public sealed partial class DocumentTests
 
     [Theory]
     [InlineData("Ingestion", "services/Ingestion")]
-    [InlineData("Intake", "services/Shared/Intake")]
-    [InlineData("Sources", "services/Shared/Sources")]
+    [InlineData("Intake", "services/Ingestion/Intake")]
+    [InlineData("Sources", "services/Ingestion/Sources")]
     [InlineData("Storage", "services/Storage")]
     [InlineData("Search", "services/Search")]
     [InlineData("Rendering", "services/Rendering")]

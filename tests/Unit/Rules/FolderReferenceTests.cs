@@ -9,8 +9,8 @@ public sealed class FolderReferenceTests
     [InlineData("gateway")]
     [InlineData("services/Ingestion")]
     [InlineData("services/Shared/Hosting")]
-    [InlineData("services/Shared/Intake")]
-    [InlineData("services/Shared/Sources")]
+    [InlineData("services/Ingestion/Intake")]
+    [InlineData("services/Ingestion/Sources")]
     public void No_folder_uses_one_that_uses_it(string project)
     {
         var files = SourceFile
@@ -19,8 +19,10 @@ public sealed class FolderReferenceTests
             )
             .ToList();
         var folders = files.Select(file => file.Namespace!).Distinct().ToHashSet();
-        // Classes in the project's own folder register the components of all others.
-        folders.Remove(folders.MinBy(folder => folder.Length)!);
+        // Classes in the own folder of the project, or of one of its parts, register the components of those below.
+        folders.ExceptWith([
+            .. folders.Where(folder => folders.Any(other => other.StartsWith(folder + ".", StringComparison.Ordinal))),
+        ]);
         Assert.NotEmpty(folders);
         var references = files
             .SelectMany(file => file.Lines.Select(line => (From: file.Namespace!, To: ReadUsing(line))))

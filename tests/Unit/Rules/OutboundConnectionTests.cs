@@ -24,11 +24,8 @@ public sealed partial class OutboundConnectionTests
     private static readonly string[] Projects =
     [
         "services/Ingestion",
-        "services/Shared/Fetching",
         "services/Shared/Formats",
-        "services/Shared/Intake",
-        "services/Shared/Sources",
-        "services/Shared/Subscribers",
+        "services/Shared/Text",
     ];
 
     [Fact]

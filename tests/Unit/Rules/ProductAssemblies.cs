@@ -1,20 +1,16 @@
 using System.Reflection;
-using Broadsheet.Access;
 using Broadsheet.Contracts;
-using Broadsheet.Fetching;
 using Broadsheet.Formats.Feeds;
 using Broadsheet.Gateway;
 using Broadsheet.Hosting;
 using Broadsheet.Imaging;
 using Broadsheet.Ingestion;
-using Broadsheet.Intake;
 using Broadsheet.Rendering;
 using Broadsheet.Search;
 using Broadsheet.Site;
-using Broadsheet.Sources;
 using Broadsheet.Storage;
 using Broadsheet.Stores;
-using Broadsheet.Subscribers;
+using Broadsheet.Text;
 using Broadsheet.Tool;
 
 namespace Broadsheet.Tests.Unit.Rules;
@@ -25,16 +21,12 @@ internal static class ProductAssemblies
     public static IReadOnlyList<Assembly> All { get; } =
     [
         typeof(Article).Assembly,
-        typeof(ApiKeyVerifier).Assembly,
-        typeof(Fetcher).Assembly,
+        typeof(PlainText).Assembly,
         typeof(FeedReader).Assembly,
         typeof(Health).Assembly,
         typeof(VipsSetup).Assembly,
-        typeof(IntakeRegistration).Assembly,
         typeof(SiteOptions).Assembly,
-        typeof(SourceRegistration).Assembly,
         typeof(SqliteDatabase).Assembly,
-        typeof(SubscriberRegistration).Assembly,
         typeof(ImportCommand).Assembly,
         typeof(IngestionService).Assembly,
         typeof(StorageService).Assembly,

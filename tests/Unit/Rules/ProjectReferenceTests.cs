@@ -20,7 +20,8 @@ public sealed class ProjectReferenceTests
     private static readonly Dictionary<string, (string Projects, string Packages)> Allowed = new()
     {
         ["services/Shared/Contracts"] = ("", ""),
-        ["services/Shared/Formats"] = ("Contracts", "AngleSharp HtmlSanitizer MimeKit UTF.Unknown"),
+        ["services/Shared/Text"] = ("Contracts", "AngleSharp HtmlSanitizer"),
+        ["services/Shared/Formats"] = ("Contracts Text", "AngleSharp MimeKit UTF.Unknown"),
         ["services/Shared/Imaging"] = ("", "$(NativeVips) NetVips"),
         ["services/Shared/Hosting"] = (
             "Contracts",
@@ -31,13 +32,8 @@ public sealed class ProjectReferenceTests
         ),
         ["services/Shared/Site"] = ("Contracts Hosting", ""),
         ["services/Shared/Stores"] = ("Contracts Hosting", "Microsoft.Data.Sqlite MongoDB.Driver"),
-        ["services/Shared/Fetching"] = ("Contracts Formats Hosting Site", ""),
-        ["services/Shared/Access"] = ("Contracts Formats Hosting Site Stores", ""),
-        ["services/Shared/Intake"] = ("Access Contracts Fetching Formats Hosting Imaging Site Stores", ""),
-        ["services/Shared/Sources"] = ("Access Contracts Fetching Formats Hosting Intake Site Stores", ""),
-        ["services/Shared/Subscribers"] = ("Access Contracts Fetching Formats Hosting Site Stores", ""),
         ["services/Ingestion"] = (
-            "Access Contracts Fetching Formats Hosting Intake Site Sources Stores Subscribers Tool",
+            "Contracts Formats Hosting Imaging Site Stores Text Tool",
             "Microsoft.AspNetCore.OpenApi"
         ),
         ["services/Storage"] = ("Contracts Hosting Imaging Site Stores", "DiffPlex"),
@@ -73,6 +69,21 @@ public sealed class ProjectReferenceTests
                         .Order(StringComparer.Ordinal)
                 );
         }
+    }
+
+    [Fact]
+    public void Every_shared_library_serves_two_programs()
+    {
+        var programs = Allowed.Keys.Where(project => !project.Contains("/Shared/") && project != "deploy/AllInOne");
+        Assert.All(Allowed.Keys.Where(project => project.Contains("/Shared/")), library =>
+            Assert.True(programs.Count(program => Uses(program, library)) >= 2)
+        );
+
+        static bool Uses(string project, string library) =>
+            Allowed[project]
+                .Projects.Split(' ')
+                .Select(name => "services/Shared/" + name)
+                .Any(used => used == library || (Allowed.ContainsKey(used) && Uses(used, library)));
     }
 
     [Theory]

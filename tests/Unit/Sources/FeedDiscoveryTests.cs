@@ -1,9 +1,9 @@
 using System.Text;
-using Broadsheet.Fetching;
 using Broadsheet.Formats.Feeds;
-using Broadsheet.Sources;
-using Broadsheet.Sources.Admin;
-using Broadsheet.Sources.WebSub;
+using Broadsheet.Ingestion.Fetching;
+using Broadsheet.Ingestion.Sources;
+using Broadsheet.Ingestion.Sources.Admin;
+using Broadsheet.Ingestion.Sources.WebSub;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Sources;

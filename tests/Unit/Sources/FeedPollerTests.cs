@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text;
 using Broadsheet.Contracts;
-using Broadsheet.Sources;
-using Broadsheet.Sources.Polling;
+using Broadsheet.Ingestion.Sources;
+using Broadsheet.Ingestion.Sources.Polling;
 using Microsoft.Extensions.Time.Testing;
 using Xunit;
 

@@ -1,11 +1,11 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Text;
-using Broadsheet.Fetching;
-using Broadsheet.Formats;
-using Broadsheet.Intake;
-using Broadsheet.Sources;
-using Broadsheet.Sources.Polling;
+using Broadsheet.Ingestion.Fetching;
+using Broadsheet.Ingestion.Intake;
+using Broadsheet.Ingestion.Sources;
+using Broadsheet.Ingestion.Sources.Polling;
+using Broadsheet.Text;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Sources;

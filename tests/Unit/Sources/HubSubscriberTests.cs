@@ -1,13 +1,13 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Text;
-using Broadsheet.Fetching;
 using Broadsheet.Formats.Feeds;
 using Broadsheet.Ingestion;
-using Broadsheet.Intake;
+using Broadsheet.Ingestion.Fetching;
+using Broadsheet.Ingestion.Intake;
+using Broadsheet.Ingestion.Sources;
+using Broadsheet.Ingestion.Sources.WebSub;
 using Broadsheet.Site;
-using Broadsheet.Sources;
-using Broadsheet.Sources.WebSub;
 using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;

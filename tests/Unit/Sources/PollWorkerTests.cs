@@ -2,11 +2,11 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Http.Headers;
 using System.Text;
-using Broadsheet.Fetching;
 using Broadsheet.Hosting;
-using Broadsheet.Intake;
-using Broadsheet.Intake.Acceptances;
-using Broadsheet.Sources;
+using Broadsheet.Ingestion.Fetching;
+using Broadsheet.Ingestion.Intake;
+using Broadsheet.Ingestion.Intake.Acceptances;
+using Broadsheet.Ingestion.Sources;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Sources;

@@ -1,6 +1,6 @@
 using Broadsheet.Contracts;
-using Broadsheet.Sources;
-using Broadsheet.Sources.Polling;
+using Broadsheet.Ingestion.Sources;
+using Broadsheet.Ingestion.Sources.Polling;
 using Microsoft.Extensions.Time.Testing;
 using Xunit;
 

@@ -1,15 +1,15 @@
-using Broadsheet.Fetching;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Ingestion;
-using Broadsheet.Intake;
-using Broadsheet.Intake.Acceptances;
-using Broadsheet.Intake.Api;
-using Broadsheet.Intake.Articles;
+using Broadsheet.Ingestion.Fetching;
+using Broadsheet.Ingestion.Intake;
+using Broadsheet.Ingestion.Intake.Acceptances;
+using Broadsheet.Ingestion.Intake.Api;
+using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Ingestion.Sources;
+using Broadsheet.Ingestion.Sources.Admin;
+using Broadsheet.Ingestion.Sources.Polling;
+using Broadsheet.Ingestion.Sources.WebSub;
 using Broadsheet.Site;
-using Broadsheet.Sources;
-using Broadsheet.Sources.Admin;
-using Broadsheet.Sources.Polling;
-using Broadsheet.Sources.WebSub;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 

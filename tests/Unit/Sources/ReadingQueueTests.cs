@@ -1,4 +1,4 @@
-using Broadsheet.Sources.Polling;
+using Broadsheet.Ingestion.Sources.Polling;
 using Microsoft.Extensions.Time.Testing;
 using Xunit;
 

@@ -1,9 +1,9 @@
 using Broadsheet.Contracts;
 using Broadsheet.Ingestion;
-using Broadsheet.Ingestion.Ops;
-using Broadsheet.Intake.Articles;
-using Broadsheet.Sources;
-using Broadsheet.Sources.Admin;
+using Broadsheet.Ingestion.Admin.Ops;
+using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Ingestion.Sources;
+using Broadsheet.Ingestion.Sources.Admin;
 using Broadsheet.Stores;
 using Broadsheet.Tests.Unit.Rendering;
 using Microsoft.Extensions.Time.Testing;

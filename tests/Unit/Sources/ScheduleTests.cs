@@ -1,9 +1,9 @@
 using Broadsheet.Contracts;
-using Broadsheet.Fetching;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Intake;
-using Broadsheet.Sources;
-using Broadsheet.Sources.Polling;
+using Broadsheet.Ingestion.Fetching;
+using Broadsheet.Ingestion.Intake;
+using Broadsheet.Ingestion.Sources;
+using Broadsheet.Ingestion.Sources.Polling;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Sources;

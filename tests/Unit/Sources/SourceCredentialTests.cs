@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text;
-using Broadsheet.Fetching;
-using Broadsheet.Sources;
-using Broadsheet.Sources.Admin;
+using Broadsheet.Ingestion.Fetching;
+using Broadsheet.Ingestion.Sources;
+using Broadsheet.Ingestion.Sources.Admin;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Sources;

@@ -28,8 +28,8 @@ public sealed class CopyRulesTests
     }
 
     [Theory]
-    [InlineData("two", Text, null, true)]
-    [InlineData("one", Text, "n", false)]
+    [InlineData("two", CopySamples.Text, null, true)]
+    [InlineData("one", CopySamples.Text, "n", false)]
     [InlineData("two", OtherText, null, false)]
     [InlineData("two", OtherText, "n", false)]
     [InlineData("two", "<p>The bridge over the Ell was closed on Tuesday.</p>", "n", false)]

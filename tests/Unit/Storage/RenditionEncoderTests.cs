@@ -1,5 +1,5 @@
 using Broadsheet.Contracts;
-using Broadsheet.Intake.Pictures;
+using Broadsheet.Ingestion.Intake.Pictures;
 using Broadsheet.Site;
 using Broadsheet.Storage.Media;
 using Broadsheet.Tests.Unit.Intake.Pictures;

@@ -3,7 +3,7 @@ using System.Net;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
-using Broadsheet.Intake.Pictures;
+using Broadsheet.Ingestion.Intake.Pictures;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
 using Broadsheet.Storage;

@@ -1,7 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Ingestion;
+using Broadsheet.Ingestion.Outbound;
 using Broadsheet.Site;
-using Broadsheet.Subscribers;
 using Broadsheet.Tests.Unit.Rendering;
 using MassTransit;
 using MassTransit.Testing;

@@ -1,6 +1,6 @@
 using Broadsheet.Formats.Articles;
-using Broadsheet.Formats.Html;
 using Broadsheet.Formats.Pages;
+using Broadsheet.Text.Html;
 
 namespace Broadsheet.Bench.Ingestion;
 

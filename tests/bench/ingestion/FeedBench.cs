@@ -3,8 +3,8 @@ using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Feeds;
-using Broadsheet.Formats.Html;
-using Broadsheet.Intake.Articles;
+using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Text.Html;
 
 namespace Broadsheet.Bench.Ingestion;
 

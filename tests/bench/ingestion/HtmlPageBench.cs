@@ -3,8 +3,8 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Formats.Html;
 using Broadsheet.Formats.Pages;
+using Broadsheet.Text.Html;
 
 namespace Broadsheet.Bench.Ingestion;
 

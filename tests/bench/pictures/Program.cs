@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using Broadsheet.Contracts;
-using Broadsheet.Intake.Pictures;
+using Broadsheet.Ingestion.Intake.Pictures;
 using Broadsheet.Site;
 using Broadsheet.Storage.Media;
 using Broadsheet.Tests.Unit.Intake.Pictures;

@@ -3,6 +3,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Feeds;
 using Broadsheet.Formats.Text;
+using Broadsheet.Text;
 
 namespace Broadsheet.Formats.Agency;
 

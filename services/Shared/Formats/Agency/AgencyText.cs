@@ -1,8 +1,9 @@
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Formats.Html;
 using Broadsheet.Formats.Text;
+using Broadsheet.Text;
+using Broadsheet.Text.Html;
 
 namespace Broadsheet.Formats.Agency;
 

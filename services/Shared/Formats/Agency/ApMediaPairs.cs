@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json;
-using Broadsheet.Formats.Html;
 using Broadsheet.Formats.Text;
+using Broadsheet.Text.Html;
 
 namespace Broadsheet.Formats.Agency;
 

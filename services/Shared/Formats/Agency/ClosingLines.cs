@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
-using Broadsheet.Formats.Html;
+using Broadsheet.Text.Html;
 
 namespace Broadsheet.Formats.Agency;
 

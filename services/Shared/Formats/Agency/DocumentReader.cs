@@ -1,10 +1,10 @@
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Formats.Html;
 using Broadsheet.Formats.Pages;
 using Broadsheet.Formats.SavedText;
 using Broadsheet.Formats.Text;
+using Broadsheet.Text.Html;
 
 namespace Broadsheet.Formats.Agency;
 

@@ -2,7 +2,7 @@ using System.Text;
 using System.Xml.Linq;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Feeds;
-using Broadsheet.Formats.Text;
+using Broadsheet.Text;
 
 namespace Broadsheet.Formats.Agency;
 

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Broadsheet.Formats.Text;
+using Broadsheet.Text;
 
 namespace Broadsheet.Formats.Agency;
 

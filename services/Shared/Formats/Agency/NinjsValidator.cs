@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
-using Broadsheet.Formats.Text;
+using Broadsheet.Text;
 
 namespace Broadsheet.Formats.Agency;
 

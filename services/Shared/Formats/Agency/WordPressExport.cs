@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using Broadsheet.Contracts;
+using Broadsheet.Text;
 
 namespace Broadsheet.Formats.Agency;
 

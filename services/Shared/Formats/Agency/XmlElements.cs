@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Xml.Linq;
-using Broadsheet.Formats.Text;
+using Broadsheet.Text;
 
 namespace Broadsheet.Formats.Agency;
 

@@ -2,8 +2,9 @@ using System.Text;
 using System.Xml.Linq;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Formats.Html;
 using Broadsheet.Formats.Text;
+using Broadsheet.Text;
+using Broadsheet.Text.Html;
 
 namespace Broadsheet.Formats.Feeds;
 

@@ -2,9 +2,10 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Formats.Html;
 using Broadsheet.Formats.Pages;
 using Broadsheet.Formats.Text;
+using Broadsheet.Text;
+using Broadsheet.Text.Html;
 
 namespace Broadsheet.Formats.Feeds;
 

@@ -1,5 +1,5 @@
-using Broadsheet.Formats.Html;
-using Broadsheet.Formats.Text;
+using Broadsheet.Text;
+using Broadsheet.Text.Html;
 
 namespace Broadsheet.Formats.Feeds;
 

@@ -1,8 +1,9 @@
 using System.Globalization;
 using System.Xml.Linq;
 using Broadsheet.Contracts;
-using Broadsheet.Formats.Html;
 using Broadsheet.Formats.Text;
+using Broadsheet.Text;
+using Broadsheet.Text.Html;
 
 namespace Broadsheet.Formats.Feeds;
 

@@ -2,9 +2,10 @@ using System.Text;
 using System.Text.RegularExpressions;
 using AngleSharp.Dom;
 using Broadsheet.Contracts;
-using Broadsheet.Formats.Html;
 using Broadsheet.Formats.SavedText;
 using Broadsheet.Formats.Text;
+using Broadsheet.Text;
+using Broadsheet.Text.Html;
 
 namespace Broadsheet.Formats.Pages;
 

@@ -3,6 +3,7 @@ using AngleSharp.Dom;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.SavedText;
 using Broadsheet.Formats.Text;
+using Broadsheet.Text;
 
 namespace Broadsheet.Formats.Pages;
 

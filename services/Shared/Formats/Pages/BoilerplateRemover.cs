@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.SavedText;
 using Broadsheet.Formats.Text;
+using Broadsheet.Text;
 
 namespace Broadsheet.Formats.Pages;
 

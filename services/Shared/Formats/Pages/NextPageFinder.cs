@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 using AngleSharp.Html.Dom;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Formats.Text;
+using Broadsheet.Text;
 
 namespace Broadsheet.Formats.Pages;
 

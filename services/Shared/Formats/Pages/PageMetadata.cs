@@ -3,9 +3,10 @@ using AngleSharp.Dom;
 using AngleSharp.Html.Dom;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Feeds;
-using Broadsheet.Formats.Html;
 using Broadsheet.Formats.SavedText;
 using Broadsheet.Formats.Text;
+using Broadsheet.Text;
+using Broadsheet.Text.Html;
 
 namespace Broadsheet.Formats.Pages;
 

@@ -1,8 +1,9 @@
 using System.Text;
 using AngleSharp.Dom;
-using Broadsheet.Formats.Html;
 using Broadsheet.Formats.SavedText;
 using Broadsheet.Formats.Text;
+using Broadsheet.Text;
+using Broadsheet.Text.Html;
 
 namespace Broadsheet.Formats.Pages;
 

@@ -2,6 +2,7 @@ using AngleSharp.Dom;
 using AngleSharp.Html.Dom;
 using Broadsheet.Formats.SavedText;
 using Broadsheet.Formats.Text;
+using Broadsheet.Text;
 
 namespace Broadsheet.Formats.Pages;
 

@@ -1,8 +1,8 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
-using Broadsheet.Formats.Html;
 using Broadsheet.Formats.Text;
+using Broadsheet.Text.Html;
 using LineKind = Broadsheet.Formats.SavedText.SavedTextBody.LineKind;
 
 namespace Broadsheet.Formats.SavedText;

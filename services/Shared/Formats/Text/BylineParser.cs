@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
+using Broadsheet.Text;
 
 namespace Broadsheet.Formats.Text;
 

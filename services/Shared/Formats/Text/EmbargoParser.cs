@@ -2,6 +2,7 @@ using System.Collections.Frozen;
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
+using Broadsheet.Text;
 
 namespace Broadsheet.Formats.Text;
 

@@ -1,4 +1,5 @@
 using System.Collections.Frozen;
+using Broadsheet.Text;
 
 namespace Broadsheet.Formats.Text;
 

@@ -2,7 +2,7 @@ using System.Net.Http.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Gateway.Cdn;
 using Broadsheet.Ingestion;
-using Broadsheet.Ingestion.Removals;
+using Broadsheet.Ingestion.Admin.Removals;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -1,6 +1,6 @@
 using System.Text;
 using Broadsheet.Contracts;
-using Broadsheet.Intake.Pictures;
+using Broadsheet.Ingestion.Intake.Pictures;
 using NetVips;
 using Xunit;
 

@@ -1,11 +1,11 @@
 using Broadsheet.Contracts;
-using Broadsheet.Fetching;
 using Broadsheet.Ingestion;
-using Broadsheet.Intake;
-using Broadsheet.Intake.Pictures;
+using Broadsheet.Ingestion.Fetching;
+using Broadsheet.Ingestion.Intake;
+using Broadsheet.Ingestion.Intake.Pictures;
+using Broadsheet.Ingestion.Sources;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
-using Broadsheet.Sources;
 using Broadsheet.Tests.Unit.Rendering;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;

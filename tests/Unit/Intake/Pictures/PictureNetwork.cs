@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Text;
-using Broadsheet.Intake.Pictures;
+using Broadsheet.Ingestion.Intake.Pictures;
 
 namespace Broadsheet.Tests.Unit.Intake.Pictures;
 

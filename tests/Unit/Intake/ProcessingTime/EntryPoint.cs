@@ -1,7 +1,6 @@
 using System.IO.Pipelines;
 using System.Text;
 using Broadsheet.Contracts;
-using Broadsheet.Fetching;
 using Broadsheet.Formats;
 using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Articles;
@@ -9,11 +8,12 @@ using Broadsheet.Formats.Feeds;
 using Broadsheet.Formats.Pages;
 using Broadsheet.Formats.SavedText;
 using Broadsheet.Formats.Text;
-using Broadsheet.Intake.Api;
-using Broadsheet.Intake.Articles;
+using Broadsheet.Ingestion.Fetching;
+using Broadsheet.Ingestion.Intake.Api;
+using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Ingestion.Sources.Admin;
+using Broadsheet.Ingestion.Sources.WebSub;
 using Broadsheet.Site;
-using Broadsheet.Sources.Admin;
-using Broadsheet.Sources.WebSub;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Intake.ProcessingTime;

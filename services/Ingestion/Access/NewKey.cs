@@ -1,0 +1,17 @@
+namespace Broadsheet.Ingestion.Access;
+
+/// <summary>A new key.</summary>
+/// <param name="Id">Its id.</param>
+/// <param name="Key">The key itself, which is never shown again.</param>
+/// <param name="Label">The operator's name for it.</param>
+/// <param name="MadeAt">Time of its creation.</param>
+/// <param name="Scopes">Its rights, see <see cref="KeyScope"/>.</param>
+/// <param name="Sections">Paths of the sections to which it is limited; null for all.</param>
+internal sealed record NewKey(
+    string Id,
+    string Key,
+    string? Label,
+    DateTimeOffset MadeAt,
+    IReadOnlyList<string> Scopes,
+    IReadOnlyList<string>? Sections = null
+);

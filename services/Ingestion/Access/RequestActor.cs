@@ -1,0 +1,21 @@
+using Microsoft.AspNetCore.Http;
+
+namespace Broadsheet.Ingestion.Access;
+
+/// <summary>The client that sends a request: its name for the history of an article, and its rights.</summary>
+internal static class RequestActor
+{
+    /// <summary>The name of the key, or its first characters if it has none. Operators' pages send no key.</summary>
+    public static string GetName(HttpRequest request) =>
+        request.HttpContext.Features.Get<ApiKeyRecord>() is not { } key
+            ? "operator"
+            : key.Label ?? (key.Hint is { } hint ? $"key {hint}…" : "configured key");
+
+    /// <summary>The sections to which the key is limited, see <see cref="Site.SectionLimit"/>.</summary>
+    public static string? GetSections(HttpRequest request) =>
+        request.HttpContext.Features.Get<ApiKeyRecord>()?.Sections;
+
+    /// <summary>Whether the client may be told what is not public.</summary>
+    public static bool MayRead(HttpRequest request) =>
+        KeyScope.Includes(request.HttpContext.Features.Get<ApiKeyRecord>()?.Scopes, KeyScope.Read);
+}

@@ -1,0 +1,66 @@
+using Broadsheet.Contracts;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
+using Microsoft.Net.Http.Headers;
+
+namespace Broadsheet.Ingestion.Access;
+
+/// <summary>
+/// Reads the forms of the operators' pages within their limits. Keeps them in memory; nothing is written to the
+/// temporary folder.
+/// </summary>
+internal static class RequestForm
+{
+    private const int MaxFields = 64;
+
+    /// <summary>
+    /// The form of a request, or the problem with it. Call this after all checks that do not need the form.
+    /// </summary>
+    public static async Task<Result<IFormCollection>> ReadFieldsAsync(HttpRequest request, FormLimit limit)
+    {
+        var mediaType = MediaTypeHeaderValue.TryParse(request.ContentType, out var parsed)
+            ? parsed.MediaType.Value
+            : null;
+        if (
+            !IsMediaType(mediaType, "application/x-www-form-urlencoded")
+            && !(limit.TakesFile && IsMediaType(mediaType, "multipart/form-data"))
+        )
+            return new Problem(
+                "The form has the wrong content type. Send it as application/x-www-form-urlencoded.",
+                StatusCodes.Status415UnsupportedMediaType
+            );
+        var tooLarge = new Problem(
+            $"The form is larger than {limit.Bytes / 1024} KB. Shorten the text or choose a smaller file.",
+            StatusCodes.Status413PayloadTooLarge
+        );
+        if (request.ContentLength > limit.Bytes)
+            return tooLarge;
+        if (request.HttpContext.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } size)
+            size.MaxRequestBodySize = limit.Bytes;
+        try
+        {
+            var options = new FormOptions
+            {
+                ValueCountLimit = MaxFields,
+                ValueLengthLimit = limit.Bytes,
+                MultipartBodyLengthLimit = limit.Bytes,
+                // A form above this threshold would be written to a file.
+                MemoryBufferThreshold = limit.Bytes + 1,
+            };
+            return Result.Success(await request.ReadFormAsync(options, request.HttpContext.RequestAborted));
+        }
+        catch (Exception exception) when (RequestBody.GetAbortStatus(exception) is { } status)
+        {
+            return status == StatusCodes.Status413PayloadTooLarge
+                ? tooLarge
+                : new Problem("The form ended before it was complete. Send it again.", status);
+        }
+        catch (InvalidDataException)
+        {
+            return new Problem("The form cannot be read. Reload the page and send it again.");
+        }
+    }
+
+    private static bool IsMediaType(string? mediaType, string other) =>
+        string.Equals(mediaType, other, StringComparison.OrdinalIgnoreCase);
+}

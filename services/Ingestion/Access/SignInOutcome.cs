@@ -1,0 +1,9 @@
+namespace Broadsheet.Ingestion.Access;
+
+/// <summary>Outcome of an attempt to sign in.</summary>
+internal enum SignInOutcome
+{
+    Done,
+    WrongKey,
+    TooManyAttempts,
+}

@@ -1,0 +1,169 @@
+using System.Runtime.CompilerServices;
+using Broadsheet.Ingestion.Access;
+using Broadsheet.Ingestion.Admin.FailedMessages;
+using Broadsheet.Ingestion.Admin.Mirrors;
+using Broadsheet.Ingestion.Intake.Acceptances;
+using Broadsheet.Ingestion.Outbound;
+using Broadsheet.Ingestion.Sources;
+using Broadsheet.Ingestion.Sources.WebSub;
+using Broadsheet.Stores.Backup;
+
+namespace Broadsheet.Ingestion.Admin.Backup;
+
+/// <summary>
+/// The parts of a backup that Ingestion stores. Acceptances are read before Storage's parts, so that an article that is
+/// confirmed meanwhile is in one of them. Parts are restored in reverse order.
+/// </summary>
+internal static class IngestionBackup
+{
+    /// <summary>Name of the service in <see cref="BackupPart.Service"/>.</summary>
+    public const string Service = "ingestion";
+
+    private const int PageSize = 500;
+
+    public static void AddIngestionBackup(this IServiceCollection services)
+    {
+        services.AddSingleton<PublicationBackup>();
+        services.AddBackupPart<PublicationBackup, PublicationBackup.FileRecord>(
+            Service,
+            "publication",
+            (files, cancellation) => files.ReadFilesAsync(cancellation),
+            (files, file, cancellation) => files.RestoreFileAsync(file, cancellation),
+            (files, id, _) =>
+            {
+                files.SetAside(id);
+                return Task.CompletedTask;
+            }
+        );
+        services.AddBackupPart<IAcceptanceStore, Acceptance>(
+            Service,
+            "acceptances",
+            (store, cancellation) =>
+                BackupPaging.ReadPagesAsync<Acceptance>(
+                    last => store.ListWaitingAsync(last?.Id ?? Guid.Empty, PageSize, cancellation),
+                    cancellation
+                ),
+            async (store, acceptance, cancellation) =>
+            {
+                if ((await store.FilterWaitingAsync([acceptance.Id], cancellation)).Count == 0)
+                    await store.AddAsync([acceptance], cancellation);
+            }
+        );
+        services.AddBackupPart<IAcceptanceStore, ReceiptState>(
+            Service,
+            "receipts",
+            (store, cancellation) =>
+                BackupPaging.ReadPagesAsync<ReceiptState>(
+                    last => store.ListReceiptsAsync(last?.Id ?? "", PageSize, cancellation),
+                    cancellation
+                ),
+            async (store, receipt, cancellation) =>
+            {
+                var known = await store.FindAsync(receipt.Id, cancellation);
+                if (known is null || known.Version <= receipt.Version || known.Received < receipt.Received)
+                    await store.RestoreReceiptAsync(receipt, cancellation);
+            }
+        );
+        services.AddBackupPart<ISourceStore, FeedSource>(
+            Service,
+            "sources",
+            (store, cancellation) => BackupPaging.ReadListAsync(() => store.ListAsync(cancellation)),
+            async (store, source, cancellation) =>
+            {
+                if (!await store.AddAsync(source, cancellation))
+                    await store.ReplaceAsync(source, cancellation);
+            },
+            (store, id, cancellation) => store.RemoveAsync(id, cancellation)
+        );
+        services.AddBackupPart<ISourceStore, SourceNote>(
+            Service,
+            "source-notes",
+            (store, cancellation) => BackupPaging.ReadListAsync(() => store.ListNotesAsync(null, cancellation)),
+            (store, note, cancellation) => store.AddNoteAsync(note, cancellation)
+        );
+        services.AddBackupPart<ISubscriptionStore, Subscription>(
+            Service,
+            "subscriptions",
+            (store, cancellation) => BackupPaging.ReadListAsync(() => store.ListAsync(cancellation)),
+            (store, subscription, cancellation) => store.SetAsync(subscription, cancellation),
+            (store, id, cancellation) => store.RemoveAsync(id, cancellation)
+        );
+        services.AddBackupPart<ISubscriberStore, Delivery>(
+            Service,
+            "deliveries",
+            (store, cancellation) =>
+                BackupPaging.ReadPagesAsync<Delivery>(
+                    last => store.ListDeliveriesAfterAsync(last?.Id ?? "", PageSize, cancellation),
+                    cancellation
+                ),
+            RestoreDeliveryAsync
+        );
+        services.AddBackupPart<ISubscriberStore, Subscriber>(
+            Service,
+            "subscribers",
+            (store, cancellation) => BackupPaging.ReadListAsync(() => store.ListAsync(cancellation)),
+            (store, subscriber, cancellation) => store.SetAsync(subscriber, cancellation),
+            (store, id, cancellation) => store.RemoveAsync(id, cancellation)
+        );
+        services.AddBackupPart<IMirrorStore, MirrorState>(
+            Service,
+            "mirrors",
+            (store, cancellation) =>
+                BackupPaging.ReadListAsync(async () => (await store.ReadSnapshotAsync(cancellation)).Mirrors),
+            (store, mirror, cancellation) => store.ChangeAsync(mirror.Host, _ => mirror, cancellation)
+        );
+        services.AddBackupPart<IApiKeyStore, ApiKeyRecord>(
+            Service,
+            "keys",
+            (store, cancellation) => BackupPaging.ReadListAsync(() => store.ListAsync(cancellation)),
+            async (store, key, cancellation) =>
+            {
+                if (await store.FindAsync(key.Hash, cancellation) is null)
+                    await store.AddAsync(key, cancellation);
+            },
+            (store, hash, cancellation) => store.RemoveAsync(hash, evenTheLast: true, cancellation)
+        );
+        services.AddBackupPart<IFailedMessageStore, FailedMessage>(
+            Service,
+            "failed-messages",
+            (store, cancellation) => ReadFailedAsync(store, cancellation),
+            async (store, message, cancellation) =>
+            {
+                if (await store.FindAsync(message.Id, cancellation) is null)
+                    await store.AddAsync(message, cancellation);
+            },
+            async (store, id, cancellation) =>
+            {
+                if (await store.FindAsync(id, cancellation) is { } message)
+                    await store.RemoveAsync(message, cancellation);
+            }
+        );
+    }
+
+    private static async Task RestoreDeliveryAsync(
+        ISubscriberStore store,
+        Delivery delivery,
+        CancellationToken cancellation
+    )
+    {
+        if (await store.ChangeDeliveryAsync(delivery.Id, Merge, cancellation) is null)
+            await store.AddDeliveriesAsync([delivery], cancellation);
+
+        // A webhook's message that this site has delivered or cancelled meanwhile is not sent again.
+        Delivery Merge(Delivery known) =>
+            delivery is { MessageId: not null, Due: not null }
+            && (known.IsSuperseded || known.Accepted >= delivery.Created)
+                ? known
+                : delivery;
+    }
+
+    private static async IAsyncEnumerable<FailedMessage> ReadFailedAsync(
+        IFailedMessageStore store,
+        [EnumeratorCancellation] CancellationToken cancellation
+    )
+    {
+        foreach (var message in await store.ListAsync(cancellation))
+            if (await store.FindAsync(message.Id, cancellation) is { } complete)
+                yield return complete;
+    }
+}

@@ -1,0 +1,88 @@
+using Broadsheet.Ingestion.Admin.FailedMessages;
+
+namespace Broadsheet.Ingestion.Admin.Ops;
+
+/// <summary>The operators' page about failed messages, as a pure function of its data.</summary>
+internal static class FailedView
+{
+    private const int MaxListed = 10;
+
+    /// <summary>All groups of failed messages, each with its cause and its articles.</summary>
+    public static OpsMarkup List(
+        IReadOnlyList<FailedGroup> groups,
+        string formToken,
+        string? notice,
+        string? problem,
+        DateTimeOffset now
+    ) =>
+        OpsMarkup.Format(
+            $"""
+            <div class="heading"><h1>Failed messages</h1>
+            <p class="quiet">{Summary(groups)}</p></div>
+            {OpsPage.Notice(problem, bad: true)}{OpsPage.Notice(notice)}
+            {OpsMarkup.If(groups.Count > 1, () => Form("/ops/failed/retry", "Send all again", formToken))}
+            <section aria-label="Causes"><ul class="sources">{groups.Select(group =>
+                Group(group, formToken, now)
+            )}</ul></section>
+            """
+        );
+
+    /// <summary>One message with its event and stack trace.</summary>
+    public static OpsMarkup Details(FailedMessage message, string formToken) =>
+        OpsMarkup.Format(
+            $"""
+            <div class="heading"><h1>{message.Headline ?? "Failed message"}</h1>
+            <p class="failing">{message.Reason}</p>
+            <p class="quiet">{message.Consumer} · {message.Event} · article {message.ArticleId ?? "unknown"}</p></div>
+            <div class="actions">{Form($"/ops/failed/{message.Id}/retry", "Send again", formToken)}
+            <p><a href="/ops/failed">All failed messages</a></p></div>
+            <section><h2>Exception</h2><pre>{message.Content?.Details}</pre></section>
+            <section><h2>Event</h2><pre>{message.Content?.Body}</pre></section>
+            """
+        );
+
+    private static string Summary(IReadOnlyList<FailedGroup> groups) =>
+        groups.Count == 0
+            ? "None. Every message was handled."
+            : $"{OpsPage.Count(groups.Sum(group => group.Count), "message")} could not be handled. "
+                + "Remove the cause, then send them again. Nothing is lost until you drop it.";
+
+    private static OpsMarkup Group(FailedGroup group, string formToken, DateTimeOffset now) =>
+        OpsMarkup.Format(
+            $"""
+            <li><h2>{group.Consumer}: {group.Exception}</h2>
+            <p class="failing">{group.Reason}</p>
+            <p class="quiet">{OpsPage.Count(group.Count, "message")} ·
+            first {OpsPage.Time(group.FirstFailed, now)} · last {OpsPage.Time(group.LastFailed, now)}</p>
+            {OpsMarkup.If(group.Outage, () =>
+                OpsMarkup.Trusted("<p class=\"quiet\">The cause was an outage. They are sent again every few minutes.</p>")
+            )}
+            <ul class="list">{group.Messages.Take(MaxListed).Select(Message)}</ul>
+            {OpsMarkup.If(group.Count > MaxListed, () =>
+                OpsMarkup.Format($"""<p class="quiet">and {group.Count - MaxListed} more</p>""")
+            )}
+            {OpsMarkup.If(group.Event is not null, () =>
+                Form($"/ops/failed/{group.Id}/retry", "Send again", formToken)
+            )}
+            <details><summary>Drop …</summary>
+            <p class="quiet">Articles that were never stored are lost. Their senders must send them again.</p>
+            {Form($"/ops/failed/{group.Id}/drop", "Drop these messages", formToken)}
+            </details>
+            </li>
+            """
+        );
+
+    private static OpsMarkup Message(FailedMessage message) =>
+        OpsMarkup.Format(
+            $"""
+            <li><a href="/ops/failed/{message.Id}">{message.Headline ?? message.ArticleId ?? message.Id}</a></li>
+            """
+        );
+
+    private static OpsMarkup Form(string action, string label, string formToken) =>
+        OpsMarkup.Format(
+            $"""
+            <form method="post" action="{action}">{OpsPage.FormTokenField(formToken)}<button>{label}</button></form>
+            """
+        );
+}

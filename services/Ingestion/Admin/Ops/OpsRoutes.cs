@@ -1,0 +1,135 @@
+using Broadsheet.Ingestion.Access;
+using Broadsheet.Site;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Ingestion.Admin.Ops;
+
+/// <summary>
+/// The operators' pages under <c>/ops</c>. They consist of forms and links, so they work in every browser. Each form
+/// has a token, so that other sites cannot send it.
+/// </summary>
+internal static class OpsRoutes
+{
+    public static void MapOps(this IEndpointRouteBuilder routes)
+    {
+        var ops = routes.MapGroup("/ops").ExcludeFromDescription();
+        ops.MapGet("", () => Results.Redirect(SourceRoutes.SourcesPath));
+        ops.MapPost("/sign-in", SignInAsync).DisableAntiforgery().WithMetadata(FormLimit.SignIn);
+        var pages = ops.MapGroup("").AddEndpointFilter(RequireSignInAsync).DisableAntiforgery();
+        pages.MapPost("/sign-out", async (HttpContext context, OperatorSessionService sessions) =>
+        {
+            await sessions.SignOutAsync(context);
+            return Results.Redirect(SourceRoutes.SourcesPath);
+        });
+        pages.MapKeyPages();
+        pages.MapFailedPages();
+        pages.MapSourcePages();
+    }
+
+    private static async Task<IResult> SignInAsync(
+        HttpContext context,
+        OperatorSessionService sessions,
+        IOptions<SiteOptions> site
+    )
+    {
+        if (!OperatorSessionService.IsSameSite(context.Request))
+            return RenderSignIn(
+                site,
+                "The form was sent by another site. Sign in here.",
+                StatusCodes.Status403Forbidden
+            );
+        if (sessions.IsLocked(context))
+            return RenderLockedSignIn(context, site);
+        var form = await RequestForm.ReadFieldsAsync(context.Request, FormLimit.SignIn);
+        if (!form.Ok)
+            return RenderSignIn(site, form.Problem.Detail, form.Problem.Status);
+        return await sessions.SignInAsync(context, form.Value["key"]) switch
+        {
+            SignInOutcome.Done => Results.Redirect(SourceRoutes.SourcesPath),
+            SignInOutcome.TooManyAttempts => RenderLockedSignIn(context, site),
+            _ => RenderSignIn(
+                site,
+                "This key is not valid. Check that you copied all of it.",
+                StatusCodes.Status401Unauthorized
+            ),
+        };
+    }
+
+    private static IResult RenderLockedSignIn(HttpContext context, IOptions<SiteOptions> site)
+    {
+        context.Response.Headers.RetryAfter = "600";
+        return RenderSignIn(
+            site,
+            "Too many wrong keys. Try again in ten minutes.",
+            StatusCodes.Status429TooManyRequests
+        );
+    }
+
+    private static IResult RenderSignIn(IOptions<SiteOptions> site, string? problem, int status) =>
+        RenderPage(site, "Sign in", SignInView.Form(problem), formToken: null, status);
+
+    // Requires a session, and for forms the session's token. Others see the sign-in page.
+    private static async ValueTask<object?> RequireSignInAsync(
+        EndpointFilterInvocationContext invocation,
+        EndpointFilterDelegate next
+    )
+    {
+        var context = invocation.HttpContext;
+        var site = context.RequestServices.GetRequiredService<IOptions<SiteOptions>>();
+        if (
+            await context.RequestServices.GetRequiredService<OperatorSessionService>().GetFormTokenAsync(context)
+            is not { } formToken
+        )
+            return RenderSignIn(site, problem: null, StatusCodes.Status401Unauthorized);
+        context.Response.Headers.CacheControl = "no-store";
+        if (!HttpMethods.IsGet(context.Request.Method))
+        {
+            // Read only after the session check, so that a stranger's form costs nothing.
+            var form = await RequestForm.ReadFieldsAsync(
+                context.Request,
+                context.GetEndpoint()?.Metadata.GetMetadata<FormLimit>() ?? FormLimit.Fields
+            );
+            if (!form.Ok)
+                return RenderRefusal(form.Problem.Detail, form.Problem.Status);
+            if (!OperatorSessionService.IsOwnForm(context, formToken, form.Value["proof"]))
+                return RenderRefusal(
+                    "The form did not come from this page, or you have signed in again since you opened it.",
+                    StatusCodes.Status403Forbidden
+                );
+            context.Items["form"] = form.Value;
+        }
+        context.Items["proof"] = formToken;
+        return await next(invocation);
+
+        IResult RenderRefusal(string reason, int status) =>
+            RenderPage(
+                site,
+                "Nothing was changed",
+                OpsMarkup.Format(
+                    $"""
+                    <div class="heading"><h1>Nothing was changed</h1>
+                    <p>{reason} <a href="/ops/sources">Try again</a>.</p></div>
+                    """
+                ),
+                formToken,
+                status
+            );
+    }
+
+    /// <summary>The form of a request that passed the session check.</summary>
+    public static IFormCollection GetForm(HttpContext context) => (IFormCollection)context.Items["form"]!;
+
+    /// <summary>
+    /// The token that proves that a form was made for the signed-in operator. Each form sends it back.
+    /// </summary>
+    public static string GetFormToken(HttpContext context) => (string)context.Items["proof"]!;
+
+    /// <summary>Renders an operators' page.</summary>
+    public static IResult RenderPage(
+        IOptions<SiteOptions> site,
+        string title,
+        OpsMarkup content,
+        string? formToken,
+        int status = StatusCodes.Status200OK
+    ) => OpsPage.Render(site.Value.Name, title, content, formToken, status);
+}

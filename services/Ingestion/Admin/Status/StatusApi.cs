@@ -1,0 +1,52 @@
+using Broadsheet.Contracts;
+using Broadsheet.Hosting.Messaging;
+using Broadsheet.Ingestion.Access;
+using MassTransit;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Broadsheet.Ingestion.Admin.Status;
+
+/// <summary>Endpoints for operators: the state of the site, its settings, and the rebuild of derived data.</summary>
+internal static class StatusApi
+{
+    private static readonly TimeSpan PublishLimit = TimeSpan.FromSeconds(5);
+
+    public static void MapStatus(this RouteGroupBuilder api)
+    {
+        api.MapGet("/status", async (SiteStatusReader reader, HttpContext context) =>
+            {
+                // Requests end soon while the database is away. This one says so instead; each part has a time limit.
+                context.RequestAborted = CancellationToken.None;
+                return TypedResults.Ok(await reader.ReadAsync(CancellationToken.None));
+            })
+            .WithSummary("Show the state of all services, queues and sources");
+        api.MapGet("/status/settings", (IConfiguration configuration) =>
+                TypedResults.Ok(SettingsDump.Read(configuration))
+            )
+            .WithSummary("List the settings of this service without secrets");
+        api.MapPost("/rebuild/{target}", RebuildAsync)
+            .WithSummary("Have search or pages read all articles from Storage again")
+            .ProducesProblem(404);
+    }
+
+    private static async Task<Results<Accepted, ProblemHttpResult>> RebuildAsync(
+        string target,
+        IBus bus,
+        TimeProvider time,
+        CancellationToken cancellation
+    )
+    {
+        if (target is not ("search" or "pages"))
+            return new Problem(
+                "There is nothing to rebuild with this name. Use search or pages.",
+                StatusCodes.Status404NotFound
+            ).ToHttpResult();
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        limit.CancelAfter(PublishLimit);
+        await bus.PublishCancellableAsync(
+            new RebuildRequested { Service = target == "pages" ? "rendering" : target, RequestedAt = time.Now() },
+            limit.Token
+        );
+        return TypedResults.Accepted((string?)null);
+    }
+}

@@ -1,0 +1,19 @@
+namespace Broadsheet.Ingestion.Intake.Api;
+
+/// <summary>Answer to a document: its articles are stored and will be published.</summary>
+/// <param name="Id">Id of its first article.</param>
+/// <param name="Page">Permanent address that redirects to that article's page.</param>
+/// <param name="Receipts">Address of that article's progress.</param>
+/// <param name="Articles">Every article of the document, in its order.</param>
+/// <param name="Dropped">Reasons for the items that were left out, one sentence each.</param>
+internal sealed record AcceptedDocument(
+    string Id,
+    string Page,
+    string Receipts,
+    IReadOnlyList<AcceptedArticle> Articles,
+    IReadOnlyList<string> Dropped
+)
+{
+    /// <summary>The notices of all its articles, such as an order that matches none; null if there are none.</summary>
+    public string? Notice { get; init; }
+}

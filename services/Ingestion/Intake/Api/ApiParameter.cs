@@ -1,0 +1,23 @@
+namespace Broadsheet.Ingestion.Intake.Api;
+
+/// <summary>Describes a query parameter or header that its endpoint does not bind, for <c>openapi.json</c>.</summary>
+internal sealed record ApiParameter(
+    string Name,
+    string Description,
+    bool IsInteger = false,
+    bool IsRequired = false,
+    bool IsHeader = false
+)
+{
+    internal static ApiParameter IfMatch { get; } =
+        new("If-Match", "The ETag that was read. The response is 412 if there is a newer one.", IsHeader: true);
+
+    internal static ApiParameter IfNoneMatch { get; } =
+        new("If-None-Match", "With *, the response is 412 if the article exists. Not for NDJSON.", IsHeader: true);
+
+    internal static ApiParameter Limit { get; } = new("limit", "Entries on a page, 1 to 500.", IsInteger: true);
+
+    internal static ApiParameter After { get; } = new("after", "The value of next from the page before.");
+
+    internal static ApiParameter Since { get; } = new("since", "Only changes after this time (RFC 3339).");
+}

@@ -1,0 +1,149 @@
+using Broadsheet.Contracts;
+using Broadsheet.Formats.Articles;
+using Broadsheet.Ingestion.Access;
+using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Ingestion.Intake.Pictures;
+using Broadsheet.Site;
+using Broadsheet.Text;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Ingestion.Intake.Api;
+
+/// <summary>Sends the desk's changes to Storage, and responds when they are stored.</summary>
+internal sealed class ArticleEditSender(
+    StorageClient storage,
+    PictureAttacher pictures,
+    ArticlePreviewer previewer,
+    IOptions<SiteOptions> site,
+    IOptions<IngestionOptions> options,
+    TimeProvider time
+)
+{
+    private const int MaxAttempts = 10;
+
+    /// <summary>Changes single fields, now or at a time.</summary>
+    public Task<IResult> PatchAsync(string id, HttpRequest request, EditRequest patch) =>
+        SendAsync(id, request, article =>
+            ArticlePatch
+                .Apply(article, patch.Patch, site.Value, time.Now())
+                .Then<ArticleEdit>(edit => edit with { Note = patch.Note, Time = patch.Time })
+        );
+
+    /// <summary>Replaces the article as a whole.</summary>
+    public Task<IResult> ReplaceAsync(string id, HttpRequest request, ArticleRequest sent) =>
+        SendAsync(
+            id,
+            request,
+            article =>
+                ArticleNotes.CheckReason(sent.Note)
+                ?? ArticlePatch
+                    .Replace(article, sent, site.Value, time.Now())
+                    .Then<ArticleEdit>(edit => edit with { Note = sent.Note }),
+            sent
+        );
+
+    /// <summary>Adds a note for readers.</summary>
+    public Task<IResult> AddNoteAsync(string id, HttpRequest request, NoteRequest note) =>
+        SendAsync(id, request, article => PlainText.ToLine(note.Text) is null
+                ? new Problem("text: say in a sentence what changed.")
+                : new ArticleEdit
+                {
+                    Version = article.Version,
+                    Article = article with { Notes = ArticleNotes.Add(article, [note], time.Now()) },
+                    Fields = ["notes"],
+                    Note = note.Kind.ToString(),
+                });
+
+    // Without If-Match, the change is made again if another version was stored meanwhile.
+    private async Task<IResult> SendAsync(
+        string id,
+        HttpRequest request,
+        Func<Article, Result<ArticleEdit>> change,
+        ArticleRequest? whole = null
+    )
+    {
+        var cancellation = request.HttpContext.RequestAborted;
+        if (EntityVersion.Parse(request.Headers.IfMatch) is not { } expected)
+            return EntityVersion.Unreadable.ToHttpResult();
+        for (var attempt = 1; ; attempt++)
+        {
+            var current = await storage.FindSettledStateAsync(id, cancellation);
+            var edit = current.Then(state =>
+                EntityVersion.CheckAbsent(request)
+                ?? ReadingBudget.Run(options.Value.ReadingBudget, () => change(state.Article))
+            );
+            if (!edit.Ok)
+                return edit.Problem.ToHttpResult();
+            var edited = await StoreAsync(
+                current.Value!.Article,
+                edit.Value with
+                {
+                    Version = expected > 0 ? expected : edit.Value.Version,
+                    By = RequestActor.GetName(request),
+                    Sections = RequestActor.GetSections(request),
+                },
+                cancellation
+            );
+            if (edited.Value is { } state)
+            {
+                state = ResponseRedactor.RedactState(request, state, edit.Value.Note);
+                request.HttpContext.Response.Headers.ETag = EntityVersion.ToTag(state.Article.Version);
+                return TypedResults.Ok(
+                    whole is null
+                        ? state
+                        : state with
+                        {
+                            Ignored = ArticleStatement.FindIgnored(whole),
+                            Notice = ChangeReport.JoinNotices(
+                                state.Notice,
+                                ArticleNormalizer.DescribeExcessMedia(whole.ToDraft())
+                            ),
+                        }
+                );
+            }
+            if (
+                edited.Problem!.Status != StatusCodes.Status412PreconditionFailed
+                || expected > 0
+                || attempt == MaxAttempts
+            )
+                return ResponseRedactor.RedactProblem(request, edited.Problem).ToHttpResult();
+        }
+    }
+
+    private async Task<Result<ArticleState>> StoreAsync(
+        Article current,
+        ArticleEdit edit,
+        CancellationToken cancellation
+    )
+    {
+        var next = edit.Article;
+        if ((next.Body, next.Pictures, next.Videos) == (current.Body, current.Pictures, current.Videos))
+            return await storage.EditAsync(current.Id, edit, cancellation);
+        try
+        {
+            var report = await previewer.CheckPicturesAsync(
+                ReferenceEquals(next.Pictures, current.Pictures) ? [] : next.Pictures,
+                cancellation
+            );
+            if (report.Refusal is not null)
+                return report.Refusal;
+            var attached = await pictures.AttachPicturesAsync(next, cancellation);
+            if (attached.ShouldRetry)
+                return MediaClient.Unavailable;
+            var late = attached.PendingPictures is null
+                ? null
+                : "Some pictures did not arrive in time. Send them again by PATCH.";
+            var edited = await storage.EditAsync(current.Id, edit with { Article = attached.Article }, cancellation);
+            return edited.Then<ArticleState>(state =>
+                state with
+                {
+                    Notice = ChangeReport.JoinNotices(state.Notice, report.Notice, late),
+                }
+            );
+        }
+        catch (Exception exception) when (MediaClient.IsUnavailable(exception, cancellation))
+        {
+            return MediaClient.Unavailable;
+        }
+    }
+}

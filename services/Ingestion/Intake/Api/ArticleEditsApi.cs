@@ -1,0 +1,90 @@
+using System.Globalization;
+using Broadsheet.Contracts;
+using Broadsheet.Formats.Articles;
+using Broadsheet.Ingestion.Access;
+using Broadsheet.Site;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Ingestion.Intake.Api;
+
+/// <summary>
+/// Endpoints for changes of single members of an article, at once or at a set time. The answer comes after the change
+/// is stored.
+/// </summary>
+internal static class ArticleEditsApi
+{
+    public static void MapArticleEdits(this RouteGroupBuilder api)
+    {
+        api.MapPatch("/articles/{id}", PatchAsync)
+            .Accepts<ArticleRequest>("application/merge-patch+json", "application/json")
+            .WithSummary(
+                "Change single members of an article (RFC 7396); If-Match refuses the change if a newer version exists"
+            )
+            .Produces<ArticleState>()
+            .ProducesProblem(400)
+            .ProducesProblem(404)
+            .ProducesProblem(409)
+            .ProducesProblem(412);
+        api.MapPost("/articles/{id}/notes", AddNoteAsync)
+            .Accepts<NoteRequest>("application/json")
+            .WithSummary("Add a note for readers: a correction, clarification, update or retraction")
+            .Produces<ArticleState>()
+            .ProducesProblem(400)
+            .ProducesProblem(404);
+        api.MapPost("/articles/{id}/plans", PlanAsync)
+            .Accepts<ArticleRequest>("application/json")
+            .WithSummary("Plan a change: the members to change, and time")
+            .Produces<ArticleState>()
+            .ProducesProblem(400)
+            .ProducesProblem(404);
+        api.MapPut("/articles/{id}/plans/{plan}", MovePlanAsync)
+            .WithSummary("Move a planned change to another time")
+            .WithMetadata(new ApiParameter("time", "The new time (RFC 3339).", IsRequired: true))
+            .Produces(204)
+            .ProducesProblem(400)
+            .ProducesProblem(404);
+    }
+
+    private static async Task<IResult> PatchAsync(string id, HttpRequest request, ArticleEditSender sender)
+    {
+        var edit = await ReadEditAsync(request);
+        return edit.Ok ? await sender.PatchAsync(id, request, edit.Value) : edit.Problem.ToHttpResult();
+    }
+
+    private static async Task<IResult> PlanAsync(
+        string id,
+        HttpRequest request,
+        ArticleEditSender sender,
+        TimeProvider time
+    )
+    {
+        var edit = (await ReadEditAsync(request)).Then<EditRequest>(parsed =>
+            parsed.Time > time.GetUtcNow()
+                ? parsed
+                : new Problem("time: give the time of the change, later than now, for example 2026-05-03T12:00:00Z.")
+        );
+        return edit.Ok ? await sender.PatchAsync(id, request, edit.Value) : edit.Problem.ToHttpResult();
+    }
+
+    private static async Task<IResult> MovePlanAsync(string id, string plan, string? time, HttpRequest request) =>
+        WallTime.Parse(time ?? "", GetTimeZone(request)) is { } moved
+            ? await ArticleReadApi.ForwardAsync(
+                request.HttpContext,
+                HttpMethod.Put,
+                $"/articles/{Uri.EscapeDataString(id)}/plans/{Uri.EscapeDataString(plan)}",
+                QueryString.Create("time", moved.ToString("O", CultureInfo.InvariantCulture))
+            )
+            : new Problem("time: give the new time, for example ?time=2026-05-03T12:00:00Z.").ToHttpResult();
+
+    private static async Task<IResult> AddNoteAsync(string id, HttpRequest request, ArticleEditSender sender)
+    {
+        var note = await RequestBody.ReadJsonAsync<NoteRequest>(request);
+        return note.Ok ? await sender.AddNoteAsync(id, request, note.Value) : note.Problem.ToHttpResult();
+    }
+
+    private static async Task<Result<EditRequest>> ReadEditAsync(HttpRequest request) =>
+        (await RequestBody.ReadBytesAsync(request)).Then(body => EditRequest.Parse(body, GetTimeZone(request)));
+
+    private static TimeZoneInfo GetTimeZone(HttpRequest request) =>
+        request.HttpContext.RequestServices.GetRequiredService<IOptions<SiteOptions>>().Value.FindZone();
+}

@@ -1,0 +1,148 @@
+using Broadsheet.Contracts;
+using Broadsheet.Ingestion.Access;
+using Broadsheet.Ingestion.Intake.Acceptances;
+using Broadsheet.Site;
+using Broadsheet.Text;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Ingestion.Intake.Api;
+
+/// <summary>Endpoints for orders on an article: kill, revive, pin and unpin.</summary>
+internal static class ArticleOrdersApi
+{
+    private const int LastPlace = 20;
+    private const int MaxNote = 1_000;
+
+    public static void MapArticleOrders(this RouteGroupBuilder api)
+    {
+        api.MapDelete("/articles/{id}", DeleteAsync)
+            .RequireScope(KeyScope.Kill)
+            .WithSummary("Take an article off the site; no source can bring it back, only /revive")
+            .ProducesProblem(404);
+        api.MapPost("/articles/{id}/kill", KillAsync)
+            .Accepts<KillRequest>(isOptional: true, "application/json")
+            .RequireScope(KeyScope.Kill)
+            .WithSummary("Kill an article: like DELETE, with a reason for the desk and a note for readers")
+            .ProducesProblem(400)
+            .ProducesProblem(404);
+        api.MapPost("/articles/{id}/revive", ReviveAsync)
+            .Accepts<ReasonRequest>(isOptional: true, "application/json")
+            .RequireScope(KeyScope.Kill)
+            .WithSummary("Show a killed article again as it was")
+            .ProducesProblem(400)
+            .ProducesProblem(404);
+        api.MapPut("/articles/{id}/pin", PinAsync)
+            .Accepts<PinRequest>("application/json")
+            .RequireAllSections()
+            .WithSummary("Pin an article to a place at the top of the home page, for ever or until a time")
+            .ProducesProblem(400)
+            .ProducesProblem(404);
+        api.MapDelete("/articles/{id}/pin", UnpinAsync).WithSummary("Unpin an article").ProducesProblem(404);
+    }
+
+    private static Task<Results<Accepted<AcceptedArticle>, ProblemHttpResult>> DeleteAsync(
+        string id,
+        HttpRequest request
+    ) => AcceptAsync(id, request, order => order with { Kill = new KillNotice() });
+
+    private static async Task<Results<Accepted<AcceptedArticle>, ProblemHttpResult>> KillAsync(
+        string id,
+        HttpRequest request
+    )
+    {
+        var kill = await RequestBody.ReadOptionalJsonAsync<KillRequest>(request);
+        return kill.Ok
+            ? await AcceptAsync(id, request, order =>
+                order with
+                {
+                    Reason = PlainText.ToLine(kill.Value.Reason, MaxNote),
+                    Kill = new KillNotice { Kind = kill.Value.Kind, Note = PlainText.ToLine(kill.Value.Note, MaxNote) },
+                }
+            )
+            : kill.Problem.ToHttpResult();
+    }
+
+    private static async Task<Results<Accepted<AcceptedArticle>, ProblemHttpResult>> ReviveAsync(
+        string id,
+        HttpRequest request
+    )
+    {
+        var revival = await RequestBody.ReadOptionalJsonAsync<ReasonRequest>(request);
+        return revival.Ok
+            ? await AcceptAsync(id, request, order =>
+                order with
+                {
+                    Reason = PlainText.ToLine(revival.Value.Reason, MaxNote),
+                    Revive = true,
+                }
+            )
+            : revival.Problem.ToHttpResult();
+    }
+
+    private static async Task<Results<Accepted<AcceptedArticle>, ProblemHttpResult>> PinAsync(
+        string id,
+        HttpRequest request,
+        TimeProvider time
+    )
+    {
+        var pin = (await RequestBody.ReadJsonAsync<PinRequest>(request)).Then<PinRequest>(pin =>
+            pin.Place is not (>= 1 and <= LastPlace)
+                ? new Problem($"place: give a number from 1, the top of the home page, to {LastPlace}.")
+            : pin.Until <= time.GetUtcNow()
+                ? new Problem("until: this time has passed; give a later one or leave it out.")
+            : pin
+        );
+        return pin.Ok ? await AcceptAsync(id, request, order => order with { Pin = new PinOrder
+                    {
+                        Place = pin.Value.Place,
+                        Until = pin.Value.Until?.TruncateToMilliseconds(),
+                    } }) : pin.Problem.ToHttpResult();
+    }
+
+    private static Task<Results<Accepted<AcceptedArticle>, ProblemHttpResult>> UnpinAsync(
+        string id,
+        HttpRequest request
+    ) => AcceptAsync(id, request, order => order with { Pin = new PinOrder() });
+
+    private static async Task<Results<Accepted<AcceptedArticle>, ProblemHttpResult>> AcceptAsync(
+        string id,
+        HttpRequest request,
+        Func<ArticleOrdered, ArticleOrdered> complete
+    )
+    {
+        var services = request.HttpContext.RequestServices;
+        var cancellation = request.HttpContext.RequestAborted;
+        if (await services.GetRequiredService<IAcceptanceStore>().FindAsync(id, cancellation) is null)
+            return ArticlesApi.ArticleNotFound(id);
+        if (EntityVersion.Parse(request.Headers.IfMatch) is not { } expected)
+            return EntityVersion.Unreadable.ToHttpResult();
+        var now = services.GetRequiredService<TimeProvider>().Now();
+        var order = complete(
+            new ArticleOrdered
+            {
+                ReceiptId = Guid.CreateVersion7(now),
+                OrderedAt = now,
+                ArticleId = id,
+                By = RequestActor.GetName(request),
+            }
+        );
+        var storage = services.GetRequiredService<StorageClient>();
+        // A plain kill waits for nothing, so that it is accepted during an outage too.
+        var state = expected > 0 || order.Revive ? await storage.FindSettledStateAsync(id, cancellation) : default;
+        if (expected == 0)
+            await services.GetRequiredService<Outbox>().AcceptAsync(order, cancellation);
+        else if ((state.Problem ?? (await storage.OrderAsync(order, expected, cancellation)).Problem) is { } problem)
+            return ResponseRedactor.RedactProblem(request, problem).ToHttpResult();
+        return TypedResults.Accepted(
+            $"/api/articles/{id}",
+            ArticlesApi.ToAcceptedArticle(id, services.GetRequiredService<IOptions<SiteOptions>>().Value) with
+            {
+                Notice =
+                    order.Revive && state.Value is { IsWithdrawnBySource: true }
+                        ? "Its source has withdrawn the article, or it has expired, so it stays off the site."
+                        : null,
+            }
+        );
+    }
+}

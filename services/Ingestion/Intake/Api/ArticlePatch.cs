@@ -1,0 +1,136 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Broadsheet.Contracts;
+using Broadsheet.Formats.Articles;
+using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Site;
+
+namespace Broadsheet.Ingestion.Intake.Api;
+
+/// <summary>Turns a JSON merge patch (RFC 7396) or a whole article into an edit of single fields.</summary>
+internal static class ArticlePatch
+{
+    // For each member, copies its cleaned value into the changed article. All other members stay the same.
+    private static readonly Dictionary<string, Func<Article, Article, Article>> Members = new()
+    {
+        ["headline"] = (current, patched) => current with { Headline = patched.Headline },
+        ["standfirst"] = (current, patched) => current with { Standfirst = patched.Standfirst },
+        ["section"] = (current, patched) => current with { Section = patched.Section },
+        ["language"] = (current, patched) => current with { Language = patched.Language },
+        ["bylines"] = (current, patched) => current with { Bylines = patched.Bylines },
+        ["dateline"] = (current, patched) => current with { Dateline = patched.Dateline },
+        ["body"] = (current, patched) => current with { Body = patched.Body },
+        ["pictures"] = (current, patched) => current with { Pictures = patched.Pictures },
+        ["videos"] = (current, patched) => current with { Videos = patched.Videos },
+        ["topics"] = (current, patched) => current with { Topics = patched.Topics },
+        ["story"] = (current, patched) => current with { Story = patched.Story },
+        ["firstPublished"] = (current, patched) => current with { FirstPublished = patched.FirstPublished },
+        ["embargo"] = (current, patched) => current with { Embargo = patched.Embargo },
+        ["urgency"] = (current, patched) => current with { Urgency = patched.Urgency },
+        ["kind"] = (current, patched) => current with { Kind = patched.Kind },
+        ["liveEnded"] = (current, patched) => current with { LiveEnded = patched.LiveEnded },
+        ["keyPoints"] = (current, patched) => current with { KeyPoints = patched.KeyPoints },
+        ["status"] = (current, patched) => current with { Status = patched.Status },
+        ["source"] = (current, patched) => current with { Source = patched.Source with { Id = current.Source.Id } },
+        ["notes"] = (current, patched) => current with { Notes = patched.Notes },
+    };
+
+    /// <summary>The edit that a patch makes, or what is wrong with the patch.</summary>
+    public static Result<ArticleEdit> Apply(Article current, JsonObject patch, SiteOptions site, DateTimeOffset now)
+    {
+        if (patch.Select(member => member.Key).FirstOrDefault(name => !Members.ContainsKey(name)) is { } unknown)
+            return new Problem(
+                $"{unknown}: this member cannot be changed. Give some of: {string.Join(", ", Members.Keys)}."
+            );
+        var document = ToJson(ArticleDocument.FromArticle(current));
+        Merge(document, patch);
+        return ArticleRequest
+            .Parse(JsonSerializer.SerializeToUtf8Bytes(document, JsonDefaults.Options), site.TimeZone)
+            .Then(sent =>
+                CreateEdit(
+                    current,
+                    sent,
+                    [.. patch.Select(member => member.Key)],
+                    ArticleNotes.Clean(sent.Notes, current.Notes, current.Language, now),
+                    site,
+                    now
+                )
+            );
+    }
+
+    /// <summary>
+    /// The edit that a whole article makes: of the fields that differ from what <c>GET</c> gives. The others are not
+    /// cleaned again, so sending an article back changes nothing. Its notes are added to those that are there.
+    /// </summary>
+    public static Result<ArticleEdit> Replace(
+        Article current,
+        ArticleRequest sent,
+        SiteOptions site,
+        DateTimeOffset now
+    )
+    {
+        // A coming date is an embargo, as in POST. An article that was read and sent back only repeats the date that
+        // its embargo gave it.
+        var isDateAsRead = (sent.FirstPublished, sent.Updated) == (current.FirstPublished, current.Updated);
+        if (sent.Embargo is null && !isDateAsRead && ArticleNormalizer.IsComing(sent.FirstPublished, now))
+            sent = sent with { Embargo = sent.FirstPublished, FirstPublished = null };
+        sent = sent with { FirstPublished = sent.FirstPublished ?? current.FirstPublished, Unknown = null };
+        var (before, after) = (ToJson(ArticleDocument.FromArticle(current)), ToJson(sent));
+        var fields = Members.Keys.Where(name => !JsonNode.DeepEquals(before[name], after[name])).ToList();
+        return CreateEdit(current, sent, fields, ArticleNotes.Add(current, sent.Notes, now), site, now)
+            .Then<ArticleEdit>(edit => edit with { IsWhole = true });
+    }
+
+    private static Result<ArticleEdit> CreateEdit(
+        Article current,
+        ArticleRequest sent,
+        List<string> fields,
+        IReadOnlyList<ArticleNote> notes,
+        SiteOptions site,
+        DateTimeOffset now
+    )
+    {
+        var isRedated = fields.Contains("firstPublished");
+        if (isRedated && ArticleNormalizer.IsComing(sent.FirstPublished, now) && sent.FirstPublished != sent.Embargo)
+            return new Problem("firstPublished: this time has not come yet. To schedule the article, set embargo.");
+        var draft = sent.ToDraft() with
+        {
+            FirstPublished = isRedated ? sent.FirstPublished : null,
+            // "und" means that the language was not recognised. Clients cannot set it.
+            Language = fields.Contains("language") ? sent.Language : null,
+            // A withdrawn article must be whole too, because it may be published again.
+            Status = ArticleStatus.Published,
+            // A flash from a feed has only a headline, which must not stop edits of other fields.
+            Body = current.Body.Length == 0 && !fields.Contains("body") ? "-" : sent.Body,
+        };
+        return ArticleNormalizer
+            .ToArticle(draft, PendingArticleFactory.GetDefaults(site, draft.SourceName), now)
+            .Then<ArticleEdit>(cleaned => new ArticleEdit
+            {
+                Version = current.Version,
+                Fields = fields,
+                Article = fields.Aggregate(current, (article, name) =>
+                    Members[name](article, cleaned with { Status = sent.Status, Notes = notes })
+                ),
+            });
+    }
+
+    private static JsonObject ToJson(ArticleRequest article) =>
+        JsonSerializer.SerializeToNode(article, JsonDefaults.Options)!.AsObject();
+
+    // RFC 7396, section 2.
+    private static void Merge(JsonObject target, JsonObject patch)
+    {
+        foreach (var (name, value) in patch)
+            if (value is null)
+                target.Remove(name);
+            else if (value is JsonObject changes)
+            {
+                if (target[name] is not JsonObject inner)
+                    target[name] = inner = [];
+                Merge(inner, changes);
+            }
+            else
+                target[name] = value.DeepClone();
+    }
+}

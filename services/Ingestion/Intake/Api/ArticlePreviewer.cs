@@ -1,0 +1,97 @@
+using Broadsheet.Contracts;
+using Broadsheet.Ingestion.Intake.Acceptances;
+using Broadsheet.Ingestion.Intake.Pictures;
+
+namespace Broadsheet.Ingestion.Intake.Api;
+
+/// <summary>
+/// Asks Storage what articles would change, before they are accepted. If Storage does not answer, they are accepted
+/// all the same, with a notice; but not from a key with a section limit, which only Storage can check.
+/// </summary>
+internal sealed class ArticlePreviewer(
+    StorageClient storage,
+    MediaClient media,
+    PendingWrites pending,
+    TimeProvider time
+)
+{
+    // An outage of Storage must not hold up new articles for long.
+    private static readonly TimeSpan TimeoutForNew = TimeSpan.FromSeconds(2);
+
+    private const string Unchecked =
+        "The article is accepted, but could not be compared with the store yet. " + "Its receipts will show its state.";
+
+    /// <summary>The effects of articles, in their order.</summary>
+    /// <param name="articles">The articles.</param>
+    /// <param name="knownIds">Ids of those that were accepted before.</param>
+    /// <param name="cancellation">Cancels the request.</param>
+    public async Task<IReadOnlyList<ChangeReport>> PreviewAsync(
+        IReadOnlyList<PendingArticle> articles,
+        IReadOnlyList<string> knownIds,
+        CancellationToken cancellation
+    )
+    {
+        var isLate = (
+            await Task.WhenAll(knownIds.Select(id => pending.WaitForArticleAsync(id, cancellation)))
+        ).Contains(false);
+        var isLimited = articles.Any(article => article.Origin?.Sections is not null);
+        if (isLimited && isLate)
+            return [.. articles.Select(_ => new ChangeReport { Refusal = PendingWrites.Late })];
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        if (knownIds.Count == 0 && !isLimited)
+            timeout.CancelAfter(TimeoutForNew);
+        try
+        {
+            if ((await storage.PreviewAsync([.. articles.Select(ToCopy)], timeout.Token)).Value is { } reports)
+                return await Task.WhenAll(articles.Zip(reports, async (article, report) =>
+                    {
+                        var pictures = await CheckPicturesAsync(article.Article.Pictures, cancellation);
+                        return report with
+                        {
+                            Refusal = report.Refusal ?? pictures.Refusal,
+                            Notice = ChangeReport.JoinNotices(isLate ? Unchecked : report.Notice, pictures.Notice),
+                        };
+                    }));
+        }
+        catch (Exception exception) when (MediaClient.IsUnavailable(exception, cancellation))
+        {
+            // The notice says so.
+        }
+        return
+        [
+            .. articles.Select(_ =>
+                isLimited
+                    ? new ChangeReport { Refusal = StorageClient.Unreachable }
+                    : new ChangeReport { Notice = Unchecked }
+            ),
+        ];
+    }
+
+    /// <summary>Refuses an unknown upload, and names killed pictures and missing alternative texts.</summary>
+    /// <exception cref="HttpRequestException">Storage cannot be reached.</exception>
+    public async Task<ChangeReport> CheckPicturesAsync(IReadOnlyList<Picture> pictures, CancellationToken cancellation)
+    {
+        var notices = new List<string>();
+        foreach (var picture in pictures.Where(picture => picture.MediaId is not null))
+            if ((await media.FindAsync(picture.MediaId!, cancellation)).Problem is { } problem)
+            {
+                var detail = $"pictures: {picture.MediaId}: {problem.Detail}";
+                if (problem.Status == StatusCodes.Status404NotFound && picture.Address is null)
+                    return new() { Refusal = new Problem(detail) };
+                notices.Add(detail);
+            }
+        if (pictures.Any(picture => picture.Alt is null && (picture.MediaId ?? picture.Address) is not null))
+            notices.Add("A picture has no alt, so screen readers skip it as decoration.");
+        return new() { Notice = ChangeReport.JoinNotices(notices) };
+    }
+
+    private ArticleReceived ToCopy(PendingArticle article) =>
+        new()
+        {
+            ReceiptId = Guid.Empty,
+            ReceivedAt = time.Now(),
+            Article = article.Article,
+            Rank = article.Rank,
+            Origin = article.Origin,
+        };
+}

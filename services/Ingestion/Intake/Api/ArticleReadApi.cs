@@ -1,0 +1,123 @@
+using System.Globalization;
+using Broadsheet.Contracts;
+using Broadsheet.Ingestion.Access;
+using Broadsheet.Ingestion.Intake.Acceptances;
+
+namespace Broadsheet.Ingestion.Intake.Api;
+
+/// <summary>
+/// Endpoints that Storage answers: lists, versions, differences, planned changes, proposals, posts and the export.
+/// Ingestion checks the key and forwards the request.
+/// </summary>
+internal static class ArticleReadApi
+{
+    public static void MapArticleReads(this RouteGroupBuilder api)
+    {
+        Forward(HttpMethods.Get, "/articles", "/articles/list")
+            .WithSummary("List articles in the order of their last change")
+            .WithMetadata(
+                new ApiParameter("state", "One of published, embargoed, withdrawn, killed."),
+                new ApiParameter("section", "Path of a section, like news/local; subsections are included."),
+                new ApiParameter("source", "Name of a source."),
+                new ApiParameter("text", "Text that headline or body contains."),
+                ApiParameter.Since,
+                ApiParameter.Limit,
+                ApiParameter.After
+            )
+            .Produces<ArticleListPage>();
+        Forward(HttpMethods.Get, "/articles/{id}/versions", "/articles/{0}/versions")
+            .WithSummary("List the versions of an article: when, who and why")
+            .WithMetadata(ApiParameter.Limit, new ApiParameter("after", "Only later versions.", IsInteger: true))
+            .Produces<ListedVersion[]>();
+        Forward(HttpMethods.Get, "/articles/{id}/versions/{item}", "/articles/{0}/versions/{1}")
+            .WithSummary("Read one version of an article")
+            .Produces<ArticleState>();
+        Forward(HttpMethods.Get, "/articles/{id}/diff", "/articles/{0}/diff")
+            .WithSummary("Compare two versions, from and to; as HTML with Accept: text/html")
+            .WithMetadata(
+                new ApiParameter("from", "The earlier version.", IsInteger: true, IsRequired: true),
+                new ApiParameter("to", "The later version.", IsInteger: true, IsRequired: true)
+            )
+            .Produces<VersionDifference>();
+        Forward(HttpMethods.Get, "/articles/{id}/plans", "/articles/{0}/plans")
+            .WithSummary("List planned changes")
+            .Produces<ListedPlan[]>();
+        Forward(HttpMethods.Delete, "/articles/{id}/plans/{plan}", "/articles/{0}/plans/{1}")
+            .WithSummary("Cancel a planned change")
+            .WithMetadata(ApiParameter.IfMatch)
+            .Produces(204);
+        Forward(HttpMethods.Get, "/articles/{id}/proposals", "/articles/{0}/proposals")
+            .WithSummary("List newer texts of sources that wait for the desk")
+            .Produces<ListedProposal[]>();
+        Forward(HttpMethods.Post, "/articles/{id}/proposals/{item}/take", "/articles/{0}/proposals/{1}")
+            .WithSummary("Give the article the words of a proposal")
+            .WithMetadata(ApiParameter.IfMatch)
+            .Produces(204);
+        Forward(
+                HttpMethods.Post,
+                "/articles/{id}/proposals/{item}/ignore",
+                "/articles/{0}/proposals/{1}",
+                HttpMethod.Delete
+            )
+            .WithSummary("Leave the article as it is and remove a proposal")
+            .WithMetadata(ApiParameter.IfMatch)
+            .Produces(204);
+        Forward(HttpMethods.Get, "/articles/{id}/posts", "/articles/{0}/posts")
+            .WithSummary("List the posts of a live blog, the newest first, withdrawn ones included")
+            .WithMetadata(ApiParameter.Limit, ApiParameter.After)
+            .Produces<PostListPage>();
+        Forward(HttpMethods.Get, "/articles/{id}/posts/{post}", "/articles/{0}/posts/{1}")
+            .WithSummary("Read one post of a live blog")
+            .Produces<LivePost>();
+        Forward(HttpMethods.Get, "/export", "/articles/export")
+            .WithSummary("Stream all articles that readers get, one a line; since limits it to later changes")
+            .WithMetadata(ApiParameter.Since)
+            .Produces<ArticlePublished>(200, "application/x-ndjson");
+
+        RouteHandlerBuilder Forward(string method, string pattern, string target, HttpMethod? sentAs = null) =>
+            api.MapMethods(pattern, [method], async (HttpRequest request) =>
+                {
+                    var context = request.HttpContext;
+                    var path = string.Format(
+                        CultureInfo.InvariantCulture,
+                        target,
+                        Uri.EscapeDataString(context.GetRouteValue("id")?.ToString() ?? ""),
+                        Uri.EscapeDataString(
+                            request.RouteValues.SingleOrDefault(value => value.Key != "id").Value?.ToString() ?? ""
+                        )
+                    );
+                    // Storage keeps the words of withdrawn articles out of a redacted export.
+                    var query = HttpMethods.IsGet(method)
+                        ? request.QueryString.Add("redact", "true")
+                        : QueryString.Empty;
+                    return await ForwardAsync(context, sentAs ?? new HttpMethod(method), path, query);
+                })
+                .ProducesProblem(404);
+    }
+
+    /// <summary>Forwards a request with its sender and <c>If-Match</c>, after the writes that came before it.</summary>
+    public static async Task<IResult> ForwardAsync(
+        HttpContext context,
+        HttpMethod method,
+        string path,
+        QueryString query
+    )
+    {
+        var pending = context.RequestServices.GetRequiredService<PendingWrites>();
+        var isSettled = context.GetRouteValue("id") is string id
+            ? await pending.WaitForArticleAsync(id, context.RequestAborted)
+            : await pending.WaitForRecentAsync(context.RequestAborted);
+        if (method != HttpMethod.Get)
+        {
+            if (EntityVersion.Parse(context.Request.Headers.IfMatch) is not { } expected)
+                return EntityVersion.Unreadable.ToHttpResult();
+            if (!isSettled)
+                return PendingWrites.Late.ToHttpResult();
+            query = query.Add("by", RequestActor.GetName(context.Request));
+            if (expected > 0)
+                query = query.Add("version", expected.ToString(CultureInfo.InvariantCulture));
+        }
+        await context.RequestServices.GetRequiredService<StorageClient>().ForwardAsync(context, method, path + query);
+        return Results.Empty;
+    }
+}

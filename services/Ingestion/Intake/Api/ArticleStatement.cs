@@ -1,0 +1,61 @@
+using Broadsheet.Contracts;
+using Broadsheet.Formats.Articles;
+using Broadsheet.Ingestion.Access;
+using Broadsheet.Ingestion.Intake.Acceptances;
+using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Site;
+using Broadsheet.Text;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Ingestion.Intake.Api;
+
+/// <summary>
+/// Accepts an article that a client sends as a whole. The answer has warnings: members that are now missing, and
+/// reasons why readers may not see the article.
+/// </summary>
+internal static class ArticleStatement
+{
+    private const int MaxIgnored = 20;
+    private const int MaxName = 80;
+
+    /// <summary>
+    /// Accepts the article. With <c>If-Match</c> it is stored before the answer, and refused if a newer version exists.
+    /// </summary>
+    public static async Task<IResult> AcceptAsync(HttpRequest request, ArticleRequest sent, PendingArticle pending)
+    {
+        var services = request.HttpContext.RequestServices;
+        var cancellation = request.HttpContext.RequestAborted;
+        var article = pending.Article;
+        if (EntityVersion.Parse(request.Headers.IfMatch) is not { } expected)
+            return EntityVersion.Unreadable.ToHttpResult();
+        if (expected > 0)
+            return await services.GetRequiredService<ArticleEditSender>().ReplaceAsync(article.Id, request, sent);
+
+        var receipts = await services.GetRequiredService<IAcceptanceStore>().FindAsync(article.Id, cancellation);
+        if (receipts is not null && EntityVersion.CheckAbsent(request) is { } exists)
+            return exists.ToHttpResult();
+        pending = pending.LimitTo(RequestActor.GetSections(request));
+        var previewer = services.GetRequiredService<ArticlePreviewer>();
+        var report = (await previewer.PreviewAsync([pending], receipts is null ? [] : [article.Id], cancellation))[0];
+        if (report.Refusal is not null)
+            return report.Refusal.ToHttpResult();
+        await services.GetRequiredService<Outbox>().AcceptAsync([pending], cancellation);
+        var accepted = ArticlesApi.ToAcceptedArticle(
+            article.Id,
+            services.GetRequiredService<IOptions<SiteOptions>>().Value
+        ) with
+        {
+            Ignored = FindIgnored(sent),
+            Cleared = report.Cleared,
+            Plan = report.Plan,
+            Notice = ChangeReport.JoinNotices(report.Notice, ArticleNormalizer.DescribeExcessMedia(sent.ToDraft())),
+        };
+        return TypedResults.Accepted($"/api/articles/{article.Id}", accepted);
+    }
+
+    /// <summary>Names of members that were not read; null if there are none.</summary>
+    internal static IReadOnlyList<string>? FindIgnored(ArticleRequest sent) =>
+        sent.Unknown is { Count: > 0 } unknown
+            ? [.. unknown.Keys.Take(MaxIgnored).Select(name => PlainText.ToLine(name, MaxName) ?? "")]
+            : null;
+}

@@ -1,0 +1,140 @@
+using Broadsheet.Contracts;
+using Broadsheet.Formats;
+using Broadsheet.Formats.Articles;
+using Broadsheet.Formats.Text;
+using Broadsheet.Ingestion.Access;
+using Broadsheet.Ingestion.Intake.Acceptances;
+using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Site;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Ingestion.Intake.Api;
+
+/// <summary>Endpoints for articles: send them and follow their progress.</summary>
+internal static class ArticlesApi
+{
+    public static void MapArticles(this RouteGroupBuilder api)
+    {
+        api.MapPost("/articles", PostAsync)
+            .Accepts<ArticleRequest>(
+                "application/json",
+                ArticleFile.LinesMediaType,
+                "application/ndjson",
+                "application/jsonl"
+            )
+            .WithSummary("Publish or correct an article, or many: one a line as application/x-ndjson")
+            .WithMetadata(ApiParameter.IfMatch, ApiParameter.IfNoneMatch)
+            .Produces<AcceptedArticle>(202)
+            .Produces<ArticleState>(200)
+            .ProducesProblem(400)
+            .ProducesProblem(413)
+            .ProducesProblem(415)
+            .ProducesProblem(422);
+        api.MapPut("/articles/{id}", PutAsync)
+            .Accepts<ArticleRequest>("application/json")
+            .WithSummary("Replace a stored article as a whole; If-Match refuses that if a newer version exists")
+            .WithMetadata(ApiParameter.IfMatch)
+            .Produces<ArticleState>()
+            .ProducesProblem(400)
+            .ProducesProblem(404)
+            .ProducesProblem(412);
+        api.MapGet("/articles/{id}", GetAsync)
+            .WithSummary("Read an article with its state, version and receipts")
+            .ProducesProblem(404);
+    }
+
+    private static async Task<IResult> PostAsync(
+        HttpRequest request,
+        Outbox outbox,
+        IAcceptanceStore store,
+        IOptions<SiteOptions> site,
+        IOptions<IngestionOptions> options,
+        TimeProvider time
+    )
+    {
+        if (ArticleLinesApi.IsLinesRequest(request))
+            return await ArticleLinesApi.AcceptLinesAsync(request, outbox, store, site, options, time);
+        var sent = await ReadAsync(request, site.Value);
+        var pending = sent.Then(article =>
+            PendingArticleFactory.Create(article, RequestActor.GetName(request), site.Value, options.Value, time.Now())
+        );
+        return pending.Ok
+            ? await ArticleStatement.AcceptAsync(request, sent.Value!, pending.Value)
+            : pending.Problem.ToHttpResult();
+    }
+
+    private static async Task<IResult> PutAsync(
+        string id,
+        HttpRequest request,
+        ArticleEditSender sender,
+        IOptions<SiteOptions> site
+    )
+    {
+        var sent = await ReadAsync(request, site.Value);
+        return sent.Ok ? await sender.ReplaceAsync(id, request, sent.Value) : sent.Problem.ToHttpResult();
+    }
+
+    private static async Task<Result<ArticleRequest>> ReadAsync(HttpRequest request, SiteOptions site) =>
+        (await RequestBody.ReadBytesAsync(request)).Then(body => ArticleRequest.Parse(body, site.TimeZone));
+
+    private static async Task<Results<Ok<ArticleReceipts>, ProblemHttpResult>> GetAsync(
+        string id,
+        HttpResponse response,
+        IAcceptanceStore store,
+        StorageClient storage,
+        PendingWrites pending,
+        IOptions<SiteOptions> site,
+        CancellationToken cancellation
+    )
+    {
+        // If a write is late, the response counts it under waiting.
+        await pending.WaitForArticleAsync(id, cancellation);
+        if (await store.FindAsync(id, cancellation) is not { } receipts)
+            return ArticleNotFound(id);
+        // Storage may have a newer version than the receipts.
+        var state = receipts.Version > 0 ? (await storage.FindStateAsync(id, cancellation)).Value : null;
+        var version = Math.Max(receipts.Version, state?.Article.Version ?? 0);
+        var path = state?.Article.Path ?? receipts.Path;
+        if (state is not null)
+            response.Headers.ETag = EntityVersion.ToTag(state.Article.Version);
+        return TypedResults.Ok(
+            new ArticleReceipts(
+                id,
+                version,
+                await store.CountWaitingAsync(id, cancellation),
+                receipts.Received,
+                state?.Stored ?? receipts.Stored,
+                version > 0 && receipts.Indexed.Version >= version ? receipts.Indexed.At : null,
+                version > 0 && receipts.Visible.Version >= version ? receipts.Visible.At : null,
+                path,
+                path is not null ? site.Value.AddressOf(path) : null,
+                receipts.PartOf
+            )
+            {
+                State = state?.State,
+                By = state?.By,
+                Note = state?.Note,
+                IsKeptByDesk = state?.IsKeptByDesk,
+                Proposals = state?.Proposals,
+                Plans = state?.Plans,
+                StoppedPlans = state?.StoppedPlans,
+                IsWithdrawnBySource = state?.IsWithdrawnBySource,
+                Expires = state?.Article.Expires,
+                Kill = state?.Article.Kill,
+                Article = state is null ? null : ArticleDocument.FromArticle(state.Article),
+            }
+        );
+    }
+
+    /// <summary>The answer for an article that was never accepted.</summary>
+    public static ProblemHttpResult ArticleNotFound(string id) =>
+        TypedResults.Problem(
+            $"No article {id} has been accepted. Its id is in the answer to the request that sent it.",
+            statusCode: StatusCodes.Status404NotFound
+        );
+
+    /// <summary>The answer for an accepted article, with the addresses to follow it.</summary>
+    public static AcceptedArticle ToAcceptedArticle(string id, SiteOptions site) =>
+        new(id, site.AddressOf($"/articles/{id}"), site.AddressOf($"/api/articles/{id}"));
+}

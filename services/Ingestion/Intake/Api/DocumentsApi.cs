@@ -1,0 +1,127 @@
+using Broadsheet.Contracts;
+using Broadsheet.Formats.Agency;
+using Broadsheet.Formats.Text;
+using Broadsheet.Ingestion.Access;
+using Broadsheet.Ingestion.Intake.Acceptances;
+using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Ingestion.Intake.Pictures;
+using Broadsheet.Site;
+using Broadsheet.Text;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Ingestion.Intake.Api;
+
+/// <summary>
+/// Endpoints for documents: formats of agencies, feeds, e-mails, and article pages saved as text or HTML.
+/// </summary>
+internal static class DocumentsApi
+{
+    public static void MapDocuments(this RouteGroupBuilder api) =>
+        api.MapPost("/documents", PostAsync)
+            .Accepts<string>("text/plain", "text/html", "application/json", "application/xml", "message/rfc822", "*/*")
+            .WithSummary("Publish an agency's document, a saved article page, a feed or an e-mail")
+            .WithDescription(
+                "The content decides what it is. Agencies' formats: NewsML 1 and G2, NITF, ninjs, AP Media API, "
+                    + "dpa-digitalwires, Ritzau, Europa Press, Jimi, IPTC 7901 and ANPA 1312. "
+                    + "Also RSS, Atom, JSON Feed and WordPress exports, news by e-mail, and pages as a browser saves "
+                    + "them; the address of an HTML page may be given as the parameter address. "
+                    + "The same uri or guid is the same article. Canceled, withheld and expired items leave the site; "
+                    + "notice says so if an order matches no article. A "
+                    + "document may hold several articles: "
+                    + "those that cannot be accepted are in the answer's dropped, each with its reason."
+            )
+            .ProducesProblem(400)
+            .ProducesProblem(413)
+            .ProducesProblem(415)
+            .ProducesProblem(422)
+            .ProducesProblem(503);
+
+    private static async Task<Results<Accepted<AcceptedDocument>, ProblemHttpResult>> PostAsync(
+        HttpRequest request,
+        string? address,
+        Outbox outbox,
+        DeliveryNotices deliveries,
+        AttachedPictures attachedPictures,
+        KilledArticleFinder killedArticles,
+        IOptions<SiteOptions> site,
+        IOptions<IngestionOptions> options,
+        TimeProvider time
+    )
+    {
+        var cancellation = request.HttpContext.RequestAborted;
+        var body = await RequestBody.ReadBytesAsync(request);
+        var document = ReadingBudget.Run(options.Value.ReadingBudget, () =>
+            body.Then(content =>
+                    PublicationZone.Assume(site.Value.TimeZone, () =>
+                        DocumentReader.Read(content, request.ContentType, WebAddress.Resolve(address), time.GetUtcNow())
+                    )
+                )
+                .Then<AgencyDocument>(read => TakeMark.Join(read))
+        );
+        if (!document.Ok || document.Value.Items.Count == 0)
+        {
+            var problem = document.Ok ? new Problem(document.Value.Dropped[0]) : document.Problem;
+            var detail = await killedArticles.AddCandidatesAsync(problem.Detail, cancellation);
+            return (problem with { Detail = detail }).ToHttpResult();
+        }
+        try
+        {
+            var stored = await attachedPictures.StoreAsync(document.Value, cancellation);
+            var dropped = await killedArticles.AddCandidatesAsync(stored.Dropped, cancellation);
+            return await AcceptAsync(
+                request,
+                stored with
+                {
+                    Dropped = dropped,
+                },
+                outbox,
+                deliveries,
+                site.Value,
+                options.Value,
+                time,
+                cancellation
+            );
+        }
+        catch (Exception exception) when (MediaClient.IsUnavailable(exception, cancellation))
+        {
+            return MediaClient.Unavailable.ToHttpResult();
+        }
+    }
+
+    private static async Task<Results<Accepted<AcceptedDocument>, ProblemHttpResult>> AcceptAsync(
+        HttpRequest request,
+        AgencyDocument document,
+        Outbox outbox,
+        DeliveryNotices deliveries,
+        SiteOptions site,
+        IngestionOptions options,
+        TimeProvider time,
+        CancellationToken cancellation
+    )
+    {
+        var pending = PendingDocument.Create(document, site, options, time.Now());
+        if (pending.Ok)
+            pending = await SectionFilter.CheckDocumentAsync(request, pending.Value);
+        if (!pending.Ok)
+            return pending.Problem.ToHttpResult();
+        await outbox.AcceptAsync(PendingDocument.ApplyOrders(pending.Value.Articles), cancellation);
+        var notices = await deliveries.CheckAsync([pending.Value], cancellation);
+        var accepted = pending
+            .Value.Articles.Select(article =>
+                ArticlesApi.ToAcceptedArticle(article.Article.Id, site) with
+                {
+                    Notice = notices.GetValueOrDefault(article.Article.Id),
+                }
+            )
+            .ToList();
+        var first = accepted[0];
+        return TypedResults.Accepted(
+            first.Receipts,
+            new AcceptedDocument(first.Id, first.Page, first.Receipts, accepted, pending.Value.Dropped)
+            {
+                Notice = ChangeReport.JoinNotices(notices.Values),
+            }
+        );
+    }
+}

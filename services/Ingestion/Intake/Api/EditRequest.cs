@@ -1,0 +1,46 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Broadsheet.Contracts;
+using Broadsheet.Ingestion.Intake.Articles;
+
+namespace Broadsheet.Ingestion.Intake.Api;
+
+/// <summary>
+/// A client's request to change single members: a merge patch with two more members, <c>note</c> (the reason, for the
+/// desk) and <c>time</c> (when to make the change).
+/// </summary>
+internal sealed record EditRequest(JsonObject Patch, string? Note, DateTimeOffset? Time)
+{
+    // A patch with the same member twice is ambiguous.
+    private static readonly JsonDocumentOptions Strict = new() { AllowDuplicateProperties = false, MaxDepth = 32 };
+
+    /// <summary>
+    /// Reads a body, or says what is wrong with it. A time without an offset is one of the given time zone.
+    /// </summary>
+    public static Result<EditRequest> Parse(byte[] body, TimeZoneInfo zone)
+    {
+        JsonNode? content;
+        try
+        {
+            content = JsonNode.Parse(body, documentOptions: Strict);
+            // Strings are decoded when they are first used, which fails for half a surrogate pair.
+            _ = content?.ToJsonString();
+        }
+        catch (Exception exception) when (exception is JsonException or InvalidOperationException)
+        {
+            return new Problem($"The body is not the JSON object that is expected: {exception.Message}");
+        }
+        if (content is not JsonObject patch)
+            return new Problem("Send a JSON object with the members to change.");
+        var (note, time) = (patch["note"]?.ToString(), patch["time"]?.ToString());
+        patch.Remove("note");
+        patch.Remove("time");
+        if (ArticleNotes.CheckReason(note) is { } tooLong)
+            return tooLong;
+        if (time is null)
+            return new EditRequest(patch, note, null);
+        return WallTime.Parse(time, zone) is { } parsed
+            ? new EditRequest(patch, note, parsed)
+            : new Problem("time: give an RFC 3339 time, for example 2026-05-03T12:00:00Z.");
+    }
+}

@@ -1,0 +1,102 @@
+using System.Globalization;
+using Broadsheet.Contracts;
+using Broadsheet.Ingestion.Access;
+using Broadsheet.Ingestion.Intake.Api;
+using Broadsheet.Ingestion.Intake.Pictures;
+using Broadsheet.Text;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Broadsheet.Ingestion.Intake.Api;
+
+/// <summary>Endpoints for pictures. A client uploads a file, and uses the id from the answer in articles.</summary>
+internal static class MediaApi
+{
+    /// <summary>Largest body in bytes.</summary>
+    private const int Limit = 16 * 1024 * 1024;
+
+    private const int MaxReason = 1_000;
+
+    public static void MapMedia(this RouteGroupBuilder api)
+    {
+        api.MapPost("/media/{id}/kill", KillAsync)
+            .Accepts<ReasonRequest>(isOptional: true, "application/json")
+            .RequireScope(KeyScope.Kill)
+            .RequireAllSections()
+            .WithSummary("Kill a picture: delete it, take it out of every article, and refuse it for ever")
+            .Produces<PictureKillReport>()
+            .ProducesProblem(404);
+        api.MapPost("/media", PostAsync)
+            .Accepts<byte[]>("image/jpeg", "image/png", "image/webp", "image/avif", "image/gif")
+            .WithSummary("Bring a picture")
+            .WithDescription(
+                "The file as the body; what it is counts, not what it is called. The id in the answer is what pictures[].mediaId of an article names. "
+                    + "What no crop may cut off may be given as the parameter focus: two fractions from the left and the top, like 0.5,0.25. Metadata, location included, is not kept."
+            )
+            .ProducesProblem(400)
+            .ProducesProblem(413)
+            .ProducesProblem(415)
+            .ProducesProblem(503);
+    }
+
+    private static async Task<IResult> KillAsync(string id, HttpRequest request, StorageClient storage)
+    {
+        var order = await RequestBody.ReadOptionalJsonAsync<ReasonRequest>(request);
+        if (!order.Ok)
+            return order.Problem.ToHttpResult();
+        var query = QueryString
+            .Create("by", RequestActor.GetName(request))
+            .Add("reason", PlainText.ToLine(order.Value.Reason, MaxReason) ?? "");
+        var path = $"/articles/media/{Uri.EscapeDataString(id)}/kill{query}";
+        await storage.ForwardAsync(request.HttpContext, HttpMethod.Post, path);
+        return Results.Empty;
+    }
+
+    private static async Task<Results<Created<UploadedPicture>, ProblemHttpResult>> PostAsync(
+        HttpRequest request,
+        string? focus,
+        PictureImporter desk
+    )
+    {
+        var cancellation = request.HttpContext.RequestAborted;
+        FocalPoint? point = null;
+        if (!string.IsNullOrWhiteSpace(focus) && (point = ParseFocus(focus)) is null)
+            return new Problem(
+                "focus: give two fractions between 0 and 1, from the left and from the top, like 0.5,0.25."
+            ).ToHttpResult();
+        var content = await RequestBody.ReadBytesAsync(
+            request,
+            Limit,
+            "Make it smaller: pictures wider than 2,560 pixels are made smaller anyway."
+        );
+        if (!content.Ok)
+            return content.Problem.ToHttpResult();
+        try
+        {
+            var picture = await desk.ImportAsync(content.Value, point, cancellation);
+            return picture.Ok
+                ? TypedResults.Created(
+                    $"/media/{picture.Value.Id}/320.jpg",
+                    new UploadedPicture(
+                        picture.Value.Id,
+                        picture.Value.Width,
+                        picture.Value.Height,
+                        picture.Value.Focus
+                    )
+                )
+                : picture.Problem.ToHttpResult();
+        }
+        catch (Exception exception) when (MediaClient.IsUnavailable(exception, cancellation))
+        {
+            return MediaClient.Unavailable.ToHttpResult();
+        }
+    }
+
+    private static FocalPoint? ParseFocus(string text) =>
+        text.Split(',') is [var x, var y]
+        && double.TryParse(x, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var left)
+        && double.TryParse(y, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var top)
+        && left is >= 0 and <= 1
+        && top is >= 0 and <= 1
+            ? new FocalPoint { X = left, Y = top }
+            : null;
+}

@@ -1,0 +1,69 @@
+using Broadsheet.Contracts;
+using Broadsheet.Ingestion.Access;
+using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Site;
+
+namespace Broadsheet.Ingestion.Intake.Api;
+
+/// <summary>
+/// Refuses requests that a key's section limit forbids. Storage filters lists and judges the outcome of changes.
+/// </summary>
+internal static class SectionFilter
+{
+    /// <summary>Checks every endpoint below <c>/api/articles/{id}</c>, so that a new one cannot forget it.</summary>
+    public static void RequireOwnSection(this RouteGroupBuilder api) =>
+        api.AddEndpointFilter(
+            async (context, next) =>
+            {
+                var http = context.HttpContext;
+                if (
+                    RequestActor.GetSections(http.Request) is not { } sections
+                    || !http.Request.Path.StartsWithSegments("/api/articles", StringComparison.OrdinalIgnoreCase)
+                    || http.GetRouteValue("id") is not string id
+                )
+                    return await next(context);
+                var storage = http.RequestServices.GetRequiredService<StorageClient>();
+                var state = await storage.FindSettledStateAsync(id, http.RequestAborted);
+                return state.Ok && SectionLimit.Includes(sections, state.Value.Article)
+                    ? await next(context)
+                    : (state.Problem ?? SectionLimit.DescribeRefusal(sections)).ToHttpResult();
+            }
+        );
+
+    /// <summary>Closes an endpoint to keys with a section limit.</summary>
+    public static RouteHandlerBuilder RequireAllSections(this RouteHandlerBuilder endpoint) =>
+        endpoint.AddEndpointFilter(
+            async (context, next) =>
+                RequestActor.GetSections(context.HttpContext.Request) is null
+                    ? await next(context)
+                    : new Problem(
+                        "This can change articles of every section. Use a key without a section limit.",
+                        StatusCodes.Status403Forbidden
+                    ).ToHttpResult()
+        );
+
+    /// <summary>
+    /// The document with the key's limit on its articles. It is refused as a whole, because an item that is left out
+    /// may be the kill of another.
+    /// </summary>
+    public static async Task<Result<PendingDocument>> CheckDocumentAsync(HttpRequest request, PendingDocument document)
+    {
+        if (RequestActor.GetSections(request) is not { } sections)
+            return document;
+        var articles = document.Articles.Select(article => article.LimitTo(sections)).ToList();
+        var previewer = request.HttpContext.RequestServices.GetRequiredService<ArticlePreviewer>();
+        var reports = await previewer.PreviewAsync(
+            articles,
+            [.. articles.Select(pending => pending.Article.Id)],
+            request.HttpContext.RequestAborted
+        );
+        return
+            reports.Select(report => report.Refusal).FirstOrDefault(problem => problem?.Status is 403 or 503)
+                is { } refusal
+            ? refusal
+            : document with
+            {
+                Articles = articles,
+            };
+    }
+}

@@ -1,0 +1,87 @@
+using System.ComponentModel.DataAnnotations;
+using Broadsheet.Ingestion.Fetching;
+using Broadsheet.Ingestion.Intake.Pictures;
+using Broadsheet.Text;
+
+namespace Broadsheet.Ingestion.Intake;
+
+/// <summary>Settings under <c>Ingestion</c>.</summary>
+internal sealed class IngestionOptions
+{
+    /// <summary>
+    /// An API key in addition to those in the store, at least 24 characters. If there is no key at all, the first start
+    /// creates one.
+    /// </summary>
+    [MinLength(24, ErrorMessage = "it must have at least 24 characters; for example: openssl rand -hex 32")]
+    public string? ApiKey
+    {
+        get;
+        set => field = string.IsNullOrWhiteSpace(value) ? null : value;
+    }
+
+    /// <summary>
+    /// Folder with sample articles, one JSON file each, in the format of <c>POST /api/articles</c>. They are loaded at
+    /// a start if no article was ever accepted. Relative to the program unless absolute.
+    /// </summary>
+    public string? Samples { get; set; }
+
+    /// <summary>
+    /// First polling interval, until it is known how often the source publishes. Also the first pause after a failure.
+    /// </summary>
+    [Range(typeof(TimeSpan), "00:01:00", "1.00:00:00")]
+    public TimeSpan PollEvery { get; set; } = TimeSpan.FromMinutes(15);
+
+    /// <summary>
+    /// Shortest automatic polling interval, however much a source publishes. An operator may set a shorter one.
+    /// </summary>
+    [Range(typeof(TimeSpan), "00:01:00", "1.00:00:00")]
+    public TimeSpan ShortestPoll { get; set; } = TimeSpan.FromMinutes(5);
+
+    /// <summary>Longest polling interval, however little a source publishes or however long it fails.</summary>
+    [Range(typeof(TimeSpan), "00:01:00", "7.00:00:00")]
+    public TimeSpan LongestPoll { get; set; } = TimeSpan.FromHours(24);
+
+    /// <summary>Number of sources that are polled at the same time, and so of connections.</summary>
+    [Range(1, 256)]
+    public int PollsAtOnce { get; set; } = 32;
+
+    /// <summary>Number of sources on one host that are polled at the same time.</summary>
+    [Range(1, 16)]
+    public int PollsPerHost { get; set; } = 2;
+
+    /// <summary>Number of failures in a row after which a source is paused until an operator resumes it.</summary>
+    [Range(1, 1000)]
+    public int FailuresBeforePause { get; set; } = 10;
+
+    /// <summary>
+    /// Processor time for reading one document: an article that was sent, or an item of a feed. A document that takes
+    /// longer is refused.
+    /// </summary>
+    [Range(typeof(TimeSpan), "00:00:00.1", "00:01:00")]
+    public TimeSpan ReadingBudget { get; set; } = TimeSpan.FromSeconds(1);
+
+    /// <summary>
+    /// Processor time for reading a feed with all its items in one poll. Further items are left out, and the source is
+    /// polled less often.
+    /// </summary>
+    [Range(typeof(TimeSpan), "00:00:00.5", "00:10:00")]
+    public TimeSpan FeedBudget { get; set; } = TimeSpan.FromSeconds(5);
+
+    /// <summary>
+    /// Folder that is watched for article files, relative to the data folder unless absolute. Empty to switch this off.
+    /// </summary>
+    public string DropFolder { get; set; } = "drop";
+
+    /// <summary>Subscriptions to hubs, which push the changes of feeds.</summary>
+    public WebSubOptions WebSub { get; set; } = new();
+
+    /// <summary>Interval between checks of a mirror that is reachable.</summary>
+    [Range(typeof(TimeSpan), "00:00:01", "1.00:00:00")]
+    public TimeSpan MirrorCheckEvery { get; set; } = TimeSpan.FromMinutes(5);
+
+    /// <summary>Limits of requests to other sites.</summary>
+    public FetchOptions Fetch { get; set; } = new();
+
+    /// <summary>Limits of importing pictures.</summary>
+    public PictureOptions Pictures { get; set; } = new();
+}

@@ -1,0 +1,86 @@
+using Broadsheet.Hosting;
+using Broadsheet.Hosting.Metrics;
+using Broadsheet.Ingestion.Intake.Acceptances;
+using Broadsheet.Ingestion.Intake.Api;
+using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Ingestion.Intake.Files;
+using Broadsheet.Ingestion.Intake.LivePosts;
+using Broadsheet.Ingestion.Intake.Pictures;
+
+namespace Broadsheet.Ingestion.Intake;
+
+/// <summary>Registers the components and endpoints that accept articles and deliver them to Storage.</summary>
+internal static class IntakeRegistration
+{
+    /// <summary>
+    /// Registers the components. The caller registers an <see cref="IAcceptanceStore"/>, the
+    /// <see cref="IFailedAcceptances"/> and the <see cref="ISourceNotes"/>.
+    /// </summary>
+    public static void AddIntake(this WebApplicationBuilder builder)
+    {
+        builder.AddReadiness("acceptances", (services, cancellation) =>
+            services.GetRequiredService<IAcceptanceStore>().GetMissingAsync(cancellation)
+        );
+        builder.AddMeasurement("acceptances", async (services, cancellation) =>
+            SiteMetrics.RecordBacklog(
+                "waiting",
+                await AcceptanceBacklog.ReadAsync(
+                    services.GetRequiredService<IAcceptanceStore>(),
+                    services.GetRequiredService<IFailedAcceptances>(),
+                    cancellation
+                ),
+                services.GetRequiredService<TimeProvider>().GetUtcNow()
+            )
+        );
+        builder.Services.AddSingleton<Outbox>();
+        builder.Services.AddHostedService(services => services.GetRequiredService<Outbox>());
+        builder.Services.AddHostedService<SampleLoader>();
+        builder.Services.AddHostedService<IntakeWarmUp>();
+        builder.Services.AddHostedService<DropFolderWatcher>();
+        builder
+            .Services.AddHttpClient(MediaClient.Client, client =>
+            {
+                client.ConfigureForService(builder.Configuration, "storage");
+                client.Timeout = TimeSpan.FromSeconds(10);
+            })
+            .ConfigurePrimaryHttpMessageHandler(() =>
+                new SocketsHttpHandler
+                {
+                    ConnectTimeout = TimeSpan.FromSeconds(2),
+                    UseProxy = false,
+                    PooledConnectionLifetime = TimeSpan.FromMinutes(1),
+                }
+            );
+        builder.Services.AddHttpClient(KilledArticleFinder.Client, client =>
+        {
+            client.ConfigureForService(builder.Configuration, "search");
+            client.Timeout = TimeSpan.FromSeconds(3);
+        });
+        builder.Services.AddSingleton<KilledArticleFinder>();
+        builder.Services.AddSingleton<DeliveryNotices>();
+        builder.Services.AddSingleton<MediaClient>();
+        builder.Services.AddSingleton<StorageClient>();
+        builder.Services.AddSingleton<PendingWrites>();
+        builder.Services.AddSingleton<ArticlePreviewer>();
+        builder.Services.AddSingleton<ArticleEditSender>();
+        builder.Services.AddSingleton<LivePostSender>();
+        builder.Services.AddSingleton<PictureImporter>();
+        builder.Services.AddSingleton<CaptionImporter>();
+        builder.Services.AddSingleton<PictureAttacher>();
+        builder.Services.AddSingleton<AttachedPictures>();
+    }
+
+    /// <summary>Maps the endpoints for articles, live posts, saved pages and pictures.</summary>
+    public static void MapIntake(this RouteGroupBuilder api)
+    {
+        api.RequireOwnSection();
+        api.MapArticles();
+        api.MapArticleReads();
+        var changes = api.MapGroup("").WithMetadata(ApiParameter.IfMatch);
+        changes.MapArticleOrders();
+        changes.MapArticleEdits();
+        changes.MapLivePosts();
+        api.MapDocuments();
+        api.MapMedia();
+    }
+}

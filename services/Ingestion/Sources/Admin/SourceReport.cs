@@ -1,0 +1,164 @@
+using System.Globalization;
+using Broadsheet.Ingestion.Sources.Polling;
+using Broadsheet.Ingestion.Sources.WebSub;
+
+namespace Broadsheet.Ingestion.Sources.Admin;
+
+/// <summary>A source with its state, for operators. Credentials are left out.</summary>
+internal sealed record SourceReport
+{
+    public required string Id { get; init; }
+
+    public required string Name { get; init; }
+
+    public required string Address { get; init; }
+
+    /// <summary>Its format as found at the last poll.</summary>
+    public string? Format { get; init; }
+
+    /// <summary>The feed's own title.</summary>
+    public string? Title { get; init; }
+
+    public IReadOnlyList<string> AlternateAddresses { get; init; } = [];
+
+    public IReadOnlyList<string> Section { get; init; } = [];
+
+    public IReadOnlyList<SectionRule> SectionRules { get; init; } = [];
+
+    public string? Language { get; init; }
+
+    public string? Rights { get; init; }
+
+    /// <summary>
+    /// Priority from -5 to 5. Sources with a higher one are polled first, and of several copies of an article, theirs
+    /// is shown.
+    /// </summary>
+    public int Priority { get; init; }
+
+    /// <summary>Polling interval that an operator has set; null if it follows the source's rhythm.</summary>
+    public int? PollEveryMinutes { get; init; }
+
+    public bool FullContent { get; init; }
+
+    /// <summary>Whether it has credentials; they are never shown.</summary>
+    public bool HasCredentials { get; init; }
+
+    /// <summary>Why it is paused: <c>operator</c> or <c>failures</c>. Null if it is not.</summary>
+    public string? PausedBy { get; init; }
+
+    /// <summary>Time of the next poll; null while the source is paused.</summary>
+    public DateTimeOffset? NextPoll { get; init; }
+
+    public DateTimeOffset? LastPoll { get; init; }
+
+    public DateTimeOffset? LastSuccess { get; init; }
+
+    /// <summary>The problem at the last poll; null if there was none.</summary>
+    public string? LastError { get; init; }
+
+    /// <summary>Number of failed polls since the last success.</summary>
+    public int Failures { get; init; }
+
+    /// <summary>Average number of new items per day.</summary>
+    public double? ItemsPerDay { get; init; }
+
+    /// <summary>Number of polls that were answered.</summary>
+    public long Polls { get; init; }
+
+    /// <summary>Number of polls without changes.</summary>
+    public long Unchanged { get; init; }
+
+    /// <summary>Number of articles and new versions that were accepted.</summary>
+    public long Accepted { get; init; }
+
+    /// <summary>Recent items that were left out, each with the reason.</summary>
+    public IReadOnlyList<string> Dropped { get; init; } = [];
+
+    public IReadOnlyList<RecentArticle> Latest { get; init; } = [];
+
+    /// <summary>Refused claims of this source to articles of other sources, the newest first.</summary>
+    public IReadOnlyList<NoteReport> Conflicts { get; init; } = [];
+
+    /// <summary>Orders that took nothing off the site, and items that had expired, the newest first.</summary>
+    public IReadOnlyList<NoteReport> Notices { get; init; } = [];
+
+    /// <summary>Reasons why pictures of this source were left out, the newest first.</summary>
+    public IReadOnlyList<NoteReport> PicturesLeftOut { get; init; } = [];
+
+    /// <summary>A permanent redirect that is not followed yet; null if there is none.</summary>
+    public string? AnnouncedMove { get; init; }
+
+    /// <summary>Permanent redirects that were followed, the newest first.</summary>
+    public IReadOnlyList<NoteReport> Moves { get; init; } = [];
+
+    /// <summary>State of the subscription at its hub, if it has one.</summary>
+    public HubReport? Hub { get; init; }
+
+    /// <summary>A side effect of the request, such as removed credentials; null if there was none.</summary>
+    public string? Note { get; init; }
+
+    public static SourceReport Create(
+        FeedSource source,
+        Subscription? subscription,
+        IEnumerable<SourceNote> notes,
+        DateTimeOffset now
+    )
+    {
+        var noted = notes.ToLookup(note => note.Kind, note => new NoteReport(note.Text, note.At));
+        var state = source.State;
+        var paused =
+            source.Paused ? "operator"
+            : state.GivenUp is not null ? "failures"
+            : null;
+        return new SourceReport
+        {
+            Id = source.Id,
+            Name = source.Name,
+            Address = source.Address,
+            Format = state.Format,
+            Title = state.Title,
+            AlternateAddresses = source.AlternateAddresses,
+            Section = source.Section,
+            SectionRules = source.SectionRules,
+            Language = source.Language,
+            Rights = source.Rights,
+            Priority = source.Priority,
+            PollEveryMinutes = source.PollEvery is { } every ? (int)every.TotalMinutes : null,
+            FullContent = source.FullContent,
+            HasCredentials = source.Credentials is not null,
+            PausedBy = paused,
+            NextPoll = paused is null ? state.NextPoll : null,
+            LastPoll = state.LastPoll,
+            LastSuccess = state.LastSuccess,
+            LastError = state.LastError,
+            Failures = state.Failures,
+            ItemsPerDay = state.ItemsPerDay is { } perDay ? Math.Round(perDay, 2) : null,
+            Polls = state.Polls,
+            Unchanged = state.Unchanged,
+            Accepted = state.Accepted,
+            Dropped = state.Dropped,
+            Latest = state.Latest,
+            Conflicts = [.. noted[SourceNoteKind.Conflict]],
+            Notices = [.. noted[SourceNoteKind.Order]],
+            PicturesLeftOut = [.. noted[SourceNoteKind.Pictures]],
+            AnnouncedMove = state is { MovedTo: { } movedTo, MovedSince: { } since }
+                ? string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"The server says that the feed has moved for good to {movedTo}. From {since + FeedPoller.MoveDelay:yyyy-MM-dd} on the feed is read there."
+                )
+                : null,
+            Moves = [.. noted[SourceNoteKind.Moved]],
+            Hub = subscription is null
+                ? null
+                : new HubReport(
+                    subscription.Hub,
+                    subscription.IsActive(now),
+                    subscription.LeaseEnds,
+                    subscription.LastDelivery,
+                    subscription.Deliveries,
+                    subscription.Refused,
+                    subscription.Error
+                ),
+        };
+    }
+}

@@ -1,0 +1,140 @@
+using System.Text.Json.Serialization;
+using Broadsheet.Contracts;
+using Broadsheet.Formats.Articles;
+using Broadsheet.Formats.Text;
+using Broadsheet.Ingestion.Fetching;
+using Broadsheet.Text;
+
+namespace Broadsheet.Ingestion.Sources.Admin;
+
+/// <summary>The settings of a source, as operators enter them.</summary>
+internal sealed record SourceSettings
+{
+    /// <summary>
+    /// Name for readers. If it is left out, the feed at the address is searched now, and its title becomes the name.
+    /// </summary>
+    public string? Name { get; init; }
+
+    /// <summary>Address of the feed. Without a name, it can also be the address of a site.</summary>
+    public string? Address { get; init; }
+
+    /// <summary>Other addresses of the same feed, tried when the first fails.</summary>
+    public IReadOnlyList<string>? AlternateAddresses { get; init; }
+
+    /// <summary>Section path of items without one, as a text or a list.</summary>
+    [JsonConverter(typeof(NameListConverter))]
+    public IReadOnlyList<string>? Section { get; init; }
+
+    /// <summary>Rules that give items another section. The first rule that fits applies.</summary>
+    public IReadOnlyList<SectionRuleSettings>? SectionRules { get; init; }
+
+    /// <summary>Language of items without one, BCP 47.</summary>
+    public string? Language { get; init; }
+
+    /// <summary>Copyright notice of items without one.</summary>
+    public string? Rights { get; init; }
+
+    /// <summary>
+    /// Priority from -5 to 5, by default 0. Sources with a higher one are polled first, and of several copies of an
+    /// article, theirs is shown.
+    /// </summary>
+    public int? Priority { get; init; }
+
+    /// <summary>Polling interval, 1 to 1440 minutes; by default it follows the source's own rhythm.</summary>
+    public int? PollEveryMinutes { get; init; }
+
+    /// <summary>Whether to fetch the text of an item from its page if the feed has only a part of it.</summary>
+    public bool? FullContent { get; init; }
+
+    /// <summary>
+    /// User and password, or a token, for a feed that requires them. If left out, they stay the same as long as the
+    /// scheme, host and port of the address do. An empty object removes them.
+    /// </summary>
+    public Credentials? Credentials { get; init; }
+
+    /// <summary>The checked settings, or the problem with them.</summary>
+    public Result<SourceSettings> Checked()
+    {
+        if (Discovery.ParseAddress(Address) is not { } address)
+            return new Problem("address: give the http or https address of a feed.");
+        if (PlainText.ToLine(Name, 300) is not { } name)
+            return new Problem("name: give the name of the source as readers shall see it.");
+        if (!string.IsNullOrWhiteSpace(Language) && LanguageTags.ToCanonical(Language) is null)
+            return new Problem("language: give a BCP 47 tag like en, en-GB or fa, or leave it out.");
+        if (PollEveryMinutes is < 1 or > 24 * 60)
+            return new Problem("pollEveryMinutes: give a number between 1 and 1440, or leave it out.");
+        if (Priority is < -5 or > 5)
+            return new Problem("priority: give a whole number from -5 to 5.");
+        if (
+            AlternateAddresses?.Count > 10
+            || AlternateAddresses?.Any(other => WebAddress.Resolve(other) is null) == true
+        )
+            return new Problem("alternateAddresses: give at most 10 http or https addresses of the same feed.");
+        if (
+            SectionRules?.Count > 100
+            || SectionRules?.Any(rule =>
+                rule is null || string.IsNullOrWhiteSpace(rule.Match) || rule.Section is not { Count: > 0 }
+            ) == true
+        )
+            return new Problem(
+                "sectionRules: give each a match (a topic, or the beginning of a path like /sport) and a section, at most 100 of them."
+            );
+        if (Credentials is { } given && (given.Token ?? given.User ?? given.Password ?? "").Any(char.IsControl))
+            return new Problem("credentials: give a user and a password, or a token, in one line each.");
+        return this with
+        {
+            Name = name,
+            Address = address.AbsoluteUri,
+            Section = SectionPathParser.Split(Section ?? []),
+            Language = LanguageTags.ToCanonical(Language),
+            Rights = PlainText.ToLine(Rights, 300),
+            AlternateAddresses =
+            [
+                .. (AlternateAddresses ?? [])
+                    .Select(other => WebAddress.Resolve(other)!.AbsoluteUri)
+                    .Where(other => other != address.AbsoluteUri)
+                    .Distinct(),
+            ],
+        };
+    }
+
+    /// <summary>The source with these settings, which must be checked.</summary>
+    public FeedSource ApplyTo(FeedSource source) =>
+        source with
+        {
+            Name = Name!,
+            Address = Address!,
+            Host = new Uri(Address!).IdnHost,
+            AlternateAddresses = AlternateAddresses ?? [],
+            Section = Section ?? [],
+            Language = Language,
+            Rights = Rights,
+            Priority = Priority ?? 0,
+            SectionRules =
+            [
+                .. (SectionRules ?? []).Select(rule => new SectionRule(
+                    rule.Match!.Trim(),
+                    SectionPathParser.Split(rule.Section!)
+                )),
+            ],
+            PollEvery = PollEveryMinutes is { } minutes ? TimeSpan.FromMinutes(minutes) : null,
+            FullContent = FullContent == true,
+            Credentials =
+                Credentials is null ? Kept(source)
+                : Credentials is { User: null or "", Token: null or "" } ? null
+                : Credentials,
+        };
+
+    /// <summary>
+    /// Whether the source loses its credentials because the address has another origin and no new ones came with it.
+    /// </summary>
+    public bool DropsCredentialsOf(FeedSource source) =>
+        Credentials is null && source.Credentials is not null && Kept(source) is null;
+
+    // The credentials were given for one server. Somebody who only changes the address may not know them, and must not
+    // get them sent elsewhere.
+    private Credentials? Kept(FeedSource source) =>
+        source.Credentials is not null && WebAddress.IsSameOrigin(new Uri(source.Address), new Uri(Address!))
+            ? source.Credentials
+            : null;
+}

@@ -1,0 +1,20 @@
+namespace Broadsheet.Ingestion.Sources.Polling;
+
+/// <summary>Result of one poll.</summary>
+internal sealed record PollResult
+{
+    /// <summary>The source says that nothing has changed (304).</summary>
+    public bool Unchanged { get; init; }
+
+    /// <summary>Number of items in the feed.</summary>
+    public int Items { get; init; }
+
+    /// <summary>Number of accepted items: new and changed ones.</summary>
+    public int Accepted { get; init; }
+
+    /// <summary>Items left out, each with its reason; not more than 50.</summary>
+    public IReadOnlyList<string> Dropped { get; init; } = [];
+
+    /// <summary>The failure and what to do about it; null if there was none.</summary>
+    public string? Error { get; init; }
+}

@@ -1,0 +1,170 @@
+using System.Collections.Concurrent;
+using Broadsheet.Contracts;
+using Broadsheet.Ingestion.Fetching;
+using Broadsheet.Ingestion.Intake;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Ingestion.Sources.Polling;
+
+/// <summary>
+/// Polls sources when they are due. The number of polls at the same time is limited, in all and for each host, so a
+/// source that hangs or a host with many sources does not delay the others. Of hosts with large or slow documents, only
+/// a few are polled at a time.
+/// </summary>
+internal sealed partial class PollWorker(
+    ISourceStore sources,
+    FeedPoller feed,
+    ReadingQueue queue,
+    HostThrottle hosts,
+    IOptions<IngestionOptions> options,
+    TimeProvider time,
+    ILogger<PollWorker> logger
+) : BackgroundService
+{
+    private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(1);
+
+    // Longer than any poll can take. If the process ends during a poll, another process polls the source after this
+    // time.
+    private static readonly TimeSpan ClaimTime = TimeSpan.FromMinutes(5);
+
+    private readonly SemaphoreSlim slots = new(options.Value.PollsAtOnce);
+    private readonly SemaphoreSlim wake = new(0, 1);
+    private readonly ConcurrentDictionary<Task, bool> running = new();
+
+    // Each of these polls may need memory for a document of many megabytes.
+    private readonly int maxSlow = Math.Max(1, options.Value.PollsAtOnce / 16);
+    private int slowCount;
+
+    /// <summary>The running polls.</summary>
+    public int Running => options.Value.PollsAtOnce - slots.CurrentCount;
+
+    /// <inheritdoc />
+    protected override async Task ExecuteAsync(CancellationToken stopping)
+    {
+        try
+        {
+            while (true)
+            {
+                await slots.WaitAsync(stopping);
+                if (await NextDueAsync(stopping) is { } source)
+                {
+                    Start(source, stopping);
+                    continue;
+                }
+                slots.Release();
+                await WaitForDueAsync(stopping);
+            }
+        }
+        catch (OperationCanceledException) when (stopping.IsCancellationRequested)
+        {
+            await Task.WhenAll(running.Keys);
+        }
+    }
+
+    private async Task<FeedSource?> NextDueAsync(CancellationToken stopping)
+    {
+        try
+        {
+            var busy = hosts.ListBusy();
+            if (slowCount >= maxSlow)
+                busy = [.. busy.Union(queue.SlowHosts())];
+            while (await sources.ClaimDueAsync(time.Now(), time.Now() + ClaimTime, busy, stopping) is { } source)
+            {
+                if (hosts.FindPauseEnd(new Uri(source.Address)) is not { } pauseEnd)
+                    return source;
+                await sources.SetStateAsync(source.Id, source.State with { NextPoll = pauseEnd }, stopping);
+            }
+            return null;
+        }
+        catch (Exception exception) when (!stopping.IsCancellationRequested)
+        {
+            Log.Failed(logger, exception.Message);
+            return null;
+        }
+    }
+
+    // Waits for the next second, or until a busy host is free.
+    private async Task WaitForDueAsync(CancellationToken stopping)
+    {
+        using var second = new CancellationTokenSource(CheckInterval, time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(second.Token, stopping);
+        try
+        {
+            await wake.WaitAsync(either.Token);
+        }
+        catch (OperationCanceledException) when (!stopping.IsCancellationRequested) { }
+    }
+
+    private void Start(FeedSource source, CancellationToken stopping)
+    {
+        var host = source.Host ?? new Uri(source.Address).Host;
+        hosts.BeginRequest(host);
+        // Must be counted before the next source is chosen.
+        var isSlow = queue.IsSlow(host);
+        Interlocked.Add(ref slowCount, isSlow ? 1 : 0);
+        var poll = Task.Run(() => PollAsync(source, host, isSlow, stopping), CancellationToken.None);
+        running.TryAdd(poll, true);
+        _ = poll.ContinueWith(
+            done => running.TryRemove(done, out _),
+            CancellationToken.None,
+            TaskContinuationOptions.None,
+            TaskScheduler.Default
+        );
+    }
+
+    private async Task PollAsync(FeedSource source, string host, bool isSlow, CancellationToken stopping)
+    {
+        try
+        {
+            await feed.PollOrPostponeAsync(source, stopping);
+        }
+        catch (Exception exception) when (!stopping.IsCancellationRequested)
+        {
+            // The source stays claimed, so it is polled again in some minutes.
+            Log.NotPolled(logger, source.Name, exception.Message);
+        }
+        catch (OperationCanceledException) { }
+        finally
+        {
+            Interlocked.Add(ref slowCount, isSlow ? -1 : 0);
+            slots.Release();
+            if (hosts.EndRequest(host) && wake.CurrentCount == 0)
+                Wake();
+        }
+    }
+
+    private void Wake()
+    {
+        try
+        {
+            wake.Release();
+        }
+        catch (SemaphoreFullException)
+        {
+            // The worker is already awake.
+        }
+    }
+
+    /// <inheritdoc />
+    public override void Dispose()
+    {
+        base.Dispose();
+        slots.Dispose();
+        wake.Dispose();
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(
+            Level = LogLevel.Warning,
+            Message = "Could not look for sources that are due ({Reason}); trying again"
+        )]
+        public static partial void Failed(ILogger logger, string reason);
+
+        [LoggerMessage(
+            Level = LogLevel.Warning,
+            Message = "Source {Name} could not be polled ({Reason}); it is tried again in a few minutes"
+        )]
+        public static partial void NotPolled(ILogger logger, string name, string reason);
+    }
+}

@@ -1,0 +1,111 @@
+using Broadsheet.Contracts;
+using Broadsheet.Ingestion.Intake;
+
+namespace Broadsheet.Ingestion.Sources.Polling;
+
+/// <summary>
+/// Decides when a source is polled next: by how often it publishes, by what it asks for, and less and less often while
+/// it fails.
+/// </summary>
+internal static class Schedule
+{
+    private static readonly TimeSpan Day = TimeSpan.FromDays(1);
+
+    // After this time, an article counts for a third.
+    private static readonly TimeSpan Memory = TimeSpan.FromDays(3);
+
+    // Servers often send long cache times that were not meant for feeds, so only this much is respected.
+    private static readonly TimeSpan LongestMaxAge = TimeSpan.FromHours(1);
+
+    /// <summary>The longest pause that a server may ask for (<c>Retry-After</c>).</summary>
+    public static readonly TimeSpan LongestRetryAfter = TimeSpan.FromDays(30);
+
+    /// <summary>
+    /// On average four polls for each new item, within the limits, but not earlier than the source asks.
+    /// </summary>
+    /// <param name="source">The source, with its state after the poll.</param>
+    /// <param name="ttl">The pause that the feed asks for.</param>
+    /// <param name="maxAge">The cache time from <c>Cache-Control</c>.</param>
+    /// <param name="pushed">Whether a hub delivers changes.</param>
+    /// <param name="options">The limits.</param>
+    public static TimeSpan AfterSuccess(
+        FeedSource source,
+        TimeSpan? ttl,
+        TimeSpan? maxAge,
+        bool pushed,
+        IngestionOptions options
+    )
+    {
+        if (source.PollEvery is { } set)
+            return set;
+        var pace = source.State.ItemsPerDay switch
+        {
+            null => options.PollEvery,
+            > 0 and var perDay => TimeSpan.FromDays(Math.Min(1 / (4 * perDay), 365)),
+            _ => options.LongestPoll,
+        };
+        TimeSpan[] least =
+        [
+            options.ShortestPoll,
+            pace,
+            ttl ?? TimeSpan.Zero,
+            Shorter(maxAge ?? TimeSpan.Zero, LongestMaxAge),
+            pushed ? options.WebSub.PollEvery : TimeSpan.Zero,
+        ];
+        return Shorter(least.Max(), options.LongestPoll);
+    }
+
+    /// <summary>
+    /// Time of the next poll after a failure. The pause doubles each time. Null if the source has failed so often that
+    /// it is paused.
+    /// </summary>
+    /// <param name="source">The source.</param>
+    /// <param name="failures">Failures in a row, this one included.</param>
+    /// <param name="problem">The problem.</param>
+    /// <param name="options">The limits.</param>
+    public static TimeSpan? AfterFailure(FeedSource source, int failures, Problem problem, IngestionOptions options)
+    {
+        // 410 means that the feed is gone for good (RFC 9110 section 15.5.11).
+        if (problem.RemoteStatus == StatusCodes.Status410Gone || failures >= options.FailuresBeforePause)
+            return null;
+        var every = source.PollEvery ?? options.PollEvery;
+        var longest = Longer(every, options.LongestPoll);
+        var pause = Shorter(every * Math.Pow(2, Math.Min(failures - 1, 20)), longest);
+        return Longer(Shorter(pause, longest), Shorter(problem.RetryAfter ?? TimeSpan.Zero, LongestRetryAfter));
+    }
+
+    /// <summary>Average number of new items per day, after a poll with new items.</summary>
+    /// <param name="before">The previous average.</param>
+    /// <param name="since">Time since the previous poll; null for the first one.</param>
+    /// <param name="items">Number of new items.</param>
+    /// <param name="dates">Dates of the feed's items, if they have any.</param>
+    /// <param name="now">The time of the poll.</param>
+    public static double? EstimateItemsPerDay(
+        double? before,
+        TimeSpan? since,
+        int items,
+        IReadOnlyList<DateTimeOffset> dates,
+        DateTimeOffset now
+    )
+    {
+        if (since is not { } passed || passed <= TimeSpan.Zero)
+            return before ?? FromDates(dates, now);
+        if (before is not { } known)
+            return FromDates(dates, now) ?? (passed >= Day ? items / passed.TotalDays : null);
+        var kept = Math.Exp(-passed / Memory);
+        return known * kept + items / passed.TotalDays * (1 - kept);
+    }
+
+    // The first poll reads a whole archive, so its rate follows from the dates of the items.
+    private static double? FromDates(IReadOnlyList<DateTimeOffset> dates, DateTimeOffset now)
+    {
+        var lately = dates.Where(date => date <= now && now - date < 10 * Memory).ToList();
+        if (lately.Count == 0)
+            return dates.Count > 0 ? 0 : null;
+        return lately.Count / Longer(now - lately.Min(), Day).TotalDays;
+    }
+
+    private static TimeSpan Longer(TimeSpan one, TimeSpan other) => one > other ? one : other;
+
+    private static TimeSpan Shorter(TimeSpan one, TimeSpan other) => one < other ? one : other;
+}

@@ -1,0 +1,37 @@
+using Broadsheet.Hosting;
+using Broadsheet.Hosting.Metrics;
+using Broadsheet.Ingestion.Fetching;
+using Broadsheet.Ingestion.Intake;
+using Broadsheet.Ingestion.Sources.Admin;
+using Broadsheet.Ingestion.Sources.Polling;
+using Broadsheet.Ingestion.Sources.WebSub;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Ingestion.Sources;
+
+/// <summary>Registers the components that read sources.</summary>
+internal static class SourceRegistration
+{
+    public static void AddSources(this WebApplicationBuilder builder)
+    {
+        builder.Services.AddSingleton(services => new HostThrottle(
+            services.GetRequiredService<IOptions<IngestionOptions>>().Value.PollsPerHost,
+            services.GetRequiredService<TimeProvider>()
+        ));
+        builder.Services.AddSingleton(services => new ReadingQueue(services.GetRequiredService<TimeProvider>()));
+        builder.Services.AddSingleton<HubSubscriber>();
+        builder.Services.AddHostedService(services => services.GetRequiredService<HubSubscriber>());
+        builder.Services.AddSingleton<SourceNoteWriter>();
+        builder.Services.AddSingleton<ISourceNotes>(services => services.GetRequiredService<SourceNoteWriter>());
+        builder.AddMeasurement("sources", (services, cancellation) =>
+            SourceMetrics.RecordSourcesAsync(services.GetRequiredService<ISourceStore>(), cancellation)
+        );
+        builder.Services.AddSingleton<HubDeliveryLimiter>();
+        builder.Services.AddSingleton<HubDeliveryHandler>();
+        builder.Services.AddSingleton<FeedIngestor>();
+        builder.Services.AddSingleton<FeedPoller>();
+        builder.Services.AddSingleton<Discovery>();
+        builder.Services.AddSingleton<SourceService>();
+        builder.Services.AddHostedService<PollWorker>();
+    }
+}

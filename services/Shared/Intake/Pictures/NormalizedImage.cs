@@ -1,6 +1,0 @@
-using Broadsheet.Contracts;
-
-namespace Broadsheet.Intake.Pictures;
-
-/// <summary>The facts about a picture, and its master.</summary>
-public sealed record NormalizedImage(Medium Medium, byte[] Master);

@@ -1,7 +1,0 @@
-using Broadsheet.Contracts;
-
-namespace Broadsheet.Sources.Polling;
-
-/// <summary>Result of reading a document, and the processor time that it took.</summary>
-public readonly record struct TimedResult<T>(Result<T> Result, TimeSpan Spent)
-    where T : class;

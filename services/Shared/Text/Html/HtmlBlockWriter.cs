@@ -1,0 +1,503 @@
+using System.Text;
+using AngleSharp.Dom;
+
+namespace Broadsheet.Text.Html;
+
+/// <summary>
+/// Rewrites HTML from outside with the allowed elements only. The top level consists of blocks, all text is in
+/// paragraphs, empty elements are dropped, and headings begin below the page's own. The text of different blocks is
+/// never joined, and the text of unknown elements is kept.
+/// </summary>
+public sealed class HtmlBlockWriter
+{
+    public static readonly HashSet<string> SkippedTags =
+    [
+        "SCRIPT",
+        "STYLE",
+        "TEMPLATE",
+        "NOSCRIPT",
+        "IFRAME",
+        "OBJECT",
+        "EMBED",
+        "APPLET",
+        "SVG",
+        // SVG elements keep their case.
+        "svg",
+        "MATH",
+        "CANVAS",
+        "AUDIO",
+        "VIDEO",
+        "MAP",
+        "HEAD",
+        "TITLE",
+        "META",
+        "LINK",
+        "BASE",
+        "NAV",
+        "INPUT",
+        "BUTTON",
+        "SELECT",
+        "TEXTAREA",
+        "OPTION",
+        "DATALIST",
+        "DIALOG",
+        "MENU",
+        "FRAMESET",
+        "NOFRAMES",
+        "NOEMBED",
+        "PROGRESS",
+        "METER",
+        "XMP",
+        "PLAINTEXT",
+        "PARAM",
+        "SOURCE",
+        "TRACK",
+    ];
+
+    public static readonly HashSet<string> BlockTags =
+    [
+        "P",
+        "DIV",
+        "SECTION",
+        "ARTICLE",
+        "MAIN",
+        "HEADER",
+        "FOOTER",
+        "ASIDE",
+        "CENTER",
+        "ADDRESS",
+        "DETAILS",
+        "SUMMARY",
+        "FIELDSET",
+        "LEGEND",
+        "FORM",
+        "HGROUP",
+        "BODY",
+        "HTML",
+        "H1",
+        "H2",
+        "H3",
+        "H4",
+        "H5",
+        "H6",
+        "UL",
+        "OL",
+        "DIR",
+        "LI",
+        "DL",
+        "DT",
+        "DD",
+        "BLOCKQUOTE",
+        "FIGURE",
+        "FIGCAPTION",
+        "PRE",
+        "TABLE",
+        "CAPTION",
+        "THEAD",
+        "TBODY",
+        "TFOOT",
+        "TR",
+        "TD",
+        "TH",
+        "HR",
+    ];
+
+    private readonly StringBuilder body = new();
+    private readonly HtmlInlineWriter inline;
+    private readonly HtmlStructure structure;
+    private readonly bool isForId;
+    private bool isInAside;
+
+    private HtmlBlockWriter(IElement root, Uri? page, bool isForId)
+    {
+        this.isForId = isForId;
+        structure = new HtmlStructure(root);
+        inline = new HtmlInlineWriter(page, structure, isForId);
+        inline.FindNotes(root);
+    }
+
+    /// <summary>Writes a body for readers, or the one of <see cref="CleanBody.ForId"/>.</summary>
+    public static string Write(IElement root, Uri? page, bool isForId = false)
+    {
+        var writer = new HtmlBlockWriter(root, page, isForId);
+        writer.WriteContent(root, compact: false);
+        return writer.body.ToString().Trim();
+    }
+
+    // Writes the children of a block. Each run of inline content becomes a paragraph. In a list item or a cell, the
+    // first run needs none.
+    private void WriteContent(INode parent, bool compact)
+    {
+        var run = new StringBuilder();
+        var first = compact;
+        Gather(parent);
+        Flush();
+
+        void Gather(INode from)
+        {
+            foreach (var node in from.ChildNodes)
+            {
+                ReadingBudget.CountStep();
+                if (node is not IElement element)
+                    inline.WriteNode(node, run);
+                else if (ElementAppearance.IsHiddenText(element))
+                    continue;
+                else if (EmbeddedMedium.IsPlaceholder(element))
+                    inline.WriteMediumLink(element, run);
+                else if (element.LocalName == "br" && HtmlInlineWriter.EndsWithBreak(run))
+                    Flush();
+                else if (BlockTags.Contains(element.NodeName))
+                {
+                    if (HtmlStructure.IsWidget(element))
+                        continue;
+                    Flush();
+                    if (first && element.NodeName is ("P" or "DIV"))
+                    {
+                        inline.AddAnchor(element);
+                        Gather(element);
+                        Flush();
+                    }
+                    else
+                        WriteBlock(element);
+                }
+                else if (HtmlStructure.IsShownAsBlock(element))
+                {
+                    Flush();
+                    inline.AddAnchor(element);
+                    Gather(element);
+                    Flush();
+                }
+                else if (!SkippedTags.Contains(element.NodeName) && structure.ContainsBlock(element))
+                {
+                    inline.AddAnchor(element);
+                    Gather(element);
+                }
+                else
+                    inline.WriteNode(node, run);
+            }
+        }
+
+        void Flush()
+        {
+            var content = HtmlInlineWriter.ToTrimmedHtml(run);
+            run.Clear();
+            if (content.Length == 0)
+                return;
+            if (first)
+                body.Append(content);
+            else
+                body.Append("<p")
+                    .Append(
+                        parent is IElement { LocalName: "p" } paragraph
+                            ? HtmlInlineWriter.DirectionAndLanguage(paragraph)
+                            : ""
+                    )
+                    .Append('>')
+                    .Append(content)
+                    .Append("</p>\n");
+            first = false;
+        }
+    }
+
+    private void WriteBlock(IElement element)
+    {
+        if (!isInAside && HtmlStructure.IsAside(element))
+        {
+            WriteAside(element);
+            return;
+        }
+        inline.AddAnchor(element);
+        switch (element.NodeName)
+        {
+            case "H1" or "H2":
+                WriteInlineElement(element, "h2");
+                break;
+            case "H3":
+                WriteInlineElement(element, "h3");
+                break;
+            case "H4" or "H5" or "H6":
+                WriteInlineElement(element, "h4");
+                break;
+            case "UL" or "DIR":
+                WriteElement("ul", "", () => WriteListItems(element));
+                break;
+            case "OL":
+                WriteOrderedList(element);
+                break;
+            case "BLOCKQUOTE":
+                WriteElement(
+                    "blockquote",
+                    inline.AddressAttribute(element, "cite") + HtmlInlineWriter.DirectionAndLanguage(element),
+                    () => WriteContent(element, compact: false)
+                );
+                break;
+            case "FIGURE":
+                WriteFigure(element);
+                break;
+            case "PRE":
+                WritePreformattedText(element);
+                break;
+            case "TABLE":
+                WriteTable(element);
+                break;
+            case "HR":
+                WriteRule();
+                break;
+            case "DL" when HtmlStructure.IsDefinitionList(element):
+                WriteElement("dl", "", () => WriteDefinitions(element));
+                break;
+            case "DETAILS" when HtmlStructure.HasSummary(element):
+                WriteElement("details", element.HasAttribute("open") ? " open=\"\"" : "", () =>
+                    WriteContent(element, compact: false)
+                );
+                break;
+            case "SUMMARY"
+                when element.ParentElement is { NodeName: "DETAILS" } details
+                    && details.FirstElementChild == element
+                    && HtmlStructure.HasSummary(details):
+                WriteInlineElement(element, "summary");
+                break;
+            case "DT" when HtmlCleaner.ExtractShortText(element, HtmlStructure.MaxTerm) is { Length: > 0 }:
+                WriteLoneTerm(element);
+                break;
+            default:
+                WriteContent(element, compact: false);
+                break;
+        }
+    }
+
+    // A pull quote is an aside that begins with a quotation. Any other aside is a box.
+    private void WriteAside(IElement element)
+    {
+        var needsQuotation =
+            HtmlStructure.IsPullQuote(element) && element.NodeName != "BLOCKQUOTE" && !structure.IsWrapper(element);
+        isInAside = true;
+        WriteElement("aside", "", () =>
+        {
+            if (needsQuotation)
+                WriteElement("blockquote", "", () => WriteBlock(element));
+            else
+                WriteBlock(element);
+        });
+        isInAside = false;
+    }
+
+    private void WriteOrderedList(IElement list)
+    {
+        var type = list.GetAttribute("type") is ("a" or "A" or "i" or "I") and var letter ? $" type=\"{letter}\"" : "";
+        WriteElement(
+            "ol",
+            HtmlInlineWriter.NumberAttribute(list, "start", -9_999, 99_999)
+                + (list.HasAttribute("reversed") ? " reversed=\"\"" : "")
+                + type,
+            () => WriteListItems(list)
+        );
+    }
+
+    private void WritePreformattedText(IElement element)
+    {
+        var lines = new StringBuilder();
+        Append(element);
+        var text = PlainText.Clean(lines.ToString()).Trim('\n', '\r');
+        if (!string.IsNullOrWhiteSpace(text))
+            body.Append("<pre>").Append(HtmlCleaner.Escape(text)).Append("</pre>\n");
+
+        void Append(INode parent)
+        {
+            foreach (var node in parent.ChildNodes)
+            {
+                var isBlock = !isForId && HtmlStructure.IsBlock(node);
+                if (node is IText words)
+                    lines.Append(words.Data);
+                else if (node.NodeName is "BR" || (isForId && node.NodeName is "DIV" or "P") || (isBlock && IsInLine()))
+                    lines.Append('\n');
+                Append(node);
+                if (isBlock && IsInLine())
+                    lines.Append('\n');
+            }
+        }
+
+        bool IsInLine() => lines.Length > 0 && lines[^1] != '\n';
+    }
+
+    // A rule separates texts, so there is none before the first text and never two in a row.
+    private void WriteRule()
+    {
+        const string Rule = "<hr>\n";
+        if (
+            body.Length > 0
+            && (body.Length < Rule.Length || body.ToString(body.Length - Rule.Length, Rule.Length) != Rule)
+        )
+            body.Append(Rule);
+    }
+
+    // A term outside a list of definitions is a small heading.
+    private void WriteLoneTerm(IElement element)
+    {
+        var term = new StringBuilder();
+        inline.WriteChildren(element, term);
+        if (HtmlInlineWriter.ToTrimmedHtml(term) is { Length: > 0 } name)
+            body.Append("<p><strong>").Append(name).Append("</strong></p>\n");
+    }
+
+    private void WriteListItems(IElement list)
+    {
+        foreach (var node in list.ChildNodes)
+        {
+            if (node is not IElement child)
+            {
+                // Browsers show words between the items too.
+                if (node is IText text && PlainText.ToLine(text.Data) is { } words && words.Any(char.IsLetterOrDigit))
+                    body.Append("<li>").Append(HtmlCleaner.Escape(words)).Append("</li>");
+            }
+            else if (child.NodeName is "UL" or "OL" or "DIR")
+                WriteElement("li", "", () => WriteBlock(child));
+            else if (!SkippedTags.Contains(child.NodeName))
+            {
+                inline.AddAnchor(child);
+                WriteElement(
+                    "li",
+                    HtmlInlineWriter.NumberAttribute(child, "value", -9_999, 99_999)
+                        + HtmlInlineWriter.DirectionAndLanguage(child),
+                    () => WriteContent(child, compact: true)
+                );
+            }
+        }
+    }
+
+    private void WriteDefinitions(IElement list)
+    {
+        foreach (var part in list.Children)
+        {
+            inline.AddAnchor(part);
+            if (part.NodeName == "DT")
+                WriteInlineElement(part, "dt");
+            else
+                WriteElement("dd", HtmlInlineWriter.DirectionAndLanguage(part), () =>
+                    WriteContent(part, compact: true)
+                );
+        }
+    }
+
+    private void WriteFigure(IElement figure)
+    {
+        ReadingBudget.ThrowIfExceeded();
+        var pictures = new StringBuilder();
+        // A figure without a picture is normal text, or a wrapper around a table or quotation.
+        var isWrapper = structure.IsWrapper(figure);
+        if (!isWrapper)
+        {
+            foreach (var picture in figure.QuerySelectorAll("img"))
+                inline.WriteImage(picture, pictures);
+            if (pictures.Length == 0)
+                foreach (var hidden in figure.QuerySelectorAll("noscript").Take(5).SelectMany(ImageSource.ReadNoScript))
+                    inline.WriteImage(hidden, pictures);
+        }
+        if (isWrapper || pictures.Length == 0 || figure.QuerySelector("p p") is not null)
+        {
+            WriteContent(figure, compact: false);
+            return;
+        }
+        body.Append("<figure>").Append(pictures);
+        if ((figure.QuerySelector("figcaption") ?? figure.Children.FirstOrDefault(IsWords)) is { } caption)
+            WriteElement("figcaption", HtmlInlineWriter.DirectionAndLanguage(caption), () =>
+                WriteContent(caption, compact: true)
+            );
+        body.Append("</figure>\n");
+        // The picture is the still of a film or a sound.
+        if (figure.QuerySelector("video, audio, iframe") is { } medium)
+        {
+            var link = new StringBuilder();
+            inline.WriteMediumLink(medium, link);
+            WriteElement("p", "", () => body.Append(HtmlInlineWriter.ToTrimmedHtml(link)));
+        }
+
+        static bool IsWords(IElement part) => part.NodeName == "P" && part.QuerySelector("img") is null;
+    }
+
+    private void WriteTable(IElement table)
+    {
+        ReadingBudget.ThrowIfExceeded();
+        var parts = HtmlStructure.DescendantsOutsideInnerTables(table).ToList();
+        var rows = parts.FindAll(part => part.NodeName == "TR");
+        // A table with one column or with inner tables is layout.
+        if (
+            rows.Count == 0
+            || rows.Max(row => row.Children.Length) < 2
+            || parts.Exists(part => part.NodeName == "TABLE")
+        )
+        {
+            foreach (var cell in parts.Where(part => part.NodeName is "CAPTION" or "TD" or "TH"))
+                WriteContent(cell, compact: false);
+            return;
+        }
+        WriteElement("table", "", () =>
+        {
+            if (parts.Find(part => part.NodeName == "CAPTION") is { } caption)
+                WriteElement("caption", HtmlInlineWriter.DirectionAndLanguage(caption), () =>
+                    WriteContent(caption, compact: true)
+                );
+            WriteRows(rows);
+        });
+    }
+
+    private void WriteRows(List<IElement> rows)
+    {
+        var inHead = rows[0].ParentElement?.NodeName == "THEAD";
+        body.Append(inHead ? "<thead>" : "<tbody>");
+        foreach (var row in rows)
+        {
+            if (inHead && row.ParentElement?.NodeName != "THEAD")
+            {
+                body.Append("</thead><tbody>");
+                inHead = false;
+            }
+            body.Append("<tr>");
+            foreach (var cell in row.Children.Where(cell => cell.NodeName is "TD" or "TH"))
+                WriteCell(cell);
+            body.Append("</tr>");
+        }
+        body.Append(inHead ? "</thead>" : "</tbody>");
+    }
+
+    private void WriteCell(IElement cell)
+    {
+        body.Append('<')
+            .Append(cell.LocalName)
+            .Append(HtmlInlineWriter.NumberAttribute(cell, "colspan", 2, 100))
+            .Append(HtmlInlineWriter.NumberAttribute(cell, "rowspan", 2, 1_000))
+            .Append('>');
+        WriteContent(cell, compact: true);
+        body.Append("</").Append(cell.LocalName).Append('>');
+    }
+
+    // Writes an element unless it is empty.
+    private void WriteElement(string name, string attributes, Action content)
+    {
+        var start = body.Length;
+        body.Append('<').Append(name).Append(attributes).Append('>');
+        var inside = body.Length;
+        content();
+        while (body.Length > inside && body[^1] == '\n')
+            body.Length--;
+        if (body.Length == inside)
+            body.Length = start;
+        else
+            body.Append("</").Append(name).Append('>').Append(name is "li" or "figcaption" or "caption" ? "" : "\n");
+    }
+
+    private void WriteInlineElement(IElement element, string name)
+    {
+        var content = new StringBuilder();
+        inline.WriteChildren(element, content);
+        if (HtmlInlineWriter.ToTrimmedHtml(content) is { Length: > 0 } text)
+            body.Append('<')
+                .Append(name)
+                .Append(HtmlInlineWriter.DirectionAndLanguage(element))
+                .Append('>')
+                .Append(text)
+                .Append("</")
+                .Append(name)
+                .Append(">\n");
+    }
+}
