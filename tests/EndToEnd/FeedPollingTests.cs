@@ -107,7 +107,6 @@ public abstract class FeedPollingTests(TestSite site) : WebServerTestBase(site.T
     [InlineData("/endless", "")]
     [InlineData("/slow", "")]
     [InlineData("/to-private", "private")]
-    [InlineData("/to-metadata", "private")]
     [InlineData("/bomb.xml", "")]
     [InlineData("/gzip-bomb", "")]
     [InlineData("/loop", "")]
@@ -198,10 +197,9 @@ public abstract class FeedPollingTests(TestSite site) : WebServerTestBase(site.T
                 await Task.Delay(TimeSpan.FromMinutes(1), context.RequestAborted);
                 break;
             case "/to-private":
-                response.Redirect("http://10.0.0.1/feed.xml");
-                break;
-            case "/to-metadata":
-                response.Redirect("http://169.254.169.254/latest/meta-data");
+                // Test sites allow IPv4 loopback only. This URL is forbidden, yet stays on this machine if the guard
+                // fails.
+                response.Redirect($"http://[::1]:{Port}/feed.xml");
                 break;
             case "/loop":
                 response.Redirect("/loop");

@@ -40,12 +40,13 @@ public sealed class HostileDocumentTests
     private static readonly string ExternalFileEntity =
         "<!DOCTYPE rss [<!ENTITY x SYSTEM \"file:///etc/passwd\">]>" + Rss("&x;");
     private static readonly string ExternalHttpEntity =
-        "<!DOCTYPE rss [<!ENTITY x PUBLIC \"-//x\" \"http://169.254.169.254/latest/\">]>" + Rss("&x;");
+        "<!DOCTYPE rss [<!ENTITY x PUBLIC \"-//x\" \"http://127.0.0.1:0/entity\">]>" + Rss("&x;");
     private static readonly string ParameterEntities =
         "<!DOCTYPE rss [<!ENTITY % a \"aaaaaaaaaa\"><!ENTITY % b \"%a;%a;%a;%a;\"><!ENTITY % c \"%b;%b;%b;%b;\">%c;]>"
         + Rss("x");
     private static readonly string SmuggledEntity =
-        "<!DOCTYPE rss [<!ENTITY % all \"<!ENTITY &#x25; send SYSTEM 'http://127.0.0.1/?%file;'>\">%all;]>" + Rss("x");
+        "<!DOCTYPE rss [<!ENTITY % all \"<!ENTITY &#x25; send SYSTEM 'http://127.0.0.1:0/?%file;'>\">%all;]>"
+        + Rss("x");
     private static readonly string ManyEntities =
         "<!DOCTYPE rss ["
         + string.Concat(Enumerable.Range(0, 50_000).Select(number => $"<!ENTITY e{number} \"x\">"))
