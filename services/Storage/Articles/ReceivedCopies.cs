@@ -153,7 +153,9 @@ internal static class ReceivedCopies
                 isDesk
             );
         updated = ArticleSchedule.StopPlans(updated, plan =>
-            isDesk || plan.IsDesk ? null : "Its source sent a newer version."
+            isDesk || plan.IsDesk
+                ? null
+                : $"Its source sent a newer version, in place of the planned {string.Join(", ", plan.GetFields())}."
         ) with
         {
             Rank = SourceRank.FromCopy(received).Kept,

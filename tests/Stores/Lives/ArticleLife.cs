@@ -24,6 +24,7 @@ internal sealed class ArticleLife(SimulatedSite site, IArticleStore store, int s
     private readonly List<string> words = [];
     private StoredArticle stored = null!;
     private Fields wire = Fields.Empty.Add("pictures", null);
+    private Fields? copied;
     private int notes;
 
     private DateTimeOffset Now => site.Time.GetUtcNow();
@@ -219,7 +220,7 @@ internal sealed class ArticleLife(SimulatedSite site, IArticleStore store, int s
     {
         Log("another source sends a copy");
         return SendAsync(
-            CreateArticle(model.Text) with
+            CreateArticle(copied ??= model.Text) with
             {
                 Id = $"copy{random.Next(4)}{seed:D11}",
                 Source = new Source { Id = "other", Name = "Another" },
