@@ -121,7 +121,7 @@ public abstract class TakeoverTests : IAsyncLifetime
                     {
                         Guid = "tag:gazette.example,2026:18",
                         Address = Link.Replace("17", "18", StringComparison.Ordinal),
-                        Body = Text.Replace("Ell", "Oster", StringComparison.Ordinal),
+                        Body = TakeoverSamples.Text.Replace("Ell", "Oster", StringComparison.Ordinal),
                     };
             await ReceiveAsync(victim, draft);
             var before = await FindArticleAsync(GetId(victim, draft));
@@ -231,7 +231,7 @@ public abstract class TakeoverTests : IAsyncLifetime
     {
         var corrected = Original with
         {
-            Body = Text.Replace("Friday", "Sunday", StringComparison.Ordinal),
+            Body = TakeoverSamples.Text.Replace("Friday", "Sunday", StringComparison.Ordinal),
             Updated = Noon.AddHours(1),
         };
         (FeedSource? Source, ArticleDraft Draft, int Minute)[] copies =
