@@ -128,7 +128,12 @@ public sealed class CopyRankTests
             Decisions
                 .Receive(
                     before,
-                    CreateCopy("one", 2, Text + "<p>The mayor spoke of the better part of a summer.</p>", name: "n"),
+                    CreateCopy(
+                        "one",
+                        2,
+                        CopySamples.Text + "<p>The mayor spoke of the better part of a summer.</p>",
+                        name: "n"
+                    ),
                     DefaultSite,
                     Eight
                 )!
@@ -193,7 +198,14 @@ public sealed class CopyRankTests
         ArticleReceived[] copies =
         [
             CreateCopy("one", name: "n", rank: CreateRank(names: "n")),
-            CreateCopy("one", 2, Text.Replace("done", "over"), "Bridge shut", name: "n", rank: CreateRank(names: "n")),
+            CreateCopy(
+                "one",
+                2,
+                CopySamples.Text.Replace("done", "over"),
+                "Bridge shut",
+                name: "n",
+                rank: CreateRank(names: "n")
+            ),
             CreateCopy("two", 1, name: "n", rank: CreateRank("b.example")),
             CreateCopy("six", 1.5, headline: "City closes bridge", name: "n", rank: CreateRank("c.example")),
             CreateCopy("six", 3, status: ArticleStatus.Withdrawn),

@@ -162,7 +162,7 @@ public sealed class CopyRulesTests
         var stored = ApplyCopies(
             CreateCopy("one"),
             CreateCopy("two", 1),
-            CreateCopy("two", 2, Text.Replace("done", "over"))
+            CreateCopy("two", 2, CopySamples.Text.Replace("done", "over"))
         );
         Assert.Equal(["TWO"], GetOtherSources(stored));
         Assert.Contains("done", stored.Article.Body);
@@ -194,7 +194,10 @@ public sealed class CopyRulesTests
     [Fact]
     public void A_newer_edit_by_another_source_is_reported_but_not_shown()
     {
-        var edited = Text.Replace("until repairs are done", "until repairs are done, which may take the summer");
+        var edited = CopySamples.Text.Replace(
+            "until repairs are done",
+            "until repairs are done, which may take the summer"
+        );
         var before = ApplyCopies(CreateCopy("one", name: "n"), CreateCopy("two", 1, name: "n"));
         var edit = CreateCopy("two", 2, edited, name: "n");
         var after = Decisions.Receive(before, edit, DefaultSite, Eight)!;
