@@ -62,6 +62,12 @@ public sealed class ApiDescriptionTests
             );
     }
 
+    [Theory]
+    [InlineData("409")]
+    [InlineData("412")]
+    public async Task Publishing_lists_the_status_for_a_killed_or_changed_article(string status) =>
+        Assert.NotNull((await ReadDescriptionAsync())["paths"]!["/api/articles"]!["post"]!["responses"]![status]);
+
     private static async Task<JsonNode> ReadDescriptionAsync()
     {
         await using var service = await IngestionFixture.StartAsync();

@@ -28,6 +28,7 @@ internal static class ArticlesApi
             .Produces<AcceptedArticle>(202)
             .Produces<ArticleState>(200)
             .ProducesProblem(400)
+            .ProducesProblem(409)
             .ProducesProblem(413)
             .ProducesProblem(415)
             .ProducesProblem(422);
