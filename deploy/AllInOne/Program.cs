@@ -9,7 +9,9 @@ using Broadsheet.Search;
 using Broadsheet.Site;
 using Broadsheet.Storage;
 using Broadsheet.Tool;
+using Broadsheet.Web;
 using MassTransit;
+using Microsoft.AspNetCore.Authorization;
 
 const string About = """
     Broadsheet in one process: dotnet run --project deploy/AllInOne -- [options]
@@ -30,6 +32,17 @@ if (HealthProbe.RunIfRequested(args, "http://localhost:8080") is { } exitCode)
     return exitCode;
 MemoryTrimmer.ConfigureAllocator();
 var inner = FreePort();
+(
+    Action<WebApplicationBuilder> Add,
+    Action<IBusRegistrationConfigurator> Consumers,
+    Action<IEndpointRouteBuilder> Map
+)[] modules =
+[
+    (IngestionService.Add, IngestionService.Consumers, IngestionService.Map),
+    (StorageService.Add, StorageService.Consumers, StorageService.Map),
+    (SearchService.Add, SearchService.Consumers, SearchService.Map),
+    (RenderingService.Add, RenderingService.Consumers, RenderingService.Map),
+];
 return Startup.Run(Prepare, Map, meanwhile: app =>
 {
     // Creates the slowest services on other cores meanwhile. Code that needs one waits for it, and gets its exception
@@ -55,23 +68,15 @@ WebApplicationBuilder Prepare()
     builder.WebHost.UseUrls($"{publicUrls};http://127.0.0.1:{inner}");
     builder.UseListeningAddress(publicUrls);
     builder.GenerateServiceToken();
-    foreach (var service in new[] { "ingestion", "storage", "search", "rendering" })
+    foreach (var service in ServiceOptions.Names)
         builder.Configuration[$"Services:{service}"] = $"http://127.0.0.1:{inner}";
     if (!args.Contains("--no-samples"))
         builder.Configuration["Ingestion:Samples"] ??= "samples";
 
-    IngestionService.Add(builder);
-    StorageService.Add(builder);
-    SearchService.Add(builder);
-    RenderingService.Add(builder);
+    foreach (var module in modules)
+        module.Add(builder);
     GatewayService.Add(builder);
-    builder.AddBus(
-        IngestionService.Consumers,
-        StorageService.Consumers,
-        SearchService.Consumers,
-        RenderingService.Consumers,
-        GatewayService.Consumers
-    );
+    builder.AddBus([.. modules.Select(module => module.Consumers), GatewayService.Consumers]);
 
     // A site with a thousand articles needs less than this.
     builder.Services.AddHostedService(services => new MemoryTrimmer(
@@ -91,16 +96,14 @@ void Map(WebApplication app)
             services.UseStatusCodePages();
             services.UseServiceToken();
             services.UseRouting();
-            services.UseEndpoints(routes =>
-            {
-                IngestionService.Map(routes);
-                StorageService.Map(routes);
-                SearchService.Map(routes);
-                RenderingService.Map(routes);
-            });
+            services.UseWhen(
+                context => context.GetEndpoint()?.Metadata.GetMetadata<IAuthorizeData>() is not null,
+                restricted => restricted.UseAuthorization()
+            );
+            services.UseEndpoints(routes => Array.ForEach(modules, module => module.Map(routes)));
         }
     );
-    app.UseDefaults();
+    app.UseDefaults().SkipDefaultAuthentication();
     GatewayService.Map(app);
 }
 

@@ -69,6 +69,8 @@ public static class IngestionService
         builder.Services.AddHostedService<FirstKeyCreator>();
         builder.Services.AddHostedService<ApiKeyUsageWriter>();
         builder.Services.AddSingleton<OperatorSessionService>();
+        builder.Services.AddScopePolicy<ApiKeyAuthentication>(ApiKeyAuthentication.Policy);
+        builder.Services.AddScopePolicy<OperatorAuthentication>(OperatorAuthentication.Policy);
         builder.Services.AddSingleton<MirrorService>();
         builder.Services.AddSingleton<MirrorChecker>();
         builder.Services.AddHostedService(services => services.GetRequiredService<MirrorChecker>());
@@ -133,7 +135,8 @@ public static class IngestionService
     public static void Map(IEndpointRouteBuilder routes)
     {
         routes.MapApiDescription();
-        var api = routes.MapGroup("/api").RequireKey();
+        var api = routes.MapGroup("/api").RequireAuthorization(ApiKeyAuthentication.Policy);
+        api.ProducesProblem(401).ProducesProblem(403);
         api.AcceptUnlabelledJson();
         api.MapIntake();
         api.MapKillReport();

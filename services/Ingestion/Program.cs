@@ -20,5 +20,9 @@ return Startup.Run(
         builder.AddBus(IngestionService.Consumers);
         return builder;
     },
-    app => IngestionService.Map(app.UseDefaults().UseServiceToken())
+    app =>
+    {
+        app.UseDefaults().UseServiceToken().UseAuthorization();
+        IngestionService.Map(app);
+    }
 );

@@ -1,4 +1,3 @@
-using Broadsheet.Ingestion.Access;
 using Broadsheet.Ingestion.Intake.Api;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.AspNetCore.Routing.Patterns;
@@ -16,7 +15,7 @@ internal sealed class OperationDescription : IOpenApiOperationTransformer
     )
     {
         var metadata = context.Description.ActionDescriptor.EndpointMetadata;
-        var scope = ApiKeyFilter.GetScope(metadata, context.Description.HttpMethod!);
+        var scope = ScopePolicy.GetScope(metadata, context.Description.HttpMethod!);
         operation.Security = [new() { [new OpenApiSecuritySchemeReference("key", context.Document)] = [scope] }];
         var inPath = RoutePatternFactory
             .Parse(context.Description.RelativePath!)

@@ -5,6 +5,9 @@ namespace Broadsheet.Hosting;
 /// <summary>Addresses of the services and their common token, configured under <c>Services</c>.</summary>
 public sealed class ServiceOptions
 {
+    /// <summary>The names of all services. Each has its address below.</summary>
+    public static readonly IReadOnlyList<string> Names = ["ingestion", "storage", "search", "rendering"];
+
     /// <summary>Minimum length of a token, in characters.</summary>
     public const int ShortestToken = 24;
 

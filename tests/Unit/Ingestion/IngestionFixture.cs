@@ -73,6 +73,7 @@ internal sealed class IngestionFixture : IAsyncDisposable
         IngestionService.Add(builder);
         builder.AddBus(IngestionService.Consumers);
         service.app = builder.Build().UseDefaults();
+        service.app.UseAuthorization();
         IngestionService.Map(service.app);
         await service.app.StartAsync();
         service.Address = new Uri(service.app.Urls.Single());

@@ -7,6 +7,7 @@ using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Syndication;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
+using Broadsheet.Web;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Rendering;

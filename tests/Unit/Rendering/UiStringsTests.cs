@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
+using Broadsheet.Web;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Rendering;

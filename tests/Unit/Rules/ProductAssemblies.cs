@@ -12,6 +12,7 @@ using Broadsheet.Storage;
 using Broadsheet.Stores;
 using Broadsheet.Text;
 using Broadsheet.Tool;
+using Broadsheet.Web;
 
 namespace Broadsheet.Tests.Unit.Rules;
 
@@ -27,6 +28,7 @@ internal static class ProductAssemblies
         typeof(VipsSetup).Assembly,
         typeof(SiteOptions).Assembly,
         typeof(SqliteDatabase).Assembly,
+        typeof(SafeHtml).Assembly,
         typeof(ImportCommand).Assembly,
         typeof(IngestionService).Assembly,
         typeof(StorageService).Assembly,

@@ -32,13 +32,14 @@ public sealed class ProjectReferenceTests
         ),
         ["services/Shared/Site"] = ("Contracts Hosting", ""),
         ["services/Shared/Stores"] = ("Contracts Hosting", "Microsoft.Data.Sqlite MongoDB.Driver"),
+        ["services/Shared/Web"] = ("Contracts", ""),
         ["services/Ingestion"] = (
-            "Contracts Formats Hosting Imaging Site Stores Text Tool",
+            "Contracts Formats Hosting Imaging Site Stores Text Tool Web",
             "Microsoft.AspNetCore.OpenApi"
         ),
         ["services/Storage"] = ("Contracts Hosting Imaging Site Stores", "DiffPlex"),
         ["services/Search"] = ("Contracts Hosting Site", "Lucene.Net Lucene.Net.Analysis.Common"),
-        ["services/Rendering"] = ("Contracts Hosting Imaging Site Stores", "Markdig System.IO.Hashing"),
+        ["services/Rendering"] = ("Contracts Hosting Imaging Site Stores Web", "Markdig System.IO.Hashing"),
         ["gateway"] = ("Contracts Hosting Site", "Yarp.ReverseProxy"),
         ["deploy/Tool"] = ("Contracts Formats", "System.CommandLine"),
         ["deploy/AllInOne"] = ("Gateway Ingestion Rendering Search Storage", ""),

@@ -70,7 +70,7 @@ internal static class FailedRoutes
     private static IResult Render(
         HttpContext context,
         string title,
-        OpsMarkup content,
+        SafeHtml content,
         int status = StatusCodes.Status200OK
     ) =>
         OpsRoutes.RenderPage(

@@ -8,19 +8,19 @@ internal static class FailedView
     private const int MaxListed = 10;
 
     /// <summary>All groups of failed messages, each with its cause and its articles.</summary>
-    public static OpsMarkup List(
+    public static SafeHtml List(
         IReadOnlyList<FailedGroup> groups,
         string formToken,
         string? notice,
         string? problem,
         DateTimeOffset now
     ) =>
-        OpsMarkup.Format(
+        SafeHtml.Format(
             $"""
             <div class="heading"><h1>Failed messages</h1>
             <p class="quiet">{Summary(groups)}</p></div>
             {OpsPage.Notice(problem, bad: true)}{OpsPage.Notice(notice)}
-            {OpsMarkup.If(groups.Count > 1, () => Form("/ops/failed/retry", "Send all again", formToken))}
+            {SafeHtml.If(groups.Count > 1, () => Form("/ops/failed/retry", "Send all again", formToken))}
             <section aria-label="Causes"><ul class="sources">{groups.Select(group =>
                 Group(group, formToken, now)
             )}</ul></section>
@@ -28,8 +28,8 @@ internal static class FailedView
         );
 
     /// <summary>One message with its event and stack trace.</summary>
-    public static OpsMarkup Details(FailedMessage message, string formToken) =>
-        OpsMarkup.Format(
+    public static SafeHtml Details(FailedMessage message, string formToken) =>
+        SafeHtml.Format(
             $"""
             <div class="heading"><h1>{message.Headline ?? "Failed message"}</h1>
             <p class="failing">{message.Reason}</p>
@@ -47,21 +47,21 @@ internal static class FailedView
             : $"{OpsPage.Count(groups.Sum(group => group.Count), "message")} could not be handled. "
                 + "Remove the cause, then send them again. Nothing is lost until you drop it.";
 
-    private static OpsMarkup Group(FailedGroup group, string formToken, DateTimeOffset now) =>
-        OpsMarkup.Format(
+    private static SafeHtml Group(FailedGroup group, string formToken, DateTimeOffset now) =>
+        SafeHtml.Format(
             $"""
             <li><h2>{group.Consumer}: {group.Exception}</h2>
             <p class="failing">{group.Reason}</p>
             <p class="quiet">{OpsPage.Count(group.Count, "message")} ·
             first {OpsPage.Time(group.FirstFailed, now)} · last {OpsPage.Time(group.LastFailed, now)}</p>
-            {OpsMarkup.If(group.Outage, () =>
-                OpsMarkup.Trusted("<p class=\"quiet\">The cause was an outage. They are sent again every few minutes.</p>")
+            {SafeHtml.If(group.Outage, () =>
+                SafeHtml.FromTrusted("<p class=\"quiet\">The cause was an outage. They are sent again every few minutes.</p>")
             )}
             <ul class="list">{group.Messages.Take(MaxListed).Select(Message)}</ul>
-            {OpsMarkup.If(group.Count > MaxListed, () =>
-                OpsMarkup.Format($"""<p class="quiet">and {group.Count - MaxListed} more</p>""")
+            {SafeHtml.If(group.Count > MaxListed, () =>
+                SafeHtml.Format($"""<p class="quiet">and {group.Count - MaxListed} more</p>""")
             )}
-            {OpsMarkup.If(group.Event is not null, () =>
+            {SafeHtml.If(group.Event is not null, () =>
                 Form($"/ops/failed/{group.Id}/retry", "Send again", formToken)
             )}
             <details><summary>Drop …</summary>
@@ -72,15 +72,15 @@ internal static class FailedView
             """
         );
 
-    private static OpsMarkup Message(FailedMessage message) =>
-        OpsMarkup.Format(
+    private static SafeHtml Message(FailedMessage message) =>
+        SafeHtml.Format(
             $"""
             <li><a href="/ops/failed/{message.Id}">{message.Headline ?? message.ArticleId ?? message.Id}</a></li>
             """
         );
 
-    private static OpsMarkup Form(string action, string label, string formToken) =>
-        OpsMarkup.Format(
+    private static SafeHtml Form(string action, string label, string formToken) =>
+        SafeHtml.Format(
             $"""
             <form method="post" action="{action}">{OpsPage.FormTokenField(formToken)}<button>{label}</button></form>
             """

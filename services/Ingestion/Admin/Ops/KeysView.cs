@@ -7,7 +7,7 @@ namespace Broadsheet.Ingestion.Admin.Ops;
 internal static class KeysView
 {
     /// <summary>All keys, and a form to create one. A new key is shown only this once.</summary>
-    public static OpsMarkup List(
+    public static SafeHtml List(
         IReadOnlyList<KeyReport> keys,
         NewKey? added,
         string formToken,
@@ -15,12 +15,12 @@ internal static class KeysView
         string? problem,
         IFormCollection entered
     ) =>
-        OpsMarkup.Format(
+        SafeHtml.Format(
             $"""
             <div class="heading"><h1>Keys</h1>
             <p class="quiet">A key gives access to the API. Only its hash is stored.</p></div>
             {OpsPage.Notice(problem, bad: true)}{OpsPage.Notice(notice)}
-            {OpsMarkup.If(added is not null, () => New(added!.Key))}
+            {SafeHtml.If(added is not null, () => New(added!.Key))}
             <form class="panel" method="post" action="/ops/keys/add">
             {OpsPage.FormTokenField(formToken)}
             <h2>Create a key</h2>
@@ -40,8 +40,8 @@ internal static class KeysView
             """
         );
 
-    private static OpsMarkup Scope(string scope, bool isChecked) =>
-        OpsMarkup.Format(
+    private static SafeHtml Scope(string scope, bool isChecked) =>
+        SafeHtml.Format(
             $"""
             <label class="check"><input type="checkbox" name="scope" value="{scope}" {(isChecked ? "checked" : "")}>
             <span>{scope}<br><span class="quiet">{DescribeScope(scope)}</span></span></label>
@@ -57,8 +57,8 @@ internal static class KeysView
             _ => "Manage the whole site and its keys, open these pages",
         };
 
-    private static OpsMarkup New(string key) =>
-        OpsMarkup.Format(
+    private static SafeHtml New(string key) =>
+        SafeHtml.Format(
             $"""
             <section class="panel" role="status"><h2>The new key</h2>
             <p><code>{key}</code></p>
@@ -66,18 +66,18 @@ internal static class KeysView
             """
         );
 
-    private static OpsMarkup Row(KeyReport key, string formToken) =>
-        OpsMarkup.Format(
+    private static SafeHtml Row(KeyReport key, string formToken) =>
+        SafeHtml.Format(
             $"""
             <li><h2>{key.Label ?? "Key without a name"}</h2>
             <p class="quiet">{Facts(key)}</p>
-            {OpsMarkup.If(key.MadeAt is not null, () => Removal(key.Id, formToken))}
+            {SafeHtml.If(key.MadeAt is not null, () => Removal(key.Id, formToken))}
             </li>
             """
         );
 
-    private static OpsMarkup Removal(string id, string formToken) =>
-        OpsMarkup.Format(
+    private static SafeHtml Removal(string id, string formToken) =>
+        SafeHtml.Format(
             $"""
             <details><summary>Remove …</summary>
             <p class="quiet">Programs that use this key lose access. Everybody who signed in with it is signed out.</p>

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
 
 namespace Broadsheet.Ingestion.Admin.Ops;
@@ -9,7 +10,7 @@ namespace Broadsheet.Ingestion.Admin.Ops;
 /// The layout of the operators' pages. They are never cached or indexed by search engines, and have one stylesheet and
 /// no script.
 /// </summary>
-internal static class OpsPage
+internal static partial class OpsPage
 {
     private static readonly string Style = ReadStyle();
     private static readonly string StyleHash =
@@ -24,12 +25,12 @@ internal static class OpsPage
     public static IResult Render(
         string site,
         string title,
-        OpsMarkup content,
+        SafeHtml content,
         string? formToken,
         int status = StatusCodes.Status200OK
     ) =>
         new PageResult(
-            OpsMarkup
+            SafeHtml
                 .Format(
                     $"""
                     <!doctype html>
@@ -40,7 +41,7 @@ internal static class OpsPage
                     <meta name="viewport" content="width=device-width, initial-scale=1">
                     <meta name="robots" content="noindex, nofollow">
                     <link rel="icon" href="/favicon.svg" type="image/svg+xml">
-                    <style>{OpsMarkup.Trusted(Style)}</style>
+                    <style>{SafeHtml.FromTrusted(Style)}</style>
                     </head>
                     <body>
                     <a class="skip" href="#main">Skip to content</a>
@@ -48,8 +49,8 @@ internal static class OpsPage
                     <p class="name"><a href="/">{site}</a></p>
                     <nav aria-label="Operators"><a href="/ops/sources">Sources</a> <a href="/ops/keys">Keys</a>
                     <a href="/ops/failed">Failed messages</a></nav>
-                    {OpsMarkup.If(formToken is not null, () =>
-                        OpsMarkup.Format(
+                    {SafeHtml.If(formToken is not null, () =>
+                        SafeHtml.Format(
                             $"""
                             <form method="post" action="/ops/sign-out">{FormTokenField(formToken)}
                             <button class="plain">Sign out</button></form>
@@ -70,16 +71,25 @@ internal static class OpsPage
         );
 
     /// <summary>The hidden field that proves that a form comes from our own page.</summary>
-    public static OpsMarkup FormTokenField(string? formToken) =>
-        OpsMarkup.Format($"""<input type="hidden" name="proof" value="{formToken}">""");
+    public static SafeHtml FormTokenField(string? formToken) =>
+        SafeHtml.Format($"""<input type="hidden" name="proof" value="{formToken}">""");
 
     /// <summary>A message about a success or a problem; nothing if the text is null.</summary>
-    public static OpsMarkup Notice(string? text, bool bad = false) =>
+    public static SafeHtml Notice(string? text, bool bad = false) =>
         text is null
             ? default
-            : OpsMarkup.Format(
+            : SafeHtml.Format(
                 $"""<p class="notice{(bad ? " bad" : "")}" role="{(bad ? "alert" : "status")}">{text}</p>"""
             );
+
+    /// <summary>A sentence, in which paths of this site in parentheses are links.</summary>
+    public static SafeHtml WithLinks(string sentence) =>
+        SafeHtml.FromTrusted(
+            SitePath().Replace(SafeHtml.Format($"{sentence}").ToString(), """(<a href="${path}">${path}</a>)""")
+        );
+
+    [GeneratedRegex(@"\((?<path>/[a-z][^()\s""<>]{0,500})\)", RegexOptions.None, RegexTimeout.Milliseconds)]
+    private static partial Regex SitePath();
 
     /// <summary>A number with its noun, which gets an s unless the number is 1.</summary>
     public static string Count(long number, string noun) =>

@@ -10,12 +10,15 @@ namespace Broadsheet.Ingestion.Admin.Ops;
 /// </summary>
 internal static class OpsRoutes
 {
+    public const string FormTokenItem = "proof";
+
     public static void MapOps(this IEndpointRouteBuilder routes)
     {
         var ops = routes.MapGroup("/ops").ExcludeFromDescription();
         ops.MapGet("", () => Results.Redirect(SourceRoutes.SourcesPath));
         ops.MapPost("/sign-in", SignInAsync).DisableAntiforgery().WithMetadata(FormLimit.SignIn);
-        var pages = ops.MapGroup("").AddEndpointFilter(RequireSignInAsync).DisableAntiforgery();
+        var pages = ops.MapGroup("").RequireAuthorization(OperatorAuthentication.Policy).RequireScope(KeyScope.Operate);
+        pages.AddEndpointFilter(ReadFormAsync).DisableAntiforgery();
         pages.MapPost("/sign-out", async (HttpContext context, OperatorSessionService sessions) =>
         {
             await sessions.SignOutAsync(context);
@@ -65,26 +68,21 @@ internal static class OpsRoutes
         );
     }
 
-    private static IResult RenderSignIn(IOptions<SiteOptions> site, string? problem, int status) =>
+    public static IResult RenderSignIn(IOptions<SiteOptions> site, string? problem, int status) =>
         RenderPage(site, "Sign in", SignInView.Form(problem), formToken: null, status);
 
-    // Requires a session, and for forms the session's token. Others see the sign-in page.
-    private static async ValueTask<object?> RequireSignInAsync(
+    // Reads the form within its limit and requires the session's token in it.
+    private static async ValueTask<object?> ReadFormAsync(
         EndpointFilterInvocationContext invocation,
         EndpointFilterDelegate next
     )
     {
         var context = invocation.HttpContext;
         var site = context.RequestServices.GetRequiredService<IOptions<SiteOptions>>();
-        if (
-            await context.RequestServices.GetRequiredService<OperatorSessionService>().GetFormTokenAsync(context)
-            is not { } formToken
-        )
-            return RenderSignIn(site, problem: null, StatusCodes.Status401Unauthorized);
+        var formToken = GetFormToken(context);
         context.Response.Headers.CacheControl = "no-store";
         if (!HttpMethods.IsGet(context.Request.Method))
         {
-            // Read only after the session check, so that a stranger's form costs nothing.
             var form = await RequestForm.ReadFieldsAsync(
                 context.Request,
                 context.GetEndpoint()?.Metadata.GetMetadata<FormLimit>() ?? FormLimit.Fields
@@ -98,14 +96,13 @@ internal static class OpsRoutes
                 );
             context.Items["form"] = form.Value;
         }
-        context.Items["proof"] = formToken;
         return await next(invocation);
 
         IResult RenderRefusal(string reason, int status) =>
             RenderPage(
                 site,
                 "Nothing was changed",
-                OpsMarkup.Format(
+                SafeHtml.Format(
                     $"""
                     <div class="heading"><h1>Nothing was changed</h1>
                     <p>{reason} <a href="/ops/sources">Try again</a>.</p></div>
@@ -122,13 +119,13 @@ internal static class OpsRoutes
     /// <summary>
     /// The token that proves that a form was made for the signed-in operator. Each form sends it back.
     /// </summary>
-    public static string GetFormToken(HttpContext context) => (string)context.Items["proof"]!;
+    public static string GetFormToken(HttpContext context) => (string)context.Items[FormTokenItem]!;
 
     /// <summary>Renders an operators' page.</summary>
     public static IResult RenderPage(
         IOptions<SiteOptions> site,
         string title,
-        OpsMarkup content,
+        SafeHtml content,
         string? formToken,
         int status = StatusCodes.Status200OK
     ) => OpsPage.Render(site.Value.Name, title, content, formToken, status);

@@ -4,8 +4,8 @@ namespace Broadsheet.Ingestion.Admin.Ops;
 internal static class SignInView
 {
     /// <summary>The form that asks for a key.</summary>
-    public static OpsMarkup Form(string? problem) =>
-        OpsMarkup.Format(
+    public static SafeHtml Form(string? problem) =>
+        SafeHtml.Format(
             $"""
             <div class="heading"><h1>Sign in</h1>
             <p class="quiet">Use an API key of this site. The first one is in the file <code>api-key</code>

@@ -31,7 +31,9 @@ internal static class SourceRoutes
         );
         pages.MapPost("/sources/find", FindFeedsAsync);
         pages.MapPost("/sources/add", AddAsync);
-        pages.MapPost("/sources/import", ImportAsync).WithMetadata(FormLimit.File);
+        // The file may be as large as a body of the API.
+        var upload = new FormLimit(ArticleFile.MaxBytes + 16 * 1024, TakesFile: true);
+        pages.MapPost("/sources/import", ImportAsync).WithMetadata(upload);
         pages.MapGet("/sources/{id}", ShowAsync);
         pages.MapPost("/sources/{id}/{action}", ApplyAsync);
     }

@@ -7,7 +7,7 @@ namespace Broadsheet.Ingestion.Admin.Ops;
 internal static class SourcesView
 {
     /// <summary>All sources, with forms to add, import and export them.</summary>
-    public static OpsMarkup List(
+    public static SafeHtml List(
         IReadOnlyList<SourceReport> sources,
         string formToken,
         string? notice,
@@ -19,7 +19,7 @@ internal static class SourcesView
             .OrderBy(Rank)
             .ThenBy(source => source.Name, StringComparer.CurrentCultureIgnoreCase)
             .Select(source => Row(source, now));
-        return OpsMarkup.Format(
+        return SafeHtml.Format(
             $"""
             <div class="heading"><h1>Sources</h1><p class="quiet">{Summary(sources)}</p></div>
             {OpsPage.Notice(problem, bad: true)}{OpsPage.Notice(notice)}
@@ -33,8 +33,8 @@ internal static class SourcesView
             </div>
             </form>
             <section aria-label="All sources">
-            {OpsMarkup.If(sources.Count == 0, () =>
-                OpsMarkup.Trusted(
+            {SafeHtml.If(sources.Count == 0, () =>
+                SafeHtml.FromTrusted(
                     "<p>There are no sources yet. Add the first one above, or import a list from a feed reader below.</p>"
                 )
             )}
@@ -58,8 +58,8 @@ internal static class SourcesView
     }
 
     /// <summary>The feeds that were found at an address, each with a form to add it.</summary>
-    public static OpsMarkup FeedCandidates(string address, IReadOnlyList<FeedCandidate> feeds, string formToken) =>
-        OpsMarkup.Format(
+    public static SafeHtml FeedCandidates(string address, IReadOnlyList<FeedCandidate> feeds, string formToken) =>
+        SafeHtml.Format(
             $"""
             <div class="heading"><h1>{(feeds.Count == 1 ? "A feed was found" : $"{feeds.Count} feeds were found")}</h1>
             <p class="quiet">At {address}. A feed is polled as soon as you add it.
@@ -68,15 +68,15 @@ internal static class SourcesView
             """
         );
 
-    private static OpsMarkup Candidate(FeedCandidate feed, string formToken)
+    private static SafeHtml Candidate(FeedCandidate feed, string formToken)
     {
         var language = feed.Language is null ? "" : $", {feed.Language}";
-        return OpsMarkup.Format(
+        return SafeHtml.Format(
             $"""
             <section class="panel">
             <h2>{feed.Title}</h2>
             <p class="quiet">{feed.Format}{language}, {OpsPage.Count(feed.Items, "item")} · {feed.Address}</p>
-            <ol class="list">{feed.Headlines.Select(headline => OpsMarkup.Format($"<li>{headline}</li>"))}</ol>
+            <ol class="list">{feed.Headlines.Select(headline => SafeHtml.Format($"<li>{headline}</li>"))}</ol>
             <form method="post" action="/ops/sources/add">
             {OpsPage.FormTokenField(formToken)}<input type="hidden" name="address" value="{feed.Address}">
             <div class="line">
@@ -91,14 +91,14 @@ internal static class SourcesView
     }
 
     /// <summary>One source: its state, its latest articles and its settings.</summary>
-    public static OpsMarkup SourceDetails(
+    public static SafeHtml SourceDetails(
         SourceReport source,
         string formToken,
         string? notice,
         string? problem,
         DateTimeOffset now
     ) =>
-        OpsMarkup.Format(
+        SafeHtml.Format(
             $"""
             <div class="heading"><p><a href="/ops/sources">All sources</a></p><h1>{source.Name}</h1>
             <p>{State(source)}</p>
@@ -120,11 +120,11 @@ internal static class SourcesView
             <section><h2>Latest articles</h2>
             {LatestArticles(source, now)}
             </section>
-            {OpsMarkup.If(source.Dropped.Count > 0, () =>
-                OpsMarkup.Format(
+            {SafeHtml.If(source.Dropped.Count > 0, () =>
+                SafeHtml.Format(
                     $"""
                     <section><h2>Items left out</h2>
-                    <ul class="list">{source.Dropped.Select(reason => OpsMarkup.Format($"<li>{OpsMarkup.WithLinks(reason)}</li>"))}</ul></section>
+                    <ul class="list">{source.Dropped.Select(reason => SafeHtml.Format($"<li>{OpsPage.WithLinks(reason)}</li>"))}</ul></section>
                     """
                 )
             )}
@@ -146,14 +146,14 @@ internal static class SourcesView
             _ => $"The last {OpsPage.Count(source.Failures, "poll")} failed: {source.LastError}",
         };
 
-    private static OpsMarkup Facts(SourceReport source, DateTimeOffset now)
+    private static SafeHtml Facts(SourceReport source, DateTimeOffset now)
     {
         var itemsPerDay = source.ItemsPerDay?.ToString("0.#", CultureInfo.InvariantCulture);
         var nextPoll =
             source.NextPoll is not { } next ? "after you resume it"
             : next <= now ? "now"
             : OpsPage.Time(next, now);
-        return OpsMarkup.Format(
+        return SafeHtml.Format(
             $"""
             <dl class="facts">
             {Fact("Format", source.Format ?? "not known yet")}
@@ -165,7 +165,7 @@ internal static class SourcesView
                 "Unchanged",
                 source.Polls == 0 ? "no poll yet" : $"{source.Unchanged:N0} of {OpsPage.Count(source.Polls, "poll")}"
             )}
-            {OpsMarkup.If(source.Hub is not null, () => Fact("Push (WebSub)", HubState(source.Hub!)))}
+            {SafeHtml.If(source.Hub is not null, () => Fact("Push (WebSub)", HubState(source.Hub!)))}
             </dl>
             """
         );
@@ -176,32 +176,32 @@ internal static class SourcesView
             ? $"active until {hub.LeaseEnds:yyyy-MM-dd HH:mm} UTC"
             : hub.Error ?? "requested, not confirmed by the hub yet";
 
-    private static OpsMarkup LatestArticles(SourceReport source, DateTimeOffset now)
+    private static SafeHtml LatestArticles(SourceReport source, DateTimeOffset now)
     {
         if (source.Latest.Count == 0)
-            return OpsMarkup.Trusted("""<p class="quiet">None yet.</p>""");
+            return SafeHtml.FromTrusted("""<p class="quiet">None yet.</p>""");
         var items = source.Latest.Select(article =>
-            OpsMarkup.Format(
+            SafeHtml.Format(
                 $"""
                 <li><a href="/articles/{article.Id}">{article.Headline}</a>
                 <span class="quiet">{OpsPage.Time(article.At, now)}</span></li>
                 """
             )
         );
-        return OpsMarkup.Format($"""<ol class="list">{items}</ol>""");
+        return SafeHtml.Format($"""<ol class="list">{items}</ol>""");
     }
 
-    private static OpsMarkup Notes(string heading, IReadOnlyList<NoteReport> notes, DateTimeOffset now)
+    private static SafeHtml Notes(string heading, IReadOnlyList<NoteReport> notes, DateTimeOffset now)
     {
         if (notes.Count == 0)
             return default;
         var items = notes.Select(note =>
-            OpsMarkup.Format($"""<li>{note.Text} <span class="quiet">{OpsPage.Time(note.At, now)}</span></li>""")
+            SafeHtml.Format($"""<li>{note.Text} <span class="quiet">{OpsPage.Time(note.At, now)}</span></li>""")
         );
-        return OpsMarkup.Format($"""<section><h2>{heading}</h2><ul class="list">{items}</ul></section>""");
+        return SafeHtml.Format($"""<section><h2>{heading}</h2><ul class="list">{items}</ul></section>""");
     }
 
-    private static OpsMarkup Settings(SourceReport source, string formToken)
+    private static SafeHtml Settings(SourceReport source, string formToken)
     {
         var interval = source.PollEveryMinutes?.ToString(CultureInfo.InvariantCulture);
         var credentialsHint = source.HasCredentials ? "unchanged" : "";
@@ -210,8 +210,8 @@ internal static class SourcesView
             '\n',
             source.SectionRules.Select(rule => $"{rule.Match} = {string.Join(" / ", rule.Section)}")
         );
-        var isChecked = OpsMarkup.Trusted(source.FullContent ? " checked" : "");
-        return OpsMarkup.Format(
+        var isChecked = SafeHtml.FromTrusted(source.FullContent ? " checked" : "");
+        return SafeHtml.Format(
             $"""
             <section><h2>Settings</h2>
             <form class="panel" method="post" action="/ops/sources/{source.Id}/change">
@@ -237,8 +237,8 @@ internal static class SourcesView
             <textarea name="rules" rows="3" placeholder="/sport = Sport">{rules}</textarea></label>
             <label class="check"><input type="checkbox" name="full" value="yes"{isChecked}>Fetch the full text from the
             article's page if the feed has only a part</label>
-            {OpsMarkup.If(source.HasCredentials, () =>
-                OpsMarkup.Trusted(
+            {SafeHtml.If(source.HasCredentials, () =>
+                SafeHtml.FromTrusted(
                     "<label class=\"check\"><input type=\"checkbox\" name=\"forget\" value=\"yes\">"
                         + "Delete user and password</label>"
                 )
@@ -249,7 +249,7 @@ internal static class SourcesView
         );
     }
 
-    private static OpsMarkup Row(SourceReport source, DateTimeOffset now)
+    private static SafeHtml Row(SourceReport source, DateTimeOffset now)
     {
         var rhythm = source.ItemsPerDay is { } perDay
             ? $"{perDay.ToString("0.#", CultureInfo.InvariantCulture)} items a day"
@@ -258,16 +258,16 @@ internal static class SourcesView
         var nextPoll = source.NextPoll is { } next
             ? $" · next poll {(next <= now ? "now" : OpsPage.Time(next, now))}"
             : "";
-        return OpsMarkup.Format(
+        return SafeHtml.Format(
             $"""
             <li><h2><a href="/ops/sources/{source.Id}">{source.Name}</a></h2>
             <p class="state">{State(source)}</p>
             <p class="quiet">{source.Format ?? "format not known yet"} · {rhythm} · {lastSuccess}{nextPoll}</p>
-            {OpsMarkup.If(source.LastError is not null, () =>
-                OpsMarkup.Format($"""<p class="failing">{source.LastError}</p>""")
+            {SafeHtml.If(source.LastError is not null, () =>
+                SafeHtml.Format($"""<p class="failing">{source.LastError}</p>""")
             )}
-            {OpsMarkup.If(source.Conflicts.Count > 0, () =>
-                OpsMarkup.Format(
+            {SafeHtml.If(source.Conflicts.Count > 0, () =>
+                SafeHtml.Format(
                     $"""<p class="failing">{OpsPage.Count(source.Conflicts.Count, "attempt")} to replace articles of other sources refused</p>"""
                 )
             )}
@@ -276,7 +276,7 @@ internal static class SourcesView
         );
     }
 
-    private static OpsMarkup State(SourceReport source)
+    private static SafeHtml State(SourceReport source)
     {
         var (style, text) = source switch
         {
@@ -287,7 +287,7 @@ internal static class SourcesView
             { Hub.Active: true } => ("good", "OK, push (WebSub)"),
             _ => ("good", "OK"),
         };
-        return OpsMarkup.Format($"""<span class="badge {style}">{text}</span>""");
+        return SafeHtml.Format($"""<span class="badge {style}">{text}</span>""");
     }
 
     // Sources that need an operator come first.
@@ -307,7 +307,7 @@ internal static class SourcesView
         return $"{OpsPage.Count(sources.Count, "source")}, {failing} failing, {paused} paused";
     }
 
-    private static OpsMarkup Action(
+    private static SafeHtml Action(
         SourceReport source,
         string action,
         string label,
@@ -315,8 +315,8 @@ internal static class SourcesView
         bool plain = false
     )
     {
-        var style = OpsMarkup.Trusted(plain ? " class=\"plain\"" : "");
-        return OpsMarkup.Format(
+        var style = SafeHtml.FromTrusted(plain ? " class=\"plain\"" : "");
+        return SafeHtml.Format(
             $"""
             <form method="post" action="/ops/sources/{source.Id}/{action}">{OpsPage.FormTokenField(formToken)}
             <button{style}>{label}</button></form>
@@ -324,6 +324,6 @@ internal static class SourcesView
         );
     }
 
-    private static OpsMarkup Fact(string name, string value) =>
-        OpsMarkup.Format($"<div><dt>{name}</dt><dd>{value}</dd></div>");
+    private static SafeHtml Fact(string name, string value) =>
+        SafeHtml.Format($"<div><dt>{name}</dt><dd>{value}</dd></div>");
 }

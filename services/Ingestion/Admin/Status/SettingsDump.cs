@@ -1,4 +1,6 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
+using Broadsheet.Hosting;
 
 namespace Broadsheet.Ingestion.Admin.Status;
 
@@ -10,10 +12,7 @@ internal static partial class SettingsDump
     private static readonly string[] Sections =
     [
         "Site",
-        "Ingestion",
-        "Storage",
-        "Search",
-        "Rendering",
+        .. ServiceOptions.Names.Select(CultureInfo.InvariantCulture.TextInfo.ToTitleCase),
         "Gateway",
         "Syndication",
         "Services",

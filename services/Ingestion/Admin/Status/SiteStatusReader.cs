@@ -32,7 +32,7 @@ internal sealed class SiteStatusReader(
     private const int MaxWaiting = 1_000;
     private const int ShortestPassword = 12;
     private static readonly TimeSpan AnswerLimit = TimeSpan.FromSeconds(3);
-    private static readonly string[] ServiceNames = ["storage", "search", "rendering"];
+    private static readonly string[] ServiceNames = [.. ServiceOptions.Names.Except(["ingestion"])];
     private static readonly string[] DefaultPasswords = ["guest", "broadsheet", "password", "rabbitmq", "admin"];
 
     public async Task<SiteStatus> ReadAsync(CancellationToken cancellation)

@@ -107,7 +107,7 @@ internal static class ArticleLinesApi
             // A connection with unread bytes would be reset after a few seconds, and the answer lost with it.
             await DrainBodyAsync(request.BodyReader, cancellation);
         }
-        catch (Exception exception) when (RequestBody.GetAbortStatus(exception) is { } status)
+        catch (Exception exception) when (LimitedBody.GetAbortStatus(exception) is { } status)
         {
             // The complete lines are still accepted, and answered if the client is still connected.
             answers.Add(Refuse(number + 1, Incomplete with { Status = status }));

@@ -63,7 +63,7 @@ internal static class MediaApi
             return new Problem(
                 "focus: give two fractions between 0 and 1, from the left and from the top, like 0.5,0.25."
             ).ToHttpResult();
-        var content = await RequestBody.ReadBytesAsync(
+        var content = await LimitedBody.ReadAsync(
             request,
             Limit,
             "Make it smaller: pictures wider than 2,560 pixels are made smaller anyway."

@@ -46,12 +46,7 @@ internal sealed partial class HubDeliveryHandler(
                     StatusCodes.Status503ServiceUnavailable
                 );
             }
-            var content = await RequestBody.ReadBytesAsync(
-                request,
-                fetch.SizeLimit,
-                "No feed is that large.",
-                either.Token
-            );
+            var content = await LimitedBody.ReadAsync(request, fetch.SizeLimit, "No feed is that large.", either.Token);
             if (!content.Ok)
                 return content.Problem.ToHttpResult();
             await ProcessContentAsync(content.Value, request, subscription, source, cancellation);

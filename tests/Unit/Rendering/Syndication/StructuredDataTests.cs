@@ -4,6 +4,7 @@ using AngleSharp.Html.Parser;
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Views;
+using Broadsheet.Web;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Rendering.Syndication;

@@ -1,10 +1,10 @@
-namespace Broadsheet.Ingestion.Access;
+namespace Broadsheet.Web;
 
 /// <summary>
 /// Names of the rights that a key can have. A key lists its scopes with spaces between them, as OAuth does (RFC 6749,
 /// section 3.3). A key without a list has all rights.
 /// </summary>
-internal static class KeyScope
+public static class KeyScope
 {
     /// <summary>Reads articles and their receipts.</summary>
     public const string Read = "read";
@@ -24,5 +24,5 @@ internal static class KeyScope
     /// <summary>Whether a key's scopes include one.</summary>
     /// <param name="scopes">The scopes of the key; null for all.</param>
     /// <param name="scope">The scope that is needed.</param>
-    internal static bool Includes(string? scopes, string scope) => scopes is null || scopes.Split(' ').Contains(scope);
+    public static bool Includes(string? scopes, string scope) => scopes is null || scopes.Split(' ').Contains(scope);
 }

@@ -1,13 +1,11 @@
-using Broadsheet.Formats;
-
-namespace Broadsheet.Ingestion.Access;
+namespace Broadsheet.Web;
 
 /// <summary>
 /// Size limit of a form on the operators' pages, and whether it may upload a file. Metadata of the form's endpoint.
 /// </summary>
 /// <param name="Bytes">Largest body in bytes.</param>
 /// <param name="TakesFile">Whether the form may be <c>multipart/form-data</c>.</param>
-internal sealed record FormLimit(int Bytes, bool TakesFile = false)
+public sealed record FormLimit(int Bytes, bool TakesFile = false)
 {
     /// <summary>The sign-in form, which has only a key.</summary>
     public static readonly FormLimit SignIn = new(4 * 1024);
@@ -17,7 +15,4 @@ internal sealed record FormLimit(int Bytes, bool TakesFile = false)
 
     /// <summary>Forms without a file. The largest has a source's settings with all rules and addresses.</summary>
     public static readonly FormLimit Fields = new(256 * 1024);
-
-    /// <summary>Forms with a file, which may be as large as a body of the API.</summary>
-    public static readonly FormLimit File = new(ArticleFile.MaxBytes + 16 * 1024, TakesFile: true);
 }

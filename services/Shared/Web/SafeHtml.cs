@@ -4,14 +4,14 @@ using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Unicode;
 
-namespace Broadsheet.Rendering.Layout;
+namespace Broadsheet.Web;
 
 /// <summary>
 /// Encoded HTML. It is written as an interpolated string, <c>SafeHtml.Format($"&lt;p&gt;{text}&lt;/p&gt;")</c>:
 /// literals are markup, interpolated values are encoded unless they are <see cref="SafeHtml"/>. So no text can become
 /// markup, in an element or in a quoted attribute.
 /// </summary>
-internal readonly struct SafeHtml
+public readonly struct SafeHtml
 {
     // Letters of every script stay as they are; characters with a meaning in HTML are encoded.
     private static readonly HtmlEncoder Encoder = HtmlEncoder.Create(UnicodeRanges.All);
@@ -33,9 +33,12 @@ internal readonly struct SafeHtml
     public static byte[] FormatUtf8(InterpolationHandler template) => template.ToUtf8();
 
     /// <summary>
-    /// Marks a text as markup without encoding it. The text must be sanitised by Ingestion or produced by this service.
+    /// Marks a text as markup without encoding it. The text must be sanitised by Ingestion or produced by our own code.
     /// </summary>
     public static SafeHtml FromTrusted(string markup) => new(markup);
+
+    /// <summary>The markup if the condition holds, else nothing.</summary>
+    public static SafeHtml If(bool condition, Func<SafeHtml> markup) => condition ? markup() : None;
 
     /// <summary>Concatenates markup.</summary>
     public static SafeHtml Join(IEnumerable<SafeHtml> parts, string separator = "") =>
@@ -49,7 +52,7 @@ internal readonly struct SafeHtml
 
     /// <summary>Collects the parts of an interpolated string in a pooled buffer.</summary>
     [InterpolatedStringHandler]
-    internal ref struct InterpolationHandler(int literalLength, int formattedCount)
+    public ref struct InterpolationHandler(int literalLength, int formattedCount)
     {
         private DefaultInterpolatedStringHandler markup = new(
             literalLength,
@@ -76,7 +79,7 @@ internal readonly struct SafeHtml
         // Without this overload a character would be formatted as a number.
         public void AppendFormatted(char character) => AppendFormatted(character.ToString());
 
-        public void AppendFormatted(int number) => markup.AppendFormatted(number);
+        public void AppendFormatted(long number) => markup.AppendFormatted(number);
 
         internal string ToMarkup() => markup.ToStringAndClear();
 

@@ -3,13 +3,13 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Net.Http.Headers;
 
-namespace Broadsheet.Ingestion.Access;
+namespace Broadsheet.Web;
 
 /// <summary>
 /// Reads the forms of the operators' pages within their limits. Keeps them in memory; nothing is written to the
 /// temporary folder.
 /// </summary>
-internal static class RequestForm
+public static class RequestForm
 {
     private const int MaxFields = 64;
 
@@ -49,7 +49,7 @@ internal static class RequestForm
             };
             return Result.Success(await request.ReadFormAsync(options, request.HttpContext.RequestAborted));
         }
-        catch (Exception exception) when (RequestBody.GetAbortStatus(exception) is { } status)
+        catch (Exception exception) when (LimitedBody.GetAbortStatus(exception) is { } status)
         {
             return status == StatusCodes.Status413PayloadTooLarge
                 ? tooLarge

@@ -1,0 +1,49 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Broadsheet.Web;
+
+/// <summary>Authorization policies that require the client to have the endpoint's scope.</summary>
+public static class ScopePolicy
+{
+    internal const string ClaimType = "scope";
+
+    private sealed record RequiredScope(string Scope);
+
+    /// <summary>
+    /// Adds an authentication scheme and a policy of the same name. Call <c>UseAuthorization</c> after the exception
+    /// handler, because a scheme's store may be down.
+    /// </summary>
+    public static void AddScopePolicy<T>(this IServiceCollection services, string name)
+        where T : ScopeAuthentication =>
+        services
+            // AddAuthentication would add data protection, which writes key files at the start.
+            .AddAuthenticationCore(options => options.AddScheme<T>(name, displayName: null))
+            .AddAuthorizationBuilder()
+            .AddPolicy(name, policy =>
+                policy
+                    .AddAuthenticationSchemes(name)
+                    .RequireAssertion(check => check.User.HasClaim(ClaimType, GetScope((HttpContext)check.Resource!)))
+            );
+
+    /// <summary>Sets the scope for an endpoint or a group. The default is read for GET, otherwise write.</summary>
+    public static T RequireScope<T>(this T endpoints, string scope)
+        where T : IEndpointConventionBuilder => endpoints.WithMetadata(new RequiredScope(scope));
+
+    /// <summary>The scope that a request needs.</summary>
+    public static string GetScope(HttpContext context) =>
+        GetScope(context.GetEndpoint()!.Metadata, context.Request.Method);
+
+    /// <summary>The scope that is needed for an endpoint with this metadata.</summary>
+    public static string GetScope(IEnumerable<object> metadata, string method) =>
+        metadata.OfType<RequiredScope>().LastOrDefault()?.Scope
+        ?? (HttpMethods.IsGet(method) ? KeyScope.Read : KeyScope.Write);
+
+    /// <summary>
+    /// Keeps ASP.NET from putting its authentication middleware before every request, readers' pages included. A policy
+    /// runs its own scheme. There is no option for this, only the mark that <c>UseAuthentication</c> leaves.
+    /// </summary>
+    public static void SkipDefaultAuthentication(this IApplicationBuilder app) =>
+        app.Properties["__AuthenticationMiddlewareSet"] = true;
+}
