@@ -10,80 +10,102 @@ namespace Broadsheet.Tests.EndToEnd;
 /// <summary>Bad input gets a problem that says what to do, and harms nothing.</summary>
 public abstract class BadInputTests(TestSite site)
 {
-    /// <summary>Name, path, media type, body, status.</summary>
-    public static TheoryData<string, string, string, string, int> Cases =>
+    /// <summary>Name, path, media type, body, status, and words of the advice.</summary>
+    public static TheoryData<string, string, string, string, int, string> Cases =>
         new()
         {
-            { "empty body", "/api/articles", "application/json", "", 400 },
-            { "empty document", "/api/documents", "text/plain", "", 400 },
-            { "broken JSON", "/api/articles", "application/json", """{"headline": "x", """, 400 },
-            { "not an object", "/api/articles", "application/json", "[]", 400 },
-            { "missing headline", "/api/articles", "application/json", """{"body":"<p>x</p>","language":"en"}""", 400 },
+            { "empty body", "/api/articles", "application/json", "", 400, "openapi.json" },
+            { "empty document", "/api/documents", "text/plain", "", 400, "openapi.json" },
+            { "broken JSON", "/api/articles", "application/json", """{"headline": "x", """, 400, "Check brackets" },
+            { "not an object", "/api/articles", "application/json", "[]", 400, "JSON object" },
+            {
+                "missing headline",
+                "/api/articles",
+                "application/json",
+                """{"body":"<p>x</p>","language":"en"}""",
+                400,
+                "Give a headline"
+            },
             {
                 "impossible date",
                 "/api/articles",
                 "application/json",
                 """{"headline":"x","body":"<p>x</p>","firstPublished":"2026-02-31T25:00:00Z"}""",
-                400
+                400,
+                "RFC 3339"
             },
             {
                 "date far ahead",
                 "/api/articles",
                 "application/json",
                 """{"headline":"x","body":"<p>x</p>","firstPublished":"2996-02-01T05:00:00Z"}""",
-                400
+                400,
+                "leave it out"
             },
             {
                 "unknown language",
                 "/api/articles",
                 "application/json",
                 """{"headline":"x","body":"<p>x</p>","language":"klingon-of-old"}""",
-                400
+                400,
+                "en-GB"
             },
             {
                 "markup nested 10,000 deep",
                 "/api/articles",
                 "application/json",
                 "{\"headline\":\"x\",\"body\":\"" + string.Concat(Enumerable.Repeat("<div>", 10_000)) + "x\"}",
-                400
+                400,
+                "without the layout"
             },
             {
                 "JSON nested 10,000 deep",
                 "/api/articles",
                 "application/json",
                 "{\"headline\":" + new string('[', 10_000),
-                400
+                400,
+                "Check brackets"
             },
             {
                 "a page nested 10,000 deep",
                 "/api/documents",
                 "text/html",
                 "<html><body>" + string.Concat(Enumerable.Repeat("<div>", 10_000)) + "x",
-                400
+                400,
+                "without the layout"
             },
-            { "binary junk", "/api/documents", "text/plain", "\0\u0001\u0002PNG\u0003\0\0\0", 400 },
-            { "another media type", "/api/documents", "application/pdf", "%PDF", 415 },
+            { "binary junk", "/api/documents", "text/plain", "\0\u0001\u0002PNG\u0003\0\0\0", 400, "UTF-8" },
+            { "another media type", "/api/documents", "application/pdf", "%PDF", 415, "plain text" },
             {
                 "20 MB",
                 "/api/articles",
                 "application/json",
                 "{\"headline\":\"x\",\"body\":\"" + new string('x', 20_000_000) + "\"}",
-                413
+                413,
+                "16 MB"
             },
-            { "6 MB that the gateway lets pass", "/api/documents", "text/plain", new string('x', 5_500_000), 413 },
+            {
+                "6 MB that the gateway lets pass",
+                "/api/documents",
+                "text/plain",
+                new string('x', 5_500_000),
+                413,
+                "5 MB"
+            },
         };
 
-    [Theory, MemberData(nameof(Cases))]
+    [Theory, MemberData(nameof(Cases), DisableDiscoveryEnumeration = true)]
     public async Task A_bad_request_gets_a_problem_that_says_what_to_do(
         string name,
         string path,
         string mediaType,
         string body,
-        int status
+        int status,
+        string advice
     )
     {
         using var answer = await site.Operator.PostAsync(path, new StringContent(body, Encoding.UTF8, mediaType));
-        await AssertProblemAsync(answer, status, name);
+        await AssertProblemAsync(answer, status, name, advice);
     }
 
     [Theory]
@@ -114,19 +136,19 @@ public abstract class BadInputTests(TestSite site)
             if (authorization is not null)
                 request.Headers.TryAddWithoutValidation("Authorization", authorization);
             using var answer = await site.Reader.SendAsync(request);
-            await AssertProblemAsync(answer, 401, path);
+            await AssertProblemAsync(answer, 401, path, "Authorization: Bearer");
             Assert.Contains(answer.Headers.WwwAuthenticate, challenge => challenge.Scheme == "Bearer");
         }
     }
 
     [Theory]
-    [InlineData("/api/search?q=x&page=0")]
-    [InlineData("/api/search?q=x&from=yesterday")]
-    [InlineData("/api/search?q=x&sort=best")]
-    public async Task An_invalid_search_query_is_rejected(string path)
+    [InlineData("/api/search?q=x&page=0", "from 1 to")]
+    [InlineData("/api/search?q=x&from=yesterday", "write a date as")]
+    [InlineData("/api/search?q=x&sort=best", "relevance, newest or oldest")]
+    public async Task An_invalid_search_query_is_rejected(string path, string advice)
     {
         using var answer = await site.Reader.GetAsync(path);
-        await AssertProblemAsync(answer, 400, path);
+        await AssertProblemAsync(answer, 400, path, advice);
     }
 
     [Theory]
@@ -157,7 +179,7 @@ public abstract class BadInputTests(TestSite site)
         Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
     }
 
-    private static async Task AssertProblemAsync(HttpResponseMessage answer, int status, string name)
+    private static async Task AssertProblemAsync(HttpResponseMessage answer, int status, string name, string advice)
     {
         var body = await answer.Content.ReadAsStringAsync();
         Assert.True((int)answer.StatusCode == status, $"{name}: {(int)answer.StatusCode} instead of {status}: {body}");
@@ -168,6 +190,6 @@ public abstract class BadInputTests(TestSite site)
         var problem = JsonNode.Parse(body)!;
         Assert.Equal(status, problem["status"]!.GetValue<int>());
         var detail = problem["detail"]?.GetValue<string>() ?? "";
-        Assert.True(detail.Length > 15, $"{name}: no detail that says what to do in {body}");
+        Assert.True(detail.Contains(advice, StringComparison.Ordinal), $"{name}: “{advice}” is not in {body}");
     }
 }

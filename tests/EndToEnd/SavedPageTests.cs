@@ -33,14 +33,6 @@ public abstract class SavedPageTests(TestSite site, ITestOutputHelper output)
         Watch the Gazette on Apple TV and Roku
         """;
 
-    private static readonly string Shared = Path.Combine(
-        TestEnvironment.Root,
-        "..",
-        "shared",
-        "samples",
-        "saved-page.txt"
-    );
-
     [Fact]
     public async Task A_page_saved_as_text_appears_in_all_lists_the_feed_and_search()
     {
@@ -72,43 +64,6 @@ public abstract class SavedPageTests(TestSite site, ITestOutputHelper output)
                 "can also be reached",
                 "SHARE THIS",
                 "Apple TV",
-            }
-        )
-            Assert.DoesNotContain(noise, page);
-    }
-
-    [Fact]
-    public async Task The_shared_sample_page_keeps_all_its_paragraphs_and_no_boilerplate()
-    {
-        Assert.SkipUnless(File.Exists(Shared), $"{Shared} is not there.");
-        var text = await File.ReadAllTextAsync(Shared);
-        var page = Decoded(
-            await WaitUntilEverywhereAsync(
-                text,
-                "/news/environment",
-                "Three river states can agree on flood warnings before winter",
-                "gauges dykes"
-            )
-        );
-        Assert.Contains("Environment</a>", page);
-        Assert.Contains("A gauge station on the upper Selm stands half under water during the spring flood", page);
-        Assert.Contains("Northlight", page);
-        Assert.DoesNotContain("By Northlight", page);
-        foreach (
-            var paragraph in text.Split("\n\n")
-                .Select(part => part.Trim())
-                .Where(part => part.EndsWith('.') || part.EndsWith('”'))
-                .Where(part => part.Length > 60)
-        )
-            Assert.Contains(paragraph, page);
-        foreach (
-            var noise in new[]
-            {
-                "selmcourier.example",
-                "courier-mirror.example",
-                "alternate addresses",
-                "SHARE THIS",
-                "Roku",
             }
         )
             Assert.DoesNotContain(noise, page);

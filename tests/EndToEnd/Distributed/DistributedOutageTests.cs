@@ -72,7 +72,7 @@ public sealed class DistributedOutageTests(DistributedSite site, ITestOutputHelp
             site[name].Launch();
         await Task.WhenAll(BackendNames.Select(name => site[name].WaitUntilReadyAsync()));
         var fresh = await TestSite.WaitUntilAsync("a fresh front page", async () =>
-            await GetCacheStateAsync("/") is not "stale"
+            await GetCacheStateAsync("/") is not (null or "stale")
         );
         output.WriteLine($"first fresh page {fresh.TotalMilliseconds:0} ms after the last service was ready");
         Assert.Equal(gateway, site["gateway"].Id);

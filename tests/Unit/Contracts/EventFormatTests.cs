@@ -10,8 +10,8 @@ namespace Broadsheet.Tests.Unit.Contracts;
 
 /// <summary>
 /// The wire format of each event is approved in <c>Approved/*.json</c>. Events are written exactly like this, and
-/// earlier approved forms are still read. To approve a new member, add it to the file. Members must not be removed or
-/// renamed.
+/// the forms of earlier releases, <c>Earlier/*.json</c>, are still read. To approve a new field, copy the released file
+/// there and add the field to the approved one. Fields must not be removed or renamed.
 /// </summary>
 public sealed class EventFormatTests
 {
@@ -321,6 +321,33 @@ public sealed class EventFormatTests
         );
         var read = JsonSerializer.Deserialize(approved, message.GetType(), BusJsonOptions);
         Assert.Equal(written, JsonSerializer.Serialize(read, message.GetType(), BusJsonOptions));
+    }
+
+    [Fact]
+    public void Events_of_earlier_releases_are_read_without_loss()
+    {
+        var files = Directory.GetFiles(
+            Path.Combine(ProjectReferenceTests.RepositoryRoot, "tests/Unit/Contracts/Earlier")
+        );
+        Assert.NotEmpty(files);
+        Assert.All(files, file =>
+        {
+            var name = Path.GetFileName(file).Split('.')[0];
+            var type = Events.Select(row => row.Data.GetType()).Single(type => type.Name == name);
+            var earlier = JsonNode.Parse(File.ReadAllText(file));
+            var read = earlier.Deserialize(type, BusJsonOptions);
+            AssertKept(earlier, JsonSerializer.SerializeToNode(read, type, BusJsonOptions));
+        });
+
+        static void AssertKept(JsonNode? earlier, JsonNode? now)
+        {
+            if (earlier is JsonObject fields)
+                Assert.All(fields, field => AssertKept(field.Value, now?[field.Key]));
+            else if (earlier is JsonArray items)
+                Assert.All(items, (item, index) => AssertKept(item, now?[index]));
+            else
+                Assert.True(JsonNode.DeepEquals(earlier, now), $"{earlier?.GetPath()}: {earlier} became {now}");
+        }
     }
 
     [Fact]

@@ -72,6 +72,11 @@ public sealed class HostileSourceTests : HttpMessageHandler, IHttpClientFactory
                 );
         await poller.StartAsync(CancellationToken.None);
         await allRead.Task.WaitAsync(TimeSpan.FromMinutes(2));
+        // The last requests have arrived, but their results may not be stored yet.
+        await TestWait.UntilAsync(async () =>
+            (await services.Sources.ListAsync(CancellationToken.None)).Count(source => source.State.GivenUp is not null)
+            >= HostileCount
+        );
         await poller.StopAsync(CancellationToken.None);
 
         foreach (var source in await services.Sources.ListAsync(CancellationToken.None))
@@ -91,9 +96,9 @@ public sealed class HostileSourceTests : HttpMessageHandler, IHttpClientFactory
             Assert.Contains(source.State.Dropped, reason =>
                 reason.Contains("items were not read", StringComparison.Ordinal)
             );
-            Assert.InRange(source.State.Failures, 1, 2);
+            Assert.Equal(2, source.State.Failures);
             Assert.Equal(2, requestCounts[source.Address]);
-            Assert.Equal(source.State.Failures == 2, source.State.GivenUp is not null);
+            Assert.NotNull(source.State.GivenUp);
         }
     }
 
