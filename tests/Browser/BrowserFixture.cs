@@ -1,4 +1,5 @@
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.Unit;
 using Deque.AxeCore.Commons;
 using Microsoft.Playwright;
 using Xunit;
@@ -7,12 +8,21 @@ using Xunit;
 
 namespace Broadsheet.Tests.Browser;
 
-/// <summary>A site in one process, and Debian's Chromium without a window.</summary>
+/// <summary>A site in one process, and headless Chromium.</summary>
 public sealed class BrowserFixture : IAsyncLifetime
 {
     private static readonly string Axe = new BundledAxeScriptProvider().GetScript();
     private IPlaywright? playwright;
     private IBrowser? chromium;
+
+    /// <summary>The browser, or null. The headless shell is preferred: it needs half the processor time.</summary>
+    public static string? ChromiumPath { get; } =
+        Environment.GetEnvironmentVariable("BROADSHEET_TEST_CHROMIUM") is { Length: > 0 } given
+            ? given
+            : InstalledProgram.Find("chromium-headless-shell")
+                ?? InstalledProgram.Find("chromium")
+                ?? InstalledProgram.Find("chromium-browser")
+                ?? InstalledProgram.Find("google-chrome");
 
     /// <summary>The site, with a Persian edition.</summary>
     public OneProcessSite Site { get; } =
@@ -24,16 +34,19 @@ public sealed class BrowserFixture : IAsyncLifetime
     /// <inheritdoc />
     public async ValueTask InitializeAsync()
     {
+        if (ChromiumPath is null)
+            return;
         await Site.InitializeAsync();
         playwright = await Playwright.CreateAsync();
         chromium = await playwright.Chromium.LaunchAsync(
             new BrowserTypeLaunchOptions
             {
-                // Needs half the processor time of Chromium with the option --headless.
-                ExecutablePath = "/usr/bin/chromium-headless-shell",
+                ExecutablePath = ChromiumPath,
                 Args =
                 [
-                    "--no-sandbox",
+                    // A page that wrongly loads an embed must not reach its provider.
+                    "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1",
+                    "--no-proxy-server",
                     "--disable-gpu",
                     "--disable-quic",
                     "--no-first-run",

@@ -26,7 +26,10 @@ public sealed class AlertDrillTests(ITestOutputHelper output)
     [Fact]
     public async Task Each_fault_raises_its_alert_within_two_minutes_and_no_other_page()
     {
-        Assert.SkipUnless(AlertmanagerServer.IsAvailable, "BROADSHEET_TEST_PROMETHEUS has no Alertmanager.");
+        Assert.SkipUnless(
+            AlertmanagerServer.IsAvailable,
+            "No Prometheus tools: use tests/run on Debian, or set BROADSHEET_TEST_PROMETHEUS."
+        );
         await using var site = new DistributedSite();
         await using var disk = await SmallDisk.MountAsync(site.GetDataFolder("ingestion"));
         try

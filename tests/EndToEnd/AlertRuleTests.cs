@@ -18,7 +18,10 @@ public sealed class AlertRuleTests
     [InlineData("test", "rules", "rules.test.yaml", "days.test.yaml")]
     public async Task Alerts_pass_their_tests(params string[] arguments)
     {
-        Assert.SkipUnless(File.Exists(Promtool), "BROADSHEET_TEST_PROMETHEUS names no folder with promtool.");
+        Assert.SkipUnless(
+            File.Exists(Promtool),
+            "No Prometheus tools: use tests/run on Debian, or set BROADSHEET_TEST_PROMETHEUS."
+        );
         var start = new ProcessStartInfo(Promtool, arguments)
         {
             WorkingDirectory = Path.Combine(TestEnvironment.Root, "deploy/observability/prometheus"),

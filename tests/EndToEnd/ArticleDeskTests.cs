@@ -4,6 +4,7 @@ using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.Unit;
 using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd;
@@ -155,6 +156,7 @@ public abstract partial class ArticleDeskTests(TestSite site)
     [Fact]
     public async Task Each_request_of_the_documentation_works_as_it_stands()
     {
+        InstalledProgram.Require("curl");
         var page = await File.ReadAllTextAsync(Path.Combine(TestEnvironment.Root, "docs/articles.md"));
         var home = Directory.CreateTempSubdirectory("broadsheet-docs-").FullName;
         // The page names the default address; this sends its requests to the site under test.

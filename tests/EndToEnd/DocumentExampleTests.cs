@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.Unit;
 using Microsoft.AspNetCore.Http;
 using Xunit;
 
@@ -51,6 +52,7 @@ public sealed partial class DocumentExampleTests(OneProcessSite site)
     [InlineData("docs/sources.md", 4)]
     public async Task Every_curl_example_of_a_document_succeeds(string document, int minimum)
     {
+        InstalledProgram.Require("curl");
         await using var gazette = await LocalWebServer.StartAsync(context =>
         {
             context.Response.ContentType = "application/rss+xml";

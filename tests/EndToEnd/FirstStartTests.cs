@@ -6,6 +6,7 @@ using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.Unit;
 using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd;
@@ -90,7 +91,8 @@ public sealed partial class FirstStartTests(ITestOutputHelper output)
             await CountArticlesAsync(client) == samples + 1_001
         );
         output.WriteLine($"{ResidentMegabytes(server.Id)} MB resident with {samples + 1_001} articles, just posted");
-        await TestSite.WaitUntilAsync("what the work took given back", () =>
+        // This checks the forced collections of MemoryTrimmer at its default, not what the runtime would keep.
+        await TestSite.WaitUntilAsync("memory trimmed to under 250 MB", () =>
             Task.FromResult(ResidentMegabytes(server.Id) < 250)
         );
         output.WriteLine(
@@ -133,6 +135,8 @@ public sealed partial class FirstStartTests(ITestOutputHelper output)
             ["DOTNET_RUNNING_IN_CONTAINER"] = "false",
         };
         using var client = new HttpClient { BaseAddress = address };
+        InstalledProgram.Require("curl");
+        InstalledProgram.Require("script");
         // It gives the program a terminal of its own.
         await using var server = new ServerProcess(
             "terminal",

@@ -64,7 +64,10 @@ public abstract class MetricsTests(TestSite site, IReadOnlyDictionary<string, Ur
     [Fact]
     public async Task Every_panel_of_the_dashboards_has_data()
     {
-        Assert.SkipUnless(PrometheusServer.IsAvailable, "BROADSHEET_TEST_PROMETHEUS names no folder with Prometheus.");
+        Assert.SkipUnless(
+            PrometheusServer.IsAvailable,
+            "No Prometheus tools: use tests/run on Debian, or set BROADSHEET_TEST_PROMETHEUS."
+        );
         await using var prometheus = await PrometheusServer.StartAsync(addresses);
         var panels = PrometheusServer.ReadPanels();
         Assert.True(panels.Count > 30);

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.Unit;
 using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
@@ -32,7 +33,11 @@ public sealed class GeneratedClientTests(OneProcessSite site)
 
     private async Task<string> SaveDescriptionAsync()
     {
-        Assert.True(Directory.Exists(Path.Combine(Folder, "node_modules")), "Run npm ci in tests/client first.");
+        InstalledProgram.Require("node");
+        Assert.SkipUnless(
+            Directory.Exists(Path.Combine(Folder, "node_modules")),
+            "No npm packages: run npm ci in tests/client."
+        );
         var description = await site.GetTextAsync("/api/openapi.json");
         Directory.CreateDirectory(Path.Combine(Folder, "obj"));
         await File.WriteAllTextAsync(Path.Combine(Folder, "obj", "openapi.json"), description);

@@ -1,6 +1,7 @@
 using System.Globalization;
 using MongoDB.Bson;
 using MongoDB.Driver;
+using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Shapes;
 
@@ -66,6 +67,10 @@ public sealed class DistributedSite : TestSite, IScalableSite
     /// <inheritdoc />
     protected override async Task StartAsync()
     {
+        // As a fixture it stays idle, and SkipUnavailableAttribute skips its tests.
+        if (!ServerProcess.HasBackingServers && TestContext.Current.Test is null)
+            return;
+        ServerProcess.RequireBackingServers();
         await Traces.StartAsync();
         var rabbit = TestEnvironment.FindFreePort();
         await Task.WhenAll(StartBrokersAsync(rabbit), StartDatabasesAsync());
@@ -251,7 +256,7 @@ public sealed class DistributedSite : TestSite, IScalableSite
                     ? Path.Combine(folder, "data")
                     : GetDataFolder(program),
             ["DataShared"] = program == "search" && IsBalanced ? "true" : "false",
-            ["Telemetry__MetricsAddress"] = IsBalanced ? "" : $"http://*:{MetricsAddresses[program].Port}",
+            ["Telemetry__MetricsAddress"] = IsBalanced ? "" : MetricsAddresses[program].OriginalString,
         };
         foreach (var (setting, value) in different)
             environment[setting] = value;

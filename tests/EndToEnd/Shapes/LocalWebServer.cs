@@ -11,10 +11,16 @@ using Microsoft.Extensions.Logging;
 namespace Broadsheet.Tests.EndToEnd.Shapes;
 
 /// <summary>
-/// A web server for tests, on a free port. It listens on all addresses, so that containers can reach it.
+/// A web server for tests, on a free loopback port. For a site in containers, <c>BROADSHEET_TEST_LISTEN</c> names
+/// another IP address of this machine.
 /// </summary>
 public sealed class LocalWebServer : IAsyncDisposable
 {
+    private static readonly IPAddress ListenAddress = Environment.GetEnvironmentVariable("BROADSHEET_TEST_LISTEN")
+        is { Length: > 0 } given
+        ? IPAddress.Parse(given)
+        : IPAddress.Loopback;
+
     private readonly WebApplication app;
 
     private LocalWebServer(WebApplication app) => this.app = app;
@@ -29,7 +35,7 @@ public sealed class LocalWebServer : IAsyncDisposable
     {
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
-        builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Any, 0, listener =>
+        builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(ListenAddress, 0, listener =>
             {
                 if (certificate is not null)
                     listener.UseHttps(certificate);

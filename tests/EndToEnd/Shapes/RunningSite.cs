@@ -1,5 +1,3 @@
-using Xunit;
-
 namespace Broadsheet.Tests.EndToEnd.Shapes;
 
 /// <summary>
@@ -23,12 +21,8 @@ public sealed class RunningSite : TestSite
     public override string? TestHostName => Environment.GetEnvironmentVariable("BROADSHEET_TEST_HOST");
 
     /// <inheritdoc />
-    protected override Task StartAsync()
-    {
-        Assert.SkipWhen(
-            Environment.GetEnvironmentVariable("BROADSHEET_TEST_SITE") is null,
-            "BROADSHEET_TEST_SITE names no site."
-        );
-        return Task.CompletedTask;
-    }
+    protected override Task StartAsync() => Task.CompletedTask;
+
+    /// <summary>Whether the environment names a site.</summary>
+    public static bool IsGiven => Environment.GetEnvironmentVariable("BROADSHEET_TEST_SITE") is { Length: > 0 };
 }

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Net.Sockets;
+using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Shapes;
 
@@ -83,7 +84,7 @@ public sealed class ServerProcess(
             kind + number,
             Path.Combine(TestEnvironment.Root, "tests/backing/run"),
             [
-                BackingRoot,
+                RequireBackingServers(),
                 Path.Combine(folder, kind + number),
                 kind,
                 port.ToString(CultureInfo.InvariantCulture),
@@ -99,9 +100,17 @@ public sealed class ServerProcess(
             }
         );
 
-    private static string BackingRoot =>
-        Environment.GetEnvironmentVariable("BROADSHEET_TEST_BACKING")
-        ?? throw new InvalidOperationException("BROADSHEET_TEST_BACKING is not set: run tests/run, which makes it.");
+    /// <summary>Whether the servers of <c>tests/backing</c> are installed.</summary>
+    public static bool HasBackingServers => BackingRoot.Length > 0;
+
+    private static string BackingRoot => Environment.GetEnvironmentVariable("BROADSHEET_TEST_BACKING") ?? "";
+
+    /// <summary>The folder with the servers of <c>tests/backing</c>. Skips the test if there is none.</summary>
+    public static string RequireBackingServers()
+    {
+        Assert.SkipUnless(HasBackingServers, "No RabbitMQ and MongoDB to start: install micromamba and use tests/run.");
+        return BackingRoot;
+    }
 
     /// <summary>Starts it and waits until it is ready.</summary>
     public async Task StartAsync()
@@ -204,9 +213,13 @@ public sealed class ServerProcess(
 
     private async Task SignalTreeAsync(string signal)
     {
-        using var kill = Process.Start("kill", [signal, .. ListTree()])!;
+        using var kill = SendSignal([signal, .. ListTree()]);
         await kill.WaitForExitAsync();
     }
+
+    // The shell's own kill, because minimal systems have no such program.
+    private static Process SendSignal(string[] arguments) =>
+        Process.Start("sh", ["-c", "kill \"$@\"", "sh", .. arguments]);
 
     // Ids of the process and of all that it has started.
     private List<string> ListTree()
@@ -241,7 +254,7 @@ public sealed class ServerProcess(
     {
         if (process is null)
             return;
-        using (var term = Process.Start("kill", ["-TERM", process.Id.ToString(CultureInfo.InvariantCulture)])!)
+        using (var term = SendSignal(["-TERM", process.Id.ToString(CultureInfo.InvariantCulture)]))
             await term.WaitForExitAsync();
         await process.WaitForExitAsync().WaitAsync(TimeSpan.FromSeconds(45));
         process.Dispose();

@@ -16,12 +16,12 @@ public sealed class SmallDisk : IAsyncDisposable
     {
         Assert.SkipUnless(
             OperatingSystem.IsLinux() && Environment.UserName == "root",
-            "A small disk of its own can be mounted by root alone, on Linux."
+            "Cannot mount a tmpfs: run as root, on Linux."
         );
         Directory.CreateDirectory(folder);
         Assert.SkipUnless(
             await RunAsync("mount", "-t", "tmpfs", "-o", "size=24m", "tmpfs", folder) == 0,
-            "This machine lets nobody mount a tmpfs."
+            "Cannot mount a tmpfs: run with the capability SYS_ADMIN."
         );
         return new SmallDisk(folder);
     }

@@ -14,7 +14,10 @@ public sealed class MongoReadModelTests : ReadModelTests
     private protected override IReadModel Open()
     {
         var address = Environment.GetEnvironmentVariable("BROADSHEET_TEST_MONGODB");
-        Assert.SkipWhen(string.IsNullOrEmpty(address), "BROADSHEET_TEST_MONGODB names no server.");
+        Assert.SkipWhen(
+            string.IsNullOrEmpty(address),
+            "No MongoDB: install micromamba or Docker and use tests/run, or set BROADSHEET_TEST_MONGODB."
+        );
         var connection = new MongoUrlBuilder(address)
         {
             DatabaseName = "test-" + Guid.NewGuid().ToString("N")[..12],

@@ -42,7 +42,7 @@ internal static class KustomizeOverlay
             "bin",
             "kubectl"
         );
-        var kubectl = File.Exists(installed) ? installed : "kubectl";
+        var kubectl = File.Exists(installed) ? installed : InstalledProgram.Require("kubectl");
         var start = new ProcessStartInfo(kubectl, ["kustomize", folder])
         {
             RedirectStandardOutput = true,

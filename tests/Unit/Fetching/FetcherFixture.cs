@@ -5,6 +5,7 @@ using Broadsheet.Ingestion.Fetching;
 using Broadsheet.Site;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
+using Xunit;
 
 namespace Broadsheet.Tests.Unit.Fetching;
 
@@ -29,6 +30,12 @@ internal sealed class FetcherFixture : IDisposable
         limits.AllowedNetworks.Add(PublicAddress + "/32");
         builder.Services.AddSingleton(limits);
         builder.AddFetching();
+        // A client that has lost its connector would use the real network.
+        builder
+            .Services.AddHttpClient(nameof(Fetcher))
+            .ConfigurePrimaryHttpMessageHandler(
+                (handler, _) => Assert.NotNull(Assert.IsType<SocketsHttpHandler>(handler).ConnectCallback)
+            );
         services = builder.Services.BuildServiceProvider();
         Fetcher = services.GetRequiredService<Fetcher>();
     }
@@ -57,6 +64,9 @@ internal sealed class FetcherFixture : IDisposable
     {
         foreach (var address in addresses)
             Connections.Enqueue((address, port));
+        // Even with a broken guard, only test servers are reached. They never have a well-known port.
+        if (!addresses.All(PublicAddress.Equals) || port < 10_000)
+            throw new SocketException((int)SocketError.ConnectionRefused);
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
         await socket.ConnectAsync(addresses, port, cancellation);
         return socket;

@@ -8,7 +8,7 @@ namespace Broadsheet.Tests.Unit.Fetching;
 
 /// <summary>
 /// Addresses of private networks, in all spellings, from operators and from redirects. None may be connected to.
-/// Sockets on all addresses of this machine count connections, and the fetcher's own connections are recorded.
+/// Sockets on loopback count connections, and the fetcher's own connections are recorded.
 /// </summary>
 public sealed class SsrfGuardTests : IDisposable
 {
@@ -148,13 +148,13 @@ public sealed class SsrfGuardTests : IDisposable
 
     public SsrfGuardTests()
     {
-        var any = new TcpListener(IPAddress.Any, 0);
-        any.Start();
-        trapListeners.Add(any);
-        trapPort = ((IPEndPoint)any.LocalEndpoint).Port;
+        var four = new TcpListener(IPAddress.Loopback, 0);
+        four.Start();
+        trapListeners.Add(four);
+        trapPort = ((IPEndPoint)four.LocalEndpoint).Port;
         if (Socket.OSSupportsIPv6)
         {
-            var six = new TcpListener(IPAddress.IPv6Any, trapPort);
+            var six = new TcpListener(IPAddress.IPv6Loopback, trapPort);
             six.Server.DualMode = false;
             try
             {

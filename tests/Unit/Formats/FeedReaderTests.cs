@@ -263,7 +263,7 @@ public sealed class FeedReaderTests
     [InlineData("\n  <!-- c --> {0}")]
     [InlineData("PHP Warning: x in y.php<br>\n{0}")]
     [InlineData("{0} trailing <b>junk</b>")]
-    [InlineData("<!DOCTYPE rss PUBLIC \"-//Netscape//DTD\" \"http://my.netscape.com/rss.dtd\">{0}")]
+    [InlineData("<!DOCTYPE rss PUBLIC \"-//Netscape//DTD\" \"http://127.0.0.1:0/rss.dtd\">{0}")]
     [InlineData("<?xml version=\"1.0\" encoding=\"nonsense\"?>{0}")]
     [InlineData("<?xml-stylesheet href='x.xsl'?>{0}")]
     public void Junk_around_the_feed_is_ignored(string around) =>

@@ -118,8 +118,8 @@ public sealed class HostileDocumentTests
             var declared in new[]
             {
                 "[<!ENTITY id \"tag:example.com,\">]",
-                "PUBLIC \"-//Netscape Communications//DTD RSS 0.91//EN\" \"http://my.netscape.com/publish/formats/rss-0.91.dtd\"",
-                "[<!ENTITY % HTMLlat1 PUBLIC \"-//W3C//ENTITIES Latin 1 for XHTML//EN\" \"http://www.w3.org/TR/xhtml1/DTD/xhtml-lat1.ent\"> %HTMLlat1;]",
+                "PUBLIC \"-//Netscape Communications//DTD RSS 0.91//EN\" \"http://127.0.0.1:0/publish/formats/rss-0.91.dtd\"",
+                "[<!ENTITY % HTMLlat1 PUBLIC \"-//W3C//ENTITIES Latin 1 for XHTML//EN\" \"http://127.0.0.1:0/TR/xhtml1/DTD/xhtml-lat1.ent\"> %HTMLlat1;]",
             }
         )
             Assert.Equal(

@@ -2,6 +2,7 @@
 // time, and the latency of pages.
 //   run hostile [--seconds 60] [--rate 200]
 import { Agent, createServer, get } from 'node:http';
+import { listenOnLoopback } from './loopback.mjs';
 import { machine, site, sleep, table } from './site.mjs';
 
 const option = (name, otherwise) => {
@@ -67,8 +68,8 @@ const server = createServer((request, response) => {
     ),
   );
 });
-await new Promise(done => server.listen(0, '0.0.0.0', done));
-const port = server.address().port;
+const hosts = Array.from({ length: ordinary }, (_, n) => [`127.0.1.${n + 1}`, `127.0.2.${n + 1}`]).flat();
+const port = await listenOnLoopback(server, hosts);
 
 const it = await site();
 const agent = new Agent({ keepAlive: true, maxSockets: 64 });

@@ -2,6 +2,7 @@
 // whether the healthy ones are polled on time, the number of connections, the memory, and the cost of unchanged feeds.
 //   run sources [--sources 1000] [--minutes 10] [--every 1]
 import { createServer } from 'node:http';
+import { listenOnLoopback } from './loopback.mjs';
 import { key, machine, site, sleep, table } from './site.mjs';
 
 const option = (name, otherwise) => {
@@ -103,8 +104,8 @@ server.on('connection', socket => {
   });
   socket.on('error', () => {});
 });
-await new Promise(done => server.listen(0, '0.0.0.0', done));
-const port = server.address().port;
+const hosts = Array.from({ length: count }, (_, number) => hostOf(number));
+const port = await listenOnLoopback(server, hosts);
 
 const it = await site();
 try {
