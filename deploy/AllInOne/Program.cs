@@ -12,6 +12,7 @@ using Broadsheet.Tool;
 using Broadsheet.Web;
 using MassTransit;
 using Microsoft.AspNetCore.Authorization;
+using Microsoft.Extensions.Options;
 
 const string About = """
     Broadsheet in one process: dotnet run --project deploy/AllInOne -- [options]
@@ -78,10 +79,10 @@ WebApplicationBuilder Prepare()
     GatewayService.Add(builder);
     builder.AddBus([.. modules.Select(module => module.Consumers), GatewayService.Consumers]);
 
-    // A site with a thousand articles needs less than this.
+    builder.AddValidatedOptions<MemoryOptions>("Memory");
     builder.Services.AddHostedService(services => new MemoryTrimmer(
         services.GetRequiredService<TimeProvider>(),
-        bound: 235L << 20
+        bound: (long)services.GetRequiredService<IOptions<MemoryOptions>>().Value.CollectAboveMegabytes << 20
     ));
     return builder;
 }

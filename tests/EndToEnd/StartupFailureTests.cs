@@ -35,10 +35,11 @@ public sealed class StartupFailureTests
             TestEnvironment.FindFreePort(),
             ("Ingestion__PollEvery", "soon"),
             ("Gateway__RenderConcurrency", "0"),
+            ("Memory__CollectAboveMegabytes", "-1"),
             ("Site__Address", "news")
         );
         Assert.Equal(
-            ["Gateway__RenderConcurrency", "Ingestion__PollEvery", "Site__Address"],
+            ["Gateway__RenderConcurrency", "Ingestion__PollEvery", "Memory__CollectAboveMegabytes", "Site__Address"],
             said.Trim().Split('\n').Select(line => line.Split(' ')[0]).Order()
         );
     }

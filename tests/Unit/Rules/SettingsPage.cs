@@ -106,8 +106,10 @@ internal static partial class SettingsPage
                         ),
                         MinLengthAttribute length => $"at least {length.Length} characters",
                         AllowedValuesAttribute allowed => string.Join(", ", allowed.Values),
-                        UrlAttribute => "an address",
+                        UrlAttribute => "a URL",
                         NetworksAttribute => "a network such as `10.20.0.0/16`",
+                        RegularExpressionAttribute pattern => $"matches `{pattern.Pattern.Replace("|", "\\|")}`",
+                        RequiredAttribute { AllowEmptyStrings: true } => "may be empty",
                         RequiredAttribute => "not empty",
                         _ => rule.GetType().Name,
                     }

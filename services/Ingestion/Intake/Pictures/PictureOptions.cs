@@ -35,7 +35,7 @@ internal sealed class PictureOptions
     public int DecodedAtOnce { get; set; } = 2;
 
     /// <summary>
-    /// Most megapixels of a fetched picture. Uploaded pictures may have <see cref="ImageNormalizer.MaxPixels"/>.
+    /// Most megapixels of a fetched picture. Uploaded pictures may have 64.
     /// </summary>
     [Range(1, 64)]
     public int Megapixels { get; set; } = 25;
