@@ -3,27 +3,29 @@ using System.Text.Json;
 namespace Broadsheet.Tool.Backup;
 
 /// <summary>
-/// The articles in a backup. They identify its site: a site never deletes an article, and no other site stored it at
+/// The articles of a backup or site. They identify the site: it never deletes an article, and no other stored it at
 /// the same moment. Unlike an id of the site, this also notices a lost database and an unfinished restore.
 /// </summary>
 internal sealed class ArticleInventory
 {
     public const string PartName = "articles";
 
-    private readonly Dictionary<string, (long Line, int Version, long? FirstStored)> articles = [];
+    private readonly Dictionary<string, (long Line, int Version, long? FirstStored, long[] Times)> articles = [];
 
     /// <summary>Positions of records that a later one replaces, since the article changed during the backup.</summary>
     public HashSet<long> OutdatedLines { get; } = [];
 
-    public static async Task<ArticleInventory> ReadAsync(
+    public static Task<ArticleInventory> ReadAsync(
         BackupFolder folder,
         IEnumerable<PartManifest> parts,
         ProgressLine progress,
         CancellationToken cancellation
-    )
+    ) => ReadAsync(folder.ReadLinesAsync(parts.Single(part => part.Name == PartName), cancellation), progress);
+
+    public static async Task<ArticleInventory> ReadAsync(IAsyncEnumerable<byte[]> lines, ProgressLine progress)
     {
         var (inventory, position) = (new ArticleInventory(), 0L);
-        await foreach (var line in folder.ReadLinesAsync(parts.Single(part => part.Name == PartName), cancellation))
+        await foreach (var line in lines)
         {
             using var record = JsonDocument.Parse(line);
             var versions = record.RootElement.GetProperty("versions");
@@ -31,11 +33,13 @@ internal sealed class ArticleInventory
             var id = current.GetProperty("id").GetString()!;
             if (inventory.articles.TryGetValue(id, out var earlier))
                 inventory.OutdatedLines.Add(earlier.Line);
+            var times = versions
+                .EnumerateArray()
+                .Select(version => version.GetProperty("storedAt").GetDateTimeOffset().ToUnixTimeMilliseconds())
+                .ToArray();
             // The end of an embargo changes the time of storing.
-            long? stored = first.GetProperty("article").TryGetProperty("embargo", out _)
-                ? null
-                : first.GetProperty("storedAt").GetDateTimeOffset().ToUnixTimeMilliseconds();
-            inventory.articles[id] = (position++, current.GetProperty("version").GetInt32(), stored);
+            long? stored = first.GetProperty("article").TryGetProperty("embargo", out _) ? null : times[0];
+            inventory.articles[id] = (position++, current.GetProperty("version").GetInt32(), stored, times);
             progress.Show($"{Output.Count(position, "article")} compared");
         }
         return inventory;
@@ -53,6 +57,24 @@ internal sealed class ArticleInventory
     public bool HasOrigin(Dictionary<string, long> origin) =>
         origin.Count == 0
         || origin.Any(article => articles.GetValueOrDefault(article.Key).FirstStored == article.Value);
+
+    /// <summary>Whether both have an article that began at the same moment, as after a restore.</summary>
+    public bool SharesHistory(ArticleInventory other) =>
+        articles.Any(article =>
+            other.articles.TryGetValue(article.Key, out var known) && known.Times[0] == article.Value.Times[0]
+        );
+
+    /// <summary>Ids of the articles of which each side has a current version that the other lacks.</summary>
+    public List<string> ListChangedOnBoth(ArticleInventory other) =>
+        [
+            .. articles
+                .Where(article =>
+                    other.articles.TryGetValue(article.Key, out var known)
+                    && !known.Times.Contains(article.Value.Times[^1])
+                    && !article.Value.Times.Contains(known.Times[^1])
+                )
+                .Select(article => article.Key),
+        ];
 
     /// <summary>Number of an earlier backup's articles that are missing here, or here in an older version.</summary>
     public int CountLost(ArticleInventory earlier) =>

@@ -101,8 +101,11 @@ internal static class BackupCommand
         if (previous is null or { Format: 1 })
             folder.RestrictAccess();
         if (previous is not null)
-            await foreach (var picture in folder.ReadPicturesAsync([previous], cancellation))
+        {
+            var (pictures, _) = await folder.FindIntactAsync([previous], BackupFolder.PicturesPart, cancellation);
+            await foreach (var picture in folder.ReadPicturesAsync(pictures, cancellation))
                 known[picture.Medium.Id] = picture;
+        }
 
         var parts = new List<PartManifest>();
         foreach (var name in contents.Parts)
@@ -152,7 +155,19 @@ internal static class BackupCommand
     )
     {
         var now = await ArticleInventory.ReadAsync(folder, parts, progress, cancellation);
-        var lost = now.CountLost(await ArticleInventory.ReadAsync(folder, previous.Parts, progress, cancellation));
+        var lost = 0;
+        // Earlier generations stand in for the damaged records of a later one.
+        foreach (var generation in await folder.ListGenerationsAsync(cancellation))
+        {
+            var (intact, isWhole) = await folder.FindIntactAsync([generation], ArticleInventory.PartName, cancellation);
+            lost = now.CountLost(await ArticleInventory.ReadAsync(folder, [intact], progress, cancellation));
+            if (isWhole || lost > 0)
+                break;
+            progress.Clear();
+            await Console.Error.WriteLineAsync(
+                $"The earlier generation {generation.Generation} is damaged. Check the disk."
+            );
+        }
         if (lost == 0)
             return;
         await folder.PruneAsync(int.MaxValue, cancellation);
@@ -182,7 +197,7 @@ internal static class BackupCommand
             yield return Encoding.UTF8.GetBytes(line);
     }
 
-    // Fetches pictures that the folder does not have, some at a time, and keeps their order.
+    // Fetches pictures that the folder does not have intact, some at a time, and keeps their order.
     private static async IAsyncEnumerable<byte[]> SavePicturesAsync(
         SiteClient site,
         BackupFolder folder,
@@ -205,8 +220,7 @@ internal static class BackupCommand
         {
             if (
                 known.TryGetValue(medium.Id, out var there)
-                && new FileInfo(folder.GetPicturePath(medium.Id)) is { Exists: true } file
-                && file.Length == there.Bytes
+                && await folder.FindPictureAsync(there, cancellation) is not null
             )
                 return there with { Medium = medium };
             using var response = await site.SendAsync(

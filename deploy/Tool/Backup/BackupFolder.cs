@@ -3,6 +3,7 @@ using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
 
 namespace Broadsheet.Tool.Backup;
@@ -12,7 +13,7 @@ namespace Broadsheet.Tool.Backup;
 /// <c>records/{hash}.gz</c> and <c>pictures/{id}</c>. <c>backup.json</c> is a copy of the newest table. Tables are
 /// written last, so a backup that was interrupted leaves the earlier ones intact.
 /// </summary>
-internal sealed class BackupFolder(string location)
+internal sealed partial class BackupFolder(string location)
 {
     /// <summary>The part that lists the pictures.</summary>
     public const string PicturesPart = "pictures";
@@ -21,7 +22,7 @@ internal sealed class BackupFolder(string location)
     private const string LockName = ".lock";
     private static readonly string[] ContentFolders = ["records", "pictures"];
 
-    private readonly string path = location.Contains("://", StringComparison.Ordinal)
+    private readonly string path = UrlScheme().IsMatch(location)
         ? throw new CommandException(
             $"{location} is a URL, but backups work only with local folders. Back up into one, then copy it."
         )
@@ -34,7 +35,7 @@ internal sealed class BackupFolder(string location)
 
     private string GetGenerationPath(string name) => Path.Combine(path, "generations", name + ".json");
 
-    public string GetPicturePath(string id) => Path.Combine(path, "pictures", id[..2], id);
+    private string GetPicturePath(string id) => Path.Combine(path, "pictures", id[..2], id);
 
     private string GetSegmentPath(string name) => Path.Combine(path, "records", name[..2], name + ".gz");
 
@@ -152,7 +153,7 @@ internal sealed class BackupFolder(string location)
         await FindSegmentAsync(name, cancellation)
         ?? throw new CommandException(
             $"The backup is damaged: {GetSegmentPath(name)} is missing or has changed. Restore another generation "
-                + "or copy, and back up into a new folder."
+                + "or copy, or back up again."
         );
 
     private async Task<byte[]?> FindSegmentAsync(string name, CancellationToken cancellation)
@@ -169,6 +170,20 @@ internal sealed class BackupFolder(string location)
         {
             return null;
         }
+    }
+
+    /// <summary>A part of some generations, without the segments that are missing or damaged.</summary>
+    public async Task<(PartManifest Part, bool IsWhole)> FindIntactAsync(
+        IReadOnlyList<BackupManifest> generations,
+        string name,
+        CancellationToken cancellation
+    )
+    {
+        var (all, intact) = (ListSegments(generations, name).ToList(), new List<string>());
+        foreach (var segment in all)
+            if (await FindSegmentAsync(segment, cancellation) is not null)
+                intact.Add(segment);
+        return (new PartManifest(name, 0, intact), intact.Count == all.Count);
     }
 
     /// <summary>The records of a part as lines.</summary>
@@ -189,15 +204,18 @@ internal sealed class BackupFolder(string location)
     }
 
     /// <summary>The pictures of some generations. A picture may be listed more than once.</summary>
-    public async IAsyncEnumerable<PictureRecord> ReadPicturesAsync(
+    public IAsyncEnumerable<PictureRecord> ReadPicturesAsync(
         IReadOnlyList<BackupManifest> generations,
-        [EnumeratorCancellation] CancellationToken cancellation
-    )
-    {
-        var part = new PartManifest(PicturesPart, 0, [.. ListSegments(generations, PicturesPart)]);
-        await foreach (var line in ReadLinesAsync(part, cancellation))
-            yield return JsonSerializer.Deserialize<PictureRecord>(line, JsonDefaults.Options)!;
-    }
+        CancellationToken cancellation
+    ) =>
+        ReadPicturesAsync(
+            new PartManifest(PicturesPart, 0, [.. ListSegments(generations, PicturesPart)]),
+            cancellation
+        );
+
+    public IAsyncEnumerable<PictureRecord> ReadPicturesAsync(PartManifest part, CancellationToken cancellation) =>
+        ReadLinesAsync(part, cancellation)
+            .Select(line => JsonSerializer.Deserialize<PictureRecord>(line, JsonDefaults.Options)!);
 
     /// <summary>Writes a picture and returns its checksum.</summary>
     public async Task<string> WritePictureAsync(string id, byte[] content, CancellationToken cancellation)
@@ -208,15 +226,25 @@ internal sealed class BackupFolder(string location)
 
     /// <summary>A picture's file.</summary>
     /// <exception cref="CommandException">It is missing or damaged.</exception>
-    public async Task<byte[]> ReadPictureAsync(PictureRecord picture, CancellationToken cancellation)
+    public async Task<byte[]> ReadPictureAsync(PictureRecord picture, CancellationToken cancellation) =>
+        await FindPictureAsync(picture, cancellation)
+        ?? throw new CommandException(
+            $"The backup is damaged: {GetPicturePath(picture.Medium.Id)} is missing or has changed. "
+                + "Use another copy of the backup, or back up again."
+        );
+
+    /// <summary>A picture's file, or null if it is missing or damaged.</summary>
+    public async Task<byte[]?> FindPictureAsync(PictureRecord picture, CancellationToken cancellation)
     {
-        var file = GetPicturePath(picture.Medium.Id);
-        var content = File.Exists(file) ? await File.ReadAllBytesAsync(file, cancellation) : [];
-        return Hash(content) == picture.Sha256
-            ? content
-            : throw new CommandException(
-                $"The backup is damaged: {file} is missing or has changed. Use another copy of the backup."
-            );
+        try
+        {
+            var content = await File.ReadAllBytesAsync(GetPicturePath(picture.Medium.Id), cancellation);
+            return Hash(content) == picture.Sha256 ? content : null;
+        }
+        catch (IOException)
+        {
+            return null;
+        }
     }
 
     /// <summary>Reads every file and compares it with its checksum.</summary>
@@ -250,7 +278,11 @@ internal sealed class BackupFolder(string location)
         var all = await ListGenerationsAsync(cancellation);
         var kept = all.Take(keep).ToList();
         var used = ListSegments(kept).Select(GetSegmentPath).ToHashSet();
-        await foreach (var picture in ReadPicturesAsync(kept, cancellation))
+        var (pictures, isWhole) = await FindIntactAsync(kept, PicturesPart, cancellation);
+        // A damaged list may name any picture.
+        if (!isWhole)
+            used.UnionWith(ListContentFiles().Where(file => !Path.HasExtension(file)));
+        await foreach (var picture in ReadPicturesAsync(pictures, cancellation))
             used.Add(GetPicturePath(picture.Medium.Id));
         foreach (var old in all.Skip(keep))
             File.Delete(GetGenerationPath(old.Generation));
@@ -282,6 +314,10 @@ internal sealed class BackupFolder(string location)
 
     private static string ComputeChecksum(BackupManifest manifest) =>
         Hash(Encoding.UTF8.GetBytes(JsonSerializer.Serialize(manifest with { Checksum = "" }, JsonDefaults.Options)));
+
+    // Shells and scripts often reduce the two slashes to one. A single letter is a Windows drive.
+    [GeneratedRegex(@"^[A-Za-z][A-Za-z0-9+.-]+:[/\\]|..://")]
+    private static partial Regex UrlScheme();
 
     private static string Hash(byte[] content) => Convert.ToHexStringLower(SHA256.HashData(content));
 }

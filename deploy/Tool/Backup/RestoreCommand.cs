@@ -58,7 +58,7 @@ internal static class RestoreCommand
         if (!contents.Empty && !parsed.GetValue(Resume))
             throw new CommandException(
                 "The site already has articles, so nothing was changed. Restore into a new site that was started with "
-                    + "--no-samples, or use --continue to add the backup to this one."
+                    + "--no-samples, or use --continue if this one was restored from the same site."
             );
         if (manifest.Parts.FirstOrDefault(part => part.Count > 0 && !contents.Parts.Contains(part.Name)) is { } unknown)
             throw new CommandException(
@@ -66,8 +66,12 @@ internal static class RestoreCommand
             );
 
         var articles = await ArticleInventory.ReadAsync(folder, manifest.Parts, progress, cancellation);
+        var onSite = await ArticleInventory.ReadAsync(
+            BackupCommand.ReadLinesAsync(site, ArticleInventory.PartName, cancellation),
+            progress
+        );
         var log = new RestoreLog(site);
-        await log.BeginAsync(folder, manifest, articles, contents, cancellation);
+        await log.BeginAsync(folder, manifest, articles, onSite, contents, cancellation);
         // In reverse order, so that acceptances come last: the site delivers them at once.
         var parts = manifest.Parts.Where(part => part.Name != PublicationPart).Reverse().ToList();
         // Removals come first, so that a removed webhook hears of no restored article.
@@ -94,6 +98,12 @@ internal static class RestoreCommand
         progress.Clear();
         var seconds = Stopwatch.GetElapsedTime(started).TotalSeconds;
         List<string> notes = [.. new[] { await log.DescribeOthersAsync(cancellation), advice }.OfType<string>()];
+        var changedOnBoth = articles.ListChangedOnBoth(onSite);
+        if (changedOnBoth.Count > 0)
+            notes.Add(
+                $"{Output.Count(changedOnBoth.Count, "article")} changed on both sites. Check the version history of "
+                    + string.Join(", ", changedOnBoth)
+            );
         var outcome = contents.Empty
             ? string.Create(CultureInfo.InvariantCulture, $"and on the site after {seconds:0.0} s")
             : $"with {Output.Count(log.RemovedCount, "removal")}; pages and search are catching up";
@@ -109,6 +119,7 @@ internal static class RestoreCommand
                 ["secondsToRestore"] = written,
                 ["secondsToVisible"] = seconds,
                 ["removed"] = log.RemovedCount,
+                ["changedOnBoth"] = JsonSerializer.SerializeToNode(changedOnBoth),
                 ["notes"] = JsonSerializer.SerializeToNode(notes),
             }
         );

@@ -21,11 +21,12 @@ internal sealed class RestoreLog(SiteClient site)
     public int RemovedCount { get; private set; }
 
     /// <summary>Logs the backup's records before any is written, so that an interruption loses none.</summary>
-    /// <exception cref="CommandException">The backup cannot follow the one that was restored last.</exception>
+    /// <exception cref="CommandException">The backup is another site's, or cannot follow the last one.</exception>
     public async Task BeginAsync(
         BackupFolder folder,
         BackupManifest manifest,
         ArticleInventory articles,
+        ArticleInventory onSite,
         AvailableParts contents,
         CancellationToken cancellation
     )
@@ -39,6 +40,13 @@ internal sealed class RestoreLog(SiteClient site)
             return;
         }
         log = await site.GetAsync<LogDocument>(Endpoint, cancellation);
+        // An earlier restore may have brought no article: it was interrupted, or its backup had none.
+        var followsLog = log.Origin.Count > 0 ? articles.HasOrigin(log.Origin) : log.Site == manifest.Site;
+        if (!contents.Empty && !followsLog && !articles.SharesHistory(onSite))
+            throw new CommandException(
+                "The backup is from another site: none of this site's articles came from there. Nothing was changed. "
+                    + "Check the folder and --to, or restore into a new site that was started with --no-samples."
+            );
         if (!articles.HasOrigin(log.Origin))
             log = new();
         if (!contents.Empty && manifest.CreatedAt < log.CreatedAt)
@@ -46,7 +54,7 @@ internal sealed class RestoreLog(SiteClient site)
                 $"The site already has the later backup of {Output.FormatTime(log.CreatedAt)}, so nothing was changed. "
                     + "Restore an earlier generation into a new site."
             );
-        log = log with { CreatedAt = manifest.CreatedAt, Origin = articles.GetOrigin() };
+        log = log with { CreatedAt = manifest.CreatedAt, Site = manifest.Site, Origin = articles.GetOrigin() };
         foreach (var part in manifest.Parts.Where(part => contents.Removable.Contains(part.Name)))
         {
             inBackup[part.Name] = await ReadIdsAsync(
@@ -113,6 +121,7 @@ internal sealed class RestoreLog(SiteClient site)
     private sealed record LogDocument
     {
         public DateTimeOffset CreatedAt { get; init; }
+        public string? Site { get; init; }
         public Dictionary<string, long> Origin { get; init; } = [];
         public Dictionary<string, HashSet<string>> Records { get; init; } = [];
     }

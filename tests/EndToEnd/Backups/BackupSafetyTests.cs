@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.Unit.Intake.Pictures;
 using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Backups;
@@ -32,6 +33,57 @@ public sealed class BackupSafetyTests
     }
 
     [Fact]
+    public async Task The_backup_of_another_site_cannot_continue_a_restore()
+    {
+        await using var origin = await StoreSite.StartAsync("sqlite");
+        await using var other = await StoreSite.StartAsync("sqlite");
+        await other.PublishAsync("bridge");
+        await origin.SendAsync("POST", "/api/keys", new { label = "Foreign key" });
+        await origin.RunAsync(0, "backup", folder);
+        Assert.Contains("another site", await other.RunAsync(2, "restore", folder, "--continue"));
+        await origin.PublishAsync("bridge");
+        await origin.RunAsync(0, "backup", folder);
+        Assert.Contains("another site", await other.RunAsync(2, "restore", folder, "--continue"));
+        Assert.DoesNotContain("Foreign key", await other.GetAsync("/api/keys"));
+        await origin.RunAsync(0, "restore", folder, "--continue");
+    }
+
+    [Fact]
+    public async Task A_backup_fetches_damaged_files_again()
+    {
+        await using var site = await StoreSite.StartAsync("sqlite");
+        await AddAsync(320);
+        await site.RunAsync(0, "backup", folder);
+        Damage("pictures");
+        await site.RunAsync(0, "backup", folder);
+        await site.RunAsync(0, "backup", "verify", folder);
+
+        Damage("records");
+        await AddAsync(330);
+        await site.RunAsync(0, "backup", folder);
+        await using var copy = await StoreSite.StartAsync("sqlite");
+        Assert.Contains("pictures 2,", await copy.RunAsync(0, "restore", folder));
+
+        async Task AddAsync(int width)
+        {
+            using var picture = new ByteArrayContent(SamplePictures.Jpeg(width, 200));
+            picture.Headers.ContentType = new("image/jpeg");
+            await site.SendAsync("POST", "/api/media", picture);
+            await site.PublishAsync($"item-{width}");
+        }
+
+        void Damage(string name)
+        {
+            foreach (var path in Directory.GetFiles(Path.Combine(folder, name), "*", SearchOption.AllDirectories))
+            {
+                using var file = File.OpenWrite(path);
+                file.Position = file.Length / 2;
+                file.Write("oops"u8);
+            }
+        }
+    }
+
+    [Fact]
     public async Task Earlier_generations_can_be_restored_until_they_expire()
     {
         await using var origin = await StoreSite.StartAsync("sqlite");
@@ -58,7 +110,8 @@ public sealed class BackupSafetyTests
     {
         await using var site = await StoreSite.StartAsync("sqlite");
         foreach (var command in new[] { "backup", "restore" })
-            Assert.Contains("only with local folders", await site.RunAsync(2, command, "s3://bucket/paper"));
+        foreach (var url in new[] { "s3://bucket/paper", "S3:/bucket/paper" })
+            Assert.Contains("only with local folders", await site.RunAsync(2, command, url));
         Assert.False(Directory.Exists("s3:"));
     }
 

@@ -89,6 +89,9 @@ public sealed partial class ContinuedRestoreTests
         Assert.Contains("Edited here", await copy.GetAsync($"/api/articles/{edited}"));
         Assert.Contains("Own key", await copy.GetAsync("/api/keys"));
         Assert.Contains("not in the backup: keys 1.", output);
+        await TestSite.WaitUntilAsync("the announcement", async () =>
+            !(await copy.GetAsync("/api/backup/articles")).Contains("\"announced\":false", StringComparison.Ordinal)
+        );
         var articles = await copy.GetAsync("/api/backup/articles");
         await copy.RunAsync(0, "restore", second, "--continue");
         Assert.Equal(articles, await copy.GetAsync("/api/backup/articles"));

@@ -12,6 +12,14 @@ public sealed class BackupFolderTests : IDisposable
 
     public void Dispose() => Directory.Delete(path, recursive: true);
 
+    [Theory]
+    [InlineData("C:/backup")]
+    [InlineData(@"C:\backup")]
+    [InlineData("paper-10:30/daily")]
+    [InlineData("./s3:/paper")]
+    public void A_local_path_with_a_colon_is_no_URL(string location) =>
+        Assert.Null(Record.Exception(() => new BackupFolder(location)));
+
     [Fact]
     public async Task A_changed_record_makes_only_a_small_part_of_a_backup_new()
     {
