@@ -182,6 +182,7 @@ public sealed class EventFormatTests
                 {
                     By = "Night desk",
                     Note = "The city corrected itself",
+                    Sections = "news sport",
                     IsDesk = true,
                     IsUndated = true,
                 },
