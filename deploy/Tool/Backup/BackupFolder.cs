@@ -316,7 +316,7 @@ internal sealed partial class BackupFolder(string location)
         Hash(Encoding.UTF8.GetBytes(JsonSerializer.Serialize(manifest with { Checksum = "" }, JsonDefaults.Options)));
 
     // Shells and scripts often reduce the two slashes to one. A single letter is a Windows drive.
-    [GeneratedRegex(@"^[A-Za-z][A-Za-z0-9+.-]+:[/\\]|..://")]
+    [GeneratedRegex(@"^[A-Za-z][A-Za-z0-9+.-]+:[/\\]|..://", RegexOptions.None, RegexTimeout.Milliseconds)]
     private static partial Regex UrlScheme();
 
     private static string Hash(byte[] content) => Convert.ToHexStringLower(SHA256.HashData(content));
