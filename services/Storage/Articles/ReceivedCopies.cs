@@ -114,8 +114,10 @@ internal static class ReceivedCopies
         var mayOrder =
             copy.Id == current.ShownId || (copy.Id == current.Id && current.Article.Source.Name == site.Name);
         var next = CopyProposals.KeepBeside(current, received);
+        // The desk's own article must not pass for the source's last copy, or the source could lift its embargo.
+        var isKnown = !current.IsKeptByDesk || current.Others.Any(other => other.Article.Id == copy.Id);
         return next is not null && mayOrder && received.Origin is not { IsDesk: true }
-            ? SourceOrders.Apply(next, copy, current.CopyOf(copy.Id), now)
+            ? SourceOrders.Apply(next, copy, isKnown ? current.CopyOf(copy.Id) : null, now)
             : next;
     }
 

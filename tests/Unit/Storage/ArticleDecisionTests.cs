@@ -143,13 +143,25 @@ public sealed class ArticleDecisionTests
         Assert.Equal(left, stored.Article.Pictures.Count);
     }
 
-    private void Receive(Article article) =>
+    [Fact]
+    public void A_source_does_not_lift_an_embargo_that_the_desk_has_posted()
+    {
+        var partner = new CopyOrigin { By = "partner", IsUndated = true };
+        Receive(Wire with { Embargo = Noon.AddHours(1) }, partner);
+        Edit(stored.Article with { Topics = ["ferries"] });
+        Receive(Wire with { Embargo = Noon.AddDays(1) }, partner with { By = "desk", IsDesk = true });
+        Receive(Wire, partner);
+        Assert.Equal((false, Noon.AddDays(1)), (stored.IsPublic, stored.Article.Embargo));
+    }
+
+    private void Receive(Article article, CopyOrigin? origin = null) =>
         Decide(
             new ArticleCommand.Receive(
                 new()
                 {
                     ReceiptId = Guid.Empty,
                     ReceivedAt = now,
+                    Origin = origin,
                     Article = article,
                 }
             )
