@@ -46,10 +46,9 @@ export function options(url, defaults) {
 }
 
 export function install(...packages) {
+  const programs = { varnish: 'varnishd', 'nghttp2-client': 'h2load' };
   const missing = packages.filter(
-    name =>
-      spawnSync('sh', ['-c', `command -v ${name === 'varnish' ? 'varnishd' : name} || test -x /usr/sbin/${name}`])
-        .status !== 0,
+    name => spawnSync('sh', ['-c', `command -v ${programs[name] ?? name} || test -x /usr/sbin/${name}`]).status !== 0,
   );
   if (missing.length > 0)
     spawnSync(
@@ -149,7 +148,7 @@ export const resident = process_ => statusOf(process_, 'VmRSS');
 export const owned = process_ => statusOf(process_, 'RssAnon');
 
 // nginx with a folder of files and their precompressed copies.
-export async function nginx(files, { core, headers = {}, settings = '' } = {}) {
+export async function nginx(files, { core, tlsPort, headers = {}, settings = '' } = {}) {
   const own = folder('nginx'),
     port = await freePort();
   writeFileSync(
@@ -165,6 +164,7 @@ export async function nginx(files, { core, headers = {}, settings = '' } = {}) {
       client_body_temp_path ${own}/t1; proxy_temp_path ${own}/t2; fastcgi_temp_path ${own}/t3; uwsgi_temp_path ${own}/t4; scgi_temp_path ${own}/t5;
       server {
         listen 127.0.0.1:${port} backlog=4096; root ${files};
+        ${tlsPort ? `listen 127.0.0.1:${tlsPort} ssl http2;` : ''}
         location / { gzip_static on; gzip_vary on; ${Object.entries(headers)
           .map(([name, value]) => `add_header ${name} "${value}";`)
           .join(' ')} }
@@ -232,7 +232,7 @@ export async function gateway(rendering, { core, settings = [], env = {} } = {})
 }
 
 // The whole platform in one process, by default with the sample articles.
-export async function oneProcess({ core, settings = [], samples = true, env = {} } = {}) {
+export async function oneProcess({ core, tlsPort, settings = [], samples = true, env = {} } = {}) {
   const port = await freePort(),
     own = folder('one');
   const process_ = start(
@@ -240,7 +240,7 @@ export async function oneProcess({ core, settings = [], samples = true, env = {}
     [
       join(root, 'deploy/AllInOne/bin/Release/net10.0/Broadsheet.AllInOne.dll'),
       '--urls',
-      `http://127.0.0.1:${port}`,
+      `http://127.0.0.1:${port}${tlsPort ? `;https://127.0.0.1:${tlsPort}` : ''}`,
       '--Data',
       join(own, 'data'),
       `--Site:Address=http://127.0.0.1:${port}`,
