@@ -26,7 +26,7 @@ namespace Broadsheet.Gateway;
 public static class GatewayService
 {
     /// <summary>The first line of <c>--help</c>.</summary>
-    public const string About = "Broadsheet gateway: the edge between readers and services.";
+    public const string About = "Broadsheet gateway: reverse proxy and page cache in front of the services.";
 
     /// <summary>Name of the gateway in receipts.</summary>
     internal const string ServiceName = "gateway";

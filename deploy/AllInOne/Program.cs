@@ -15,11 +15,11 @@ using Microsoft.AspNetCore.Authorization;
 using Microsoft.Extensions.Options;
 
 const string About = """
-    Broadsheet in one process: dotnet run --project deploy/AllInOne -- [options]
-      --urls URL      public address to listen on, by default http://localhost:8080
-      --Data FOLDER   where everything is kept, by default ./data
+    Broadsheet all-in-one: dotnet run --project deploy/AllInOne -- [options]
+      --urls URL      public URL to listen on, by default http://localhost:8080
+      --Data FOLDER   data folder, by default ./data
       --no-samples    do not load the sample articles at the first start
-      import PATH…    send files of articles to a running site; see import --help
+      import PATH…    import article files into a running site; see import --help
 
     """;
 

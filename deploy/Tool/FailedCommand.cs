@@ -9,11 +9,11 @@ namespace Broadsheet.Tool;
 internal static class FailedCommand
 {
     public static Command Create() =>
-        new("failed", "See messages that could not be handled, send them again or drop them")
+        new("failed", "List, retry or drop messages that could not be handled")
         {
             new Command("list", "List failed messages by cause; exit code 1 if there are any").WithAction(ListAsync),
             CreateShow(),
-            CreateChange("retry", "Send messages again after the cause is gone", HttpMethod.Post, "sent again"),
+            CreateChange("retry", "Retry messages after the cause is fixed", HttpMethod.Post, "sent again"),
             CreateChange(
                 "drop",
                 "Drop messages; articles that were never stored are lost",

@@ -7,7 +7,7 @@ internal static class GlobalOptions
 {
     public static readonly Option<string> Address = new("--to")
     {
-        Description = "Address of the site; also from BROADSHEET_SITE",
+        Description = "URL of the site; also from BROADSHEET_SITE",
         HelpName = "URL",
         Recursive = true,
         DefaultValueFactory = _ => Environment.GetEnvironmentVariable("BROADSHEET_SITE") ?? "http://localhost:8080",

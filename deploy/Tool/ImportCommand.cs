@@ -24,19 +24,19 @@ internal static class ImportCommand
         };
         var failed = new Option<string>("--failed")
         {
-            Description = "Folder for copies of refused files, each with its reason as NAME.reason.txt",
+            Description = "Folder for copies of rejected files, each with its reason as NAME.reason.txt",
             HelpName = "FOLDER",
             DefaultValueFactory = _ => "failed",
         };
         var journal = new Option<string>("--journal")
         {
-            Description = "File that lists what is done, so that the same command goes on where it stopped",
+            Description = "Progress file, so that the same command resumes where it stopped",
             HelpName = "FILE",
             DefaultValueFactory = _ => "broadsheet-import.journal",
         };
         return new Command(
             "import",
-            "Send files and folders of articles to a site; exit code 1 if some files were refused"
+            "Import files and folders of articles into a site; exit code 1 if any file was rejected"
         )
         {
             paths,

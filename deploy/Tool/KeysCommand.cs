@@ -13,13 +13,13 @@ internal static class KeysCommand
         var id = new Argument<string>("ID") { Description = "Id of the key, from broadsheet keys list" };
         var scopes = new Option<string[]>("--scope")
         {
-            Description = "A right of the key: read, write, kill or operate; all if left out",
+            Description = "Scope of the key: read, write, kill or operate; by default all",
             Arity = ArgumentArity.OneOrMore,
             AllowMultipleArgumentsPerToken = true,
         };
         var sections = new Option<string[]>("--section")
         {
-            Description = "Limit the key to a section and its subsections, like news/local; all if left out",
+            Description = "Limit the key to a section and its subsections, like news/local; by default all",
             Arity = ArgumentArity.OneOrMore,
             AllowMultipleArgumentsPerToken = true,
         };

@@ -9,7 +9,7 @@ internal static class RebuildCommand
     {
         var target = new Argument<string>("TARGET") { Description = "search or pages" };
         target.AcceptOnlyFromAmong("search", "pages");
-        return new Command("rebuild", "Have search or pages read all articles from Storage again")
+        return new Command("rebuild", "Rebuild the search index or the pages from the articles in Storage")
         {
             target,
         }.WithAction(

@@ -15,7 +15,7 @@ public static class ToolCommands
             "broadsheet",
             """
             The command line for operators of a Broadsheet site.
-            Without a command, ./broadsheet starts the site in one process.
+            Without a command, ./broadsheet starts the site in all-in-one mode.
             Its options are --urls URL, --Data FOLDER and --no-samples.
             """
         )

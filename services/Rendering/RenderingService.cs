@@ -19,7 +19,7 @@ namespace Broadsheet.Rendering;
 public static class RenderingService
 {
     /// <summary>First line of <c>--help</c>.</summary>
-    public const string About = "Broadsheet rendering: makes the website's pages.";
+    public const string About = "Broadsheet rendering: renders the website's pages.";
 
     /// <summary>Registers the service's dependencies.</summary>
     public static void Add(WebApplicationBuilder builder)

@@ -15,7 +15,7 @@ public static class SearchService
     internal const string ServiceName = "search";
 
     /// <summary>The first line of <c>--help</c>.</summary>
-    public const string About = "Broadsheet search: keeps an index of all articles and answers queries.";
+    public const string About = "Broadsheet search: indexes all articles and serves search queries.";
 
     // Three runs of the export while the broker is away.
     private static readonly TimeSpan MaxLag = TimeSpan.FromSeconds(30);

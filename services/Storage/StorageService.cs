@@ -19,7 +19,7 @@ namespace Broadsheet.Storage;
 public static class StorageService
 {
     /// <summary>The first line of <c>--help</c>.</summary>
-    public const string About = "Broadsheet storage: keeps every version of every article and announces what is new.";
+    public const string About = "Broadsheet storage: stores every article version and publishes change events.";
 
     /// <summary>Registers the services of Storage.</summary>
     public static void Add(WebApplicationBuilder builder)

@@ -14,7 +14,7 @@ internal static class DoctorCommand
             Description = "Folder of the daily backup, to check its age",
             HelpName = "FOLDER",
         };
-        return new Command("doctor", "Say what is wrong with the site and what to do; exit code 1 if anything is")
+        return new Command("doctor", "Diagnose the site and suggest fixes; exit code 1 if there are problems")
         {
             backup,
         }.WithAction(

@@ -8,15 +8,15 @@ public static class CommandHelp
     private const string Settings = """
 
           --version       print the version
-          --health[=ready|live|startup]   ask the running process with the same settings; ends with 0 if it is healthy
+          --health[=ready|live|startup]   check the process that runs with these settings; exit code 0 if healthy
 
         Settings are read from the environment or from --Name=value. docs/settings.md lists them all:
           ASPNETCORE_HTTP_PORTS          port to listen on
           ConnectionStrings__RabbitMQ    amqp://user:password@host; without it events stay in this process
           ConnectionStrings__MongoDB     mongodb://host; without it SQLite files in the data folder
           Data                           the data folder, by default ./data
-          OTEL_EXPORTER_OTLP_ENDPOINT    where traces, metrics and logs go
-          Telemetry__MetricsAddress      where Prometheus reads /metrics, such as http://localhost:9464
+          OTEL_EXPORTER_OTLP_ENDPOINT    endpoint that receives traces, metrics and logs
+          Telemetry__MetricsAddress      URL that serves /metrics to Prometheus, such as http://localhost:9464
 
         """;
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// CPU time and latency of a cached page, beside nginx (precompressed static file) and Varnish (hit in memory).
+// CPU time and latency of a cached page, compared with nginx (precompressed static file) and Varnish (memory hit).
 //
 //   tests/bench/run edge [--rounds 5] [--seconds 5] [--connections 64] [--paced 20000] [--zipf] [--pages 10000]
 //                        [--only NAMES] [--no-build]

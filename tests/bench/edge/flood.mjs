@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The gateway under attack and during an outage: many readers of one uncached page, a million made-up addresses, and
+// The gateway under attack and during an outage: many readers of one uncached page, a million nonexistent URLs, and
 // everything behind the gateway down.
 //
 //   tests/bench/run flood [--readers 1000] [--addresses 1000000] [--seconds 5] [--longest 500] [--no-build]

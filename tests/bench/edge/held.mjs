@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-// Memory and temporary files of one process while clients without a key hold many requests open and never send the last
-// byte: before, at most, and a minute later.
+// Memory and temporary files in all-in-one mode while clients without a key hold many requests open and never send the
+// last byte: before, at the peak, and a minute later.
 //
 //   tests/bench/run held [--connections 500] [--megabytes 15] [--hold 10] [--program FILE] [--no-build]
 //

@@ -4,7 +4,7 @@
 //   tests/bench/run pages [--shape one|sqlite|mongodb|all] [--articles 400] [--rounds 5] [--homes 200] [--readers 16]
 //                         [--encoding gzip] [--no-build]
 //
-//   one       one process, SQLite
+//   one       all-in-one, SQLite
 //   sqlite    four services and the gateway; the read model is a SQLite file
 //   mongodb   the same with MongoDB
 //
@@ -12,7 +12,7 @@
 // reading an event on the broker makes the gateway drop its pages. Only responses that the gateway reports as a miss
 // count. Needs a broker: see tests/backing/setup --help.
 //
-// The last column is the number of requests for a page of this size that nginx answers in the same CPU time. It makes
+// The last column is the number of requests for a page of this size that nginx serves in the same CPU time. It makes
 // figures of different machines and hours comparable.
 import { cpu, install, median, options, pause, stop, table, uptime, yardstick } from './servers.mjs';
 import { announcer, article, ask, distributed, oneProcess, pathOf, publish, rest } from './platform.mjs';

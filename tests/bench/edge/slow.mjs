@@ -1,9 +1,9 @@
 #!/usr/bin/env node
-// Latency for readers while ten thousand slow clients never finish their requests, with ours and with nginx.
+// Latency for readers while ten thousand slow clients never finish their requests, on the gateway and on nginx.
 //
 //   tests/bench/run slow [--clients 10000] [--seconds 60] [--only broadsheet,nginx] [--no-build]
 //
-// Half of the slow clients send a request head byte by byte. The others request a page each second and do not read the
+// Half of the slow clients send request headers byte by byte. The others request a page each second and do not read the
 // responses. A client that the server disconnects returns at once. Meanwhile wrk reads a cached page: first as 400
 // readers who pause for 0 to 200 ms between pages, then as fast as it can. The server runs on core 0, wrk and the slow
 // clients on core 1, so the figures of the fast readers include what the slow clients take of that core.

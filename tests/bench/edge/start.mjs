@@ -1,11 +1,11 @@
 #!/usr/bin/env node
-// Time from the start of one process to its first page, and its memory ten seconds later.
+// Time from the start of the all-in-one process to its first page, and its memory ten seconds later.
 //
 //   tests/bench/run start [--articles 10000] [--rounds 5] [--data FOLDER] [--no-build]
 //
 // The program is published as docs/operations.md says. The articles are sent once into a data folder, which
 // --data keeps for the next run. Then the process is started on it and killed, --rounds times. A start reads the
-// articles of the last two minutes again, so the bench waits until none are that new.
+// articles of the last two minutes again, so the benchmark waits until none are that new.
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { cpu, folder, median, options, pause, resident, stop, table, until, uptime } from './servers.mjs';

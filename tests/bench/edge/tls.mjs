@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// CPU time of a cached page over plain HTTP/1.1, TLS and HTTP/2, beside nginx.
+// CPU time of a cached page over plain HTTP/1.1, TLS and HTTP/2, compared with nginx.
 //
 //   tests/bench/run tls [--rounds 3] [--seconds 3] [--warm 15] [--no-build]
 //

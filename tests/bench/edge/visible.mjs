@@ -5,13 +5,13 @@
 //   tests/bench/run visible [--shape one|distributed|gateways|all] [--versions 300] [--busy 30] [--warm 30]
 //                           [--articles 100] [--requests 2000] [--checks 100000] [--no-build]
 //
-//   one           one process
+//   one           all-in-one
 //   distributed   four services and a gateway with the real broker and database
 //   gateways      the same with three gateways, each polled by four readers while new versions arrive. It is a fault if
 //                 a gateway sends an older version than before
 //
 // Idle: --versions versions of one article, one after the other. Busy: the same for --busy seconds, after --warm
-// seconds for the compiler, while --articles other articles and --requests pages are sent each second. Needs wrk, a
+// seconds of JIT warm-up, while --articles other articles and --requests pages are sent each second. Needs wrk, a
 // broker and a database: see tests/backing/setup --help.
 import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';

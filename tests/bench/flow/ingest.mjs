@@ -6,11 +6,11 @@
 //
 // Everything runs on the given cores, the sender included. The articles are made from the Reuters newswire, see
 // reuters.mjs. The sender waits while more than --ahead articles are not visible yet. The time ends with the last
-// receipt. Then search must find every article, and random pages must answer. Memory is printed ten times, with and
+// receipt. Then search must find every article, and random pages must load. Memory is printed ten times, with and
 // without mapped files, and the disk space of each store at the end. nginx's CPU time per request, before and after,
 // shows how fast the machine was.
 //
-// --corpora is $BROADSHEET_CORPORA by default. The distributed shape needs tests/backing/setup's folder in
+// --corpora is $BROADSHEET_CORPORA by default. The distributed mode needs tests/backing/setup's folder in
 // $BROADSHEET_TEST_BACKING.
 import { mkdirSync, readFileSync, readdirSync } from 'node:fs';
 import { execFileSync, spawn } from 'node:child_process';

@@ -4,10 +4,10 @@ using Broadsheet.Bench.Ingestion;
 var commands = new Dictionary<string, (string About, Func<BenchArguments, int> Run)>
 {
     ["feeds"] = (
-        "fields equal to those that other readers' suites expect, and every feed file within its limits",
+        "fields that match other parsers' test suites, and whether every feed file stays within the limits",
         FeedBench.Run
     ),
-    ["wires"] = ("what ninjs, NewsML-G2 and NITF examples become, and why others are refused", AgencyBench.Run),
+    ["wires"] = ("articles parsed from ninjs, NewsML-G2 and NITF examples, and rejections", AgencyBench.Run),
     ["html"] = ("article pages: text kept and dropped, titles, dates, time and memory", HtmlPageBench.Run),
     ["duplicates"] = ("near-duplicate pairs found: recall, precision, time and memory", DuplicateBench.Run),
 };
@@ -18,18 +18,18 @@ if (args.Length == 0 || args.Contains("--help") || !commands.TryGetValue(args[0]
     foreach (var (name, (about, _)) in commands)
         Console.WriteLine($"  {name, -12}{about}");
     Console.WriteLine(
-        "  sources     a thousand sources for ten minutes on a site in one process: [--sources N] [--minutes "
+        "  sources     a thousand sources for ten minutes on an all-in-one site: [--sources N] [--minutes "
             + "N] [--every MINUTES]"
     );
     Console.WriteLine(
-        "  hostile     ten hostile feeds beside a hundred ordinary ones, and what readers notice: [--seconds "
+        "  hostile     ten hostile feeds among a hundred ordinary ones, and the page latency: [--seconds "
             + "N] [--rate N]"
     );
     Console.WriteLine("  drop        ten thousand files, killed half way: [--files N] [--bad N]");
     Console.WriteLine(
-        "\n  --corpora    folder with the material (default: $BROADSHEET_CORPORA)\n  --verbose    what "
-            + "differs, one line each\n  --worst N    the N worst files with reasons (html)\n  --dump       folder "
-            + "for what was read (html)\n  WORD         only files whose path contains it"
+        "\n  --corpora    folder with the corpora (default: $BROADSHEET_CORPORA)\n  --verbose    the "
+            + "differences, one per line\n  --worst N    the N worst files with reasons (html)\n  --dump       folder "
+            + "for extracted text (html)\n  WORD         only files whose path contains it"
     );
     return args.Contains("--help") ? 0 : 2;
 }

@@ -1,12 +1,12 @@
 #!/usr/bin/env node
-// Memory of an open page at the gateway; the time until all open pages are told of a new version, and until they have a
-// new post of a live blog; the processor time for the page of a live blog with 1,000 posts.
+// Memory of an open page at the gateway; the time until all open pages are notified of a new version, and until they
+// have a new post of a live blog; the CPU time for the page of a live blog with 1,000 posts.
 //
 //   node tests/bench/live/run.mjs [--configuration Release] [--pages 1000,10000] [-h|--help]
 //
 // Starts the built all-in-one program in a fresh folder, opens connections to /live, and posts a new version of an
 // article that all of them show, then twenty posts. Memory per page is the growth of the process's resident set,
-// divided by the connections. The cost of a page is the processor time of the whole process for each of 500 uncached
+// divided by the connections. The cost of a page is the CPU time of the whole process for each of 500 uncached
 // pages.
 import { spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';

@@ -3,8 +3,8 @@
 //
 //   tests/bench/run subscribers [--subscribers 1000] [--articles 5] [--rate 200] [--slow 0] [--no-build]
 //
-//   --rate   pages per second that are read during all of it
-//   --slow   further subscribers that never answer
+//   --rate   pages per second that are read throughout
+//   --slow   further subscribers that never respond
 import { createServer } from 'node:http';
 import { freePort, options, pause, table, until } from '../edge/servers.mjs';
 import { KEY, launch, ready } from '../edge/platform.mjs';

@@ -3,7 +3,7 @@ using Broadsheet.Bench.Search;
 
 // Measures Search by its own index, without the services round it. Not part of the test run.
 const string Help = """
-    Measures Search on its own index: time of two-word queries over many articles, quality on judged collections,
+    Measures Search on its own index: latency of two-word queries over many articles, quality on judged corpora,
     and related articles.
 
       tests/bench/run search [--articles 1000000] [--folder FOLDER] [--queries 2000] [--corpora FOLDER]
@@ -11,12 +11,12 @@ const string Help = """
 
       --articles   size of the index; missing articles are added to the folder's index
       --folder     folder of the index, kept between runs (default: broadsheet-bench-search in the temporary folder)
-      --corpora    folder with the public collections (default: $BROADSHEET_CORPORA)
+      --corpora    folder with the public corpora (default: $BROADSHEET_CORPORA)
 
     The articles are copies of the Reuters newswire of 1987. In each copy every fourth word is replaced by a random one
-    of the collection. A query is two words of five letters and more from one article. A response has the first twenty
-    hits with extracts, and the count of every section. Queries run one after another on one thread: bind the bench to
-    one core with taskset. The judged collections are searched with their original questions; 1,000 hits count.
+    of the corpus. A query is two words of five letters and more from one article. A response has the first twenty
+    hits with extracts, and the count of every section. Queries run one after another on one thread: pin the benchmark
+    to one core with taskset. The judged corpora are searched with their original queries; 1,000 hits count.
     Related articles are right if the editors of the newswire gave both a common subject.
     """;
 
