@@ -48,8 +48,8 @@ internal static class GatewayResponses
             context,
             StatusCodes.Status404NotFound,
             site,
-            "There is no such page",
-            "The address may be mistyped. Go to the <a href=\"/\">front page</a> "
+            "Page not found",
+            "The URL may be mistyped. Go to the <a href=\"/\">front page</a> "
                 + "or <a href=\"/search\">search</a> for the article."
         );
 
@@ -59,8 +59,8 @@ internal static class GatewayResponses
             context,
             StatusCodes.Status400BadRequest,
             site,
-            "This search cannot be read",
-            "The search text in this link is damaged. " + "Please type it into the <a href=\"/search\">search page</a>."
+            "This search link is not valid",
+            "The search text in this link is malformed. Please type it into the <a href=\"/search\">search page</a>."
         );
 
     /// <summary>Writes the page for a reader whose address has exceeded its rate limit.</summary>
@@ -71,7 +71,7 @@ internal static class GatewayResponses
             context,
             StatusCodes.Status429TooManyRequests,
             site,
-            "Too many pages at once",
+            "Too many requests",
             "Your network has requested too many pages. Please wait a few seconds. "
                 + "Pages that were read recently still work, as does the <a href=\"/\">front page</a>."
         );
@@ -89,8 +89,8 @@ internal static class GatewayResponses
                 context,
                 StatusCodes.Status421MisdirectedRequest,
                 site,
-                "This site is at another address",
-                $"It does not answer here. Its main address is <a href=\"{main}\">{main}</a>."
+                "This site is at another URL",
+                $"It is not served on this host name. Its main URL is <a href=\"{main}\">{main}</a>."
             )
             : WriteProblemAsync(
                 context,

@@ -123,7 +123,7 @@ internal static class ApiRoutes
                         await GatewayResponses.WriteProblemAsync(
                             context,
                             StatusCodes.Status404NotFound,
-                            "There is nothing at this address; /api/openapi.json describes the API."
+                            "There is no endpoint at this URL; /api/openapi.json describes the API."
                         );
                         return;
                     }
@@ -138,7 +138,7 @@ internal static class ApiRoutes
                         await GatewayResponses.WriteProblemAsync(
                             context,
                             StatusCodes.Status404NotFound,
-                            "The operators' pages are at the site's main address only."
+                            "The operators' pages are at the site's main URL only."
                         );
                         return;
                     }

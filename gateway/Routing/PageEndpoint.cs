@@ -29,7 +29,7 @@ internal sealed class PageEndpoint(
             await GatewayResponses.WriteProblemAsync(
                 context,
                 StatusCodes.Status404NotFound,
-                "There is nothing at this address; /api/openapi.json describes the API."
+                "There is no endpoint at this URL; /api/openapi.json describes the API."
             );
             return;
         }

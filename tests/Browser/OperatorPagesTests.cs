@@ -49,11 +49,11 @@ public sealed class OperatorPagesTests(BrowserFixture browser) : IClassFixture<B
         Assert.Equal(1, await page.Locator(".sources li").CountAsync());
         await page.GetByRole(AriaRole.Link, new() { Name = "Sources", Exact = true }).ClickAsync();
 
-        await page.GetByLabel("Address of a site or of its feed").FillAsync(Address("/missing"));
+        await page.GetByLabel("Site or feed URL").FillAsync(Address("/missing"));
         await page.GetByRole(AriaRole.Button, new() { Name = "Find its feed" }).ClickAsync();
         Assert.Contains("404", await page.GetByRole(AriaRole.Alert).InnerTextAsync());
 
-        await page.GetByLabel("Address of a site or of its feed").FillAsync(Address("/"));
+        await page.GetByLabel("Site or feed URL").FillAsync(Address("/"));
         await page.GetByRole(AriaRole.Button, new() { Name = "Find its feed" }).ClickAsync();
         Assert.Equal("A feed was found", await page.Locator("h1").InnerTextAsync());
         Assert.Equal(
@@ -90,10 +90,10 @@ public sealed class OperatorPagesTests(BrowserFixture browser) : IClassFixture<B
         await page.GetByRole(AriaRole.Button, new() { Name = "Save" }).ClickAsync();
         Assert.Contains("between 1 and 1440", await page.GetByRole(AriaRole.Alert).InnerTextAsync());
         await page.GetByLabel("Poll every").FillAsync("7");
-        await page.GetByLabel("Rules for sections").FillAsync("/sport = Sport\nmarkets = Business / Markets");
+        await page.GetByLabel("Section rules").FillAsync("/sport = Sport\nmarkets = Business / Markets");
         await page.GetByRole(AriaRole.Button, new() { Name = "Save" }).ClickAsync();
         Assert.Equal("7", await page.GetByLabel("Poll every").InputValueAsync());
-        Assert.Contains("markets = Business / Markets", await page.GetByLabel("Rules for sections").InputValueAsync());
+        Assert.Contains("markets = Business / Markets", await page.GetByLabel("Section rules").InputValueAsync());
 
         await page.GetByRole(AriaRole.Link, new() { Name = "All sources" }).ClickAsync();
         Assert.Equal(1, await page.Locator(".sources li").CountAsync());

@@ -20,11 +20,11 @@ internal static class WebhooksApi
             .ProducesProblem(400);
         api.MapDelete("/webhooks/{id}", RemoveAsync).WithSummary("Remove a webhook").ProducesProblem(404);
         api.MapGet("/webhooks/{id}/messages", ListMessagesAsync)
-            .WithSummary("List the newest messages to a webhook, with every attempt")
+            .WithSummary("List the latest deliveries of a webhook, with every attempt")
             .ProducesProblem(404);
         api.MapPost("/webhooks/{id}/replay", ReplayAsync)
             .Accepts<ReplayRequest>("application/json")
-            .WithSummary("Send messages again, with the same ids")
+            .WithSummary("Redeliver messages with the same ids")
             .ProducesProblem(400)
             .ProducesProblem(404);
     }

@@ -24,7 +24,7 @@ internal sealed partial class SourceNoteWriter(
         var text =
             conflict.Kind == CopyConflictKind.MayNotLead
                 ? $"{own} has newer words for {other}, which stays as its own source gave it. Give this source the higher priority if its words should be shown."
-                : $"{own} has the address or guid of {other} and says something else. Both stand for themselves. Pause this source if it should not claim others' articles.";
+                : $"{own} has the URL or guid of {other} but different content. Both are kept as separate articles. Pause this source if it should not claim others' articles.";
         return AddAsync(
             new SourceNote(
                 conflict.SourceId,

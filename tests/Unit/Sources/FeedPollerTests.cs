@@ -84,7 +84,7 @@ public sealed class FeedPollerTests : HttpMessageHandler, IHttpClientFactory
         respond = _ => new HttpResponseMessage(HttpStatusCode.OK) { Content = new BrokenOffContent(Start) };
         var poll = await Poller.PollAsync(await AddSourceAsync(), CancellationToken.None);
         Assert.Equal((1, null), (poll.Accepted, poll.Error));
-        Assert.Contains(poll.Dropped, reason => reason.Contains("ended its answer", StringComparison.Ordinal));
+        Assert.Contains(poll.Dropped, reason => reason.Contains("was truncated", StringComparison.Ordinal));
     }
 
     [Fact]

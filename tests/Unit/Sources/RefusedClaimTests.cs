@@ -62,7 +62,7 @@ public sealed class RefusedClaimTests : IDisposable
             await notes.AddAsync(conflict, CancellationToken.None);
         Assert.Equal(2, log.Lines.Count);
         Assert.Contains(
-            "Source The Courier: “Mayor <goes>” (article bcdefgh234567772) has the address or guid of “Mayor stays” (The Gazette, article abcdefgh23456777)",
+            "Source The Courier: “Mayor <goes>” (article bcdefgh234567772) has the URL or guid of “Mayor stays” (The Gazette, article abcdefgh23456777)",
             log.Lines[0]
         );
 
@@ -75,10 +75,10 @@ public sealed class RefusedClaimTests : IDisposable
         Assert.Equal(2, report.Conflicts.Count);
         Assert.Empty(report.PicturesLeftOut);
         var page = SourcesView.SourceDetails(report, "proof", null, null, time.GetUtcNow()).ToString()!;
-        Assert.Contains("Refused attempts to replace articles of other sources", page);
+        Assert.Contains("Rejected attempts to replace articles of other sources", page);
         Assert.Contains("“Mayor &lt;goes&gt;” (article bcdefgh234567772)", page);
         Assert.Contains(
-            "2 attempts to replace articles of other sources refused",
+            "2 attempts to replace articles of other sources rejected",
             SourcesView.List([report], "proof", null, null, time.GetUtcNow()).ToString()
         );
     }

@@ -21,14 +21,14 @@ internal static class FailedApi
         api.MapPost("/failed/retry", async (FailedMessageService failed, CancellationToken cancellation) =>
                 ToResult(await failed.RetryAsync(null, cancellation))
             )
-            .WithSummary("Send all failed messages again")
+            .WithSummary("Retry all failed messages")
             .ProducesProblem(409);
         api.MapPost(
                 "/failed/{id}/retry",
                 async (string id, FailedMessageService failed, CancellationToken cancellation) =>
                     ToResult(await failed.RetryAsync(id, cancellation))
             )
-            .WithSummary("Send a failed message, or all of a group, again")
+            .WithSummary("Retry a failed message or a whole group")
             .ProducesProblem(404)
             .ProducesProblem(409);
         api.MapDelete("/failed", async (FailedMessageService failed, CancellationToken cancellation) =>
@@ -38,7 +38,7 @@ internal static class FailedApi
         api.MapDelete("/failed/{id}", async (string id, FailedMessageService failed, CancellationToken cancellation) =>
                 ToResult(await failed.DropAsync(id, cancellation))
             )
-            .WithSummary("Drop a failed message, or all of a group")
+            .WithSummary("Drop a failed message or a whole group")
             .ProducesProblem(404);
     }
 

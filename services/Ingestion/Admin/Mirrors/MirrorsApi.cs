@@ -19,10 +19,10 @@ internal static class MirrorsApi
         api.MapGet("/mirrors", async (MirrorService mirrors, CancellationToken cancellation) =>
                 TypedResults.Ok(await mirrors.ListAsync(cancellation))
             )
-            .WithSummary("All mirrors: whether each is on, and reachable");
+            .WithSummary("List all mirrors, and whether each is enabled and reachable");
         api.MapPut("/mirrors/{host}", PutAsync)
             .Accepts<MirrorSettings>("application/json")
-            .WithSummary("Switch a mirror on or off, at once")
+            .WithSummary("Enable or disable a mirror immediately")
             .ProducesProblem(400)
             .ProducesProblem(404);
     }

@@ -85,7 +85,7 @@ internal static class FailedRoutes
         int.TryParse(context.Request.Query["count"], out var count)
             ? context.Request.Query["done"].ToString() switch
             {
-                "retry" => $"{OpsPage.Count(count, "message")} sent again. What fails again returns to this list.",
+                "retry" => $"{OpsPage.Count(count, "message")} sent again. Any that fail again return to this list.",
                 "drop" => $"{OpsPage.Count(count, "message")} dropped.",
                 _ => null,
             }

@@ -20,7 +20,7 @@ internal static class FailedView
             <div class="heading"><h1>Failed messages</h1>
             <p class="quiet">{Summary(groups)}</p></div>
             {OpsPage.Notice(problem, bad: true)}{OpsPage.Notice(notice)}
-            {SafeHtml.If(groups.Count > 1, () => Form("/ops/failed/retry", "Send all again", formToken))}
+            {SafeHtml.If(groups.Count > 1, () => Form("/ops/failed/retry", "Retry all", formToken))}
             <section aria-label="Causes"><ul class="sources">{groups.Select(group =>
                 Group(group, formToken, now)
             )}</ul></section>
@@ -34,7 +34,7 @@ internal static class FailedView
             <div class="heading"><h1>{message.Headline ?? "Failed message"}</h1>
             <p class="failing">{message.Reason}</p>
             <p class="quiet">{message.Consumer} · {message.Event} · article {message.ArticleId ?? "unknown"}</p></div>
-            <div class="actions">{Form($"/ops/failed/{message.Id}/retry", "Send again", formToken)}
+            <div class="actions">{Form($"/ops/failed/{message.Id}/retry", "Retry", formToken)}
             <p><a href="/ops/failed">All failed messages</a></p></div>
             <section><h2>Exception</h2><pre>{message.Content?.Details}</pre></section>
             <section><h2>Event</h2><pre>{message.Content?.Body}</pre></section>
@@ -45,7 +45,7 @@ internal static class FailedView
         groups.Count == 0
             ? "None. Every message was handled."
             : $"{OpsPage.Count(groups.Sum(group => group.Count), "message")} could not be handled. "
-                + "Remove the cause, then send them again. Nothing is lost until you drop it.";
+                + "Fix the cause, then retry them. Nothing is lost until you drop it.";
 
     private static SafeHtml Group(FailedGroup group, string formToken, DateTimeOffset now) =>
         SafeHtml.Format(
@@ -55,14 +55,14 @@ internal static class FailedView
             <p class="quiet">{OpsPage.Count(group.Count, "message")} ·
             first {OpsPage.Time(group.FirstFailed, now)} · last {OpsPage.Time(group.LastFailed, now)}</p>
             {SafeHtml.If(group.Outage, () =>
-                SafeHtml.FromTrusted("<p class=\"quiet\">The cause was an outage. They are sent again every few minutes.</p>")
+                SafeHtml.FromTrusted("<p class=\"quiet\">The cause was an outage. They are retried every few minutes.</p>")
             )}
             <ul class="list">{group.Messages.Take(MaxListed).Select(Message)}</ul>
             {SafeHtml.If(group.Count > MaxListed, () =>
                 SafeHtml.Format($"""<p class="quiet">and {group.Count - MaxListed} more</p>""")
             )}
             {SafeHtml.If(group.Event is not null, () =>
-                Form($"/ops/failed/{group.Id}/retry", "Send again", formToken)
+                Form($"/ops/failed/{group.Id}/retry", "Retry", formToken)
             )}
             <details><summary>Drop …</summary>
             <p class="quiet">Articles that were never stored are lost. Their senders must send them again.</p>

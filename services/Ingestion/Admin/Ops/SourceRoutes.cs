@@ -127,8 +127,8 @@ internal static class SourceRoutes
             ? await RenderProblemAsync(
                 context,
                 new Problem(
-                    $"{OpsPage.Count(added, "source")} added, {known} already there, {refused.Count} refused. "
-                        + $"First refusal: {refused[0]}"
+                    $"{OpsPage.Count(added, "source")} added, {known} already there, {refused.Count} rejected. "
+                        + $"First error: {refused[0]}"
                 )
             )
             : Results.Redirect(

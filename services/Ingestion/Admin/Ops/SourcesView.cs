@@ -27,7 +27,7 @@ internal static class SourcesView
             {OpsPage.FormTokenField(formToken)}
             <h2>Add a source</h2>
             <div class="line">
-            <label>Address of a site or of its feed
+            <label>Site or feed URL
             <input name="address" inputmode="url" autocomplete="off" placeholder="gazette.example" required></label>
             <button>Find its feed</button>
             </div>
@@ -80,7 +80,7 @@ internal static class SourcesView
             <form method="post" action="/ops/sources/add">
             {OpsPage.FormTokenField(formToken)}<input type="hidden" name="address" value="{feed.Address}">
             <div class="line">
-            <label>Name as readers see it<input name="name" value="{feed.Title}" maxlength="300" required></label>
+            <label>Display name<input name="name" value="{feed.Title}" maxlength="300" required></label>
             <label>Default section<input name="section" placeholder="News / World"></label>
             <button>Add this source</button>
             </div>
@@ -123,15 +123,15 @@ internal static class SourcesView
             {SafeHtml.If(source.Dropped.Count > 0, () =>
                 SafeHtml.Format(
                     $"""
-                    <section><h2>Items left out</h2>
+                    <section><h2>Skipped items</h2>
                     <ul class="list">{source.Dropped.Select(reason => SafeHtml.Format($"<li>{OpsPage.WithLinks(reason)}</li>"))}</ul></section>
                     """
                 )
             )}
-            {Notes("Refused attempts to replace articles of other sources", source.Conflicts, now)}
-            {Notes("Orders without effect and expired items", source.Notices, now)}
-            {Notes("Pictures left out", source.PicturesLeftOut, now)}
-            {Notes("Changes of address", source.Moves, now)}
+            {Notes("Rejected attempts to replace articles of other sources", source.Conflicts, now)}
+            {Notes("Kills and withdrawals without effect, and expired items", source.Notices, now)}
+            {Notes("Skipped pictures", source.PicturesLeftOut, now)}
+            {Notes("URL changes", source.Moves, now)}
             {Settings(source, formToken)}
             """
         );
@@ -218,7 +218,7 @@ internal static class SourcesView
             {OpsPage.FormTokenField(formToken)}
             <div class="fields">
             <label>Name<input name="name" value="{source.Name}" maxlength="300" required></label>
-            <label>Address of the feed<input name="address" value="{source.Address}" inputmode="url" required></label>
+            <label>Feed URL<input name="address" value="{source.Address}" inputmode="url" required></label>
             <label>Default section<input name="section" value="{string.Join(" / ", source.Section)}"></label>
             <label>Default language<input name="language" value="{source.Language}" placeholder="en"></label>
             <label>Default copyright notice<input name="rights" value="{source.Rights}"></label>
@@ -231,9 +231,9 @@ internal static class SourcesView
             <label>Password
             <input name="password" type="password" autocomplete="new-password" placeholder="{credentialsHint}"></label>
             </div>
-            <label>Other addresses of the same feed, one per line
+            <label>Alternate URLs of the same feed, one per line
             <textarea name="alternates" rows="2">{alternates}</textarea></label>
-            <label>Rules for sections, one per line: a topic or the beginning of a path, then = and the section
+            <label>Section rules, one per line: a topic or a path prefix, then = and the section
             <textarea name="rules" rows="3" placeholder="/sport = Sport">{rules}</textarea></label>
             <label class="check"><input type="checkbox" name="full" value="yes"{isChecked}>Fetch the full text from the
             article's page if the feed has only a part</label>
@@ -268,7 +268,7 @@ internal static class SourcesView
             )}
             {SafeHtml.If(source.Conflicts.Count > 0, () =>
                 SafeHtml.Format(
-                    $"""<p class="failing">{OpsPage.Count(source.Conflicts.Count, "attempt")} to replace articles of other sources refused</p>"""
+                    $"""<p class="failing">{OpsPage.Count(source.Conflicts.Count, "attempt")} to replace articles of other sources rejected</p>"""
                 )
             )}
             </li>

@@ -11,7 +11,7 @@ internal static class KillReportApi
     public static void MapKillReport(this RouteGroupBuilder api) =>
         api.MapGet("/articles/{id}/kill", GetAsync)
             .WithSummary(
-                "Show where a killed article is gone already: every store, search process, gateway, the hub and the CDN"
+                "Show the removal status of a killed article in every store, search process, gateway, hub and CDN"
             )
             .ProducesProblem(404);
 

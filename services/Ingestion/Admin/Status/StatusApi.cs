@@ -25,7 +25,7 @@ internal static class StatusApi
             )
             .WithSummary("List the settings of this service without secrets");
         api.MapPost("/rebuild/{target}", RebuildAsync)
-            .WithSummary("Have search or pages read all articles from Storage again")
+            .WithSummary("Rebuild the search index or the pages from Storage")
             .ProducesProblem(404);
     }
 

@@ -18,7 +18,7 @@ internal static class ArticleEditsApi
         api.MapPatch("/articles/{id}", PatchAsync)
             .Accepts<ArticleRequest>("application/merge-patch+json", "application/json")
             .WithSummary(
-                "Change single members of an article (RFC 7396); If-Match refuses the change if a newer version exists"
+                "Change single fields of an article (RFC 7396); If-Match rejects the change if a newer version exists"
             )
             .Produces<ArticleState>()
             .ProducesProblem(400)
@@ -33,12 +33,12 @@ internal static class ArticleEditsApi
             .ProducesProblem(404);
         api.MapPost("/articles/{id}/plans", PlanAsync)
             .Accepts<ArticleRequest>("application/json")
-            .WithSummary("Plan a change: the members to change, and time")
+            .WithSummary("Schedule a change: the fields to change, and the time")
             .Produces<ArticleState>()
             .ProducesProblem(400)
             .ProducesProblem(404);
         api.MapPut("/articles/{id}/plans/{plan}", MovePlanAsync)
-            .WithSummary("Move a planned change to another time")
+            .WithSummary("Reschedule a change")
             .WithMetadata(new ApiParameter("time", "The new time (RFC 3339).", IsRequired: true))
             .Produces(204)
             .ProducesProblem(400)

@@ -23,19 +23,19 @@ internal static class ArticleOrdersApi
         api.MapPost("/articles/{id}/kill", KillAsync)
             .Accepts<KillRequest>(isOptional: true, "application/json")
             .RequireScope(KeyScope.Kill)
-            .WithSummary("Kill an article: like DELETE, with a reason for the desk and a note for readers")
+            .WithSummary("Kill an article: like DELETE, with a reason for editors and a note for readers")
             .ProducesProblem(400)
             .ProducesProblem(404);
         api.MapPost("/articles/{id}/revive", ReviveAsync)
             .Accepts<ReasonRequest>(isOptional: true, "application/json")
             .RequireScope(KeyScope.Kill)
-            .WithSummary("Show a killed article again as it was")
+            .WithSummary("Revive a killed article unchanged")
             .ProducesProblem(400)
             .ProducesProblem(404);
         api.MapPut("/articles/{id}/pin", PinAsync)
             .Accepts<PinRequest>("application/json")
             .RequireAllSections()
-            .WithSummary("Pin an article to a place at the top of the home page, for ever or until a time")
+            .WithSummary("Pin an article to a position at the top of the home page, with an optional expiry")
             .ProducesProblem(400)
             .ProducesProblem(404);
         api.MapDelete("/articles/{id}/pin", UnpinAsync).WithSummary("Unpin an article").ProducesProblem(404);

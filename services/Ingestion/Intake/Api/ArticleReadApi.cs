@@ -26,7 +26,7 @@ internal static class ArticleReadApi
             )
             .Produces<ArticleListPage>();
         Forward(HttpMethods.Get, "/articles/{id}/versions", "/articles/{0}/versions")
-            .WithSummary("List the versions of an article: when, who and why")
+            .WithSummary("List the version history of an article: time, author and reason")
             .WithMetadata(ApiParameter.Limit, new ApiParameter("after", "Only later versions.", IsInteger: true))
             .Produces<ListedVersion[]>();
         Forward(HttpMethods.Get, "/articles/{id}/versions/{item}", "/articles/{0}/versions/{1}")
@@ -40,17 +40,17 @@ internal static class ArticleReadApi
             )
             .Produces<VersionDifference>();
         Forward(HttpMethods.Get, "/articles/{id}/plans", "/articles/{0}/plans")
-            .WithSummary("List planned changes")
+            .WithSummary("List scheduled changes")
             .Produces<ListedPlan[]>();
         Forward(HttpMethods.Delete, "/articles/{id}/plans/{plan}", "/articles/{0}/plans/{1}")
-            .WithSummary("Cancel a planned change")
+            .WithSummary("Cancel a scheduled change")
             .WithMetadata(ApiParameter.IfMatch)
             .Produces(204);
         Forward(HttpMethods.Get, "/articles/{id}/proposals", "/articles/{0}/proposals")
-            .WithSummary("List newer texts of sources that wait for the desk")
+            .WithSummary("List proposals: updates from sources that await an editor's review")
             .Produces<ListedProposal[]>();
         Forward(HttpMethods.Post, "/articles/{id}/proposals/{item}/take", "/articles/{0}/proposals/{1}")
-            .WithSummary("Give the article the words of a proposal")
+            .WithSummary("Accept a proposal and apply it to the article")
             .WithMetadata(ApiParameter.IfMatch)
             .Produces(204);
         Forward(
@@ -59,7 +59,7 @@ internal static class ArticleReadApi
                 "/articles/{0}/proposals/{1}",
                 HttpMethod.Delete
             )
-            .WithSummary("Leave the article as it is and remove a proposal")
+            .WithSummary("Discard a proposal and leave the article unchanged")
             .WithMetadata(ApiParameter.IfMatch)
             .Produces(204);
         Forward(HttpMethods.Get, "/articles/{id}/posts", "/articles/{0}/posts")
@@ -70,7 +70,7 @@ internal static class ArticleReadApi
             .WithSummary("Read one post of a live blog")
             .Produces<LivePost>();
         Forward(HttpMethods.Get, "/export", "/articles/export")
-            .WithSummary("Stream all articles that readers get, one a line; since limits it to later changes")
+            .WithSummary("Export all published articles as NDJSON; since limits it to later changes")
             .WithMetadata(ApiParameter.Since)
             .Produces<ArticlePublished>(200, "application/x-ndjson");
 

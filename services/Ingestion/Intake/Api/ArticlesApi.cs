@@ -23,7 +23,7 @@ internal static class ArticlesApi
                 "application/ndjson",
                 "application/jsonl"
             )
-            .WithSummary("Publish or correct an article, or many: one a line as application/x-ndjson")
+            .WithSummary("Publish or correct an article, or many: one per line as application/x-ndjson")
             .WithMetadata(ApiParameter.IfMatch, ApiParameter.IfNoneMatch)
             .Produces<AcceptedArticle>(202)
             .Produces<ArticleState>(200)
@@ -34,7 +34,7 @@ internal static class ArticlesApi
             .ProducesProblem(422);
         api.MapPut("/articles/{id}", PutAsync)
             .Accepts<ArticleRequest>("application/json")
-            .WithSummary("Replace a stored article as a whole; If-Match refuses that if a newer version exists")
+            .WithSummary("Replace a stored article as a whole; If-Match rejects the change if a newer version exists")
             .WithMetadata(ApiParameter.IfMatch)
             .Produces<ArticleState>()
             .ProducesProblem(400)

@@ -22,10 +22,10 @@ internal static class DocumentsApi
             .Accepts<string>("text/plain", "text/html", "application/json", "application/xml", "message/rfc822", "*/*")
             .WithSummary("Publish an agency's document, a saved article page, a feed or an e-mail")
             .WithDescription(
-                "The content decides what it is. Agencies' formats: NewsML 1 and G2, NITF, ninjs, AP Media API, "
+                "The format is detected from the content. Agency formats: NewsML 1 and G2, NITF, ninjs, AP Media API, "
                     + "dpa-digitalwires, Ritzau, Europa Press, Jimi, IPTC 7901 and ANPA 1312. "
                     + "Also RSS, Atom, JSON Feed and WordPress exports, news by e-mail, and pages as a browser saves "
-                    + "them; the address of an HTML page may be given as the parameter address. "
+                    + "them; the URL of an HTML page may be given as the parameter address. "
                     + "The same uri or guid is the same article. Canceled, withheld and expired items leave the site; "
                     + "notice says so if an order matches no article. A "
                     + "document may hold several articles: "

@@ -22,15 +22,16 @@ internal static class MediaApi
             .Accepts<ReasonRequest>(isOptional: true, "application/json")
             .RequireScope(KeyScope.Kill)
             .RequireAllSections()
-            .WithSummary("Kill a picture: delete it, take it out of every article, and refuse it for ever")
+            .WithSummary("Kill a picture: delete it, remove it from every article, and block it permanently")
             .Produces<PictureKillReport>()
             .ProducesProblem(404);
         api.MapPost("/media", PostAsync)
             .Accepts<byte[]>("image/jpeg", "image/png", "image/webp", "image/avif", "image/gif")
-            .WithSummary("Bring a picture")
+            .WithSummary("Upload a picture")
             .WithDescription(
-                "The file as the body; what it is counts, not what it is called. The id in the answer is what pictures[].mediaId of an article names. "
-                    + "What no crop may cut off may be given as the parameter focus: two fractions from the left and the top, like 0.5,0.25. Metadata, location included, is not kept."
+                "Send the file as the body; its type is detected. The response's id goes in pictures[].mediaId. "
+                    + "The parameter focus sets the focal point for crops: fractions from the left and the top, "
+                    + "like 0.5,0.25. Metadata, location included, is stripped."
             )
             .ProducesProblem(400)
             .ProducesProblem(413)

@@ -26,7 +26,7 @@ internal static class LivePostsApi
             .ProducesProblem(413);
         api.MapPatch(OnePost, PatchAsync)
             .Accepts<LivePostRequest>("application/json")
-            .WithSummary("Change, pin or mark a post; If-Match refuses that if a newer revision exists")
+            .WithSummary("Change, pin or mark a post; If-Match rejects the change if a newer revision exists")
             .Produces<LivePost>()
             .ProducesProblem(400)
             .ProducesProblem(404)
@@ -34,7 +34,7 @@ internal static class LivePostsApi
             .ProducesProblem(412)
             .ProducesProblem(413);
         api.MapDelete(OnePost, DeleteAsync)
-            .WithSummary("Withdraw a post; it cannot come back")
+            .WithSummary("Withdraw a post; this cannot be undone")
             .Produces<LivePost>()
             .ProducesProblem(404)
             .ProducesProblem(412);

@@ -41,7 +41,7 @@ internal sealed class Discovery(
     public async Task<Result<IReadOnlyList<FeedCandidate>>> FindAsync(string? text, CancellationToken cancellation)
     {
         if (ParseAddress(text) is not { } address)
-            return new Problem("address: give the http or https address of a site or of its feed.");
+            return new Problem("address: give the http or https URL of a site or of its feed.");
         var fetched = await fetcher.GetAsync(
             address,
             fetcher.FeedProfile with
@@ -75,7 +75,7 @@ internal sealed class Discovery(
         return found.Count > 0
             ? Result.Success<IReadOnlyList<FeedCandidate>>([.. found.OrderBy(feed => IsCommentFeed(feed.Title))])
             : new Problem(
-                $"No feed was found at {response.Address.Host}: its page names none that can be read, and there is none at {string.Join(", ", CommonPaths[..4])} or the like. Give the address of the feed itself."
+                $"No feed was found at {response.Address.Host}: its page links to no readable feed, and there is none at {string.Join(", ", CommonPaths[..4])} or similar paths. Give the URL of the feed itself."
             );
     }
 

@@ -105,7 +105,7 @@ internal static class Opml
             }
             return isOpml
                 ? Result.Success<IReadOnlyList<SourceSettings>>(settings)
-                : new Problem("The document is XML, but no OPML: that begins with <opml version=\"2.0\">.");
+                : new Problem("The document is XML, but not OPML, which begins with <opml version=\"2.0\">.");
         }
         catch (XmlException exception)
         {

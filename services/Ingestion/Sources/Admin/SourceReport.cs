@@ -144,7 +144,7 @@ internal sealed record SourceReport
             AnnouncedMove = state is { MovedTo: { } movedTo, MovedSince: { } since }
                 ? string.Create(
                     CultureInfo.InvariantCulture,
-                    $"The server says that the feed has moved for good to {movedTo}. From {since + FeedPoller.MoveDelay:yyyy-MM-dd} on the feed is read there."
+                    $"The server says that the feed has moved permanently to {movedTo}. From {since + FeedPoller.MoveDelay:yyyy-MM-dd} on the feed is read there."
                 )
                 : null,
             Moves = [.. noted[SourceNoteKind.Moved]],

@@ -19,7 +19,7 @@ internal sealed class SourceService(
 {
     /// <summary>The note that a source has lost its credentials because of a new address.</summary>
     public const string DroppedCredentials =
-        "The user and password were dropped, because they were given for an address with another scheme, host or port. Send them again if this one shall see them.";
+        "The user and password were dropped, because they were given for a URL with another scheme, host or port. Send them again to use them with the new URL.";
 
     /// <summary>All sources by name.</summary>
     public async Task<IReadOnlyList<SourceReport>> ListAsync(CancellationToken cancellation)
@@ -77,7 +77,7 @@ internal sealed class SourceService(
                 Note = note,
             }
             : new Problem(
-                $"This address is a source already: PUT /api/sources/{source.Id} changes it.",
+                $"This URL is a source already: PUT /api/sources/{source.Id} changes it.",
                 StatusCodes.Status409Conflict
             );
     }

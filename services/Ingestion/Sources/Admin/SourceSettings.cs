@@ -56,9 +56,9 @@ internal sealed record SourceSettings
     public Result<SourceSettings> Checked()
     {
         if (Discovery.ParseAddress(Address) is not { } address)
-            return new Problem("address: give the http or https address of a feed.");
+            return new Problem("address: give the http or https URL of a feed.");
         if (PlainText.ToLine(Name, 300) is not { } name)
-            return new Problem("name: give the name of the source as readers shall see it.");
+            return new Problem("name: give the display name of the source.");
         if (!string.IsNullOrWhiteSpace(Language) && LanguageTags.ToCanonical(Language) is null)
             return new Problem("language: give a BCP 47 tag like en, en-GB or fa, or leave it out.");
         if (PollEveryMinutes is < 1 or > 24 * 60)
@@ -69,7 +69,7 @@ internal sealed record SourceSettings
             AlternateAddresses?.Count > 10
             || AlternateAddresses?.Any(other => WebAddress.Resolve(other) is null) == true
         )
-            return new Problem("alternateAddresses: give at most 10 http or https addresses of the same feed.");
+            return new Problem("alternateAddresses: give at most 10 http or https URLs of the same feed.");
         if (
             SectionRules?.Count > 100
             || SectionRules?.Any(rule =>
@@ -77,7 +77,7 @@ internal sealed record SourceSettings
             ) == true
         )
             return new Problem(
-                "sectionRules: give each a match (a topic, or the beginning of a path like /sport) and a section, at most 100 of them."
+                "sectionRules: give each a match (a topic, or a path prefix like /sport) and a section, at most 100 of them."
             );
         if (Credentials is { } given && (given.Token ?? given.User ?? given.Password ?? "").Any(char.IsControl))
             return new Problem("credentials: give a user and a password, or a token, in one line each.");

@@ -17,20 +17,20 @@ internal static class SourcesApi
         api.MapGet("/sources", async (SourceService sources, CancellationToken cancellation) =>
                 TypedResults.Ok(await sources.ListAsync(cancellation))
             )
-            .WithSummary("All sources and how they are doing");
+            .WithSummary("List all sources with their status");
         api.MapGet("/sources/{id}", async (string id, SourceService sources, CancellationToken cancellation) =>
                 Answer(await sources.FindAsync(id, cancellation))
             )
-            .WithSummary("One source")
+            .WithSummary("Read one source")
             .ProducesProblem(404);
         api.MapPost("/sources", PostAsync)
             .Accepts<SourceSettings>("application/json")
-            .WithSummary("Add a feed, or without a name the feed of a site")
+            .WithSummary("Add a feed; without a name, discover the feed of a site")
             .ProducesProblem(400)
             .ProducesProblem(409);
         api.MapPost("/sources/find", FindAsync)
             .Accepts<SourceSettings>("application/json")
-            .WithSummary("Find the feeds of a site by its address, and add none")
+            .WithSummary("Discover the feeds at a site's URL without adding them")
             .ProducesProblem(400);
         api.MapPut("/sources/{id}", PutAsync)
             .Accepts<SourceSettings>("application/json")
@@ -48,19 +48,19 @@ internal static class SourcesApi
         api.MapPost("/sources/{id}/pause", async (string id, SourceService sources, CancellationToken cancellation) =>
                 Answer(await sources.PauseAsync(id, cancellation))
             )
-            .WithSummary("Stop polling a source")
+            .WithSummary("Pause polling of a source")
             .ProducesProblem(404);
         api.MapPost("/sources/{id}/resume", async (string id, SourceService sources, CancellationToken cancellation) =>
                 Answer(await sources.ResumeAsync(id, cancellation))
             )
-            .WithSummary("Poll a source again that was paused")
+            .WithSummary("Resume polling of a paused source")
             .ProducesProblem(404);
         api.MapGet("/sources.opml", ExportAsync)
-            .WithSummary("All sources as OPML")
+            .WithSummary("Export all sources as OPML")
             .Produces<string>(200, "text/x-opml");
         api.MapPost("/sources.opml", ImportAsync)
             .Accepts<string>("text/x-opml", "application/xml", "text/xml")
-            .WithSummary("Add the sources of an OPML file")
+            .WithSummary("Import sources from an OPML file")
             .ProducesProblem(400)
             .ProducesProblem(413);
     }

@@ -314,14 +314,14 @@ internal sealed class FeedIngestor(
     )
     {
         if (item.Article.Source.Address is not { } link)
-            return new Problem("it has no address.");
+            return new Problem("it has no URL.");
         var first = await FetchPageAsync(new Uri(link), source, reading, cancellation);
         if (first.Ok)
             first = await reading.ReadItemAsync(
                 () =>
                     PageRelevance.Matches(item.Draft, first.Value)
                         ? first
-                        : new Problem("its address answers with another page, one for consent or a sign-in perhaps."),
+                        : new Problem("its URL returns another page, perhaps a consent or sign-in page."),
                 cancellation
             );
         if (!first.Ok)

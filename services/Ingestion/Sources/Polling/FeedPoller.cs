@@ -251,7 +251,7 @@ internal sealed partial class FeedPoller(
             cancellation
         );
         var text =
-            $"The feed has moved for good from {source.Address} to {movedTo.AbsoluteUri}, "
+            $"The feed has moved permanently from {source.Address} to {movedTo.AbsoluteUri}, "
             + string.Create(CultureInfo.InvariantCulture, $"as its server has said since {since:yyyy-MM-dd}. ")
             + "It is read there now."
             + (keepsCredentials || current.Credentials is null ? "" : " " + DroppedCredentials);
@@ -340,7 +340,7 @@ internal sealed partial class FeedPoller(
     }
 
     private const string BrokenOff =
-        "The server ended its answer before the feed did. The whole items were read; the next poll asks for all again.";
+        "The response was truncated. Complete items were read; the next poll requests the whole feed again.";
 
     private sealed record FeedReading(string Address, FetchResponse Fetched, ParsedFeed? Feed);
 

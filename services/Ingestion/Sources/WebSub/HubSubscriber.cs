@@ -101,7 +101,7 @@ internal sealed partial class HubSubscriber(
                     {
                         LeaseEnds = null,
                         NextRequest = now + TimeSpan.FromDays(1),
-                        Error = $"The hub refuses: {PlainText.ToLine(reason, 300) ?? "it gives no reason"}.",
+                        Error = $"The hub rejected it: {PlainText.ToLine(reason, 300) ?? "it gives no reason"}.",
                     },
                 cancellation
             );
@@ -247,7 +247,7 @@ internal sealed partial class HubSubscriber(
                     response.StatusCode is not (HttpStatusCode.TemporaryRedirect or HttpStatusCode.PermanentRedirect)
                     || WebAddress.Resolve(response.Headers.Location?.OriginalString, hub) is not { } next
                 )
-                    return $"The hub {hub.Host} answers {(int)response.StatusCode} ({response.ReasonPhrase}); the source is polled meanwhile.";
+                    return $"The hub {hub.Host} responded with {(int)response.StatusCode} ({response.ReasonPhrase}); the source is polled meanwhile.";
                 hub = next;
             }
             return $"The hub {hub.Host} redirects more than {Redirects} times; the source is polled meanwhile.";
