@@ -1,20 +1,14 @@
 using Broadsheet.Ingestion.Access;
 using Broadsheet.Ingestion.Admin.Backup;
 using Broadsheet.Ingestion.Admin.FailedMessages;
-using Broadsheet.Ingestion.Admin.Mirrors;
 using Broadsheet.Ingestion.Admin.Removals;
 using Broadsheet.Ingestion.Intake.Acceptances;
-using Broadsheet.Ingestion.Outbound;
 using Broadsheet.Ingestion.Sources;
-using Broadsheet.Ingestion.Sources.WebSub;
 using Broadsheet.Stores;
 
 namespace Broadsheet.Ingestion;
 
-/// <summary>
-/// The service's SQLite file: acceptances, sources, subscriptions, subscribers, API keys, operators' sessions, the
-/// states of mirrors and failed messages.
-/// </summary>
+/// <summary>The service's SQLite file. Document collections add their own tables to it.</summary>
 internal sealed class IngestionDatabase(string path) : IDisposable
 {
     public SqliteDatabase Sqlite { get; } =
@@ -25,9 +19,6 @@ internal sealed class IngestionDatabase(string path) : IDisposable
                 + SqliteApiKeyStore.Schema
                 + SqliteOperatorSessionStore.Schema
                 + SqliteRestoreLogStore.Schema
-                + SqliteMirrorStore.Schema
-                + SqliteSubscriptionStore.Schema
-                + SqliteSubscriberStore.Schema
                 + SqliteFailedMessageStore.Schema
                 + SqlitePurgeStore.Schema
                 + SqliteRemovalStore.Schema,

@@ -20,6 +20,7 @@ using Broadsheet.Ingestion.Sources.Admin;
 using Broadsheet.Ingestion.Sources.Polling;
 using Broadsheet.Ingestion.Sources.WebSub;
 using Broadsheet.Stores;
+using Broadsheet.Stores.Documents;
 using MassTransit;
 using Microsoft.Extensions.Options;
 
@@ -63,6 +64,12 @@ public static class IngestionService
         builder.Services.AddSingleton<FailedMessageService>();
         builder.Services.AddHostedService(services => services.GetRequiredService<FailedMessageService>());
         builder.Services.AddIngestionBackup();
+        // Parts of a backup are restored in reverse order, and a delivery needs its subscriber.
+        builder.Services.AddDocuments(IngestionBackup.Service, SubscriptionStore.Schema);
+        builder.Services.AddDocuments(IngestionBackup.Service, SubscriberStore.DeliverySchema);
+        builder.Services.AddDocuments(IngestionBackup.Service, SubscriberStore.SubscriberSchema);
+        builder.Services.AddDocuments(IngestionBackup.Service, MirrorStore.Schema);
+        builder.Services.AddSingleton<SubscriberStore>().AddSingleton<MirrorStore>();
         builder.Services.AddSingleton<SiteStatusReader>();
         builder.Services.AddSingleton<ApiKeyVerifier>();
         builder.Services.AddSingleton<ApiKeyService>();
@@ -83,14 +90,12 @@ public static class IngestionService
         if (builder.Configuration.GetMongoConnection() is { } connection)
         {
             var database = new Lazy<MongoDB.Driver.IMongoDatabase>(() => MongoDatabase.Open(connection, "ingestion"));
+            builder.Services.AddKeyedSingleton(IngestionBackup.Service, (_, _) => database.Value);
             builder.Services.AddSingleton<IAcceptanceStore>(_ => new MongoAcceptanceStore(database.Value));
             builder.Services.AddSingleton<ISourceStore>(_ => new MongoSourceStore(database.Value));
-            builder.Services.AddSingleton<ISubscriptionStore>(_ => new MongoSubscriptionStore(database.Value));
-            builder.Services.AddSingleton<ISubscriberStore>(_ => new MongoSubscriberStore(database.Value));
             builder.Services.AddSingleton<IApiKeyStore>(_ => new MongoApiKeyStore(database.Value));
             builder.Services.AddSingleton<IOperatorSessionStore>(_ => new MongoOperatorSessionStore(database.Value));
             builder.Services.AddSingleton<IRestoreLogStore>(_ => new MongoRestoreLogStore(database.Value));
-            builder.Services.AddSingleton<IMirrorStore>(_ => new MongoMirrorStore(database.Value));
             builder.Services.AddSingleton<IFailedMessageStore>(_ => new MongoFailedMessageStore(database.Value));
             builder.Services.AddSingleton<IPurgeStore>(_ => new MongoPurgeStore(database.Value));
             builder.Services.AddSingleton<IRemovalStore>(_ => new MongoRemovalStore(database.Value));
@@ -100,16 +105,16 @@ public static class IngestionService
             services.GetRequiredService<DataFolder>().GetFilePath("ingestion.db")
         ));
         builder.AddStartCheck(services => services.GetRequiredService<IngestionDatabase>());
+        builder.Services.AddKeyedSingleton(IngestionBackup.Service, (services, _) =>
+            services.GetRequiredService<IngestionDatabase>().Sqlite
+        );
         Add<IAcceptanceStore>(
             (sqlite, services) => new SqliteAcceptanceStore(sqlite, services.GetRequiredService<DiskSpaceMonitor>())
         );
         Add<ISourceStore>((sqlite, _) => new SqliteSourceStore(sqlite));
-        Add<ISubscriptionStore>((sqlite, _) => new SqliteSubscriptionStore(sqlite));
-        Add<ISubscriberStore>((sqlite, _) => new SqliteSubscriberStore(sqlite));
         Add<IApiKeyStore>((sqlite, _) => new SqliteApiKeyStore(sqlite));
         Add<IOperatorSessionStore>((sqlite, _) => new SqliteOperatorSessionStore(sqlite));
         Add<IRestoreLogStore>((sqlite, _) => new SqliteRestoreLogStore(sqlite));
-        Add<IMirrorStore>((sqlite, _) => new SqliteMirrorStore(sqlite));
         Add<IFailedMessageStore>((sqlite, _) => new SqliteFailedMessageStore(sqlite));
         Add<IPurgeStore>((sqlite, _) => new SqlitePurgeStore(sqlite));
         Add<IRemovalStore>((sqlite, _) => new SqliteRemovalStore(sqlite));

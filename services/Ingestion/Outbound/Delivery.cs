@@ -1,7 +1,9 @@
+using Broadsheet.Stores.Documents;
+
 namespace Broadsheet.Ingestion.Outbound;
 
 /// <summary>A message to one subscriber, repeated until it is accepted or too old.</summary>
-internal sealed record Delivery
+internal sealed record Delivery : IDocument
 {
     /// <summary>
     /// A subscriber has one delivery for its feed, with its own id, and one for each message of a webhook. An id that
@@ -52,9 +54,6 @@ internal sealed record Delivery
 
     /// <summary>The last attempts, oldest first.</summary>
     public IReadOnlyList<DeliveryAttempt> Log { get; init; } = [];
-
-    /// <summary>Counts changes, so that no change overwrites another.</summary>
-    public long Revision { get; init; }
 
     /// <summary>
     /// The delivery with further changes of the feed. One that waits after a failure keeps its time; one that was

@@ -8,7 +8,7 @@ namespace Broadsheet.Ingestion.Outbound;
 /// costs each subscriber of a feed one delivery. Subscribers that fail or are slow have a loop of their own.
 /// </summary>
 internal sealed partial class DeliveryWorker(
-    ISubscriberStore store,
+    SubscriberStore store,
     DeliverySender sender,
     FeedClient feeds,
     OutsideHub outsideHub,
@@ -100,7 +100,7 @@ internal sealed partial class DeliveryWorker(
     // nothing.
     private async Task MarkAllAsync(CancellationToken cancellation) =>
         await AddFeedDeliveriesAsync(
-            (await store.ListAsync(cancellation)).Where(subscriber => subscriber.Topic is not null),
+            (await store.Subscribers.ListAsync(cancellation)).Where(subscriber => subscriber.Topic is not null),
             _ => 1,
             cancellation
         );
@@ -169,7 +169,7 @@ internal sealed partial class DeliveryWorker(
                             await DeliverAsync(delivery, pages, stopping);
                         else
                             // Many versions to a slow webhook would hold up the others.
-                            await store.ChangeDeliveryAsync(
+                            await store.Deliveries.ChangeAsync(
                                 delivery.Id,
                                 stored => stored with { Due = time.Now(), IsSlow = true },
                                 stopping
@@ -204,9 +204,11 @@ internal sealed partial class DeliveryWorker(
         CancellationToken cancellation
     )
     {
-        if (await store.FindAsync(delivery.SubscriberId, cancellation) is not { IsPaused: false } subscriber)
+        if (
+            await store.Subscribers.FindAsync(delivery.SubscriberId, cancellation) is not { IsPaused: false } subscriber
+        )
         {
-            await store.ChangeDeliveryAsync(delivery.Id, stored => stored with { Due = null }, cancellation);
+            await store.Deliveries.ChangeAsync(delivery.Id, stored => stored with { Due = null }, cancellation);
             return;
         }
         if (subscriber.LeaseEnds < time.Now())
@@ -231,7 +233,7 @@ internal sealed partial class DeliveryWorker(
                 // Rendering does not answer, which is not the subscriber's fault.
                 isFeedUnreadable = true;
                 Log.Failed(logger, exception.Message);
-                await store.ChangeDeliveryAsync(
+                await store.Deliveries.ChangeAsync(
                     delivery.Id,
                     stored => stored with { Due = time.Now() + TimeSpan.FromSeconds(5) },
                     cancellation
@@ -239,13 +241,13 @@ internal sealed partial class DeliveryWorker(
                 return;
             }
             if (attempt.IsAccepted)
-                await store.ChangeAsync(
+                await store.Subscribers.ChangeAsync(
                     subscriber.Id,
                     stored => stored with { Delivered = newest?.Hash ?? stored.Delivered },
                     cancellation
                 );
         }
-        var recorded = await store.ChangeDeliveryAsync(
+        var recorded = await store.Deliveries.ChangeAsync(
             delivery.Id,
             stored => DeliveryRetries.Record(stored, delivery, attempt, time.Now()),
             cancellation
@@ -256,7 +258,7 @@ internal sealed partial class DeliveryWorker(
         if (subscriber.Topic is not null)
             await store.RemoveAsync(subscriber.Id, cancellation);
         else if (attempt.IsGone)
-            await store.ChangeAsync(subscriber.Id, stored => stored with { IsPaused = true }, cancellation);
+            await store.Subscribers.ChangeAsync(subscriber.Id, stored => stored with { IsPaused = true }, cancellation);
 
         Task<FeedSnapshot?> ReadPageAsync(string path, int page) =>
             pages.GetOrAdd((path, page), _ => new(() => feeds.ReadAsync(path, page, cancellation))).Value;
@@ -289,7 +291,7 @@ internal sealed partial class DeliveryWorker(
     {
         nextCleaning = time.Now() + CleaningInterval;
         await store.RemoveOldDeliveriesAsync(time.Now() - MaxMessageAge, cancellation);
-        foreach (var subscriber in await store.ListAsync(cancellation))
+        foreach (var subscriber in await store.Subscribers.ListAsync(cancellation))
             if (subscriber.LeaseEnds < time.Now())
                 await store.RemoveAsync(subscriber.Id, cancellation);
     }

@@ -14,7 +14,7 @@ namespace Broadsheet.Ingestion.Outbound;
 /// that nobody can subscribe somebody else.
 /// </summary>
 internal sealed partial class FeedHub(
-    ISubscriberStore store,
+    SubscriberStore store,
     FeedClient feeds,
     Fetcher fetcher,
     TimeProvider time,
@@ -55,7 +55,7 @@ internal sealed partial class FeedHub(
         {
             if (await feeds.ReadAsync(path, 1, cancellation) is null)
                 return new Problem("hub.topic: there is no such feed.", StatusCodes.Status404NotFound);
-            if (await store.CountAsync(cancellation) >= MaxSubscribers)
+            if (await store.Subscribers.CountAsync(cancellation) >= MaxSubscribers)
                 return new Problem(
                     "This hub has no place for another subscriber. Read the feed instead.",
                     StatusCodes.Status503ServiceUnavailable
@@ -135,8 +135,8 @@ internal sealed partial class FeedHub(
         if (await feeds.ReadAsync(request.Path, 1, cancellation) is not { } feed)
             return;
         var now = time.Now();
-        var known = await store.FindAsync(id, cancellation);
-        await store.SetAsync(
+        var known = await store.Subscribers.FindAsync(id, cancellation);
+        await store.Subscribers.SetAsync(
             (
                 known
                 ?? new Subscriber
@@ -153,7 +153,6 @@ internal sealed partial class FeedHub(
                 Secret = request.Secret,
                 Tag = feed.Tag,
                 LeaseEnds = now + request.Lease,
-                Revision = (known?.Revision ?? 0) + 1,
             },
             cancellation
         );

@@ -6,7 +6,7 @@ using Microsoft.Extensions.Options;
 namespace Broadsheet.Ingestion.Outbound;
 
 /// <summary>Queues messages of changed articles and posts for webhooks.</summary>
-internal sealed class QueueDeliveries(ISubscriberStore store, IOptions<SiteOptions> site, TimeProvider time)
+internal sealed class QueueDeliveries(SubscriberStore store, IOptions<SiteOptions> site, TimeProvider time)
     : IConsumer<ArticlePublished>,
         IConsumer<ArticleWithdrawn>,
         IConsumer<LivePostChanged>,

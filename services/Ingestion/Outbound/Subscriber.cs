@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Ingestion.Outbound;
 
@@ -7,7 +8,7 @@ namespace Broadsheet.Ingestion.Outbound;
 /// A program elsewhere that is told of changes. It gets a feed by WebSub (<see cref="Topic"/> is set), or messages as a
 /// webhook.
 /// </summary>
-internal sealed record Subscriber
+internal sealed record Subscriber : IDocument
 {
     /// <summary>Tag of all webhooks.</summary>
     public const string WebhookTag = "webhook";
@@ -45,9 +46,6 @@ internal sealed record Subscriber
 
     /// <summary>Whether a webhook answered 410, so that it gets nothing until an operator resumes it.</summary>
     public bool IsPaused { get; init; }
-
-    /// <summary>Counts changes, so that no change overwrites another.</summary>
-    public long Revision { get; init; }
 
     /// <summary>
     /// Id of the subscription of an address to a topic: the same pair renews it (WebSub, section 5.1).

@@ -30,7 +30,7 @@ internal static class SubscriberRegistration
                         // The filter skips messages, which would otherwise be kept in a queue of skipped messages.
                         queue.DiscardSkippedMessages();
                         queue.ConfigureReceive(receive =>
-                            receive.UseFilter(new WebhookFilter(services.GetRequiredService<ISubscriberStore>()))
+                            receive.UseFilter(new WebhookFilter(services.GetRequiredService<SubscriberStore>()))
                         );
                     }
                 )

@@ -6,7 +6,7 @@ namespace Broadsheet.Ingestion.Outbound;
 /// Discards articles for webhooks while there are no webhooks. It runs before the message is parsed, which would take
 /// most of the time.
 /// </summary>
-internal sealed class WebhookFilter(ISubscriberStore store) : IFilter<ReceiveContext>
+internal sealed class WebhookFilter(SubscriberStore store) : IFilter<ReceiveContext>
 {
     public async Task Send(ReceiveContext context, IPipe<ReceiveContext> next)
     {

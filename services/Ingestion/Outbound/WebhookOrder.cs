@@ -7,7 +7,7 @@ namespace Broadsheet.Ingestion.Outbound;
 /// Keeps the messages of one article to one webhook in order. A message waits for earlier ones. It is never sent after
 /// a later one, nor once a withdrawal is queued.
 /// </summary>
-internal sealed class WebhookOrder(ISubscriberStore store, TimeProvider time)
+internal sealed class WebhookOrder(SubscriberStore store, TimeProvider time)
 {
     private const int MaxReplayed = 10_000;
 
@@ -30,7 +30,7 @@ internal sealed class WebhookOrder(ISubscriberStore store, TimeProvider time)
         if (turn == Turn.Now)
         {
             // Marks first and looks again: of two processes with related messages, at least one sees the other.
-            await store.ChangeDeliveryAsync(
+            await store.Deliveries.ChangeAsync(
                 message.Id,
                 stored => stored with { SendingUntil = time.Now() + SendingLimit },
                 cancellation
@@ -40,7 +40,7 @@ internal sealed class WebhookOrder(ISubscriberStore store, TimeProvider time)
         if (turn == Turn.Now)
             return true;
         var pause = TimeSpan.FromSeconds(Math.Clamp((time.Now() - message.Created).TotalSeconds / 10, 0.5, 60));
-        await store.ChangeDeliveryAsync(
+        await store.Deliveries.ChangeAsync(
             message.Id,
             stored =>
                 (turn == Turn.Never ? Supersede(stored) : stored with { Due = time.Now() + pause }) with
@@ -61,7 +61,7 @@ internal sealed class WebhookOrder(ISubscriberStore store, TimeProvider time)
             related = [.. related, .. await ListAsync(withdrawal, subject.PostsPrefix, cancellation)];
         foreach (var message in related.Where(message => message.Due is not null))
             if (await FindTurnAsync(message, cancellation) == Turn.Never)
-                await store.ChangeDeliveryAsync(message.Id, Supersede, cancellation);
+                await store.Deliveries.ChangeAsync(message.Id, Supersede, cancellation);
     }
 
     /// <summary>Queues a webhook's messages again, except superseded ones. Returns their number.</summary>
@@ -81,7 +81,7 @@ internal sealed class WebhookOrder(ISubscriberStore store, TimeProvider time)
                 {
                     if (await FindTurnAsync(message, stopping) == Turn.Never)
                         return;
-                    await store.ChangeDeliveryAsync(
+                    await store.Deliveries.ChangeAsync(
                         message.Id,
                         stored => stored with { Created = now, Due = now, Attempts = 0, Accepted = null },
                         stopping

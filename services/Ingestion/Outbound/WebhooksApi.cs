@@ -30,7 +30,7 @@ internal static class WebhooksApi
     }
 
     private static async Task<Ok<List<WebhookReport>>> ListAsync(
-        ISubscriberStore store,
+        SubscriberStore store,
         CancellationToken cancellation
     ) =>
         TypedResults.Ok(
@@ -42,7 +42,7 @@ internal static class WebhooksApi
 
     private static async Task<Results<Created<WebhookReport>, ProblemHttpResult>> AddAsync(
         HttpRequest request,
-        ISubscriberStore store,
+        SubscriberStore store,
         TimeProvider time
     )
     {
@@ -65,14 +65,14 @@ internal static class WebhooksApi
             Label = PlainText.ToLine(settings.Value.Label, MaxLabel),
             Types = settings.Value.Types is { Count: > 0 } types ? types : null,
         };
-        await store.SetAsync(webhook, request.HttpContext.RequestAborted);
+        await store.Subscribers.SetAsync(webhook, request.HttpContext.RequestAborted);
         request.HttpContext.Response.Headers.CacheControl = "no-store";
         return TypedResults.Created($"/api/webhooks/{webhook.Id}", WebhookReport.Create(webhook, withSecret: true));
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> RemoveAsync(
         string id,
-        ISubscriberStore store,
+        SubscriberStore store,
         CancellationToken cancellation
     )
     {
@@ -84,7 +84,7 @@ internal static class WebhooksApi
 
     private static async Task<Results<Ok<List<WebhookMessageReport>>, ProblemHttpResult>> ListMessagesAsync(
         string id,
-        ISubscriberStore store,
+        SubscriberStore store,
         CancellationToken cancellation
     ) =>
         await FindAsync(id, store, cancellation) is null
@@ -98,7 +98,7 @@ internal static class WebhooksApi
     private static async Task<Results<Ok<ReplayReport>, ProblemHttpResult>> ReplayAsync(
         string id,
         HttpRequest request,
-        ISubscriberStore store,
+        SubscriberStore store,
         TimeProvider time
     )
     {
@@ -108,7 +108,7 @@ internal static class WebhooksApi
             return replay.Problem.ToHttpResult();
         if (await FindAsync(id, store, cancellation) is null)
             return Missing();
-        await store.ChangeAsync(id, webhook => webhook with { IsPaused = false }, cancellation);
+        await store.Subscribers.ChangeAsync(id, webhook => webhook with { IsPaused = false }, cancellation);
         return TypedResults.Ok(
             new ReplayReport(await new WebhookOrder(store, time).ReplayAsync(id, replay.Value, cancellation))
         );
@@ -116,9 +116,9 @@ internal static class WebhooksApi
 
     private static async Task<Subscriber?> FindAsync(
         string id,
-        ISubscriberStore store,
+        SubscriberStore store,
         CancellationToken cancellation
-    ) => await store.FindAsync(id, cancellation) is { Tag: Subscriber.WebhookTag } webhook ? webhook : null;
+    ) => await store.Subscribers.FindAsync(id, cancellation) is { Tag: Subscriber.WebhookTag } webhook ? webhook : null;
 
     private static ProblemHttpResult Missing() =>
         new Problem(

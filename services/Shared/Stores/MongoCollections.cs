@@ -1,4 +1,3 @@
-using System.Linq.Expressions;
 using MongoDB.Driver;
 
 namespace Broadsheet.Stores;
@@ -76,36 +75,4 @@ public static class MongoCollections
     public static bool HasOnlyDuplicates<T>(this MongoBulkWriteException<T> exception) =>
         exception.WriteConcernError is null
         && exception.WriteErrors.All(error => error.Category == ServerErrorCategory.DuplicateKey);
-
-    /// <summary>
-    /// Replaces a document by its changed form. If another process changes it meanwhile, the change is repeated on the
-    /// new document. Returns the changed document, or null if there is none to change.
-    /// </summary>
-    /// <param name="collection">The collection.</param>
-    /// <param name="filter">Matches the document.</param>
-    /// <param name="change">Returns the changed document, with another revision.</param>
-    /// <param name="isUnchanged">Matches the document only while it has the revision that was read.</param>
-    /// <param name="cancellation">Cancels the change.</param>
-    public static async Task<T?> ChangeAsync<T>(
-        this IMongoCollection<T> collection,
-        Expression<Func<T, bool>> filter,
-        Func<T, T> change,
-        Func<T, Expression<Func<T, bool>>> isUnchanged,
-        CancellationToken cancellation
-    )
-        where T : class
-    {
-        while (await collection.Find(filter).SingleOrDefaultAsync(cancellation) is { } before)
-        {
-            var after = change(before);
-            var replaced = await collection.ReplaceOneAsync(
-                isUnchanged(before),
-                after,
-                cancellationToken: cancellation
-            );
-            if (replaced.MatchedCount == 1)
-                return after;
-        }
-        return null;
-    }
 }

@@ -146,6 +146,13 @@ public sealed partial class SqliteDatabase : IDisposable
             Execute(writer, $"PRAGMA user_version = {form}");
     }
 
+    /// <summary>Applies a repeatable <c>CREATE … IF NOT EXISTS</c> statement.</summary>
+    public void Define(string statement)
+    {
+        lock (writeLock)
+            Execute(writer, statement);
+    }
+
     /// <summary>
     /// Runs <paramref name="work"/> in a transaction, in order of submission, and rolls it back if it throws. It may
     /// share the transaction with other writes, and runs again if one of them fails. Returns when the data is on disk.

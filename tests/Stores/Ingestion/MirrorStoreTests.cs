@@ -9,7 +9,7 @@ public abstract class MirrorStoreTests
     private static readonly DateTimeOffset Noon = new(2026, 5, 3, 12, 0, 0, 125, TimeSpan.Zero);
     private readonly CancellationToken none = CancellationToken.None;
 
-    internal abstract IMirrorStore Mirrors { get; }
+    internal abstract MirrorStore Mirrors { get; }
 
     [Fact]
     public async Task The_secret_is_created_once_and_mirrors_are_enabled_by_default()

@@ -1,4 +1,5 @@
 using Broadsheet.Ingestion.Admin.Mirrors;
+using Broadsheet.Stores.Documents;
 using Xunit;
 
 namespace Broadsheet.Tests.Stores.Ingestion;
@@ -8,9 +9,10 @@ public sealed class MongoMirrorStoreTests : MirrorStoreTests, IAsyncLifetime
 {
     private readonly TemporaryDatabase temporary = new();
 
-    public MongoMirrorStoreTests() => Mirrors = new MongoMirrorStore(temporary.Database);
+    public MongoMirrorStoreTests() =>
+        Mirrors = new MirrorStore(new MongoDocumentCollection<MirrorRecord>(temporary.Database, MirrorStore.Schema));
 
-    internal override IMirrorStore Mirrors { get; }
+    internal override MirrorStore Mirrors { get; }
 
     public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 

@@ -1,6 +1,7 @@
 using Broadsheet.Ingestion.Access;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.WebSub;
+using Broadsheet.Stores.Documents;
 using MongoDB.Bson;
 using Xunit;
 
@@ -15,7 +16,7 @@ public sealed class MongoSourceAndKeyStoreTests : SourceAndKeyStoreTests, IAsync
         (Sources, Keys, Subscriptions, Sessions) = (
             new MongoSourceStore(temporary.Database),
             new MongoApiKeyStore(temporary.Database),
-            new MongoSubscriptionStore(temporary.Database),
+            new MongoDocumentCollection<Subscription>(temporary.Database, SubscriptionStore.Schema),
             new MongoOperatorSessionStore(temporary.Database)
         );
 
@@ -23,7 +24,7 @@ public sealed class MongoSourceAndKeyStoreTests : SourceAndKeyStoreTests, IAsync
 
     internal override IApiKeyStore Keys { get; }
 
-    internal override ISubscriptionStore Subscriptions { get; }
+    internal override DocumentCollection<Subscription> Subscriptions { get; }
 
     internal override IOperatorSessionStore Sessions { get; }
 

@@ -1,4 +1,5 @@
 using Broadsheet.Ingestion.Outbound;
+using Broadsheet.Stores.Documents;
 using Xunit;
 
 namespace Broadsheet.Tests.Stores.Ingestion;
@@ -8,9 +9,13 @@ public sealed class MongoWebhookOrderTests : WebhookOrderTests, IAsyncLifetime
 {
     private readonly TemporaryDatabase temporary = new();
 
-    public MongoWebhookOrderTests() => Store = new MongoSubscriberStore(temporary.Database);
+    public MongoWebhookOrderTests() =>
+        Store = new SubscriberStore(
+            new MongoDocumentCollection<Subscriber>(temporary.Database, SubscriberStore.SubscriberSchema),
+            new MongoDocumentCollection<Delivery>(temporary.Database, SubscriberStore.DeliverySchema)
+        );
 
-    internal override ISubscriberStore Store { get; }
+    internal override SubscriberStore Store { get; }
 
     public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 

@@ -3,6 +3,7 @@ using Broadsheet.Ingestion.Access;
 using Broadsheet.Ingestion.Fetching;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.WebSub;
+using Broadsheet.Stores.Documents;
 using Xunit;
 
 namespace Broadsheet.Tests.Stores.Ingestion;
@@ -19,7 +20,7 @@ public abstract class SourceAndKeyStoreTests
 
     internal abstract IOperatorSessionStore Sessions { get; }
 
-    internal abstract ISubscriptionStore Subscriptions { get; }
+    internal abstract DocumentCollection<Subscription> Subscriptions { get; }
 
     private static FeedSource Source(string id = "aaaa", string name = "Gazette", int minute = 0) =>
         new()

@@ -1,5 +1,6 @@
 using Broadsheet.Ingestion;
 using Broadsheet.Ingestion.Admin.Mirrors;
+using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Tests.Stores.Ingestion;
 
@@ -12,10 +13,10 @@ public sealed class SqliteMirrorStoreTests : MirrorStoreTests, IDisposable
     public SqliteMirrorStoreTests()
     {
         file = new IngestionDatabase(folder.GetFilePath("ingestion.db"));
-        Mirrors = new SqliteMirrorStore(file.Sqlite);
+        Mirrors = new MirrorStore(new SqliteDocumentCollection<MirrorRecord>(file.Sqlite, MirrorStore.Schema));
     }
 
-    internal override IMirrorStore Mirrors { get; }
+    internal override MirrorStore Mirrors { get; }
 
     public void Dispose()
     {

@@ -3,6 +3,7 @@ using Broadsheet.Ingestion.Access;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.WebSub;
 using Broadsheet.Stores;
+using Broadsheet.Stores.Documents;
 using Xunit;
 
 namespace Broadsheet.Tests.Stores.Ingestion;
@@ -19,7 +20,7 @@ public sealed class SqliteSourceAndKeyStoreTests : SourceAndKeyStoreTests, IDisp
         (Sources, Keys, Subscriptions, Sessions) = (
             new SqliteSourceStore(file.Sqlite),
             new SqliteApiKeyStore(file.Sqlite),
-            new SqliteSubscriptionStore(file.Sqlite),
+            new SqliteDocumentCollection<Subscription>(file.Sqlite, SubscriptionStore.Schema),
             new SqliteOperatorSessionStore(file.Sqlite)
         );
     }
@@ -28,7 +29,7 @@ public sealed class SqliteSourceAndKeyStoreTests : SourceAndKeyStoreTests, IDisp
 
     internal override IApiKeyStore Keys { get; }
 
-    internal override ISubscriptionStore Subscriptions { get; }
+    internal override DocumentCollection<Subscription> Subscriptions { get; }
 
     internal override IOperatorSessionStore Sessions { get; }
 

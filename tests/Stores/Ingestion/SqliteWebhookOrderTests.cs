@@ -1,5 +1,6 @@
 using Broadsheet.Ingestion;
 using Broadsheet.Ingestion.Outbound;
+using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Tests.Stores.Ingestion;
 
@@ -12,10 +13,13 @@ public sealed class SqliteWebhookOrderTests : WebhookOrderTests, IDisposable
     public SqliteWebhookOrderTests()
     {
         file = new IngestionDatabase(folder.GetFilePath("ingestion.db"));
-        Store = new SqliteSubscriberStore(file.Sqlite);
+        Store = new SubscriberStore(
+            new SqliteDocumentCollection<Subscriber>(file.Sqlite, SubscriberStore.SubscriberSchema),
+            new SqliteDocumentCollection<Delivery>(file.Sqlite, SubscriberStore.DeliverySchema)
+        );
     }
 
-    internal override ISubscriberStore Store { get; }
+    internal override SubscriberStore Store { get; }
 
     public void Dispose()
     {

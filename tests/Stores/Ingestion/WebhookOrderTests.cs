@@ -21,7 +21,7 @@ public abstract class WebhookOrderTests : IHttpClientFactory
     private readonly ConcurrentQueue<string> accepted = new();
     private Func<string, Task<HttpStatusCode>> respond = _ => Task.FromResult(HttpStatusCode.OK);
 
-    internal abstract ISubscriberStore Store { get; }
+    internal abstract SubscriberStore Store { get; }
 
     [Fact]
     public async Task Versions_arrive_in_order_after_an_outage()
@@ -157,7 +157,7 @@ public abstract class WebhookOrderTests : IHttpClientFactory
     public HttpClient CreateClient(string name) => new(new Receiver(this));
 
     private Task SubscribeAsync(params string[] types) =>
-        Store.SetAsync(
+        Store.Subscribers.SetAsync(
             new Subscriber
             {
                 Id = "hook",

@@ -6,6 +6,7 @@ using Broadsheet.Hosting;
 using Broadsheet.Ingestion;
 using Broadsheet.Ingestion.Outbound;
 using Broadsheet.Site;
+using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Hosting.Internal;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
@@ -19,13 +20,16 @@ internal sealed class SimulatedListeners : IAsyncDisposable
 
     private readonly ApplicationLifetime lifetime = new(NullLogger<ApplicationLifetime>.Instance);
     private readonly IngestionDatabase file;
-    private readonly SqliteSubscriberStore subscribers;
+    private readonly SubscriberStore subscribers;
     private readonly QueueDeliveries deliveries;
 
     public SimulatedListeners(string folder, TimeProvider time)
     {
         file = new IngestionDatabase(Path.Combine(folder, "ingestion.db"));
-        subscribers = new SqliteSubscriberStore(file.Sqlite);
+        subscribers = new SubscriberStore(
+            new SqliteDocumentCollection<Subscriber>(file.Sqlite, SubscriberStore.SubscriberSchema),
+            new SqliteDocumentCollection<Delivery>(file.Sqlite, SubscriberStore.DeliverySchema)
+        );
         deliveries = new QueueDeliveries(subscribers, Options.Create(new SiteOptions()), time);
         Hub = new LiveHub(
             new ShutdownDrain(
@@ -47,7 +51,7 @@ internal sealed class SimulatedListeners : IAsyncDisposable
     public async Task StartAsync()
     {
         await Hub.StartAsync(CancellationToken.None);
-        await subscribers.SetAsync(
+        await subscribers.Subscribers.SetAsync(
             new Subscriber
             {
                 Id = Webhook,

@@ -5,6 +5,7 @@ using System.Text;
 using Broadsheet.Hosting;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.WebSub;
+using Broadsheet.Stores.Documents;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.Routing.Patterns;
 using Microsoft.Extensions.DependencyInjection;
@@ -101,7 +102,7 @@ public sealed class UnauthenticatedRequestTests : IAsyncLifetime
             .Services.GetRequiredService<ISourceStore>()
             .FindAsync("aaaa", CancellationToken.None);
         subscription = await service
-            .Services.GetRequiredService<ISubscriptionStore>()
+            .Services.GetRequiredService<DocumentCollection<Subscription>>()
             .FindAsync("aaaa", CancellationToken.None);
         Assert.Equal((1L, 1L), (source!.State.Accepted, subscription!.Deliveries));
 
@@ -258,7 +259,9 @@ public sealed class UnauthenticatedRequestTests : IAsyncLifetime
                 CancellationToken.None
             );
         var subscription = Subscription.Create(source, new Uri("http://127.0.0.1:1/"), source, later);
-        await service.Services.GetRequiredService<ISubscriptionStore>().SetAsync(subscription, CancellationToken.None);
+        await service
+            .Services.GetRequiredService<DocumentCollection<Subscription>>()
+            .SetAsync(subscription, CancellationToken.None);
         return subscription;
     }
 

@@ -8,6 +8,7 @@ using Broadsheet.Ingestion.Intake;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.WebSub;
 using Broadsheet.Site;
+using Broadsheet.Stores.Documents;
 using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
@@ -27,14 +28,14 @@ public sealed class HubSubscriberTests : HttpMessageHandler, IHttpClientFactory
     private readonly FakeTimeProvider time = new(Noon);
     private readonly List<Dictionary<string, string>> hubRequests = [];
     private readonly IngestionDatabase file;
-    private readonly SqliteSubscriptionStore store;
+    private readonly DocumentCollection<Subscription> store;
     private readonly HubSubscriber subscriptions;
     private HttpStatusCode hubStatus = HttpStatusCode.Accepted;
 
     public HubSubscriberTests()
     {
         file = new IngestionDatabase(Path.Combine(folder, "ingestion.db"));
-        store = new SqliteSubscriptionStore(file.Sqlite);
+        store = new SqliteDocumentCollection<Subscription>(file.Sqlite, SubscriptionStore.Schema);
         subscriptions = new HubSubscriber(
             store,
             this,

@@ -10,6 +10,7 @@ using Broadsheet.Ingestion.Sources.Admin;
 using Broadsheet.Ingestion.Sources.Polling;
 using Broadsheet.Ingestion.Sources.WebSub;
 using Broadsheet.Site;
+using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 
@@ -42,7 +43,7 @@ internal sealed class PollingServices : IDisposable
         Acceptances = new SqliteAcceptanceStore(file.Sqlite);
         Queue = queue ?? new ReadingQueue(time);
         var fetcher = new Fetcher(network, this.options.Value.Fetch, time);
-        var subscriptions = new SqliteSubscriptionStore(file.Sqlite);
+        var subscriptions = new SqliteDocumentCollection<Subscription>(file.Sqlite, SubscriptionStore.Schema);
         var finder = new KilledArticleFinder(network, NullLogger<KilledArticleFinder>.Instance);
         var bus = new BusConnectionMonitor(NullLogger<BusConnectionMonitor>.Instance);
         Poller = new FeedPoller(

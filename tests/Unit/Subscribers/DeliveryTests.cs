@@ -6,6 +6,7 @@ using Broadsheet.Ingestion;
 using Broadsheet.Ingestion.Fetching;
 using Broadsheet.Ingestion.Outbound;
 using Broadsheet.Site;
+using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
@@ -26,7 +27,7 @@ public sealed class DeliveryTests : HttpMessageHandler, IHttpClientFactory
     private readonly FakeTimeProvider time = new(new DateTimeOffset(2026, 5, 3, 12, 0, 0, TimeSpan.Zero));
     private readonly IOptions<SiteOptions> site = Options.Create(new SiteOptions { Address = "https://paper.example" });
     private readonly IngestionDatabase file;
-    private readonly SqliteSubscriberStore store;
+    private readonly SubscriberStore store;
     private readonly ConcurrentQueue<(string Host, string Id, string Body)> accepted = new();
     private readonly TaskCompletionSource<HttpResponseMessage> never = new();
     private readonly List<int> articles = [];
@@ -36,7 +37,10 @@ public sealed class DeliveryTests : HttpMessageHandler, IHttpClientFactory
     public DeliveryTests()
     {
         file = new IngestionDatabase(Path.Combine(folder, "ingestion.db"));
-        store = new SqliteSubscriberStore(file.Sqlite);
+        store = new SubscriberStore(
+            new SqliteDocumentCollection<Subscriber>(file.Sqlite, SubscriberStore.SubscriberSchema),
+            new SqliteDocumentCollection<Delivery>(file.Sqlite, SubscriberStore.DeliverySchema)
+        );
         worker = CreateWorker();
     }
 
@@ -187,7 +191,7 @@ public sealed class DeliveryTests : HttpMessageHandler, IHttpClientFactory
     }
 
     private Task SubscribeAsync(string host, string? topic) =>
-        store.SetAsync(
+        store.Subscribers.SetAsync(
             new Subscriber
             {
                 Id = host,

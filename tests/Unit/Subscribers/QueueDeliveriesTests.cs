@@ -2,6 +2,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Ingestion;
 using Broadsheet.Ingestion.Outbound;
 using Broadsheet.Site;
+using Broadsheet.Stores.Documents;
 using Broadsheet.Tests.Unit.Rendering;
 using MassTransit;
 using MassTransit.Testing;
@@ -17,16 +18,19 @@ public sealed class QueueDeliveriesTests : IAsyncLifetime, IReceiveObserver
     private readonly string folder = Directory.CreateTempSubdirectory("broadsheet").FullName;
     private readonly TaskCompletionSource received = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly IngestionDatabase file;
-    private readonly SqliteSubscriberStore store;
+    private readonly SubscriberStore store;
     private readonly ServiceProvider services;
     private readonly ITestHarness bus;
 
     public QueueDeliveriesTests()
     {
         file = new IngestionDatabase(Path.Combine(folder, "ingestion.db"));
-        store = new SqliteSubscriberStore(file.Sqlite);
+        store = new SubscriberStore(
+            new SqliteDocumentCollection<Subscriber>(file.Sqlite, SubscriberStore.SubscriberSchema),
+            new SqliteDocumentCollection<Delivery>(file.Sqlite, SubscriberStore.DeliverySchema)
+        );
         services = new ServiceCollection()
-            .AddSingleton<ISubscriberStore>(store)
+            .AddSingleton<SubscriberStore>(store)
             .AddSingleton(Options.Create(new SiteOptions { Address = "https://paper.example" }))
             .AddSingleton(TimeProvider.System)
             .AddMassTransitTestHarness(TextWriter.Null, bus => bus.AddSubscriberConsumers())
@@ -52,7 +56,7 @@ public sealed class QueueDeliveriesTests : IAsyncLifetime, IReceiveObserver
         bus.Bus.ConnectReceiveObserver(this);
         await bus.Bus.Publish(ArticleSamples.Published(ArticleSamples.Plain(1)));
         await received.Task;
-        await store.SetAsync(
+        await store.Subscribers.SetAsync(
             new Subscriber
             {
                 Id = "webhook",

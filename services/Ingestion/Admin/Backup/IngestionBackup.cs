@@ -3,9 +3,7 @@ using Broadsheet.Ingestion.Access;
 using Broadsheet.Ingestion.Admin.FailedMessages;
 using Broadsheet.Ingestion.Admin.Mirrors;
 using Broadsheet.Ingestion.Intake.Acceptances;
-using Broadsheet.Ingestion.Outbound;
 using Broadsheet.Ingestion.Sources;
-using Broadsheet.Ingestion.Sources.WebSub;
 using Broadsheet.Stores.Backup;
 
 namespace Broadsheet.Ingestion.Admin.Backup;
@@ -81,31 +79,7 @@ internal static class IngestionBackup
             (store, cancellation) => BackupPaging.ReadListAsync(() => store.ListNotesAsync(null, cancellation)),
             (store, note, cancellation) => store.AddNoteAsync(note, cancellation)
         );
-        services.AddBackupPart<ISubscriptionStore, Subscription>(
-            Service,
-            "subscriptions",
-            (store, cancellation) => BackupPaging.ReadListAsync(() => store.ListAsync(cancellation)),
-            (store, subscription, cancellation) => store.SetAsync(subscription, cancellation),
-            (store, id, cancellation) => store.RemoveAsync(id, cancellation)
-        );
-        services.AddBackupPart<ISubscriberStore, Delivery>(
-            Service,
-            "deliveries",
-            (store, cancellation) =>
-                BackupPaging.ReadPagesAsync<Delivery>(
-                    last => store.ListDeliveriesAfterAsync(last?.Id ?? "", PageSize, cancellation),
-                    cancellation
-                ),
-            RestoreDeliveryAsync
-        );
-        services.AddBackupPart<ISubscriberStore, Subscriber>(
-            Service,
-            "subscribers",
-            (store, cancellation) => BackupPaging.ReadListAsync(() => store.ListAsync(cancellation)),
-            (store, subscriber, cancellation) => store.SetAsync(subscriber, cancellation),
-            (store, id, cancellation) => store.RemoveAsync(id, cancellation)
-        );
-        services.AddBackupPart<IMirrorStore, MirrorState>(
+        services.AddBackupPart<MirrorStore, MirrorState>(
             Service,
             "mirrors",
             (store, cancellation) =>
@@ -138,23 +112,6 @@ internal static class IngestionBackup
                     await store.RemoveAsync(message, cancellation);
             }
         );
-    }
-
-    private static async Task RestoreDeliveryAsync(
-        ISubscriberStore store,
-        Delivery delivery,
-        CancellationToken cancellation
-    )
-    {
-        if (await store.ChangeDeliveryAsync(delivery.Id, Merge, cancellation) is null)
-            await store.AddDeliveriesAsync([delivery], cancellation);
-
-        // A webhook's message that this site has delivered or cancelled meanwhile is not sent again.
-        Delivery Merge(Delivery known) =>
-            delivery is { MessageId: not null, Due: not null }
-            && (known.IsSuperseded || known.Accepted >= delivery.Created)
-                ? known
-                : delivery;
     }
 
     private static async IAsyncEnumerable<FailedMessage> ReadFailedAsync(

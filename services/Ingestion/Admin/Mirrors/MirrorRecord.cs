@@ -1,9 +1,11 @@
 using System.Security.Cryptography;
+using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Ingestion.Admin.Mirrors;
 
-/// <summary>The record with the states of all mirrors, which both stores keep.</summary>
+/// <summary>The record with the states of all mirrors.</summary>
 internal sealed record MirrorRecord(string Id, IReadOnlyList<MirrorState> Mirrors, string Secret, long Revision)
+    : IDocument
 {
     /// <summary>The id of the only record.</summary>
     public const string OnlyId = "mirrors";

@@ -8,7 +8,7 @@ namespace Broadsheet.Ingestion.Admin.Mirrors;
 
 /// <summary>The configured mirrors and their states.</summary>
 internal sealed partial class MirrorService(
-    IMirrorStore store,
+    MirrorStore store,
     IOptions<SiteOptions> site,
     IBus bus,
     TimeProvider time,

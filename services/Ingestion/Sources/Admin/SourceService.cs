@@ -4,6 +4,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Ingestion.Fetching;
 using Broadsheet.Ingestion.Sources.Polling;
 using Broadsheet.Ingestion.Sources.WebSub;
+using Broadsheet.Stores.Documents;
 using Broadsheet.Text;
 
 namespace Broadsheet.Ingestion.Sources.Admin;
@@ -11,7 +12,7 @@ namespace Broadsheet.Ingestion.Sources.Admin;
 /// <summary>Adds, changes, polls and removes sources, for the API and the operators' pages.</summary>
 internal sealed class SourceService(
     ISourceStore sources,
-    ISubscriptionStore subscriptions,
+    DocumentCollection<Subscription> subscriptions,
     Discovery discovery,
     FeedPoller feed,
     TimeProvider time

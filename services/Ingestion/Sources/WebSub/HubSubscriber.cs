@@ -5,6 +5,7 @@ using Broadsheet.Formats.Feeds;
 using Broadsheet.Ingestion.Fetching;
 using Broadsheet.Ingestion.Intake;
 using Broadsheet.Site;
+using Broadsheet.Stores.Documents;
 using Broadsheet.Text;
 using Microsoft.Extensions.Options;
 
@@ -15,7 +16,7 @@ namespace Broadsheet.Ingestion.Sources.WebSub;
 /// hub fails, its source is polled like others.
 /// </summary>
 internal sealed partial class HubSubscriber(
-    ISubscriptionStore store,
+    DocumentCollection<Subscription> store,
     IHttpClientFactory clients,
     IOptions<IngestionOptions> options,
     IOptions<SiteOptions> site,

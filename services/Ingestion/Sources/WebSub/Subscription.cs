@@ -1,10 +1,11 @@
 using System.Security.Cryptography;
 using System.Text;
+using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Ingestion.Sources.WebSub;
 
 /// <summary>Subscription to one source at a hub (WebSub, W3C Recommendation).</summary>
-internal sealed record Subscription
+internal sealed record Subscription : IDocument
 {
     /// <summary>Id of the source, which has one subscription at most.</summary>
     public required string Id { get; init; }
@@ -38,8 +39,6 @@ internal sealed record Subscription
 
     /// <summary>The latest failure; null if there is none.</summary>
     public string? Error { get; init; }
-
-    public long Revision { get; init; }
 
     /// <summary>
     /// Whether the hub delivers changes now. A hub that has missed some counts again after its next delivery.

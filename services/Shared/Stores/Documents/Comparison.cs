@@ -1,0 +1,15 @@
+namespace Broadsheet.Stores.Documents;
+
+/// <summary>An operator of a query. Only <see cref="Equal"/> and <see cref="NotEqual"/> match a null.</summary>
+public enum Comparison
+{
+    Equal,
+    NotEqual,
+    Less,
+    AtMost,
+    Greater,
+    AtLeast,
+
+    /// <summary>Equal to one of a collection of strings.</summary>
+    In,
+}

@@ -1,0 +1,39 @@
+using Broadsheet.Stores.Backup;
+using Microsoft.Extensions.DependencyInjection;
+using MongoDB.Driver;
+
+namespace Broadsheet.Stores.Documents;
+
+/// <summary>Registers document collections.</summary>
+public static class DocumentRegistration
+{
+    /// <summary>
+    /// Adds a collection and its backup part. It is stored in the <see cref="SqliteDatabase"/> or the <see
+    /// cref="IMongoDatabase"/> that is registered with the service's name as its key.
+    /// </summary>
+    public static void AddDocuments<T>(this IServiceCollection services, string service, DocumentSchema<T> schema)
+        where T : class, IDocument
+    {
+        services.AddSingleton<DocumentCollection<T>>(provider =>
+            provider.GetKeyedService<SqliteDatabase>(service) is { } sqlite
+                ? new SqliteDocumentCollection<T>(sqlite, schema)
+                : new MongoDocumentCollection<T>(provider.GetRequiredKeyedService<IMongoDatabase>(service), schema)
+        );
+        if (!schema.IsBackedUp)
+            return;
+        services.AddBackupPart<DocumentCollection<T>, T>(
+            service,
+            schema.Name,
+            (records, cancellation) =>
+                BackupPaging.ReadPagesAsync<T>(last => records.ListAsync(After(last), cancellation), cancellation),
+            (records, record, cancellation) => records.UpsertAsync(record.Id, Restore(record), cancellation),
+            schema.Merge is null ? (records, id, cancellation) => records.RemoveAsync(id, cancellation) : null
+        );
+
+        static DocumentQuery After(T? last) =>
+            new((nameof(last.Id), Comparison.Greater, last?.Id ?? "")) { Limit = 500 };
+
+        Func<T?, T?> Restore(T record) =>
+            known => known is null ? record : schema.Merge?.Invoke(known, record) ?? record;
+    }
+}

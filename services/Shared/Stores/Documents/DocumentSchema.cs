@@ -1,0 +1,17 @@
+namespace Broadsheet.Stores.Documents;
+
+/// <summary>Declares a collection once, for SQLite, MongoDB and backups.</summary>
+/// <param name="Name">Name of the table, of the MongoDB collection and of the backup part.</param>
+/// <param name="Indexes">The properties of each index. Adding one to stored data needs a SQLite migration.</param>
+public sealed record DocumentSchema<T>(string Name, params string[][] Indexes)
+    where T : class, IDocument
+{
+    /// <summary>Whether the records are a part of backups.</summary>
+    public bool IsBackedUp { get; init; } = true;
+
+    /// <summary>
+    /// Chooses between the site's record and the backup's. Without it the backup's wins, and a continued restore also
+    /// removes the records that the original site has removed.
+    /// </summary>
+    public Func<T, T, T>? Merge { get; init; }
+}

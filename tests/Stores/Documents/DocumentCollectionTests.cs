@@ -1,0 +1,162 @@
+using System.Text;
+using Broadsheet.Stores.Backup;
+using Broadsheet.Stores.Documents;
+using Microsoft.Extensions.DependencyInjection;
+using Xunit;
+
+namespace Broadsheet.Tests.Stores.Documents;
+
+/// <summary>Requirements on every document collection.</summary>
+public abstract class DocumentCollectionTests
+{
+    protected const string Service = "test";
+
+    private static readonly DateTimeOffset Noon = new(2026, 5, 3, 12, 0, 0, 125, TimeSpan.Zero);
+    private static readonly DocumentSchema<Note> Schema = new("notes", ["OwnerId", "Due"], ["Due"]);
+    private readonly CancellationToken none = CancellationToken.None;
+
+    private sealed record Note(string Id) : IDocument
+    {
+        public string? OwnerId { get; init; }
+        public DateTimeOffset? Due { get; init; }
+        public string? Text { get; init; }
+        public int Count { get; init; }
+        public bool? IsDone { get; init; }
+    }
+
+    /// <summary>Registers the database under the key <see cref="Service"/>.</summary>
+    protected abstract void AddDatabase(IServiceCollection services);
+
+    [Fact]
+    public async Task A_record_is_set_found_replaced_and_removed()
+    {
+        var (notes, _) = Open(Schema);
+        var note = new Note("a'\"$b") { Due = Noon, Text = "خبر ✓ '; --" };
+        await notes.SetAsync(note, none);
+        await notes.SetAsync(new("other"), none);
+        Assert.Equal(note, await notes.FindAsync(note.Id, none));
+        await notes.SetAsync(note with { Due = null }, none);
+        Assert.Equal(note with { Due = null }, await notes.FindAsync(note.Id, none));
+        Assert.Equal(2, await notes.CountAsync(none));
+        await notes.RemoveAsync(note.Id, none);
+        Assert.Equal([new("other")], await notes.ListAsync(none));
+        Assert.Null(await notes.ChangeAsync(note.Id, known => known with { Count = 1 }, none));
+        Assert.Null(await notes.FindAsync(note.Id, none));
+    }
+
+    [Fact]
+    public async Task Concurrent_changes_are_all_saved_and_only_one_creates_the_record()
+    {
+        var (notes, _) = Open(Schema);
+        Note Count(Note? known) => new("a") { Count = (known?.Count ?? 0) + 1 };
+        var states = await Task.WhenAll(
+            Enumerable.Range(0, 30).Select(_ => Task.Run(() => notes.UpsertAsync("a", Count, none)))
+        );
+        Assert.Equal(Enumerable.Range(1, 30), states.Select(state => state!.Count).Order());
+    }
+
+    [Fact]
+    public async Task Queries_compare_indexed_and_other_properties_alike()
+    {
+        var (notes, _) = Open(Schema);
+        await notes.SetAsync(
+            new("a")
+            {
+                OwnerId = "x",
+                Due = Noon.AddMilliseconds(1),
+                IsDone = true,
+            },
+            none
+        );
+        await notes.SetAsync(
+            new("b")
+            {
+                OwnerId = "x",
+                Due = Noon,
+                Text = "tea",
+                Count = 2,
+                IsDone = false,
+            },
+            none
+        );
+        await notes.SetAsync(
+            new("c")
+            {
+                OwnerId = "y",
+                Due = Noon,
+                Count = 10,
+            },
+            none
+        );
+        await notes.SetAsync(new("d"), none);
+        string[] owners = ["y", "z"];
+
+        Assert.Equal("bc", await ListAsync(new(("Due", Comparison.AtMost, Noon))));
+        Assert.Equal("", await ListAsync(new(("Due", Comparison.Less, Noon))));
+        Assert.Equal("a", await ListAsync(new(("Due", Comparison.Greater, Noon))));
+        Assert.Equal("d", await ListAsync(new(("Due", Comparison.Equal, null))));
+        Assert.Equal("b", await ListAsync(new(("Text", Comparison.NotEqual, null))));
+        Assert.Equal("bcd", await ListAsync(new(("IsDone", Comparison.NotEqual, true))));
+        Assert.Equal("c", await ListAsync(new(("Count", Comparison.AtLeast, 3))));
+        Assert.Equal("c", await ListAsync(new(("OwnerId", Comparison.In, owners))));
+        Assert.Equal("bc", await ListAsync(new(("Id", Comparison.Greater, "a"), ("Id", Comparison.Less, "d"))));
+        Assert.Equal(
+            "ab",
+            await ListAsync(
+                new()
+                {
+                    OrderBy = "Due",
+                    IsDescending = true,
+                    Limit = 2,
+                }
+            )
+        );
+        await notes.RemoveAsync(new DocumentQuery(("OwnerId", Comparison.Equal, "x")), none);
+        Assert.Equal("cd", await ListAsync(new()));
+
+        async Task<string> ListAsync(DocumentQuery query) =>
+            string.Concat((await notes.ListAsync(query, none)).Select(note => note.Id));
+    }
+
+    [Fact]
+    public async Task A_collection_is_a_backup_part_that_brings_all_records_back()
+    {
+        var (notes, part) = Open(Schema);
+        var all = Enumerable.Range(1000, 520).Select(number => new Note($"{number}") { Due = Noon }).ToList();
+        await Parallel.ForEachAsync(all, new ParallelOptions { MaxDegreeOfParallelism = 32 }, async (note, _) =>
+            await notes.SetAsync(note, none)
+        );
+        using var lines = new MemoryStream();
+        await part!.WriteLinesAsync(lines, none);
+        await notes.RemoveAsync(new DocumentQuery(("Id", Comparison.Greater, "1000")), none);
+        await notes.SetAsync(new("1000") { Text = "changed" }, none);
+
+        Assert.Equal(520, await part.RestoreLinesAsync(new MemoryStream(lines.ToArray()), none));
+        Assert.Equal(all, await notes.ListAsync(none));
+        Assert.Equal((Service, "notes"), (part.Service, part.Name));
+        await part.Remove!("1001", none);
+        Assert.Null(await notes.FindAsync("1001", none));
+    }
+
+    [Fact]
+    public async Task A_restore_merges_records_if_the_schema_says_how()
+    {
+        var (notes, part) = Open(Schema with { Merge = (known, restored) => known.Count > 0 ? known : restored });
+        await notes.SetAsync(new("a") { Count = 1 }, none);
+        await notes.SetAsync(new("b"), none);
+        var lines = string.Concat("abc".Select(id => $$"""{"id":"{{id}}","count":5}""" + "\n"));
+        await part!.RestoreLinesAsync(new MemoryStream(Encoding.UTF8.GetBytes(lines)), none);
+        Assert.Equal([1, 5, 5], (await notes.ListAsync(none)).Select(note => note.Count));
+        Assert.Null(part.Remove);
+        Assert.Null(Open(Schema with { IsBackedUp = false }).Part);
+    }
+
+    private (DocumentCollection<Note> Notes, BackupPart? Part) Open(DocumentSchema<Note> schema)
+    {
+        var services = new ServiceCollection();
+        AddDatabase(services);
+        services.AddDocuments(Service, schema);
+        using var provider = services.BuildServiceProvider();
+        return (provider.GetRequiredService<DocumentCollection<Note>>(), provider.GetService<BackupPart>());
+    }
+}
