@@ -22,7 +22,7 @@ public sealed class CdnOptions : IValidatableObject
     public TimeSpan StaleIfError { get; set; } = TimeSpan.FromDays(7);
 
     /// <summary>
-    /// Address that receives changed tags by POST. They are sent as <c>{"tags":["home",…]}</c> for Cloudflare, and
+    /// URL that receives changed tags by POST. They are sent as <c>{"tags":["home",…]}</c> for Cloudflare, and
     /// separated by spaces in the header <c>Surrogate-Key</c> for Fastly. Empty: nothing is purged.
     /// </summary>
     public string? PurgeAddress { get; set; }

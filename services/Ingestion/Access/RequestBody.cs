@@ -1,4 +1,3 @@
-using System.Text;
 using Broadsheet.Contracts;
 using Broadsheet.Formats;
 using Broadsheet.Formats.Articles;
@@ -9,33 +8,12 @@ using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Ingestion.Access;
 
-/// <summary>Reads the API's request bodies as bytes, text or JSON.</summary>
+/// <summary>Reads the API's request bodies as bytes or JSON.</summary>
 internal static class RequestBody
 {
-    private static readonly UTF8Encoding StrictUtf8 = new(
-        encoderShouldEmitUTF8Identifier: false,
-        throwOnInvalidBytes: true
-    );
-
     /// <summary>Reads the body as bytes, at most <see cref="ArticleFile.MaxBytes"/> of them.</summary>
     public static Task<Result<byte[]>> ReadBytesAsync(HttpRequest request) =>
-        LimitedBody.ReadAsync(request, ArticleFile.MaxBytes, "Refer to pictures and videos by their address.");
-
-    /// <summary>Reads the body as text in UTF-8.</summary>
-    public static async Task<Result<string>> ReadTextAsync(HttpRequest request)
-    {
-        var bytes = await ReadBytesAsync(request);
-        if (!bytes.Ok)
-            return bytes.Problem;
-        try
-        {
-            return StrictUtf8.GetString(bytes.Value);
-        }
-        catch (DecoderFallbackException)
-        {
-            return new Problem("The body is not valid UTF-8. Send it in that encoding.");
-        }
-    }
+        LimitedBody.ReadAsync(request, ArticleFile.MaxBytes, "Refer to pictures and videos by their URL.");
 
     /// <summary>Reads the body as JSON.</summary>
     public static async Task<Result<T>> ReadJsonAsync<T>(HttpRequest request)

@@ -52,8 +52,8 @@ internal sealed class Fetcher(IHttpClientFactory clients, FetchOptions options, 
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
             return new Problem(
-                $"{address.Host} did not finish its answer within {options.TimeLimit.TotalSeconds:0} seconds. "
-                    + "Look whether the address answers in a browser.",
+                $"{address.Host} did not finish its response within {options.TimeLimit.TotalSeconds:0} seconds. "
+                    + "Check that the URL opens in a browser.",
                 StatusCodes.Status504GatewayTimeout
             )
             {
@@ -69,14 +69,14 @@ internal sealed class Fetcher(IHttpClientFactory clients, FetchOptions options, 
         {
             return new Problem(
                 $"{address.Host} sends more headers than the {MaxHeadersKiB} KiB that are read. "
-                    + "Look what the address serves."
+                    + "Check what the URL serves."
             );
         }
         catch (Exception exception) when (exception is HttpRequestException or IOException or InvalidDataException)
         {
             var reason = RequestFailure.Describe(exception);
             return new Problem(
-                $"{address.Host} could not be read: {reason}. Look whether the address answers in a browser."
+                $"{address.Host} could not be read: {reason}. Check that the URL opens in a browser."
             )
             {
                 IsUnreachable = true,
@@ -103,8 +103,8 @@ internal sealed class Fetcher(IHttpClientFactory clients, FetchOptions options, 
         {
             if (address.Scheme is not ("http" or "https") || address.UserInfo.Length > 0)
                 return new Problem(
-                    $"{address.Scheme}: addresses, and those with a user name in them, are not fetched. "
-                        + "Give an http or https address."
+                    $"{address.Scheme}: URLs, and URLs with a user name, are not fetched. "
+                        + "Give an http or https URL."
                 );
             using var request = CreateRequest(address, profile, cookies);
             if (credentials?.AuthorizationFor(address) is { } authorization)
@@ -140,7 +140,7 @@ internal sealed class Fetcher(IHttpClientFactory clients, FetchOptions options, 
             isPermanent = false;
         }
         return new Problem(
-            $"{address.Host} redirects more than {MaxRedirects} times. Give the address at which the redirects end."
+            $"{address.Host} redirects more than {MaxRedirects} times. Give the URL at which the redirects end."
         );
     }
 
@@ -214,7 +214,7 @@ internal sealed class Fetcher(IHttpClientFactory clients, FetchOptions options, 
     private static Problem DescribeExcess(Uri address, FetchProfile profile) =>
         new(
             $"{address.Host} sends more than {profile.MaxBytes / (1024 * 1024)} MiB. "
-                + $"No {profile.Name} is that large; look what the address serves."
+                + $"No {profile.Name} is that large; check what the URL serves."
         )
         {
             IsTooLarge = true,
@@ -241,7 +241,7 @@ internal sealed class Fetcher(IHttpClientFactory clients, FetchOptions options, 
                 $"It refuses this site; ask its owner to let programs read the {profile.Name}.",
             HttpStatusCode.TooManyRequests => "It asks for a pause; it is asked again later.",
             >= HttpStatusCode.InternalServerError => "Its server has a fault; it is asked again later.",
-            _ => $"Look whether the {profile.Name} has moved to another address.",
+            _ => $"Check whether the {profile.Name} has moved to another URL.",
         };
 
     // Null if the body is larger than the limit.

@@ -117,7 +117,7 @@ internal sealed class SsrfGuardedConnector
         if (BlockedPorts.Contains(target.Port))
             throw new RefusedAddressException(
                 $"Port {target.Port} of {target.Host} belongs to another protocol than http, and is not fetched from. "
-                    + "Give the address of a web server."
+                    + "Give the URL of a web server."
             );
         var addresses = await Resolve(target.Host, cancellation);
         var reachable = addresses.Where(address => PrivateNetworks.IsReachable(address, allowed)).ToArray();

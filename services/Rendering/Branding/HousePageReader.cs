@@ -46,7 +46,7 @@ internal static class HousePageReader
         var name = Path.GetFileNameWithoutExtension(file);
         var slug = Slug.Create(name);
         if (slug.Length == 0 || !ReservedPaths.IsFreeForPage(slug))
-            throw new InvalidDataException($"{file}: the site itself uses the address /{slug}; rename the file.");
+            throw new InvalidDataException($"{file}: the site itself uses the path /{slug}; rename the file.");
         if (new FileInfo(file).Length > MaxBytes)
             throw new InvalidDataException($"{file}: a page may have at most {MaxBytes / 1024} KB.");
         var document = Markdown.Parse(File.ReadAllText(file), Pipeline);

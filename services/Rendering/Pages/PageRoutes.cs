@@ -80,7 +80,7 @@ internal static partial class PageRoutes
             .MapMethods("/api/{**path}", Reading, () =>
                 Results.Problem(
                     statusCode: StatusCodes.Status404NotFound,
-                    detail: "The API has no such address; /api/openapi.json lists all addresses."
+                    detail: "The API has no such endpoint; /api/openapi.json lists them all."
                 )
             )
             .ExcludeFromDescription();

@@ -13,7 +13,7 @@ public sealed class SyndicationOptions
     public string SummaryOnly { get; set; } = "";
 
     /// <summary>
-    /// Address of another WebSub hub that notifies subscribers of the feeds instead of the site's own. Ingestion tells
+    /// URL of another WebSub hub that notifies subscribers of the feeds instead of the site's own. Ingestion tells
     /// it of changes, so set it there too.
     /// </summary>
     [Url]

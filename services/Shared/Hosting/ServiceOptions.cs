@@ -2,7 +2,7 @@ using System.ComponentModel.DataAnnotations;
 
 namespace Broadsheet.Hosting;
 
-/// <summary>Addresses of the services and their common token, configured under <c>Services</c>.</summary>
+/// <summary>URLs of the services and their common token, configured under <c>Services</c>.</summary>
 public sealed class ServiceOptions
 {
     /// <summary>The names of all services. Each has its address below.</summary>
@@ -26,7 +26,7 @@ public sealed class ServiceOptions
         set => field = string.IsNullOrWhiteSpace(value) ? null : value;
     }
 
-    /// <summary>Address of Ingestion.</summary>
+    /// <summary>URL of Ingestion.</summary>
     [Url]
     public string? Ingestion
     {
@@ -34,7 +34,7 @@ public sealed class ServiceOptions
         set => field = string.IsNullOrWhiteSpace(value) ? null : value;
     }
 
-    /// <summary>Address of Storage.</summary>
+    /// <summary>URL of Storage.</summary>
     [Url]
     public string? Storage
     {
@@ -42,7 +42,7 @@ public sealed class ServiceOptions
         set => field = string.IsNullOrWhiteSpace(value) ? null : value;
     }
 
-    /// <summary>Address of Search.</summary>
+    /// <summary>URL of Search.</summary>
     [Url]
     public string? Search
     {
@@ -50,7 +50,7 @@ public sealed class ServiceOptions
         set => field = string.IsNullOrWhiteSpace(value) ? null : value;
     }
 
-    /// <summary>Address of Rendering.</summary>
+    /// <summary>URL of Rendering.</summary>
     [Url]
     public string? Rendering
     {

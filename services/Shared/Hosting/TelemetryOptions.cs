@@ -20,7 +20,7 @@ public sealed class TelemetryOptions : IValidatableObject
     }
 
     /// <summary>
-    /// Address at which Prometheus reads <c>/metrics</c>, such as <c>http://localhost:9464</c>, or
+    /// URL at which Prometheus reads <c>/metrics</c>, such as <c>http://localhost:9464</c>, or
     /// <c>http://*:9464</c> for every network of the machine. It needs a port of its own that readers cannot reach.
     /// Null for no such address.
     /// </summary>

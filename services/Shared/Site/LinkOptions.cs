@@ -9,7 +9,7 @@ public sealed class LinkOptions
     /// <summary>Texts in the other editions, by language.</summary>
     public Dictionary<string, string> Names { get; set; } = new(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>An address that begins with <c>https:</c> or <c>mailto:</c>.</summary>
+    /// <summary>A URL that begins with <c>https:</c> or <c>mailto:</c>.</summary>
     public string Address { get; set; } = "";
 
     internal string? FindProblem() =>

@@ -14,7 +14,7 @@ public sealed partial class SiteOptions : IValidatableObject
     [Required]
     public string Name { get; set; } = "Broadsheet";
 
-    /// <summary>Main address: scheme and host. Feeds and canonical links begin with it.</summary>
+    /// <summary>Main URL: scheme and host. Feeds and canonical links begin with it.</summary>
     [Required, Url]
     public string Address
     {
@@ -29,7 +29,7 @@ public sealed partial class SiteOptions : IValidatableObject
     public int LocalPort { get; set; } = 8080;
 
     /// <summary>
-    /// Alternate addresses of the site, each with scheme and host. Empty entries are ignored.
+    /// Alternate URLs of the site, each with scheme and host. Empty entries are ignored.
     /// </summary>
     public IList<string> Mirrors { get; } = [];
 
@@ -41,7 +41,7 @@ public sealed partial class SiteOptions : IValidatableObject
     public string Language { get; set; } = "en";
 
     /// <summary>
-    /// Time zone of printed times and of the dates in addresses, as an IANA name such as <c>Europe/Paris</c>. In the
+    /// Time zone of printed times and of the dates in URLs, as an IANA name such as <c>Europe/Paris</c>. In the
     /// browser, a script converts times to the reader's own zone.
     /// </summary>
     [Required]
@@ -67,7 +67,7 @@ public sealed partial class SiteOptions : IValidatableObject
     /// </summary>
     public List<SectionOptions> Sections { get; set; } = [];
 
-    /// <summary>Editions in other languages, each below its own address, such as <c>/fa</c>.</summary>
+    /// <summary>Editions in other languages, each below its own path, such as <c>/fa</c>.</summary>
     public List<EditionOptions> Editions { get; set; } = [];
 
     /// <summary>
@@ -97,7 +97,7 @@ public sealed partial class SiteOptions : IValidatableObject
     public List<AuthorOptions> Authors { get; set; } = [];
 
     /// <summary>
-    /// Links to addresses outside the site in the footer of every page, such as a newsletter; none by default.
+    /// Links to URLs outside the site in the footer of every page, such as a newsletter; none by default.
     /// </summary>
     public List<LinkOptions> Links { get; set; } = [];
 

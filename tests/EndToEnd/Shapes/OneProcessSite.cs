@@ -20,7 +20,7 @@ public sealed class OneProcessSite : TestSite
     /// <summary>The process.</summary>
     public ServerProcess Server { get; private set; } = null!;
 
-    /// <summary>Address at which Prometheus reads its metrics.</summary>
+    /// <summary>URL at which Prometheus reads its metrics.</summary>
     public Uri MetricsAddress { get; } = new($"http://127.0.0.1:{TestEnvironment.FindFreePort()}");
 
     /// <summary>Receives its traces.</summary>

@@ -179,7 +179,7 @@ public sealed class FetcherTests
             (504, true),
             (
                 problem?.Status,
-                problem?.Detail.Contains("did not finish its answer within 20 seconds", StringComparison.Ordinal)
+                problem?.Detail.Contains("did not finish its response within 20 seconds", StringComparison.Ordinal)
             )
         );
     }
@@ -201,7 +201,7 @@ public sealed class FetcherTests
             },
             time
         );
-        Assert.Contains("did not finish its answer", (await getting).Problem?.Detail);
+        Assert.Contains("did not finish its response", (await getting).Problem?.Detail);
     }
 
     [Fact]
@@ -219,7 +219,7 @@ public sealed class FetcherTests
             },
             time
         );
-        Assert.Contains("did not finish its answer", (await getting).Problem?.Detail);
+        Assert.Contains("did not finish its response", (await getting).Problem?.Detail);
     }
 
     [Theory]
@@ -230,7 +230,7 @@ public sealed class FetcherTests
     public async Task A_malformed_response_is_reported_in_plain_words(string answer) =>
         await AssertRefusedAsync(
             async (stream, ending) => await stream.WriteAsync(Encoding.Latin1.GetBytes(answer), ending),
-            "Look whether the address answers in a browser"
+            "Check that the URL opens in a browser"
         );
 
     private static async Task AssertRefusedAsync(Func<NetworkStream, CancellationToken, Task> answer, string words)

@@ -78,15 +78,15 @@ internal static partial class FeedReader
             return new Problem(
                 (
                     PlainText.ToLine(text, 100) is { } answer && !answer.StartsWith('<')
-                        ? $"The address answers with the text “{answer}”"
-                        : "The address answers with an empty document"
+                        ? $"The URL returns the text “{answer}”"
+                        : "The URL returns an empty document"
                 ) + "; a feed in RSS, Atom or JSON Feed is expected."
             );
         // "Sign in", "Just a moment…"
         var title = PageTitle().Match(text, 0, Math.Min(text.Length, 20_000)).Groups["title"].Value;
         return HtmlElement().IsMatch(firstElement)
             ? new Problem(
-                $"The address answers with a web page{Quote(title)}, not a feed; give the address of the site's RSS or "
+                $"The URL returns a web page{Quote(title)}, not a feed; give the URL of the site's RSS or "
                     + "Atom feed, which its pages usually name in <link rel=\"alternate\">."
             )
             : null;
@@ -113,7 +113,7 @@ internal static partial class FeedReader
                 "Atom 1.0"
             ),
             "html" or "body" or "head" => new Problem(
-                "The address answers with a web page, not a feed; give the address of the site's RSS or Atom feed."
+                "The URL returns a web page, not a feed; give the URL of the site's RSS or Atom feed."
             ),
             var other => ForeignFormat.FindXml(other)
                 ?? new Problem(

@@ -13,7 +13,7 @@ public sealed class DiskOptions
     public int WarnBelowMegabytes { get; set; } = 1_024;
 
     /// <summary>
-    /// Free megabytes below which articles are refused. On a small disk the limit is a fiftieth of the disk, if that is
+    /// Free megabytes below which articles are rejected. On a small disk the limit is a fiftieth of the disk, if that is
     /// less.
     /// </summary>
     [Range(0, 1_000_000)]

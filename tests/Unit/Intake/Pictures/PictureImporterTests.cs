@@ -305,7 +305,7 @@ public sealed class PictureImporterTests : IDisposable
         Assert.Equal(
             2,
             log.Lines.Count(line =>
-                line.Contains("did not finish its answer within 20 seconds", StringComparison.Ordinal)
+                line.Contains("did not finish its response within 20 seconds", StringComparison.Ordinal)
             )
         );
         // The third picture was not requested.
