@@ -75,9 +75,7 @@ internal sealed class Fetcher(IHttpClientFactory clients, FetchOptions options, 
         catch (Exception exception) when (exception is HttpRequestException or IOException or InvalidDataException)
         {
             var reason = RequestFailure.Describe(exception);
-            return new Problem(
-                $"{address.Host} could not be read: {reason}. Check that the URL opens in a browser."
-            )
+            return new Problem($"{address.Host} could not be read: {reason}. Check that the URL opens in a browser.")
             {
                 IsUnreachable = true,
             };
