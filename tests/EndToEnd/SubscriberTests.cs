@@ -98,7 +98,7 @@ public abstract class SubscriberTests(TestSite site) : WebServerTestBase(site.Te
         var path = $"/api/webhooks/{webhook["id"]}";
         Assert.DoesNotContain("secret", await site.Operator.GetStringAsync("/api/webhooks"), StringComparison.Ordinal);
         Assert.Contains(
-            "answers 500",
+            "returns 500",
             await site.Operator.GetStringAsync(path + "/messages"),
             StringComparison.Ordinal
         );

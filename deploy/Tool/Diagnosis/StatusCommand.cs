@@ -26,7 +26,7 @@ internal static class StatusCommand
                     Console.WriteLine(
                         troubles.Count == 0
                             ? "All is well."
-                            : $"{Output.Count(troubles.Count, "trouble")} found. broadsheet doctor says what to do."
+                            : $"{Output.Count(troubles.Count, "problem")} found. broadsheet doctor says what to do."
                     );
                 }
                 return troubles.Count == 0 ? 0 : 1;
@@ -48,7 +48,7 @@ internal static class StatusCommand
         yield return Format("store", status.Database == "sqlite" ? "SQLite" : "MongoDB");
         yield return Format(
             "articles",
-            $"{DescribeCount(status.Waiting)} on the way, {DescribeCount(status.Unannounced)} late"
+            $"{DescribeCount(status.Waiting)} pending, {DescribeCount(status.Unannounced)} overdue"
         );
         yield return Format("messages", $"{DescribeCount(status.FailedMessages)} failed");
         yield return Format(

@@ -220,7 +220,7 @@ internal sealed class Fetcher(IHttpClientFactory clients, FetchOptions options, 
 
     private Problem DescribeRefusal(HttpResponseMessage response, Uri address, FetchProfile profile) =>
         new(
-            $"{address.Host} answers {(int)response.StatusCode} ({response.ReasonPhrase}). "
+            $"{address.Host} returns {(int)response.StatusCode} ({response.ReasonPhrase}). "
                 + DescribeRemedy(response.StatusCode, profile)
         )
         {

@@ -86,7 +86,7 @@ internal sealed class DeliverySender(IHttpClientFactory clients, IOptions<SiteOp
             return new DeliveryAttempt(
                 start,
                 status,
-                response.IsSuccessStatusCode ? null : $"The subscriber answers {status} ({response.ReasonPhrase})."
+                response.IsSuccessStatusCode ? null : $"The subscriber returns {status} ({response.ReasonPhrase})."
             )
             {
                 Duration = time.Now() - start,

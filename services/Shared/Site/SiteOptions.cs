@@ -188,7 +188,7 @@ public sealed partial class SiteOptions : IValidatableObject
                 );
             else if (Uri.TryCreate(Address, UriKind.Absolute, out var main) && HostOf(main) == HostOf(address))
                 yield return new ValidationResult(
-                    $"'{mirror}' in Site:Mirrors has the host of the main address; name only other hosts.",
+                    $"'{mirror}' in Site:Mirrors has the host of Site:Address; name only other hosts.",
                     [nameof(Mirrors)]
                 );
         if (!TimeZoneInfo.TryFindSystemTimeZoneById(TimeZone, out _))

@@ -12,13 +12,19 @@ public abstract class DocumentCollectionTests
     protected const string Service = "test";
 
     private static readonly DateTimeOffset Noon = new(2026, 5, 3, 12, 0, 0, 125, TimeSpan.Zero);
-    private static readonly DocumentSchema<Note> Schema = new("notes", ["OwnerId", "Due"], ["Due"]);
+    private static readonly DocumentSchema<Note> Schema = new(
+        "notes",
+        ["OwnerId", "Due"],
+        ["Due"],
+        ["OwnerId", "Order"]
+    );
     private readonly CancellationToken none = CancellationToken.None;
 
     private sealed record Note(string Id) : IDocument
     {
         public string? OwnerId { get; init; }
         public DateTimeOffset? Due { get; init; }
+        public double Order { get; init; } = 0.5;
         public string? Text { get; init; }
         public int Count { get; init; }
         public bool? IsDone { get; init; }

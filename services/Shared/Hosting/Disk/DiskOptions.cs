@@ -6,15 +6,15 @@ namespace Broadsheet.Hosting.Disk;
 public sealed class DiskOptions
 {
     /// <summary>
-    /// Free megabytes below which a warning is logged. On a small disk the limit is a tenth of the disk, if that is
-    /// less.
+    /// Free megabytes below which a warning is logged. On a small disk the limit is a tenth of the disk, if that
+    /// is less.
     /// </summary>
     [Range(0, 1_000_000)]
     public int WarnBelowMegabytes { get; set; } = 1_024;
 
     /// <summary>
-    /// Free megabytes below which articles are rejected. On a small disk the limit is a fiftieth of the disk, if that is
-    /// less.
+    /// Free megabytes below which articles are rejected. On a small disk the limit is a fiftieth of the disk, if that
+    /// is less.
     /// </summary>
     [Range(0, 1_000_000)]
     public int StopBelowMegabytes { get; set; } = 50;

@@ -18,15 +18,17 @@ public sealed class SqliteDocumentCollection<T> : DocumentCollection<T>
         (this.sqlite, table) = (sqlite, schema.Name);
         var indexed = schema.Indexes.SelectMany(index => index);
         columns = [.. indexed.Prepend(nameof(IDocument.Id)).Distinct().Select(name => typeof(T).GetProperty(name)!)];
-        var definitions = columns.Select(column =>
-            ToSql(column.Name) + (column.PropertyType == typeof(string) ? " TEXT" : " INTEGER")
-        );
+        var definitions = columns.Select(column => $"{ToSql(column.Name)} {ToColumnType(column.PropertyType)}");
         sqlite.Define(
             $"CREATE TABLE IF NOT EXISTS {table} ({string.Join(", ", definitions)}, json TEXT NOT NULL, "
                 + "PRIMARY KEY (id)) STRICT, WITHOUT ROWID"
         );
-        foreach (var index in schema.Indexes.Select(index => index.Select(ToSql).ToList()))
-            sqlite.Define($"CREATE INDEX IF NOT EXISTS {table}_{index[0]} ON {table} ({string.Join(", ", index)})");
+        // An index is named after its first column, and numbered if another one begins there too.
+        foreach (var (at, index) in schema.Indexes.GroupBy(index => index[0]).SelectMany(same => same.Index()))
+            sqlite.Define(
+                $"CREATE INDEX IF NOT EXISTS {table}_{ToColumn(index[0])}{at:#} "
+                    + $"ON {table} ({string.Join(", ", index.Select(ToSql))})"
+            );
     }
 
     public override Task<IReadOnlyList<T>> ListAsync(DocumentQuery query, CancellationToken cancellation)
@@ -87,11 +89,21 @@ public sealed class SqliteDocumentCollection<T> : DocumentCollection<T>
             _ => $" IN (SELECT value FROM json_each($v{at}))",
         };
 
-    // SubscriberId is the column subscriber, NextRequest is next_request.
     private string ToSql(string property) =>
         columns.Any(column => column.Name == property)
-            ? JsonNamingPolicy.SnakeCaseLower.ConvertName(property).Replace("_id", "", StringComparison.Ordinal)
+            ? $"[{ToColumn(property)}]"
             : $"json ->> '{JsonNamingPolicy.CamelCase.ConvertName(property)}'";
+
+    // SubscriberId is the column subscriber, NextRequest is next_request.
+    private static string ToColumn(string property) =>
+        JsonNamingPolicy.SnakeCaseLower.ConvertName(
+            property.Length > 2 && property.EndsWith("Id", StringComparison.Ordinal) ? property[..^2] : property
+        );
+
+    private static string ToColumnType(Type type) =>
+        type == typeof(string) ? "TEXT"
+        : type == typeof(double) || type == typeof(double?) ? "REAL"
+        : "INTEGER";
 
     private static object? ToValue(object? value) =>
         value switch
