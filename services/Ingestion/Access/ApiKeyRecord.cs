@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Broadsheet.Ingestion.Policy;
 
 namespace Broadsheet.Ingestion.Access;
 
@@ -26,6 +27,12 @@ internal sealed record ApiKeyRecord
 
     /// <summary>The sections that it reaches, see <see cref="Site.SectionLimit"/>; null for all.</summary>
     public string? Sections { get; init; }
+
+    /// <summary>Its review policy, see <see cref="SourcePolicy"/>; null for the default.</summary>
+    public string? Policy { get; init; }
+
+    /// <summary>Name of the <see cref="AgencyProfile"/> whose conventions its items follow; null for none.</summary>
+    public string? Profile { get; init; }
 
     /// <summary>Time of its last use, to about a minute; null if never.</summary>
     public DateTimeOffset? LastUsed { get; init; }

@@ -1,4 +1,5 @@
 using Broadsheet.Ingestion.Fetching;
+using Broadsheet.Ingestion.Policy;
 
 namespace Broadsheet.Ingestion.Sources;
 
@@ -44,6 +45,12 @@ internal sealed record FeedSource
 
     /// <summary>Whether the text of an item is fetched from its page if the feed has only a part of it.</summary>
     public bool FullContent { get; init; }
+
+    /// <summary>Its review policy, see <see cref="SourcePolicy"/>; null for the default.</summary>
+    public string? Policy { get; init; }
+
+    /// <summary>Name of the <see cref="AgencyProfile"/> whose conventions its items follow; null for none.</summary>
+    public string? Profile { get; init; }
 
     public Credentials? Credentials { get; init; }
 

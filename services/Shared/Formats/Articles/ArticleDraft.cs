@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Text;
 
 namespace Broadsheet.Formats.Articles;
 
@@ -89,4 +90,38 @@ public sealed record ArticleDraft
 
     /// <summary>Part of a story that the item is; null if it is whole.</summary>
     public Take? Take { get; init; }
+
+    /// <summary>Whether it was sent in the API's own format. Its words are then never taken for orders.</summary>
+    public bool IsVerbatim { get; init; }
+
+    /// <summary>The agency whose own format it is in, or <c>wire</c> if that is unknown; null for others.</summary>
+    public string? Agency { get; init; }
+
+    /// <summary>Types, genres and roles as the document names them, such as <c>genre:Advisory</c>.</summary>
+    public IReadOnlyList<string> Types { get; init; } = [];
+
+    /// <summary>Notes that the document marks as being for editors, in plain text. Readers never get them.</summary>
+    public IReadOnlyList<string> EditorNotes { get; init; } = [];
+
+    /// <summary>Other texts of the document in which a notice may stand, such as lines above the headline.</summary>
+    public IReadOnlyList<string> OtherTexts { get; init; } = [];
+
+    /// <summary>
+    /// Facts that speak against publishing it as it is, one sentence each: an embargo field that cannot be read, an
+    /// unknown status, a page without text. They send it to review under every policy.
+    /// </summary>
+    public IReadOnlyList<string> Doubts { get; init; } = [];
+
+    /// <summary>Content that was removed or changed, one sentence each. The sender is told of it.</summary>
+    public IReadOnlyList<string> Changes { get; init; } = [];
+
+    /// <summary>The draft with another of the <see cref="Doubts"/>; unchanged for null.</summary>
+    public ArticleDraft AddDoubt(string? doubt) => doubt is null ? this : this with { Doubts = [.. Doubts, doubt] };
+
+    /// <summary>The draft with another of the <see cref="Changes"/>: <c>Removed the sign-off “ends”.</c></summary>
+    public ArticleDraft AddRemoval(string what, string? text) =>
+        this with
+        {
+            Changes = [.. Changes, $"Removed {what} “{PlainText.ToLine(text, 300)}”."],
+        };
 }

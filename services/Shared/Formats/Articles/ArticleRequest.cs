@@ -120,6 +120,7 @@ public sealed record ArticleRequest
             Updated = Updated,
             Embargo = Embargo,
             IsScheduledByDate = true,
+            IsVerbatim = true,
             Urgency = Urgency,
             Kind = Kind,
             LiveEnded = LiveEnded,

@@ -10,4 +10,7 @@ public sealed record CleanBody(string Html, string? Text)
     /// text that lacks some spaces at the edges of elements, so this text must never change. Readers do not see it.
     /// </summary>
     public CleanBody? ForId { get; init; }
+
+    /// <summary>Content that was left out, one sentence each, for the sender. Mere markup is not listed.</summary>
+    public IReadOnlyList<string> Changes { get; init; } = [];
 }
