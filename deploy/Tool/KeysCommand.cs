@@ -1,12 +1,20 @@
 using System.CommandLine;
 using System.Net.Http.Json;
+using System.Text.Json;
 using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
 
 namespace Broadsheet.Tool;
 
 /// <summary><c>broadsheet keys</c>: lists, creates and removes API keys.</summary>
 internal static class KeysCommand
 {
+    // A server of an earlier release rejects fields that it does not know, even if they are null.
+    private static readonly JsonSerializerOptions WithoutNulls = new()
+    {
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    };
+
     public static Command Create()
     {
         var name = new Argument<string>("NAME") { Description = "Who or what uses the key" };
@@ -23,6 +31,14 @@ internal static class KeysCommand
             Arity = ArgumentArity.OneOrMore,
             AllowMultipleArgumentsPerToken = true,
         };
+        var policy = new Option<string>("--policy")
+        {
+            Description = "Review policy for its articles: review-doubtful (default), review-all or explicit-only",
+        };
+        var profile = new Option<string>("--profile")
+        {
+            Description = "Agency whose conventions its articles follow, like ap or dpa; by default none",
+        };
         return new Command("keys", "List, create and remove API keys")
         {
             new Command("list", "List all keys, without the keys themselves").WithAction(ListAsync),
@@ -31,6 +47,8 @@ internal static class KeysCommand
                 name,
                 scopes,
                 sections,
+                policy,
+                profile,
             }.WithAction(
                 async (site, parsed, cancellation) =>
                 {
@@ -40,7 +58,10 @@ internal static class KeysCommand
                             label = parsed.GetValue(name),
                             scopes = parsed.GetResult(scopes) is null ? null : parsed.GetValue(scopes),
                             sections = parsed.GetResult(sections) is null ? null : parsed.GetValue(sections),
-                        }
+                            policy = parsed.GetValue(policy),
+                            profile = parsed.GetValue(profile),
+                        },
+                        options: WithoutNulls
                     );
                     var key = await site.PostAsync("/api/keys", body, cancellation);
                     if (parsed.GetValue(GlobalOptions.Json))
@@ -72,6 +93,8 @@ internal static class KeysCommand
                     $"{key!["id"], -14}{key["label"] ?? "(no name)", -40} "
                         + $"{string.Join(' ', key["scopes"]!.AsArray()), -28}"
                         + (key["sections"] is JsonArray sections ? $"in {string.Join(", ", sections)}  " : "")
+                        + (key["policy"] is { } policy ? $"{policy}  " : "")
+                        + (key["profile"] is { } profile ? $"profile {profile}  " : "")
                         + (
                             key["lastUsed"] is { } used
                                 ? $"last used {Output.FormatTime(used.GetValue<DateTimeOffset>())}"

@@ -22,7 +22,13 @@ internal sealed class IngestionDatabase(string path) : IDisposable
                 + SqliteFailedMessageStore.Schema
                 + SqlitePurgeStore.Schema
                 + SqliteRemovalStore.Schema,
-            upgrades: [SqliteApiKeyStore.Upgrade, SqliteApiKeyStore.ScopesUpgrade, SqliteApiKeyStore.SectionsUpgrade]
+            upgrades:
+            [
+                SqliteApiKeyStore.Upgrade,
+                SqliteApiKeyStore.ScopesUpgrade,
+                SqliteApiKeyStore.SectionsUpgrade,
+                SqliteApiKeyStore.PolicyUpgrade,
+            ]
         );
 
     public void Dispose() => Sqlite.Dispose();

@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Text;
+using Broadsheet.Ingestion.Policy;
 using Broadsheet.Site;
 using Broadsheet.Text;
 using Microsoft.AspNetCore.Http;
@@ -31,7 +32,9 @@ internal sealed partial class ApiKeyService(
             key.MadeAt,
             key.LastUsed,
             ToList(key.Scopes),
-            key.Sections?.Split(' ')
+            key.Sections?.Split(' '),
+            key.Policy ?? SourcePolicy.ReviewDoubtful,
+            key.Profile
         ));
         var configured = new KeyReport(
             ConfiguredKeyId,
@@ -39,7 +42,8 @@ internal sealed partial class ApiKeyService(
             null,
             null,
             null,
-            KeyScope.All
+            KeyScope.All,
+            Policy: SourcePolicy.ReviewDoubtful
         );
         return keys.HasConfiguredKey ? [configured, .. stored] : [.. stored];
     }
@@ -48,11 +52,13 @@ internal sealed partial class ApiKeyService(
     /// <param name="label">The operator's name for it.</param>
     /// <param name="scopes">Its rights, see <see cref="KeyScope"/>; null for all that it can have.</param>
     /// <param name="sections">Names or paths of the sections to which it is limited; null for all.</param>
+    /// <param name="policy">The policy and profile by which its articles are judged.</param>
     /// <param name="cancellation">Cancels the operation.</param>
     public async Task<Result<NewKey>> AddAsync(
         string? label,
         IReadOnlyList<string>? scopes,
         IReadOnlyList<string>? sections,
+        SourcePolicy policy,
         CancellationToken cancellation
     )
     {
@@ -72,6 +78,17 @@ internal sealed partial class ApiKeyService(
             if (scopes.Contains(KeyScope.Operate))
                 return new Problem("scopes: operate reaches the whole site. Leave out either operate or sections.");
         }
+        if (policy.FindProblem() is { } unknown)
+            return unknown;
+        if (policy.Policy == SourcePolicy.ReviewAll)
+        {
+            scopes ??= [.. KeyScope.All.Except([KeyScope.Operate])];
+            if (scopes.Contains(KeyScope.Operate))
+                return new Problem(
+                    "scopes: a key with operate can create a key whose articles are not reviewed. "
+                        + "Leave out either operate or the policy review-all."
+                );
+        }
         if (label?.Length > MaxLabelLength)
             return new Problem($"label: give at most {MaxLabelLength} characters.");
         if ((await store.ListAsync(cancellation)).Count >= MaxKeys)
@@ -81,7 +98,12 @@ internal sealed partial class ApiKeyService(
             time.Now(),
             scopes is not null ? string.Join(' ', KeyScope.All.Intersect(scopes)) : null
         );
-        stored = stored with { Sections = paths is null ? null : string.Join(' ', paths) };
+        stored = stored with
+        {
+            Sections = paths is null ? null : string.Join(' ', paths),
+            Policy = policy.Policy,
+            Profile = policy.Profile,
+        };
         await store.AddAsync(stored, cancellation);
         Log.Added(logger, stored.ShortId(), stored.Label);
         return new NewKey(
@@ -90,7 +112,9 @@ internal sealed partial class ApiKeyService(
             stored.Label,
             stored.MadeAt,
             ToList(stored.Scopes),
-            stored.Sections?.Split(' ')
+            stored.Sections?.Split(' '),
+            stored.Policy ?? SourcePolicy.ReviewDoubtful,
+            stored.Profile
         );
     }
 

@@ -9,6 +9,8 @@ namespace Broadsheet.Ingestion.Access;
 /// <param name="LastUsed">Time of its last use, to about a minute; null if there was none.</param>
 /// <param name="Scopes">Its rights, see <see cref="KeyScope"/>.</param>
 /// <param name="Sections">Paths of the sections to which it is limited; null for all.</param>
+/// <param name="Policy">Its review policy.</param>
+/// <param name="Profile">The agency whose conventions its articles follow; null for none.</param>
 internal sealed record KeyReport(
     string Id,
     string? Label,
@@ -16,5 +18,7 @@ internal sealed record KeyReport(
     DateTimeOffset? MadeAt,
     DateTimeOffset? LastUsed,
     IReadOnlyList<string> Scopes,
-    IReadOnlyList<string>? Sections = null
+    IReadOnlyList<string>? Sections = null,
+    string? Policy = null,
+    string? Profile = null
 );

@@ -28,6 +28,10 @@ internal sealed class MongoApiKeyStore(IMongoDatabase database) : IApiKeyStore
 
         public string? Sections { get; init; }
 
+        public string? Policy { get; init; }
+
+        public string? Profile { get; init; }
+
         public DateTimeOffset? LastUsed { get; init; }
 
         public static Document Create(string id, ApiKeyRecord key) =>
@@ -40,6 +44,8 @@ internal sealed class MongoApiKeyStore(IMongoDatabase database) : IApiKeyStore
                 Label = key.Label,
                 Scopes = key.Scopes,
                 Sections = key.Sections,
+                Policy = key.Policy,
+                Profile = key.Profile,
                 LastUsed = key.LastUsed,
             };
 
@@ -52,6 +58,8 @@ internal sealed class MongoApiKeyStore(IMongoDatabase database) : IApiKeyStore
                 Label = Label,
                 Scopes = Scopes,
                 Sections = Sections,
+                Policy = Policy,
+                Profile = Profile,
                 LastUsed = LastUsed,
             };
     }

@@ -9,7 +9,7 @@ internal sealed class SqliteApiKeyStore(SqliteDatabase sqlite) : IApiKeyStore
     public const string Schema = """
         CREATE TABLE IF NOT EXISTS keys (
             hash TEXT PRIMARY KEY, made_at INTEGER NOT NULL, hint TEXT, label TEXT, last_used INTEGER, scopes TEXT,
-            sections TEXT
+            sections TEXT, policy TEXT, profile TEXT
         ) STRICT, WITHOUT ROWID;
         """;
 
@@ -27,7 +27,13 @@ internal sealed class SqliteApiKeyStore(SqliteDatabase sqlite) : IApiKeyStore
     /// <summary>Adds the section limits of keys.</summary>
     public const string SectionsUpgrade = "ALTER TABLE keys ADD COLUMN sections TEXT;";
 
-    private const string Columns = "hash, made_at, hint, label, last_used, scopes, sections";
+    /// <summary>Adds the review policies and agency profiles of keys.</summary>
+    public const string PolicyUpgrade = """
+        ALTER TABLE keys ADD COLUMN policy TEXT;
+        ALTER TABLE keys ADD COLUMN profile TEXT;
+        """;
+
+    private const string Columns = "hash, made_at, hint, label, last_used, scopes, sections, policy, profile";
 
     public Task<ApiKeyRecord?> FindAsync(string hash, CancellationToken cancellation) =>
         Task.FromResult(
@@ -80,14 +86,17 @@ internal sealed class SqliteApiKeyStore(SqliteDatabase sqlite) : IApiKeyStore
 
     private static bool Insert(SqliteConnection connection, ApiKeyRecord key) =>
         connection.Execute(
-            $"INSERT INTO keys ({Columns}) VALUES ($hash, $made, $hint, $label, $used, $scopes, $sections)",
+            $"INSERT INTO keys ({Columns}) "
+                + "VALUES ($hash, $made, $hint, $label, $used, $scopes, $sections, $policy, $profile)",
             ("$hash", key.Hash),
             ("$made", key.MadeAt.ToUnixTimeMilliseconds()),
             ("$hint", key.Hint),
             ("$label", key.Label),
             ("$used", key.LastUsed?.ToUnixTimeMilliseconds()),
             ("$scopes", key.Scopes),
-            ("$sections", key.Sections)
+            ("$sections", key.Sections),
+            ("$policy", key.Policy),
+            ("$profile", key.Profile)
         ) == 1;
 
     private static ApiKeyRecord Read(SqliteDataReader row) =>
@@ -99,6 +108,8 @@ internal sealed class SqliteApiKeyStore(SqliteDatabase sqlite) : IApiKeyStore
             Label = row.IsDBNull(3) ? null : row.GetString(3),
             Scopes = row.IsDBNull(5) ? null : row.GetString(5),
             Sections = row.IsDBNull(6) ? null : row.GetString(6),
+            Policy = row.IsDBNull(7) ? null : row.GetString(7),
+            Profile = row.IsDBNull(8) ? null : row.GetString(8),
             LastUsed = row.IsDBNull(4) ? null : DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(4)),
         };
 }

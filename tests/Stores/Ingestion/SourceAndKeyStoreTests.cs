@@ -301,6 +301,14 @@ public abstract class SourceAndKeyStoreTests
     }
 
     [Fact]
+    public async Task A_key_keeps_its_policy_and_profile()
+    {
+        var agency = Key('a') with { Policy = "review-all", Profile = "dpa" };
+        await Keys.AddAsync(agency, none);
+        Assert.Equal(agency, await Keys.FindAsync(agency.Hash, none));
+    }
+
+    [Fact]
     public async Task The_last_key_that_may_operate_stays_although_others_exist()
     {
         var reader = Key('b') with { Scopes = "read", Sections = "sport news/local" };

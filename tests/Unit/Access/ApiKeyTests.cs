@@ -134,6 +134,50 @@ public sealed class ApiKeyTests
     }
 
     [Fact]
+    public async Task A_key_whose_articles_are_all_reviewed_cannot_create_keys()
+    {
+        await using var service = await IngestionFixture.StartAsync();
+        using var all = service.CreateClient();
+        using var made = await all.PostAsJsonAsync("/api/keys", new { policy = "review-all", profile = "dpa" });
+        using var agency = service.CreateClient(GetText((await made.Content.ReadFromJsonAsync<JsonNode>())!, "key"));
+        using var forbidden = await agency.PostAsync("/api/keys", null);
+        Assert.Equal(HttpStatusCode.Forbidden, forbidden.StatusCode);
+        Assert.Equal(
+            [("review-doubtful", null), ("review-all", "dpa")],
+            (await ListKeysAsync(all)).Select(key => (GetText(key!, "policy"), GetText(key!, "profile")))
+        );
+    }
+
+    [Theory]
+    [InlineData("""{"policy":"review-all","scopes":["write","operate"]}""", "scopes: ")]
+    [InlineData("""{"policy":"review"}""", "policy: choose one of review-doubtful")]
+    [InlineData("""{"profile":"gazette"}""", "profile: choose one of")]
+    public async Task A_key_with_an_impossible_policy_is_rejected(string settings, string message)
+    {
+        await using var service = await IngestionFixture.StartAsync();
+        using var all = service.CreateClient();
+        using var rejected = await all.PostAsJsonAsync("/api/keys", JsonNode.Parse(settings));
+        Assert.Equal(HttpStatusCode.BadRequest, rejected.StatusCode);
+        Assert.Contains(message, await rejected.Content.ReadAsStringAsync());
+    }
+
+    [Fact]
+    public async Task The_operators_page_sets_the_policy_of_a_key()
+    {
+        await using var service = await IngestionFixture.StartAsync();
+        using var browser = service.CreateClient(key: null);
+        await SignInAsync(browser, IngestionFixture.ApiKey);
+        Assert.Contains(
+            """<option value="review-all" selected>""",
+            await SendFormAsync(browser, "/ops/keys/add", ("scope", "operate"), ("policy", "review-all"))
+        );
+        Assert.Contains(
+            "Review everything</p>",
+            await SendFormAsync(browser, "/ops/keys/add", ("scope", "write"), ("policy", "review-all"), ("profile", ""))
+        );
+    }
+
+    [Fact]
     public async Task A_key_with_sections_changes_nothing_while_Storage_is_down()
     {
         await using var service = await IngestionFixture.StartAsync();

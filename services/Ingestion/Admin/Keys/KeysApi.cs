@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Ingestion.Access;
+using Broadsheet.Ingestion.Policy;
 using Broadsheet.Text;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -32,12 +33,15 @@ internal static class KeysApi
     {
         var settings = await RequestBody.ReadOptionalJsonAsync<KeySettings>(request);
         if (settings.Value?.Unknown?.Keys.FirstOrDefault() is { } unknown)
-            settings = new Problem($"{PlainText.Truncate(unknown, 40)}: a key has only label, scopes and sections.");
+            settings = new Problem(
+                $"{PlainText.Truncate(unknown, 40)}: a key has only label, scopes, sections, policy and profile."
+            );
         var added = settings.Ok
             ? await keys.AddAsync(
                 settings.Value.Label,
                 settings.Value.Scopes,
                 settings.Value.Sections,
+                new SourcePolicy(settings.Value.Policy, settings.Value.Profile),
                 request.HttpContext.RequestAborted
             )
             : settings.Problem;

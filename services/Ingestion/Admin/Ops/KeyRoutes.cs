@@ -36,6 +36,7 @@ internal static class KeyRoutes
             form["label"],
             scopes,
             sections is [] ? null : sections,
+            SourcePolicyFields.Read(form),
             context.RequestAborted
         );
         return await RenderKeysAsync(

@@ -32,6 +32,7 @@ internal static class KeysView
             <label>Limit to sections
             <span class="quiet">One per line, like News / Local. Subsections are included. Leave empty for all.</span>
             <textarea name="sections" rows="2">{entered["sections"].ToString()}</textarea></label>
+            {SourcePolicyFields.Render(entered["policy"], entered["profile"])}
             <div class="actions"><button>Create a key</button></div>
             </form>
             <section aria-label="All keys"><ul class="sources keys">{keys.Select(key =>
@@ -71,6 +72,7 @@ internal static class KeysView
             $"""
             <li><h2>{key.Label ?? "Key without a name"}</h2>
             <p class="quiet">{Facts(key)}</p>
+            <p class="quiet">{SourcePolicyFields.Describe(key.Policy, key.Profile)}</p>
             {SafeHtml.If(key.MadeAt is not null, () => Removal(key.Id, formToken))}
             </li>
             """

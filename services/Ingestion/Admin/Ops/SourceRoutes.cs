@@ -103,6 +103,8 @@ internal static class SourceRoutes
                 Name = form["name"],
                 Address = form["address"],
                 Section = SplitLines(form["section"]),
+                Policy = form["policy"],
+                Profile = form["profile"],
             },
             context.RequestAborted
         );
@@ -225,6 +227,8 @@ internal static class SourceRoutes
             Language = form["language"],
             Rights = form["rights"],
             FullContent = form["full"] == "yes",
+            Policy = form["policy"],
+            Profile = form["profile"],
             AlternateAddresses = SplitLines(form["alternates"]),
             SectionRules =
             [

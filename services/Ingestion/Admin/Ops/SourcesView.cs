@@ -77,13 +77,14 @@ internal static class SourcesView
             <h2>{feed.Title}</h2>
             <p class="quiet">{feed.Format}{language}, {OpsPage.Count(feed.Items, "item")} · {feed.Address}</p>
             <ol class="list">{feed.Headlines.Select(headline => SafeHtml.Format($"<li>{headline}</li>"))}</ol>
-            <form method="post" action="/ops/sources/add">
+            <form class="stack" method="post" action="/ops/sources/add">
             {OpsPage.FormTokenField(formToken)}<input type="hidden" name="address" value="{feed.Address}">
             <div class="line">
             <label>Display name<input name="name" value="{feed.Title}" maxlength="300" required></label>
             <label>Default section<input name="section" placeholder="News / World"></label>
-            <button>Add this source</button>
             </div>
+            {SourcePolicyFields.Render(null, null)}
+            <div class="actions"><button>Add this source</button></div>
             </form>
             </section>
             """
@@ -231,6 +232,7 @@ internal static class SourcesView
             <label>Password
             <input name="password" type="password" autocomplete="new-password" placeholder="{credentialsHint}"></label>
             </div>
+            {SourcePolicyFields.Render(source.Policy, source.Profile)}
             <label>Alternate URLs of the same feed, one per line
             <textarea name="alternates" rows="2">{alternates}</textarea></label>
             <label>Section rules, one per line: a topic or a path prefix, then = and the section

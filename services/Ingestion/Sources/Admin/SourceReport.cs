@@ -1,4 +1,5 @@
 using System.Globalization;
+using Broadsheet.Ingestion.Policy;
 using Broadsheet.Ingestion.Sources.Polling;
 using Broadsheet.Ingestion.Sources.WebSub;
 
@@ -39,6 +40,12 @@ internal sealed record SourceReport
     public int? PollEveryMinutes { get; init; }
 
     public bool FullContent { get; init; }
+
+    /// <summary>Its review policy.</summary>
+    public string? Policy { get; init; }
+
+    /// <summary>The agency whose conventions its items follow; null if the format alone decides.</summary>
+    public string? Profile { get; init; }
 
     /// <summary>Whether it has credentials; they are never shown.</summary>
     public bool HasCredentials { get; init; }
@@ -125,6 +132,8 @@ internal sealed record SourceReport
             Priority = source.Priority,
             PollEveryMinutes = source.PollEvery is { } every ? (int)every.TotalMinutes : null,
             FullContent = source.FullContent,
+            Policy = source.Policy ?? SourcePolicy.ReviewDoubtful,
+            Profile = source.Profile,
             HasCredentials = source.Credentials is not null,
             PausedBy = paused,
             NextPoll = paused is null ? state.NextPoll : null,

@@ -3,6 +3,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Text;
 using Broadsheet.Ingestion.Fetching;
+using Broadsheet.Ingestion.Policy;
 using Broadsheet.Text;
 
 namespace Broadsheet.Ingestion.Sources.Admin;
@@ -47,6 +48,18 @@ internal sealed record SourceSettings
     public bool? FullContent { get; init; }
 
     /// <summary>
+    /// Review policy: <c>review-doubtful</c> (default), <c>review-all</c> or <c>explicit-only</c>. If left out, it
+    /// stays the same.
+    /// </summary>
+    public string? Policy { get; init; }
+
+    /// <summary>
+    /// The agency whose conventions its items follow, like <c>dpa</c>. If left out, it stays the same. An empty string
+    /// removes it.
+    /// </summary>
+    public string? Profile { get; init; }
+
+    /// <summary>
     /// User and password, or a token, for a feed that requires them. If left out, they stay the same as long as the
     /// scheme, host and port of the address do. An empty object removes them.
     /// </summary>
@@ -81,6 +94,8 @@ internal sealed record SourceSettings
             );
         if (Credentials is { } given && (given.Token ?? given.User ?? given.Password ?? "").Any(char.IsControl))
             return new Problem("credentials: give a user and a password, or a token, in one line each.");
+        if (new SourcePolicy(Choose(Policy, null), Choose(Profile, null)).FindProblem() is { } unknown)
+            return unknown;
         return this with
         {
             Name = name,
@@ -119,6 +134,8 @@ internal sealed record SourceSettings
             ],
             PollEvery = PollEveryMinutes is { } minutes ? TimeSpan.FromMinutes(minutes) : null,
             FullContent = FullContent == true,
+            Policy = Choose(Policy, source.Policy),
+            Profile = Choose(Profile, source.Profile),
             Credentials =
                 Credentials is null ? Kept(source)
                 : Credentials is { User: null or "", Token: null or "" } ? null
@@ -130,6 +147,9 @@ internal sealed record SourceSettings
     /// </summary>
     public bool DropsCredentialsOf(FeedSource source) =>
         Credentials is null && source.Credentials is not null && Kept(source) is null;
+
+    // A client that does not know a field leaves it out, and must not switch off the review by that.
+    private static string? Choose(string? given, string? stored) => given is "" ? null : given ?? stored;
 
     // The credentials were given for one server. Somebody who only changes the address may not know them, and must not
     // get them sent elsewhere.
