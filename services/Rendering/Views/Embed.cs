@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Globalization;
 using Microsoft.AspNetCore.WebUtilities;
 
 namespace Broadsheet.Rendering.Views;
@@ -34,20 +35,28 @@ internal sealed record Embed(string Provider, string Address, string Frame)
         var path = uri.AbsolutePath.Split('/', StringSplitOptions.RemoveEmptyEntries);
         return (host, path) switch
         {
-            ("youtube.com", ["watch", ..]) => YouTube(Query("v")),
-            ("youtube.com" or "youtube-nocookie.com", ["embed" or "shorts" or "live" or "v", var id]) => YouTube(id),
-            ("youtu.be", [var id]) => YouTube(id),
-            ("vimeo.com", [var id]) when IsNumber(id) => Vimeo(id),
-            ("player.vimeo.com", ["video", var id]) when IsNumber(id) => Vimeo(id),
-            ("dailymotion.com", [.., "video", var id]) => Dailymotion(id),
-            ("dai.ly", [var id]) => Dailymotion(id),
-            ("geo.dailymotion.com", [..]) => Dailymotion(Query("video")),
-            ("aparat.com", ["v", var id]) => Aparat(id),
-            ("aparat.com", ["video", "video", "embed", "videohash", var id, ..]) => Aparat(id),
+            ("youtube.com", ["playlist"])
+            or ("youtube.com" or "youtube-nocookie.com", ["embed"] or ["embed", "videoseries"]) => YouTubePlaylist(uri),
+            ("youtube.com" or "youtube-nocookie.com", ["embed", "live_stream"]) => YouTubeLive(Query("channel")),
+            ("youtube.com", ["channel", var channel, "live"]) => YouTubeLive(channel),
+            ("youtube.com", ["watch", ..]) => YouTube(Query("v"), uri),
+            ("youtube.com" or "youtube-nocookie.com", ["embed" or "shorts" or "live" or "v", var id]) => YouTube(
+                id,
+                uri
+            ),
+            ("youtu.be", [var id]) => YouTube(id, uri),
+            ("vimeo.com", [var id]) when IsNumber(id) => Vimeo(id, Query("h"), uri),
+            ("vimeo.com", [var id, var key]) when IsNumber(id) && key.All(char.IsAsciiHexDigit) => Vimeo(id, key, uri),
+            ("player.vimeo.com", ["video", var id]) when IsNumber(id) => Vimeo(id, Query("h"), uri),
+            ("dailymotion.com", [.., "video", var id]) => Dailymotion(id, uri),
+            ("dai.ly", [var id]) => Dailymotion(id, uri),
+            ("geo.dailymotion.com", [..]) => Dailymotion(Query("video"), uri),
+            ("aparat.com", ["v", var id]) => Aparat(id, uri),
+            ("aparat.com", ["video", "video", "embed", "videohash", var id, ..]) => Aparat(id, uri),
             ("open.spotify.com", [.., var kind, var id]) when IsId(kind) && IsId(id) => new(
                 "Spotify",
-                $"https://open.spotify.com/{kind}/{id}",
-                $"https://open.spotify.com/embed/{kind}/{id}"
+                Build($"https://open.spotify.com/{kind}/{id}", ("t", FindStart(uri))),
+                Build($"https://open.spotify.com/embed/{kind}/{id}", ("t", FindStart(uri)))
             ),
             ("w.soundcloud.com", ["player", ..]) when FindPage("url") is { } page => new(
                 "SoundCloud",
@@ -64,15 +73,20 @@ internal sealed record Embed(string Provider, string Address, string Frame)
                 "https://www.openstreetmap.org/" + uri.Query,
                 "https://www.openstreetmap.org/export/embed.html" + uri.Query
             ),
-            ("datawrapper.dwcdn.net", [var id, ..]) when IsId(id) => new(
+            ("datawrapper.dwcdn.net", [var id, var version, ..]) when IsId(id) && IsNumber(version) => Chart(
+                "Datawrapper",
+                $"https://datawrapper.dwcdn.net/{id}/{version}/",
+                uri
+            ),
+            ("datawrapper.dwcdn.net", [var id, ..]) when IsId(id) => Chart(
                 "Datawrapper",
                 $"https://datawrapper.dwcdn.net/{id}/",
-                $"https://datawrapper.dwcdn.net/{id}/"
+                uri
             ),
-            ("flo.uri.sh", [var kind, var id, "embed"]) when IsId(kind) && IsNumber(id) => new(
+            ("flo.uri.sh", [var kind, var id, "embed"]) when IsId(kind) && IsNumber(id) => Chart(
                 "Flourish",
                 $"https://flo.uri.sh/{kind}/{id}/embed",
-                $"https://flo.uri.sh/{kind}/{id}/embed"
+                uri
             ),
             ("x.com" or "twitter.com", [var name, "status", var id, ..]) when IsId(name) && IsNumber(id) => new(
                 "X",
@@ -93,8 +107,8 @@ internal sealed record Embed(string Provider, string Address, string Frame)
             },
             ("instagram.com", [("p" or "reel" or "tv") and var kind, var id, ..]) when IsId(id) => new(
                 "Instagram",
-                $"https://www.instagram.com/{kind}/{id}/",
-                $"https://www.instagram.com/{kind}/{id}/embed/captioned/"
+                Build($"https://www.instagram.com/{kind}/{id}/", Keep(uri, "img_index")),
+                Build($"https://www.instagram.com/{kind}/{id}/embed/captioned/", Keep(uri, "img_index"))
             )
             {
                 IsPost = true,
@@ -109,8 +123,8 @@ internal sealed record Embed(string Provider, string Address, string Frame)
             },
             ("t.me", [var channel, var id]) when IsId(channel) && IsNumber(id) => new(
                 "Telegram",
-                $"https://t.me/{channel}/{id}",
-                $"https://t.me/{channel}/{id}?embed=1"
+                Build($"https://t.me/{channel}/{id}", Keep(uri, "comment")),
+                Build($"https://t.me/{channel}/{id}?embed=1", Keep(uri, "comment"))
             )
             {
                 IsPost = true,
@@ -127,8 +141,7 @@ internal sealed record Embed(string Provider, string Address, string Frame)
             _ => null,
         };
 
-        string? Query(string name) =>
-            QueryHelpers.ParseQuery(uri.Query).TryGetValue(name, out var value) ? value[0] : null;
+        string? Query(string name) => FindParameter(uri.Query, name);
 
         // The page that a frame's address names. It must be one of the same provider, or the link would deceive.
         string? FindPage(string name) =>
@@ -143,40 +156,143 @@ internal sealed record Embed(string Provider, string Address, string Frame)
     }
 
     // Without cookies until the video is played.
-    private static Embed? YouTube(string? id) =>
+    private static Embed? YouTube(string? id, Uri uri) =>
         IsId(id)
-            ? new("YouTube", $"https://www.youtube.com/watch?v={id}", $"https://www.youtube-nocookie.com/embed/{id}")
+            ? new(
+                "YouTube",
+                Build(
+                    $"https://www.youtube.com/watch?v={id}",
+                    Keep(uri, "list"),
+                    Keep(uri, "index"),
+                    ("t", FindStart(uri))
+                ),
+                Build(
+                    $"https://www.youtube-nocookie.com/embed/{id}",
+                    Keep(uri, "list"),
+                    ("start", FindStart(uri)),
+                    Keep(uri, "end"),
+                    Keep(uri, "clip"),
+                    Keep(uri, "clipt")
+                )
+            )
             {
                 Id = id,
             }
             : null;
 
-    private static Embed Vimeo(string id) =>
-        new("Vimeo", $"https://vimeo.com/{id}", $"https://player.vimeo.com/video/{id}?dnt=1") { Id = id };
+    private static Embed? YouTubePlaylist(Uri uri) =>
+        Keep(uri, "list") is { Value: not null } list
+            ? new(
+                "YouTube",
+                Build("https://www.youtube.com/playlist", list),
+                Build(
+                    "https://www.youtube-nocookie.com/embed/videoseries",
+                    list,
+                    Keep(uri, "index"),
+                    ("start", FindStart(uri))
+                )
+            )
+            : null;
 
-    private static Embed? Aparat(string id) =>
+    private static Embed? YouTubeLive(string? channel) =>
+        IsId(channel)
+            ? new(
+                "YouTube",
+                $"https://www.youtube.com/channel/{channel}/live",
+                $"https://www.youtube-nocookie.com/embed/live_stream?channel={channel}"
+            )
+            : null;
+
+    // An unlisted video plays only with its key.
+    private static Embed Vimeo(string id, string? key, Uri uri)
+    {
+        key = IsId(key) ? key : null;
+        var start = FindStart(uri) is { } seconds ? $"#t={seconds}s" : "";
+        return new(
+            "Vimeo",
+            $"https://vimeo.com/{id}{(key is null ? "" : "/")}{key}{start}",
+            Build($"https://player.vimeo.com/video/{id}", ("h", key), ("dnt", "1")) + start
+        )
+        {
+            Id = id,
+        };
+    }
+
+    private static Embed? Aparat(string id, Uri uri) =>
         IsId(id)
             ? new(
                 "Aparat",
-                $"https://www.aparat.com/v/{id}",
-                $"https://www.aparat.com/video/video/embed/videohash/{id}/vt/frame"
+                Build($"https://www.aparat.com/v/{id}", Keep(uri, "playlist"), ("t", FindStart(uri))),
+                Build(
+                    $"https://www.aparat.com/video/video/embed/videohash/{id}/vt/frame",
+                    ("startTime", FindStart(uri))
+                )
             )
             {
                 Id = id,
             }
             : null;
 
-    private static Embed? Dailymotion(string? id) =>
+    private static Embed? Dailymotion(string? id, Uri uri) =>
         IsId(id)
             ? new(
                 "Dailymotion",
-                $"https://www.dailymotion.com/video/{id}",
-                $"https://geo.dailymotion.com/player.html?video={id}"
+                Build($"https://www.dailymotion.com/video/{id}", Keep(uri, "playlist"), ("start", FindStart(uri))),
+                Build(
+                    $"https://geo.dailymotion.com/player.html?video={id}",
+                    Keep(uri, "playlist"),
+                    ("startTime", FindStart(uri))
+                )
             )
             {
                 Id = id,
             }
             : null;
+
+    // The author of a chart names its parameters, so all of them are kept.
+    private static Embed Chart(string provider, string address, Uri uri) =>
+        new(provider, address + uri.Query + uri.Fragment, address + uri.Query + uri.Fragment);
+
+    // Only parameters that choose the content are kept. Others track readers or start a player.
+    private static (string Name, string? Value) Keep(Uri uri, string name) =>
+        (name, FindParameter(uri.Query, name) is var value && IsId(value) ? value : null);
+
+    private static string Build(string address, params (string Name, string? Value)[] parameters) =>
+        QueryHelpers.AddQueryString(address, parameters.Select(one => KeyValuePair.Create(one.Name, one.Value)));
+
+    private static string? FindParameter(string query, string name) =>
+        QueryHelpers.ParseQuery(query).TryGetValue(name, out var value) ? value[0] : null;
+
+    // The start time in seconds. Links write it as 5400, 5400s, 1h30m or 1:30:00, in the query or in the fragment.
+    private static string? FindStart(Uri uri)
+    {
+        var text = FindParameter(uri.Query, "start")
+            ?? FindParameter(uri.Query, "startTime")
+            ?? FindParameter(uri.Query, "t")
+            ?? FindParameter(uri.Fragment.TrimStart('#'), "t");
+        if (text is not { Length: <= 12 })
+            return null;
+        var (seconds, number) = (0L, 0L);
+        foreach (var character in text.Split('.')[0])
+            if (char.IsAsciiDigit(character))
+                number = number * 10 + (character - '0');
+            else if (character == ':')
+                (seconds, number) = ((seconds + number) * 60, 0);
+            else if (character is 'h' or 'm' or 's')
+                (seconds, number) = (
+                    seconds
+                        + number
+                            * (
+                                character == 'h' ? 3_600
+                                : character == 'm' ? 60
+                                : 1
+                            ),
+                    0
+                );
+            else
+                return null;
+        return seconds + number > 0 ? (seconds + number).ToString(CultureInfo.InvariantCulture) : null;
+    }
 
     // The frame's page shows nothing outside a frame. Its parameter has the place: !2d is the longitude, !3d the
     // latitude.

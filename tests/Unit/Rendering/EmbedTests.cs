@@ -17,10 +17,10 @@ public sealed class EmbedTests
         "https://www.youtube-nocookie.com/embed/dQw4w9WgXcQ"
     )]
     [InlineData("https://youtu.be/dQw4w9WgXcQ", "https://www.youtube-nocookie.com/embed/dQw4w9WgXcQ")]
-    [InlineData("http://m.youtube.com/watch?t=3&v=a_b-c", "https://www.youtube-nocookie.com/embed/a_b-c")]
+    [InlineData("http://m.youtube.com/watch?t=3&v=a_b-c", "https://www.youtube-nocookie.com/embed/a_b-c?start=3")]
     [InlineData(
         "https://player.vimeo.com/video/76979871?h=8272103f6e",
-        "https://player.vimeo.com/video/76979871?dnt=1"
+        "https://player.vimeo.com/video/76979871?h=8272103f6e&dnt=1"
     )]
     [InlineData("https://www.aparat.com/v/xyz12", "https://www.aparat.com/video/video/embed/videohash/xyz12/vt/frame")]
     [InlineData(
@@ -38,6 +38,61 @@ public sealed class EmbedTests
     [InlineData("javascript:alert(1)", null)]
     public void Frames_are_those_of_known_sites_only(string address, string? frame) =>
         Assert.Equal(frame, Embed.Find(address)?.Frame);
+
+    [Theory]
+    [InlineData(
+        "https://youtu.be/abc?si=x&t=1h2m3s",
+        "https://www.youtube.com/watch?v=abc&t=3723",
+        "https://www.youtube-nocookie.com/embed/abc?start=3723"
+    )]
+    [InlineData(
+        "https://www.youtube.com/embed/abc?start=60&end=90&list=PL1&autoplay=1",
+        "https://www.youtube.com/watch?v=abc&list=PL1&t=60",
+        "https://www.youtube-nocookie.com/embed/abc?list=PL1&start=60&end=90"
+    )]
+    [InlineData(
+        "https://www.youtube.com/watch?v=abc&t=soon&list=a%22b",
+        "https://www.youtube.com/watch?v=abc",
+        "https://www.youtube-nocookie.com/embed/abc"
+    )]
+    [InlineData(
+        "https://www.youtube.com/embed?listType=playlist&list=PL1",
+        "https://www.youtube.com/playlist?list=PL1",
+        "https://www.youtube-nocookie.com/embed/videoseries?list=PL1"
+    )]
+    [InlineData(
+        "https://www.youtube.com/embed/live_stream?channel=UC1",
+        "https://www.youtube.com/channel/UC1/live",
+        "https://www.youtube-nocookie.com/embed/live_stream?channel=UC1"
+    )]
+    [InlineData(
+        "https://vimeo.com/7/0a1b#t=1:30",
+        "https://vimeo.com/7/0a1b#t=90s",
+        "https://player.vimeo.com/video/7?h=0a1b&dnt=1#t=90s"
+    )]
+    [InlineData(
+        "https://dai.ly/x7?start=12",
+        "https://www.dailymotion.com/video/x7?start=12",
+        "https://geo.dailymotion.com/player.html?video=x7&startTime=12"
+    )]
+    [InlineData(
+        "https://open.spotify.com/episode/e1?si=x&t=75",
+        "https://open.spotify.com/episode/e1?t=75",
+        "https://open.spotify.com/embed/episode/e1?t=75"
+    )]
+    [InlineData(
+        "https://datawrapper.dwcdn.net/Ab1/4/?search=North",
+        "https://datawrapper.dwcdn.net/Ab1/4/?search=North",
+        "https://datawrapper.dwcdn.net/Ab1/4/?search=North"
+    )]
+    [InlineData(
+        "https://flo.uri.sh/story/5/embed#slide-2",
+        "https://flo.uri.sh/story/5/embed#slide-2",
+        "https://flo.uri.sh/story/5/embed#slide-2"
+    )]
+    [InlineData("https://www.youtube.com/embed/videoseries", null, null)]
+    public void Link_and_frame_keep_the_parameters_that_choose_the_content(string given, string? link, string? frame) =>
+        Assert.Equal((link, frame), (Embed.Find(given)?.Address, Embed.Find(given)?.Frame));
 
     [Fact]
     public void A_map_leads_to_its_place() =>
