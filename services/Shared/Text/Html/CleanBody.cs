@@ -7,7 +7,8 @@ public sealed record CleanBody(string Html, string? Text)
 {
     /// <summary>
     /// The body that identifies an article without guid or link; null if it is this one. Stored ids are hashes of a
-    /// text that lacks some spaces at the edges of elements, so this text must never change. Readers do not see it.
+    /// text that lacks some spaces and some words of figures, and has the comments of word processors. So this text
+    /// must never change. Readers do not see it.
     /// </summary>
     public CleanBody? ForId { get; init; }
 

@@ -46,6 +46,13 @@ internal sealed partial record EmbeddedMedium(string Address, string Title)
         return new EmbeddedMedium(address.AbsoluteUri, title ?? WebAddress.GetCanonicalHost(address));
     }
 
+    /// <summary>The address as the element gives it, of any scheme; null if it names nothing to load.</summary>
+    public static string? FindWrittenAddress(IElement element) =>
+        FindAddresses(element)
+            .FirstOrDefault(address =>
+                !string.IsNullOrWhiteSpace(address) && !address.StartsWith("about:", StringComparison.OrdinalIgnoreCase)
+            );
+
     private static IEnumerable<string?> FindAddresses(IElement element)
     {
         if ((element.GetAttribute("data-videoid") ?? element.GetAttribute("videoid")) is { Length: < 50 } id)

@@ -107,35 +107,38 @@ public sealed class HtmlBlockWriter
     private readonly HtmlStructure structure;
     private readonly bool isForId;
     private bool isInAside;
+    private bool isInFigure;
 
-    private HtmlBlockWriter(IElement root, Uri? page, bool isForId)
+    private HtmlBlockWriter(IElement root, Uri? page, Omissions omissions, bool isForId)
     {
         this.isForId = isForId;
         structure = new HtmlStructure(root);
-        inline = new HtmlInlineWriter(page, structure, isForId);
+        inline = new HtmlInlineWriter(page, structure, omissions, isForId);
         inline.FindNotes(root);
     }
 
     /// <summary>Writes a body for readers, or the one of <see cref="CleanBody.ForId"/>.</summary>
-    public static string Write(IElement root, Uri? page, bool isForId = false)
+    internal static string Write(IElement root, Uri? page, Omissions omissions, bool isForId = false)
     {
-        var writer = new HtmlBlockWriter(root, page, isForId);
+        var writer = new HtmlBlockWriter(root, page, omissions, isForId);
         writer.WriteContent(root, compact: false);
         return writer.body.ToString().Trim();
     }
 
     // Writes the children of a block. Each run of inline content becomes a paragraph. In a list item or a cell, the
     // first run needs none.
-    private void WriteContent(INode parent, bool compact)
+    private void WriteContent(INode parent, bool compact) => WriteContent(parent, parent.ChildNodes, compact);
+
+    private void WriteContent(INode parent, IEnumerable<INode> children, bool compact)
     {
         var run = new StringBuilder();
         var first = compact;
-        Gather(parent);
+        Gather(children);
         Flush();
 
-        void Gather(INode from)
+        void Gather(IEnumerable<INode> nodes)
         {
-            foreach (var node in from.ChildNodes)
+            foreach (var node in nodes)
             {
                 ReadingBudget.CountStep();
                 if (node is not IElement element)
@@ -151,10 +154,10 @@ public sealed class HtmlBlockWriter
                     if (HtmlStructure.IsWidget(element))
                         continue;
                     Flush();
-                    if (first && element.NodeName is ("P" or "DIV"))
+                    if (first && (element.NodeName is "P" or "DIV" || (isInFigure && element.NodeName == "FIGCAPTION")))
                     {
                         inline.AddAnchor(element);
-                        Gather(element);
+                        Gather(element.ChildNodes);
                         Flush();
                     }
                     else
@@ -164,13 +167,15 @@ public sealed class HtmlBlockWriter
                 {
                     Flush();
                     inline.AddAnchor(element);
-                    Gather(element);
+                    Gather(element.ChildNodes);
                     Flush();
                 }
+                else if (isInFigure && structure.IsCardLink(element))
+                    inline.WriteNode(node, run);
                 else if (!SkippedTags.Contains(element.NodeName) && structure.ContainsBlock(element))
                 {
                     inline.AddAnchor(element);
-                    Gather(element);
+                    Gather(element.ChildNodes);
                 }
                 else
                     inline.WriteNode(node, run);
@@ -230,6 +235,9 @@ public sealed class HtmlBlockWriter
                     inline.AddressAttribute(element, "cite") + HtmlInlineWriter.DirectionAndLanguage(element),
                     () => WriteContent(element, compact: false)
                 );
+                break;
+            case "FIGURE" when isForId:
+                WriteFigureForId(element);
                 break;
             case "FIGURE":
                 WriteFigure(element);
@@ -382,8 +390,44 @@ public sealed class HtmlBlockWriter
     private void WriteFigure(IElement figure)
     {
         ReadingBudget.ThrowIfExceeded();
+        (var wasInFigure, isInFigure) = (isInFigure, true);
+        var sections = FigureSection.Split(figure, structure);
+        // A figure without a picture is normal text, or a wrapper around a table, a quotation or other figures.
+        if (sections.TrueForAll(section => section.Pictures.Count == 0))
+            WriteContent(figure, compact: false);
+        else
+            foreach (var section in sections)
+                WriteFigureSection(figure, section);
+        isInFigure = wasInFigure;
+    }
+
+    private void WriteFigureSection(IElement figure, FigureSection section)
+    {
         var pictures = new StringBuilder();
-        // A figure without a picture is normal text, or a wrapper around a table or quotation.
+        foreach (var picture in section.Pictures)
+            inline.WriteLinkedImage(picture, pictures);
+        if (pictures.Length == 0)
+            WriteContent(figure, section.Caption, compact: false);
+        else
+        {
+            body.Append("<figure>").Append(pictures);
+            WriteElement(
+                "figcaption",
+                section.Caption.Find(HtmlStructure.IsBlock) is IElement caption
+                    ? HtmlInlineWriter.DirectionAndLanguage(caption)
+                    : "",
+                () => WriteContent(figure, section.Caption, compact: true)
+            );
+            body.Append("</figure>\n");
+        }
+        WriteContent(figure, section.Rest, compact: false);
+    }
+
+    // Of a figure with pictures, only one caption counts for an article's id. That must never change.
+    private void WriteFigureForId(IElement figure)
+    {
+        ReadingBudget.ThrowIfExceeded();
+        var pictures = new StringBuilder();
         var isWrapper = structure.IsWrapper(figure);
         if (!isWrapper)
         {

@@ -169,14 +169,26 @@ public static partial class HtmlCleaner
         var tree = Parse(isMarkup ? Unclosed().Replace(html, "$0</$1>") : TextParagraphs.ToHtml(html));
         if (!tree.Ok)
             return tree.Problem;
-        var written = HtmlBlockWriter.Write(tree.Value.Body!, page);
+        var (root, omissions) = (tree.Value.Body!, new Omissions());
+        // Ids come from the tree as it was sent, so this is written before the tree is changed.
+        var forId = needsId ? HtmlBlockWriter.Write(root, page, new Omissions(), isForId: true) : null;
+        if (isMarkup)
+        {
+            ReviewMarkup.Remove(tree.Value, omissions);
+            StyledEmphasis.ToElements(tree.Value);
+            FlatLists.Nest(root);
+        }
+        var written = HtmlBlockWriter.Write(root, page, omissions);
         if (written.Length > MaxLength)
             return new Problem(
                 $"The body has {written.Length:N0} characters; send at most {MaxLength:N0}, or several articles.",
                 413
             );
-        var forId = needsId ? HtmlBlockWriter.Write(tree.Value.Body!, page, isForId: true) : written;
-        return Sanitize(written) with { ForId = forId == written ? null : Sanitize(forId) };
+        return Sanitize(written) with
+        {
+            ForId = forId is null || forId == written ? null : Sanitize(forId),
+            Changes = omissions.ToSentences(),
+        };
     }
 
     private static CleanBody Sanitize(string written)

@@ -9,7 +9,7 @@ namespace Broadsheet.Text.Html;
 /// <summary>
 /// Rewrites the content of a paragraph: text, links, pictures and emphasis, with the allowed attributes only.
 /// </summary>
-internal sealed partial class HtmlInlineWriter(Uri? page, HtmlStructure structure, bool isForId)
+internal sealed partial class HtmlInlineWriter(Uri? page, HtmlStructure structure, Omissions omissions, bool isForId)
 {
     private static readonly Dictionary<string, string> InlineTags = new()
     {
@@ -209,7 +209,10 @@ internal sealed partial class HtmlInlineWriter(Uri? page, HtmlStructure structur
     public void WriteMediumLink(IElement element, StringBuilder into)
     {
         if (isInLink || EmbeddedMedium.Read(element, page) is not { } medium)
+        {
+            omissions.AddMedium(element, EmbeddedMedium.FindWrittenAddress(element), isInLink);
             return;
+        }
         WriteSpace(into);
         into.Append("<a")
             .Append(FormatAttribute("href", medium.Address))
@@ -281,11 +284,27 @@ internal sealed partial class HtmlInlineWriter(Uri? page, HtmlStructure structur
             .Append('>');
     }
 
+    /// <summary>Writes a picture of a figure, within the link that is around it or around the figure.</summary>
+    public void WriteLinkedImage(IElement image, StringBuilder into)
+    {
+        var link = image.ParentElement;
+        while (link is not (null or { LocalName: "a" }))
+            link = link.ParentElement;
+        var picture = new StringBuilder();
+        WriteImage(image, picture);
+        if (picture.Length > 0 && link is not null && LinkAttribute(link) is { Length: > 0 } address)
+            into.Append("<a").Append(address).Append('>').Append(picture).Append("</a>");
+        else
+            into.Append(picture);
+    }
+
     public void WriteImage(IElement image, StringBuilder into)
     {
         var address = WebAddress.ResolveToText(ImageSource.FindAddress(image), page);
         var width = Pixels(image, "width");
         var height = Pixels(image, "height");
+        if (address is null)
+            omissions.AddPicture(image);
         // Pictures of one pixel are counters.
         if (address is null || width is <= 2 || height is <= 2)
             return;

@@ -15,6 +15,8 @@ internal sealed partial class HtmlStructure
 
     private readonly HashSet<IElement> blockContainers = [];
     private readonly HashSet<IElement> wrappers = [];
+    private readonly HashSet<IElement> partContainers = [];
+    private readonly Dictionary<IElement, bool> hasWords = [];
     private readonly Dictionary<INode, string> deletions = [];
 
     /// <summary>Reads the structure once, because the writer asks for it at every level.</summary>
@@ -25,6 +27,28 @@ internal sealed partial class HtmlStructure
 
     /// <summary>Whether an element contains a table, a quotation or preformatted text.</summary>
     public bool IsWrapper(IElement element) => wrappers.Contains(element);
+
+    /// <summary>Whether an element contains more of a figure than words: see <see cref="FigurePartKind"/>.</summary>
+    public bool ContainsFigurePart(IElement element) => partContainers.Contains(element);
+
+    /// <summary>Whether an element of a figure is a card for another page. Its blocks become one linked line.</summary>
+    public bool IsCardLink(IElement element) =>
+        element.LocalName == "a"
+        && element.HasAttribute("href")
+        && !IsWrapper(element)
+        && element.QuerySelector("figure") is null;
+
+    /// <summary>Whether a node has text that readers see.</summary>
+    public bool HasWords(INode node)
+    {
+        if (node is not IElement element)
+            return node is IText text && !string.IsNullOrWhiteSpace(text.Data);
+        if (!hasWords.TryGetValue(element, out var found))
+            hasWords[element] = found =
+                ElementAppearance.FindSign(element) is not null
+                || (!HtmlBlockWriter.SkippedTags.Contains(element.NodeName) && element.ChildNodes.Any(HasWords));
+        return found;
+    }
 
     /// <summary>
     /// <c>del</c> or <c>s</c> for words in a block that is struck out as a whole; else null. Bodies allow these
@@ -110,6 +134,15 @@ internal sealed partial class HtmlStructure
             }
             if (child.NodeName is "TABLE" or "BLOCKQUOTE" or "PRE" || wrappers.Contains(child))
                 wrappers.Add(parent);
+            if (
+                (child.LocalName == "img" && ElementAppearance.FindSign(child) is null)
+                || child.LocalName is "figcaption" or "noscript"
+                || FigureSection.IsBlockOfItsOwn(child)
+                || EmbeddedMedium.Tags.Contains(child.NodeName)
+                || EmbeddedMedium.IsPlaceholder(child)
+                || partContainers.Contains(child)
+            )
+                partContainers.Add(parent);
         }
     }
 
