@@ -31,7 +31,7 @@ internal static class MediaApi
             .WithDescription(
                 "Send the file as the body; its type is detected. The response's id goes in pictures[].mediaId. "
                     + "The parameter focus sets the focal point for crops: fractions from the left and the top, "
-                    + "like 0.5,0.25. Metadata, location included, is stripped."
+                    + "like 0.5,0.25. Metadata, location included, is stripped. HEIC is rejected: export it as JPEG."
             )
             .ProducesProblem(400)
             .ProducesProblem(413)

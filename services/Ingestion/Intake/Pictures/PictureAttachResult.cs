@@ -6,4 +6,8 @@ namespace Broadsheet.Ingestion.Intake.Pictures;
 /// <param name="Article">The article.</param>
 /// <param name="PendingPictures">Ends when the late pictures have arrived or failed; null if none are late.</param>
 /// <param name="ShouldRetry">A picture was fetched but could not be stored, because Storage cannot be reached.</param>
-internal sealed record PictureAttachResult(Article Article, Task? PendingPictures, bool ShouldRetry);
+internal sealed record PictureAttachResult(Article Article, Task? PendingPictures, bool ShouldRetry)
+{
+    /// <summary>One sentence for each picture that is missing, with the reason. Late pictures are not listed.</summary>
+    public IReadOnlyList<string> Changes { get; init; } = [];
+}

@@ -19,6 +19,8 @@ internal sealed partial class PictureAttacher(
     // Nobody waits for older articles, and the import of an archive would take much longer.
     private static readonly TimeSpan MaxAgeOfNews = TimeSpan.FromHours(2);
 
+    private const int MaxNamedSurplus = 20;
+
     private readonly PictureOptions limits = options.Value.Pictures;
     private readonly string ownMedia = site.Value.AddressOf("/media/");
 
@@ -72,7 +74,31 @@ internal sealed partial class PictureAttacher(
             WithMedia(WithoutKilled(captioned, killed), media),
             all.IsCompleted ? null : all,
             imported.Values.Any(one => one.ShouldRetry)
-        );
+        )
+        {
+            Changes = [.. DescribeMissing(article, imported)],
+        };
+    }
+
+    private IEnumerable<string> DescribeMissing(Article article, Dictionary<string, PictureImportResult> imported)
+    {
+        var requests = ListRequests(article).ToList();
+        foreach (var request in requests)
+            if (imported.GetValueOrDefault(request.Key) is { Medium: null } failed)
+                yield return Describe(
+                    request,
+                    failed.ShouldRetry ? "It could not be stored. Send the article again." : failed.Reason
+                );
+        // A body may have thousands of pictures.
+        var surplus = requests.Skip(limits.MostPerArticle).ToList();
+        var reason = $"An article may have {limits.MostPerArticle} pictures (Ingestion:Pictures:MostPerArticle).";
+        foreach (var request in surplus.Take(MaxNamedSurplus))
+            yield return Describe(request, reason);
+        if (surplus.Count > MaxNamedSurplus)
+            yield return $"{surplus.Count - MaxNamedSurplus} more pictures were left out. {reason}";
+
+        static string Describe(PictureRequest request, string? reason) =>
+            $"The picture {request.Key} was left out. {reason}";
     }
 
     private async Task PrepareLeadAsync(Task<PictureImportResult> import, CancellationToken deadline)

@@ -1,3 +1,4 @@
+using System.Text;
 using Broadsheet.Contracts;
 
 namespace Broadsheet.Ingestion.Intake.Pictures;
@@ -14,9 +15,16 @@ internal static class PictureFormat
             || content.StartsWith("GIF87a"u8)
             || content.StartsWith("GIF89a"u8)
             || content.StartsWith("RIFF"u8) && content.Length > 12 && content[8..].StartsWith("WEBP"u8)
-            || IsAvif(content)
+            || HasBrand(content, "avif", "avis")
         )
             return null;
+        // The libvips that we ship has no decoder for HEVC, which is under patents.
+        if (HasBrand(content, "heic", "heix", "heim", "heis", "hevc", "hevx", "mif1", "msf1"))
+            return new Problem(
+                "It is HEIC (HEIF), which cannot be read here. Export it as a JPEG, or set an iPhone to take JPEGs: "
+                    + "Settings, Camera, Formats, Most Compatible.",
+                StatusCodes.Status415UnsupportedMediaType
+            );
         var what =
             content.IsEmpty ? "It is empty."
             : content.StartsWith("MZ"u8)
@@ -28,13 +36,15 @@ internal static class PictureFormat
         return new Problem(what + " Give a JPEG, PNG, WebP, AVIF or GIF.", StatusCodes.Status415UnsupportedMediaType);
     }
 
-    // ISO/IEC 14496-12, section 4.3: the first box lists the file's brands, the major one first. Those of AVIF are avif
-    // and avis.
-    private static bool IsAvif(ReadOnlySpan<byte> content) =>
-        content.Length >= 16
-        && content[4..].StartsWith("ftyp"u8)
-        && content[8..Math.Min(content.Length, Math.Clamp(content[2] << 8 | content[3], 16, 64))] is var brands
-        && (brands.IndexOf("avif"u8) >= 0 || brands.IndexOf("avis"u8) >= 0);
+    // ISO/IEC 14496-12, section 4.3: the first box lists the file's brands, the major one first.
+    private static bool HasBrand(ReadOnlySpan<byte> content, params string[] names)
+    {
+        if (content.Length < 16 || !content[4..].StartsWith("ftyp"u8))
+            return false;
+        var end = Math.Min(content.Length, Math.Clamp(content[2] << 8 | content[3], 16, 64));
+        var brands = Encoding.Latin1.GetString(content[8..end]);
+        return Array.Exists(names, name => brands.Contains(name, StringComparison.Ordinal));
+    }
 
     private static bool IsMarkup(ReadOnlySpan<byte> content)
     {

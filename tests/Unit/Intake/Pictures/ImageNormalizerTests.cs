@@ -139,6 +139,16 @@ public sealed class ImageNormalizerTests
             { "a program", SamplePictures.Executable, "It is a program" },
             { "SVG with a script", SamplePictures.Svg, "SVG" },
             { "a page", "<!doctype html><html><body>404</body></html>"u8.ToArray(), "markup" },
+            {
+                "a photo from a phone",
+                [0, 0, 0, 24, .. "ftypheic"u8, 0, 0, 0, 0, .. "mif1heic"u8],
+                "HEIC (HEIF), which cannot be read here. Export it as a JPEG"
+            },
+            {
+                "a video in the same container",
+                [0, 0, 0, 24, .. "ftypisom"u8, 0, 0, 0, 0, .. "isommp42"u8],
+                "no picture"
+            },
             { "nothing", [], "empty" },
             { "text", "just words, not a picture"u8.ToArray(), "no picture" },
             { "a JPEG that breaks off", SamplePictures.Jpeg()[..4_000], "cannot be read to its end" },

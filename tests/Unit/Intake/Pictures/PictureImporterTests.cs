@@ -257,6 +257,32 @@ public sealed class PictureImporterTests : IDisposable
     }
 
     [Fact]
+    public async Task Each_missing_picture_has_a_sentence_with_its_reason()
+    {
+        network.Serve("/good.jpg", SamplePictures.Jpeg(400, 300));
+        network.Serve("/phone.jpg", [0, 0, 0, 24, .. "ftypheic"u8, 0, 0, 0, 0, .. "mif1heic"u8]);
+        var article = CreateArticle("https://source.example/good.jpg", "https://source.example/phone.jpg") with
+        {
+            Body = "<p><img src=\"https://source.example/gone.png\" alt=\"\"></p>",
+        };
+        Assert.Collection(
+            (await attacher.AttachPicturesAsync(article, CancellationToken.None)).Changes,
+            change =>
+                Assert.StartsWith("The picture https://source.example/phone.jpg was left out. It is HEIC", change),
+            change => Assert.Matches(@"^The picture https://source\.example/gone\.png was left out\..*404", change)
+        );
+    }
+
+    [Fact]
+    public async Task Pictures_beyond_the_limit_of_an_article_are_listed_as_missing()
+    {
+        var addresses = Enumerable.Range(0, 65).Select(number => $"https://source.example/{number}.jpg").ToArray();
+        var changes = (await attacher.AttachPicturesAsync(CreateArticle(addresses), CancellationToken.None)).Changes;
+        Assert.Contains("/40.jpg was left out. An article may have 40 pictures", changes[40]);
+        Assert.StartsWith("5 more pictures were left out.", changes[^1]);
+    }
+
+    [Fact]
     public async Task Captions_of_videos_are_fetched_and_missing_ones_left_out()
     {
         network.Serve("/en.srt", "1\n00:00:01,000 --> 00:00:02,000\nHello.\n"u8.ToArray());
