@@ -26,7 +26,8 @@ internal static class MediaApi
             .Produces<PictureKillReport>()
             .ProducesProblem(404);
         api.MapPost("/media", PostAsync)
-            .Accepts<byte[]>("image/jpeg", "image/png", "image/webp", "image/avif", "image/gif")
+            // Other pictures must reach the handler too, which names their format and says what to do.
+            .Accepts<byte[]>("image/jpeg", "image/png", "image/webp", "image/avif", "image/gif", "image/*")
             .WithSummary("Upload a picture")
             .WithDescription(
                 "Send the file as the body; its type is detected. The response's id goes in pictures[].mediaId. "
