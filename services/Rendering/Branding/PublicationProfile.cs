@@ -56,7 +56,7 @@ internal sealed class PublicationProfile
     // Index of a section in the configuration, by edition and slug.
     private readonly Dictionary<(string Segment, string Slug), int> configuredSections = [];
     private readonly IReadOnlyList<SectionOptions> sections;
-    private readonly Dictionary<string, AuthorProfile> authors = new(StringComparer.OrdinalIgnoreCase);
+    private readonly Dictionary<string, AuthorProfile> authors = [];
 
     private PublicationProfile(SiteOptions site)
     {
@@ -84,7 +84,7 @@ internal sealed class PublicationProfile
         }
         foreach (var author in site.Authors)
             authors.TryAdd(
-                author.Name.Trim(),
+                NameKey.Create(author.Name),
                 new AuthorProfile(
                     author.Role,
                     author.About,
@@ -94,7 +94,7 @@ internal sealed class PublicationProfile
                 )
             );
         Pages = HousePageReader.Read(site.Pages, Editions);
-        RootFiles = RootFileReader.Read(site.RootFiles);
+        RootFiles = RootFileReader.Read(site.RootFiles, site.Language);
         Logo = site.Logo is { Length: > 0 } logo ? Logo.Load("logo", logo) : null;
         var ownIcon = site.Icon is { Length: > 0 } icon ? Logo.Load("icon", icon).File : null;
         Icon = ownIcon ?? EmbeddedAssets.Icon;
@@ -138,7 +138,8 @@ internal sealed class PublicationProfile
     public IReadOnlyList<Asset> RootFiles { get; }
 
     /// <summary>The author with this name in bylines; null if the publication says nothing about them.</summary>
-    public AuthorProfile? FindAuthor(string name) => authors.GetValueOrDefault(name.Trim());
+    public AuthorProfile? FindAuthor(string name) =>
+        authors.Count == 0 ? null : authors.GetValueOrDefault(NameKey.Create(name));
 
     /// <summary>Time zone in which times are shown.</summary>
     public TimeZoneInfo Zone { get; }

@@ -1,3 +1,6 @@
+using System.Text;
+using Broadsheet.Hosting.Disk;
+
 namespace Broadsheet.Rendering.Branding;
 
 /// <summary>
@@ -6,38 +9,53 @@ namespace Broadsheet.Rendering.Branding;
 /// </summary>
 internal static class RootFileReader
 {
+    // RFC 8615.
+    private const string WellKnown = ".well-known";
+
+    private const string PlainText = "text/plain; charset=utf-8";
+    private const string Json = "application/json; charset=utf-8";
     private const int MaxFiles = 50;
     private const int MaxBytes = 256 * 1024;
 
-    /// <summary>The files in <paramref name="folder"/>; none if there is no such folder.</summary>
+    /// <summary>The files in <paramref name="folder"/> and in its <c>.well-known</c>; none if missing.</summary>
     /// <exception cref="InvalidDataException">
     /// A file is too large or of an unsupported type; the message says which.
     /// </exception>
-    public static IReadOnlyList<Asset> Read(string? folder) =>
+    public static IReadOnlyList<Asset> Read(string? folder, string language) =>
         Directory.Exists(folder)
             ?
             [
-                .. Directory
-                    .EnumerateFiles(folder)
-                    .Where(file => !Path.GetFileName(file).StartsWith('.'))
-                    .Order(StringComparer.Ordinal)
-                    .Take(MaxFiles)
-                    .Select(ReadFile),
+                .. FindFiles(folder).Select(file => ReadFile(file, "/", language)),
+                .. FindFiles(Path.Combine(folder, WellKnown))
+                    .Select(file => ReadFile(file, $"/{WellKnown}/", language)),
             ]
             : [];
 
-    private static Asset ReadFile(string file)
+    private static IEnumerable<string> FindFiles(string folder) =>
+        (Directory.Exists(folder) ? Directory.EnumerateFiles(folder) : [])
+            .Where(file => !Path.GetFileName(file).StartsWith('.'))
+            .Order(StringComparer.Ordinal)
+            .Take(MaxFiles);
+
+    private static Asset ReadFile(string file, string parent, string language)
     {
-        var mediaType = Path.GetExtension(file).ToLowerInvariant() switch
-        {
-            ".txt" => "text/plain; charset=utf-8",
-            ".html" => "text/html; charset=utf-8",
-            ".xml" => "application/xml; charset=utf-8",
-            ".json" => "application/json; charset=utf-8",
-            _ => throw new InvalidDataException($"{file}: only .txt, .html, .xml and .json files can be at the root."),
-        };
         if (new FileInfo(file).Length > MaxBytes)
             throw new InvalidDataException($"{file}: a file at the root may have at most {MaxBytes / 1024} KB.");
-        return new Asset("/" + Path.GetFileName(file), mediaType, File.ReadAllBytes(file));
+        var (extension, content) = (Path.GetExtension(file).ToLowerInvariant(), File.ReadAllBytes(file));
+        var mediaType = extension switch
+        {
+            ".txt" => PlainText,
+            ".html" => "text/html; charset=utf-8",
+            ".xml" => "application/xml; charset=utf-8",
+            ".json" => Json,
+            // Most well-known URLs have no extension.
+            _ when parent != "/" => content is [(byte)'{', ..] ? Json : PlainText,
+            _ => throw new InvalidDataException($"{file}: only .txt, .html, .xml and .json files can be at the root."),
+        };
+        return new Asset(
+            parent + Path.GetFileName(file),
+            mediaType,
+            extension == ".txt" ? Encoding.UTF8.GetBytes(TextFile.Read(file, language)) : content
+        );
     }
 }

@@ -113,7 +113,7 @@ internal sealed partial class SearchPages(
                         .OrderByDescending(name => name.Value)
                         .Select(name => name.Key)
                 )
-                .Distinct(StringComparer.OrdinalIgnoreCase)
+                .DistinctBy(NameKey.Create)
                 .Take(MaxIdeas),
         ];
     }
@@ -138,11 +138,12 @@ internal sealed partial class SearchPages(
     {
         if (search is not { IsNarrowed: false, Page: 1 })
             return [];
-        var slug = Slug.Create(results.IsCorrected ? results.Suggestion! : search.Words);
-        if (slug.Length == 0)
+        var words = results.IsCorrected ? results.Suggestion! : search.Words;
+        var (slug, key) = (Slug.Create(words), NameKey.Create(words));
+        if (key.Length == 0)
             return [];
         var named = results
-            .Sections.Where(section => Slug.Create(section.Name) == slug)
+            .Sections.Where(section => slug.Length > 0 && Slug.Create(section.Name) == slug)
             .Take(1)
             .Select(section => new ListPage(
                 section.Name,
@@ -155,7 +156,7 @@ internal sealed partial class SearchPages(
             })
             .ToList();
         foreach (var folder in new[] { "topics/", "authors/" })
-            if (await site.GetListAsync(context.Edition, folder + slug, cancellation) is var (_, list))
+            if (await site.GetListAsync(context.Edition, folder + key, cancellation) is var (_, list))
                 named.Add(list);
         return named;
     }

@@ -121,9 +121,13 @@ internal sealed class SitePages(
             return await FindMeantPathAsync(address, cancellation) is { } meant
                 ? PageResponse.Redirect(meant, permanent: true)
                 : await messages.NotFoundAsync(edition, cancellation);
+        var isNumberValid = ArticleUrls.TryParsePageNumber(query["page"], out var number);
         if (address != Uri.UnescapeDataString(list.Page.Path))
-            return PageResponse.Redirect(list.Page.Path, permanent: true);
-        if (!ArticleUrls.TryParsePageNumber(query["page"], out var number))
+            return PageResponse.Redirect(
+                isNumberValid && number is not null ? $"{list.Page.Path}?page={number}" : list.Page.Path,
+                permanent: true
+            );
+        if (!isNumberValid)
             return await messages.BadRequestAsync(edition, cancellation);
         return await GetListAsync(edition, list.List, list.Page, number, cancellation);
     }
@@ -143,13 +147,22 @@ internal sealed class SitePages(
 
     private HousePage? FindStaticPage(string path) => publication.Pages.FirstOrDefault(page => page.Path == path);
 
-    /// <summary>The name of the topic's, author's or section's list at a decoded address, even an empty one.</summary>
-    public static string? FindListName(Edition edition, string rest) =>
+    /// <summary>The names that the list at a decoded address may have, even if it is empty.</summary>
+    public static IEnumerable<string> FindListNames(Edition edition, string rest) =>
+        SplitNamedList(rest) is var (kind, name)
+            ? ListNames.ForName(kind, edition.Segment, name) is { } list
+                ? [list, ListNames.ForSlug(kind, edition.Segment, name)]
+                : []
+            : ListNames.IsSection(rest)
+                ? [SectionAddresses.ForPath(edition.Segment, rest)]
+                : [];
+
+    private static (string Kind, string Name)? SplitNamedList(string rest) =>
         rest.Split('/', 2) switch
         {
-            [TopicsPath, var name] => ListNames.Topic(edition.Segment, name),
-            [AuthorsPath, var name] => ListNames.Author(edition.Segment, name),
-            _ => ListNames.IsSection(rest) ? SectionAddresses.ForPath(edition.Segment, rest) : null,
+            [TopicsPath, var name] => (ListNames.TopicPrefix, name),
+            [AuthorsPath, var name] => (ListNames.AuthorPrefix, name),
+            _ => null,
         };
 
     // The path of the page that was probably meant by an address at which there is nothing.
@@ -160,15 +173,17 @@ internal sealed class SitePages(
         // The first edition has no segment, but readers of the others expect one.
         if (rest.Length == 0 || rest == edition.Language)
             return feed?.PathFor(edition.Home) ?? edition.Home;
-        if (page == address)
-            return null;
+        // A static page is at the slug of its file's name: über.md at /uber.
         if (
             feed is null
-            && (
-                rest is TopicsPath or AuthorsPath or ReservedPaths.MostRead or ReservedPaths.Saved
-                || publication.Pages.Any(housePage => Uri.UnescapeDataString(housePage.Path) == page)
-            )
+            && !rest.Contains('/', StringComparison.Ordinal)
+            && FindStaticPage($"{edition.PathPrefix}/{SectionAddresses.Encode(Slug.Create(rest))}") is { } named
+            && Uri.UnescapeDataString(named.Path) != address
         )
+            return named.Path;
+        if (page == address)
+            return null;
+        if (feed is null && rest is TopicsPath or AuthorsPath or ReservedPaths.MostRead or ReservedPaths.Saved)
             return new PathString(page).ToUriComponent();
         var path = (await GetListAsync(edition, rest, cancellation))?.Page.Path;
         return path is null ? null : feed?.PathFor(path) ?? path;
@@ -207,43 +222,14 @@ internal sealed class SitePages(
                     ListNames.PageTagOf(ListNames.Corrections(edition.Segment))!
                 )
             );
-        if (rest.StartsWith(TopicsPath + "/", StringComparison.Ordinal))
-            return await GetTopicAsync(edition, rest[(TopicsPath.Length + 1)..], cancellation);
-        if (rest.StartsWith(AuthorsPath + "/", StringComparison.Ordinal))
-            return await GetAuthorAsync(edition, rest[(AuthorsPath.Length + 1)..], cancellation);
-        return await GetSectionAsync(edition, rest, cancellation);
+        if (SplitNamedList(rest) is not var (kind, name))
+            return await GetSectionAsync(edition, rest, cancellation);
+        if (await NamedLists.FindAsync(model, kind, edition.Segment, name, cancellation) is not var (list, page))
+            return null;
+        return kind == ListNames.TopicPrefix
+            ? (list, page with { Kind = strings.Topic })
+            : (list, page with { Kind = strings.Author, Author = publication.FindAuthor(page.Name) });
     }
-
-    private async Task<(string List, ListPage Page)?> GetTopicAsync(
-        Edition edition,
-        string name,
-        CancellationToken cancellation
-    ) =>
-        ListNames.Topic(edition.Segment, name) is { } list
-        && await GetNamedListAsync(list, name, cancellation) is { } page
-            ? (list, page with { Kind = edition.Strings.Topic })
-            : null;
-
-    private async Task<(string List, ListPage Page)?> GetAuthorAsync(
-        Edition edition,
-        string name,
-        CancellationToken cancellation
-    ) =>
-        ListNames.Author(edition.Segment, name) is { } list
-        && await GetNamedListAsync(list, name, cancellation) is { } page
-            ? (list, page with { Kind = edition.Strings.Author, Author = publication.FindAuthor(page.Name) })
-            : null;
-
-    // The newest article has the name as it is written.
-    private async Task<ListPage?> GetNamedListAsync(string list, string name, CancellationToken cancellation) =>
-        await model.ListArticlesAsync(list, 0, 1, bodies: false, cancellation) is [var newest]
-            ? new ListPage(
-                ListNames.FindDisplayName(list, newest) ?? name,
-                newest.Language,
-                ListNames.PathOf(list),
-                ListNames.PageTagOf(list)!
-            )
-            : null;
 
     private async Task<(string List, ListPage Page)?> GetSectionAsync(
         Edition edition,
@@ -311,7 +297,7 @@ internal sealed class SitePages(
         };
         return PageResponse.FromPage(context, ListView.Render(context, page, articles, range)) with
         {
-            Tags = [page.Tag, .. PageTags.ForList(articles, context)],
+            Tags = [page.Tag, .. page.OtherTags, .. PageTags.ForList(articles, context)],
         };
     }
 

@@ -15,31 +15,25 @@ internal static class ListNames
     /// <summary>All articles of all editions.</summary>
     public const string All = "";
 
+    public const string TopicPrefix = "topic:";
+    public const string AuthorPrefix = "author:";
+
+    private const string SlugPrefix = "slug:";
     private const string CorrectionsPrefix = "corrections:";
     private const string WithdrawnPrefix = "withdrawn:";
 
     /// <summary>
     /// All lists of an article. A withdrawn one is only among the deletion marks of its feeds, and where its copies'
-    /// addresses are looked up. Lists are stored: a change here or in <see cref="Slug"/> needs a new <see
-    /// cref="IReadModel.Shape"/>.
+    /// addresses are looked up. Lists are stored: a change here, in <see cref="NameKey"/> or in <see cref="Slug"/>
+    /// needs a new <see cref="IReadModel.Shape"/>.
     /// </summary>
     public static IReadOnlyList<string> ForArticle(Article article)
     {
         var edition = SectionAddresses.EditionOf(article);
         var lists = new List<string> { Edition(edition) };
         lists.AddRange(SectionAddresses.LevelsInEdition(article));
-        lists.AddRange(
-            article
-                .Topics.SelectMany(topic => Spell(topic, article))
-                .Select(topic => Topic(edition, topic))
-                .OfType<string>()
-        );
-        lists.AddRange(
-            article
-                .Bylines.SelectMany(byline => Spell(byline.Name, article))
-                .Select(name => Author(edition, name))
-                .OfType<string>()
-        );
+        foreach (var kind in new[] { TopicPrefix, AuthorPrefix })
+            lists.AddRange(GetNames(kind, article).SelectMany(name => GetLists(kind, edition, name)));
         if (article.Notes.Count > 0)
             lists.Add(Corrections(edition));
         if (article.Status != ArticleStatus.Published)
@@ -71,13 +65,41 @@ internal static class ListNames
     /// <summary>All articles of the edition with this segment.</summary>
     public static string Edition(string edition) => "edition:" + (edition.Length == 0 ? "first" : edition);
 
-    /// <summary>
-    /// Articles on a topic, in the edition with this segment; null if the name has no character for a slug.
-    /// </summary>
-    public static string? Topic(string edition, string name) => BuildName("topic:", edition, name);
+    /// <summary>Articles on a topic, in the edition with this segment; null if the name has no key.</summary>
+    public static string? Topic(string edition, string name) => ForName(TopicPrefix, edition, name);
 
-    /// <summary>Articles by an author; null if the name has no character for a slug.</summary>
-    public static string? Author(string edition, string name) => BuildName("author:", edition, name);
+    /// <summary>Articles by an author; null if the name has no key.</summary>
+    public static string? Author(string edition, string name) => ForName(AuthorPrefix, edition, name);
+
+    /// <summary><see cref="Topic"/> or <see cref="Author"/>, by its prefix.</summary>
+    public static string? ForName(string kind, string edition, string name) =>
+        NameKey.Create(name) is { Length: > 0 } key ? BuildName(kind, edition, key) : null;
+
+    /// <summary>Articles of all topics or authors that have this slug, but another key.</summary>
+    public static string ForSlug(string kind, string edition, string slug) =>
+        SlugPrefix + BuildName(kind, edition, slug.ToLowerInvariant());
+
+    /// <summary>The article's topics or authors.</summary>
+    public static IEnumerable<string> GetNames(string kind, Article article) =>
+        kind == TopicPrefix ? article.Topics : article.Bylines.Select(byline => byline.Name);
+
+    /// <summary>The list of a topic or an author, then those of its slugs; none if the name has no key.</summary>
+    public static IReadOnlyList<string> GetLists(string kind, string edition, string name) =>
+        NameKey.Create(name) is { Length: > 0 } key
+            ?
+            [
+                BuildName(kind, edition, key),
+                .. GetSlugs(name).Where(slug => slug != key).Select(slug => ForSlug(kind, edition, slug)),
+            ]
+            : [];
+
+    /// <summary>The ends of a name's URLs in earlier releases. The first had C++ at <c>/topics/c</c>.</summary>
+    public static IEnumerable<string> GetSlugs(string name) =>
+        new[] { name, name.Replace('+', ' ').Replace('#', ' ') }
+            .Distinct()
+            .Select(spelling => Slug.Create(spelling))
+            .Where(slug => slug.Length > 0)
+            .Distinct();
 
     /// <summary>Articles about the same story, in all editions.</summary>
     public static string Story(string story) => "story:" + story;
@@ -115,6 +137,7 @@ internal static class ListNames
         || list == TvVideo.List
             ? null
         : list.StartsWith(WithdrawnPrefix, StringComparison.Ordinal) ? PageTagOf(list[WithdrawnPrefix.Length..])
+        : list.StartsWith(SlugPrefix, StringComparison.Ordinal) ? PageTagOf(list[SlugPrefix.Length..])
         : list.IndexOf(':', StringComparison.Ordinal) is var colon and > 0
             ? list[..(colon + 1)] + SectionAddresses.Encode(list[(colon + 1)..])
         : PageTags.ForSection(list);
@@ -131,18 +154,6 @@ internal static class ListNames
             : $"/{folder}/{SectionAddresses.Encode(name)}";
     }
 
-    /// <summary>The name of the list's topic or author as the article spells it.</summary>
-    public static string? FindDisplayName(string list, Article article)
-    {
-        var edition = SectionAddresses.EditionOf(article);
-        return article.Topics.FirstOrDefault(topic => Spell(topic, article).Any(name => Topic(edition, name) == list))
-            ?? article.Bylines.FirstOrDefault(byline => Author(edition, byline.Name) == list)?.Name;
-    }
-
-    // The releases that stored no section path had C++ at /topics/c. Their articles keep that URL alive.
-    private static string[] Spell(string name, Article article) =>
-        article.SectionPath is null ? [name, name.Replace('+', ' ').Replace('#', ' ')] : [name];
-
-    private static string? BuildName(string kind, string edition, string name) =>
-        Slug.Create(name) is { Length: > 0 } slug ? kind + (edition.Length == 0 ? "" : edition + "/") + slug : null;
+    private static string BuildName(string kind, string edition, string segment) =>
+        kind + (edition.Length == 0 ? "" : edition + "/") + segment;
 }

@@ -66,7 +66,7 @@ internal sealed class FeedPages(
         feed = await FeedPosts.AddAsync(feed, model, cancellation);
         return new PageResponse(StatusCodes.Status200OK, format.MediaType + "; charset=utf-8", format.Write(feed))
         {
-            Tags = [found.Tag, .. articles.Take(PageSize).Select(PageTags.ForArticle), .. FeedPosts.GetTags(feed)],
+            Tags = [.. found.Tags, .. articles.Take(PageSize).Select(PageTags.ForArticle), .. FeedPosts.GetTags(feed)],
         };
     }
 
@@ -75,7 +75,7 @@ internal sealed class FeedPages(
         string Path,
         string Language,
         string Address,
-        string Tag,
+        IReadOnlyList<string> Tags,
         bool HasPage = true
     );
 
@@ -85,12 +85,23 @@ internal sealed class FeedPages(
         if (list == "/" || list.StartsWith("//", StringComparison.Ordinal))
             return null;
         if (inside.Length == 0)
-            return new(edition.Name, edition.Home, edition.Language, edition.ListName, PageTags.Feed);
+            return new(edition.Name, edition.Home, edition.Language, edition.ListName, [PageTags.Feed]);
         if (await pages.GetListAsync(edition, inside, cancellation) is var (name, page))
-            return new($"{page.Name} | {edition.Name}", page.Path, page.Language, name, page.Tag);
+            return new($"{page.Name} | {edition.Name}", page.Path, page.Language, name, [page.Tag, .. page.OtherTags]);
         // A list loses its page with its last article, but its subscribers still need the deletion mark.
-        return SitePages.FindListName(edition, inside) is { } emptied && ListNames.PageTagOf(emptied) is { } tag
-            ? new(edition.Name, SectionAddresses.Encode(list), edition.Language, emptied, tag, HasPage: false)
-            : null;
+        foreach (var emptied in SitePages.FindListNames(edition, inside))
+            if (
+                ListNames.PageTagOf(emptied) is { } tag
+                && await model.CountArticlesAsync(ListNames.Withdrawn(emptied), cancellation) > 0
+            )
+                return new(
+                    edition.Name,
+                    SectionAddresses.Encode(list),
+                    edition.Language,
+                    emptied,
+                    [tag],
+                    HasPage: false
+                );
+        return null;
     }
 }

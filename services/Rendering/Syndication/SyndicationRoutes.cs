@@ -58,7 +58,9 @@ internal static class SyndicationRoutes
                 MessagePages messages,
                 CancellationToken cancellation
             ) =>
-                PublicationProfile.For(site.Value).RootFiles.FirstOrDefault(file => file.Path == "/security.txt")
+                PublicationProfile
+                    .For(site.Value)
+                    .RootFiles.LastOrDefault(file => file.Path is "/security.txt" or "/.well-known/security.txt")
                     is { } own
                     ? File(own)
                 : SiteFiles.Security(site.Value, syndication.Value, time.Now()) is { } file

@@ -20,6 +20,12 @@ internal sealed record ListPage(string Name, string Language, string Path, strin
     /// <summary>Sections directly below it.</summary>
     public IReadOnlyList<Section> Below { get; init; } = [];
 
+    /// <summary>Other topics or authors with the same slug, which a reader may have meant.</summary>
+    public IReadOnlyList<(string Name, string Path)> Similar { get; init; } = [];
+
+    /// <summary>Tags of the other lists that decide what the page shows, and which URLs lead to it.</summary>
+    public IReadOnlyList<string> OtherTags { get; init; } = [];
+
     /// <summary>The author as the publication presents them; null for other lists.</summary>
     public AuthorProfile? Author { get; init; }
 

@@ -50,7 +50,7 @@ internal static class ListView
                 $"""
                 <header class="heading">
                 {Above(list, context)}<h1{PageLayout.LangAttributes(list.Language, strings)}>{list.Name}</h1>
-                {Profile(list.Author, context)}{Below(list.Below, context)}{(
+                {Profile(list.Author, context)}{Below(list.Below, context)}{Similar(list)}{(
                     number is null ? SafeHtml.None : SafeHtml.Format($"<p class=\"meta\">{number}</p>")
                 )}
                 </header>
@@ -156,6 +156,16 @@ internal static class ListView
         return SafeHtml.Format(
             $"<nav class=\"breadcrumb\" aria-label=\"{context.Strings.Breadcrumb}\"><ol{PageLayout.LangAttributes(section.Language, context.Strings)}>{links}</ol></nav>\n"
         );
+    }
+
+    private static SafeHtml Similar(ListPage list)
+    {
+        if (list.Similar.Count == 0)
+            return SafeHtml.None;
+        var links = list.Similar.Select(other =>
+            SafeHtml.Format($"<li><a href=\"{other.Path}\">{other.Name}</a></li>")
+        );
+        return SafeHtml.Format($"<nav class=\"pills\" aria-label=\"{list.Kind}\"><ul>{links}</ul></nav>\n");
     }
 
     private static SafeHtml Below(IReadOnlyList<Section> below, PageContext context)

@@ -18,7 +18,7 @@ internal static class IndexFields
     /// <summary>The same sections for counting, see <see cref="IndexedArticle.LevelsOf"/>.</summary>
     public const string Levels = "levels";
 
-    /// <summary>The slugs of its topics.</summary>
+    /// <summary>The keys of its topics.</summary>
     public const string Topic = "topic";
 
     /// <summary>The name of its story, if it has one.</summary>

@@ -60,7 +60,7 @@ internal sealed record IndexedArticle
     /// <summary>The name of its source.</summary>
     public required string Source { get; init; }
 
-    /// <summary>The slugs of its topics.</summary>
+    /// <summary>The keys of its topics.</summary>
     public IReadOnlyList<string> Topics { get; init; } = [];
 
     /// <inheritdoc cref="Article.Story"/>
@@ -110,10 +110,7 @@ internal sealed record IndexedArticle
             FirstPublished = article.FirstPublished,
             Updated = article.Updated,
             Source = article.Source.Name,
-            Topics =
-            [
-                .. article.Topics.Select(topic => Slug.Create(topic)).Where(topic => topic.Length > 0).Distinct(),
-            ],
+            Topics = [.. article.Topics.Select(NameKey.Create).Where(topic => topic.Length > 0).Distinct()],
             Story = article.Story is { Length: > 0 } name ? name : null,
         };
         document.Add(

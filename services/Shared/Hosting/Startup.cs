@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Broadsheet.Hosting.Settings;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Configuration;
@@ -73,6 +74,9 @@ public static class Startup
     internal static string? DescribeFailure(Exception exception, IEnumerable<StartFailureExplanation> explanations) =>
         exception switch
         {
+            // The framework names its file, such as appsettings.json, but not the place.
+            InvalidDataException { InnerException.InnerException: JsonException { LineNumber: { } line } } =>
+                $"{exception.Message} Line {line + 1} is not valid JSON: check commas, quotes and brackets there.",
             StartException or InvalidDataException => exception.Message,
             OptionsValidationException validation => string.Join(Environment.NewLine, validation.Failures),
             // The message names the file, folder or address.

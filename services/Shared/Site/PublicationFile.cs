@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Settings;
@@ -94,21 +95,9 @@ public static class PublicationFile
     /// <summary>The settings in the file, by their full names.</summary>
     public static Dictionary<string, string?> ReadSettings(string path)
     {
-        IConfigurationRoot file;
-        try
-        {
-            using var stream = File.OpenRead(path);
-            file = new ConfigurationBuilder().AddJsonStream(stream).Build();
-            file.Get<SiteOptions>(options => options.ErrorOnUnknownConfiguration = true);
-        }
-        catch (Exception exception)
-            when (exception is InvalidOperationException or FormatException or JsonException or InvalidDataException)
-        {
-            throw new InvalidDataException(
-                $"{path}: {(exception.InnerException ?? exception).Message} docs/publication.md lists its members.",
-                exception
-            );
-        }
+        // A file that is not Unicode is in the code page of the language that it names.
+        var language = Parse(path, TextFile.Read(path))[nameof(SiteOptions.Language)];
+        var file = Parse(path, TextFile.Read(path, language));
         var settings = file.AsEnumerable()
             .Where(setting => setting.Value is not null)
             .ToDictionary(
@@ -121,5 +110,25 @@ public static class PublicationFile
             if (NamesFile(name) && value is { Length: > 0 })
                 settings[name] = Path.Combine(folder, value);
         return settings;
+    }
+
+    private static IConfigurationRoot Parse(string path, string text)
+    {
+        try
+        {
+            using var stream = new MemoryStream(Encoding.UTF8.GetBytes(text));
+            var file = new ConfigurationBuilder().AddJsonStream(stream).Build();
+            file.Get<SiteOptions>(options => options.ErrorOnUnknownConfiguration = true);
+            return file;
+        }
+        catch (Exception exception)
+            when (exception is InvalidOperationException or FormatException or JsonException or InvalidDataException)
+        {
+            var problems = JsonSettingsCheck
+                .FindProblems(text, typeof(SiteOptions))
+                .DefaultIfEmpty(exception.GetBaseException().Message)
+                .Select(problem => $"{path}, {problem}{Environment.NewLine}");
+            throw new InvalidDataException(string.Concat(problems) + "See docs/publication.md.", exception);
+        }
     }
 }

@@ -12,7 +12,8 @@ public static partial class Slug
     public const int MaxNameLength = 60;
 
     /// <summary>
-    /// The slug of a section's, topic's or author's name. Empty if the name has no letter or digit.
+    /// The slug of a name; empty if it has no letter or digit. Different names may have one slug, so topics and authors
+    /// are identified by their <see cref="NameKey"/>.
     /// </summary>
     public static string Create(string name) => Create(name, MaxNameLength);
 

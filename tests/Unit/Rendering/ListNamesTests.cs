@@ -12,18 +12,9 @@ public sealed class ListNamesTests
     {
         var article = ArticleSamples.Plain() with { Topics = ["C++", "C#", "R&D", "Straße", "İzmir", "L'été", "東京"] };
         Assert.Equal(
-            "3 edition:first news news/politics topic:c-plus-plus topic:c-sharp topic:r-d topic:strasse topic:izmir "
-                + "topic:lete topic:東京 author:mara-velde",
+            "4 edition:first news news/politics topic:c-plus-plus slug:topic:c topic:c-sharp topic:r-d topic:strasse "
+                + "topic:izmir topic:lété slug:topic:lete topic:東京 author:mara-velde",
             IReadModel.Shape + string.Join(' ', ListNames.ForArticle(article with { SectionPath = "news/politics" }))
         );
-    }
-
-    [Fact]
-    public void An_article_of_an_early_release_is_also_listed_at_the_URL_that_its_topic_had()
-    {
-        var article = ArticleSamples.Plain() with { Topics = ["C++"], SectionPath = null };
-        Assert.Contains("topic:c-plus-plus", ListNames.ForArticle(article));
-        Assert.Contains("topic:c", ListNames.ForArticle(article));
-        Assert.Equal("C++", ListNames.FindDisplayName("topic:c", article));
     }
 }

@@ -28,6 +28,7 @@ public sealed class PageRoutesTests : RenderingServiceTestBase
     [InlineData("/%D8%A7%DB%8C%D8%B1%D8%A7%D9%86", 200, null)]
     [InlineData("/search", 200, null)]
     [InlineData("/about", 200, null)]
+    [InlineData("/%C3%A1bout", 301, "/about")]
     [InlineData("/ads.txt", 200, null)]
     [InlineData("/app-ads.txt", 404, null)]
     [InlineData("/most-read", 404, null)]

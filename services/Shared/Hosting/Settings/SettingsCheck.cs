@@ -182,7 +182,7 @@ internal static partial class SettingsCheck
         : type.IsGenericType && typeof(IEnumerable).IsAssignableFrom(type) ? type.GetGenericArguments()[^1]
         : null;
 
-    private static bool IsReadable(string value, Type type)
+    internal static bool IsReadable(string value, Type type)
     {
         if (type == typeof(string) || (value.Length == 0 && Nullable.GetUnderlyingType(type) is not null))
             return true;
