@@ -68,7 +68,7 @@ public static class ArticleFile
         // Editors on Windows also save JSON in UTF-16 or Windows-1252.
         var type = GetMediaType(name);
         if (type is LinesMediaType or "application/json")
-            content = Encoding.UTF8.GetBytes(DocumentDecoder.Decode(content, null));
+            content = Encoding.UTF8.GetBytes(RemoveFence(DocumentDecoder.Decode(content, null)));
         if (type == LinesMediaType && !IsAgencyLines(content))
             return ReadLines(content, timeZone).Then<AgencyDocument>(drafts => new AgencyDocument(drafts, []));
         if (type == "application/json" && IsArticleJson(content))
@@ -91,6 +91,12 @@ public static class ArticleFile
         return !text.AsSpan().TrimStart('\uFEFF').TrimStart().StartsWith("[")
             && !(LenientJsonObject.Parse(text) is { Ok: true, Value: var item } && AgencyDocument.IsKnownJson(item));
     }
+
+    // JSON that was copied from a chat or a manual. With text outside the fence, the file is rejected later.
+    private static string RemoveFence(string text) =>
+        text.Trim() is ['`', '`', '`', .. var inside, '`', '`', '`'] && inside.IndexOf('\n') is var start and >= 0
+            ? inside[start..]
+            : text;
 
     // Agencies send their items one a line too.
     private static bool IsAgencyLines(byte[] content) =>

@@ -13,7 +13,7 @@ namespace Broadsheet.Formats;
 /// prolog, tags that close in the wrong order. It never stops at a mistake. Document types are skipped, so entities are
 /// never expanded; their names remain as text.
 /// </summary>
-internal sealed class LenientXmlParser
+public sealed class LenientXmlParser
 {
     /// <summary>Deepest nesting that is read.</summary>
     public const int MaxDepth = 200;
@@ -41,6 +41,9 @@ internal sealed class LenientXmlParser
 
     /// <summary>Parses a document. Returns a problem if it has no root element or is nested too deep.</summary>
     public static Result<XElement> Parse(string text) => new LenientXmlParser(text).ParseDocument();
+
+    /// <summary>Whether the document breaks off within an element, or has too many tags.</summary>
+    public static bool IsTruncated(XElement element) => element.Annotation<Truncation>() is not null;
 
     private Result<XElement> ParseDocument()
     {

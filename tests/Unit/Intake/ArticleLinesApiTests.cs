@@ -58,6 +58,14 @@ public sealed class ArticleLinesApiTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_JSON_array_over_several_lines_is_named_and_none_of_it_is_accepted()
+    {
+        var answer = Assert.Single(await PostAsync($"[\n{CreateArticleLine("listed")}]\n"));
+        Assert.Contains("JSON array", answer["detail"]!.GetValue<string>());
+        await AssertStillWorksAsync();
+    }
+
+    [Fact]
     public async Task A_line_over_the_size_limit_is_refused_and_the_others_are_accepted()
     {
         var answers = await PostAsync(

@@ -66,6 +66,13 @@ public sealed class DropFolderReaderTests : IDisposable
     }
 
     [Fact]
+    public async Task JSON_in_a_Markdown_fence_does_not_count_as_broken_off()
+    {
+        Write("story.json", "```json\n{\"headline\":\"Bridge opens\"}\n```\n");
+        Assert.Equal("Bridge opens", Assert.Single(await ReadAsync()).Content.Value!.Items[0].Headline);
+    }
+
+    [Fact]
     public async Task A_file_that_breaks_off_waits_for_its_end_and_is_then_refused()
     {
         Write("story.xml", Story[..150]);

@@ -103,6 +103,9 @@ internal static class ArticleLinesApi
                     );
                 else
                     answers.Add(Refuse(number, article.Problem));
+                // Of an array that spans the lines, only the last entry would be accepted.
+                if (number == 1 && line is [(byte)'[', ..] and not [.., (byte)']'])
+                    break;
             }
             // A connection with unread bytes would be reset after a few seconds, and the answer lost with it.
             await DrainBodyAsync(request.BodyReader, cancellation);

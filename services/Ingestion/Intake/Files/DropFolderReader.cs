@@ -96,7 +96,8 @@ internal sealed partial class DropFolderReader(
     // A program may pause while it writes a file.
     private static bool IsBrokenOff(LoadedFile loaded) =>
         loaded.File.Extension.ToLowerInvariant() is ".xml" or ".nitf" or ".json"
-        && loaded.Content.AsSpan().TrimEnd(" \t\r\n\0\u001A"u8) is not [.., (byte)'>' or (byte)'}' or (byte)']'];
+        && loaded.Content.AsSpan().TrimEnd(" \t\r\n\0\u001A"u8) is not [.., (byte)'>' or (byte)'}' or (byte)']']
+        && !(loaded.File.Extension.ToLowerInvariant() is ".json" && JsonInput.HasFence(loaded.Content));
 
     // Null if the file is in use or incomplete, or names pictures that may still come.
     private async Task<LoadedFile?> LoadAsync(

@@ -1,7 +1,9 @@
 using System.Globalization;
-using System.Xml;
+using System.Text;
 using System.Xml.Linq;
 using Broadsheet.Contracts;
+using Broadsheet.Formats;
+using Broadsheet.Formats.Text;
 using Broadsheet.Text;
 
 namespace Broadsheet.Ingestion.Sources.Admin;
@@ -11,9 +13,6 @@ internal static class Opml
 {
     private const int MaxOutlines = 10_000;
     private const int MaxFolderDepth = 20;
-
-    // Limits the number of attributes, because the XML reader compares each with all others of the element.
-    private const int MaxAttributes = 1_000;
 
     /// <summary>
     /// Sources as OPML. Section and language use attributes of the specification that feed readers ignore.
@@ -49,84 +48,98 @@ internal static class Opml
         return "<?xml version=\"1.0\" encoding=\"utf-8\"?>\n" + document + "\n";
     }
 
-    /// <summary>The feeds of a document as sources. Without a category, a feed gets its folder as section.</summary>
+    /// <summary>
+    /// The feeds of a document as sources, read as leniently as a feed. Without a category, a feed gets its folder as
+    /// section.
+    /// </summary>
     public static Result<IReadOnlyList<SourceSettings>> Read(byte[] content)
     {
-        if (HasManyAttributes(content))
-            return new Problem(
-                $"An element of the list has more than {MaxAttributes:N0} attributes, which no list of feeds needs. Export the list again."
-            );
-        try
+        var text = DocumentDecoder.Decode(content, null);
+        if (!text.Contains("<opml", StringComparison.OrdinalIgnoreCase))
+            return new Problem("The document is not OPML, which begins with <opml version=\"2.0\">.");
+        var parsed = LenientXmlParser.Parse(EscapeMarkupInValues(text));
+        if (!parsed.Ok)
+            return parsed.Problem;
+        var (settings, hasOutlines) = (new List<SourceSettings>(), false);
+        foreach (var outline in parsed.Value.Descendants().Where(IsOutline))
         {
-            using var reader = XmlReader.Create(
-                new MemoryStream(content),
-                new XmlReaderSettings
+            hasOutlines = true;
+            if (FindUrl(outline) is not { } url)
+                continue;
+            var folders = outline.Ancestors().Where(IsOutline).Take(MaxFolderDepth + 1).Reverse().ToList();
+            if (settings.Count == MaxOutlines || folders.Count > MaxFolderDepth)
+                return new Problem(
+                    $"The list has more than {MaxOutlines:N0} feeds, or folders more than {MaxFolderDepth} deep; "
+                        + "send it in parts.",
+                    StatusCodes.Status413PayloadTooLarge
+                );
+            settings.Add(
+                new SourceSettings
                 {
-                    DtdProcessing = DtdProcessing.Ignore,
-                    XmlResolver = null,
-                    MaxCharactersInDocument = 10_000_000,
+                    Name = FindName(outline) ?? url,
+                    Address = url,
+                    Language = LanguageTags.ToCanonical(FindAttribute(outline, "language")),
+                    Section = GetSection(FindAttribute(outline, "category"), folders),
                 }
             );
-            var settings = new List<SourceSettings>();
-            var folders = new Stack<string?>();
-            var isOpml = false;
-            while (reader.Read())
-            {
-                if (reader.NodeType == XmlNodeType.Element && reader.LocalName == "opml")
-                    isOpml = true;
-                if (
-                    reader.LocalName != "outline"
-                    || reader.NodeType is not (XmlNodeType.Element or XmlNodeType.EndElement)
-                )
-                    continue;
-                if (reader.NodeType == XmlNodeType.EndElement)
-                {
-                    folders.Pop();
-                    continue;
-                }
-                var name = reader.GetAttribute("title") ?? reader.GetAttribute("text");
-                if (reader.GetAttribute("xmlUrl") is { } address)
-                    settings.Add(
-                        new SourceSettings
-                        {
-                            Name = string.IsNullOrWhiteSpace(name) ? address : name,
-                            Address = address,
-                            Language = LanguageTags.ToCanonical(reader.GetAttribute("language")),
-                            Section = Section(reader.GetAttribute("category"), folders),
-                        }
-                    );
-                if (settings.Count > MaxOutlines || folders.Count > MaxFolderDepth)
-                    return new Problem(
-                        $"The list has more than {MaxOutlines:N0} feeds, or folders more than {MaxFolderDepth} deep; send it in parts.",
-                        StatusCodes.Status413PayloadTooLarge
-                    );
-                if (!reader.IsEmptyElement)
-                    folders.Push(reader.GetAttribute("xmlUrl") is null ? name : null);
-            }
-            return isOpml
-                ? Result.Success<IReadOnlyList<SourceSettings>>(settings)
-                : new Problem("The document is XML, but not OPML, which begins with <opml version=\"2.0\">.");
         }
-        catch (XmlException exception)
-        {
-            return new Problem(
-                $"The document cannot be read as OPML: {exception.Message.TrimEnd('.')}. Export the list again."
-            );
-        }
+        return LenientXmlParser.IsTruncated(parsed.Value)
+                ? new Problem("The list breaks off before its end, or is too long. Export it again, or in parts.")
+            : hasOutlines && settings.Count == 0
+                ? new Problem("The list has no feed: no outline has the attribute xmlUrl.")
+            : Result.Success<IReadOnlyList<SourceSettings>>(settings);
     }
 
-    // Counts equals signs between the beginnings of two tags. This is enough, because the value of an attribute may not
-    // contain "<".
-    private static bool HasManyAttributes(ReadOnlySpan<byte> content)
+    // Exporters copy a feed's description into an attribute, with its HTML and quotes. So a start tag reaches to the
+    // last quote and bracket before the next tag of OPML.
+    private static string EscapeMarkupInValues(string text)
     {
-        foreach (var range in content.Split((byte)'<'))
-            if (content[range].Count((byte)'=') > MaxAttributes)
-                return true;
-        return false;
+        var (escaped, tag) = (new StringBuilder(text.Length), new StringBuilder());
+        foreach (var (index, part) in text.Split('<').Index())
+        {
+            var name = part.AsSpan().TrimStart('/');
+            var isOutline = name.StartsWith("outline", StringComparison.OrdinalIgnoreCase);
+            if (isOutline || part.StartsWith("/body", StringComparison.OrdinalIgnoreCase) || name is ['!', ..])
+                Flush();
+            (tag.Length > 0 || (isOutline && part[0] != '/') ? tag : escaped).Append(index > 0 ? "<" : "").Append(part);
+        }
+        Flush();
+        return escaped.ToString();
+
+        void Flush()
+        {
+            var whole = tag.ToString().TrimEnd();
+            escaped.Append(
+                whole is ['<', .. var inside, '>'] && inside.TrimEnd('/', ' ') is [.., '"' or '\'']
+                    ? $"<{inside.Replace("<", "&lt;").Replace(">", "&gt;")}>"
+                    : whole
+            );
+            tag.Clear();
+        }
     }
 
-    private static IReadOnlyList<string> Section(string? category, Stack<string?> folders) =>
+    private static bool IsOutline(XElement element) =>
+        element.Name.LocalName.Equals("outline", StringComparison.OrdinalIgnoreCase);
+
+    // In an outline of another type, url is a link to a page or to another list.
+    private static string? FindUrl(XElement outline) =>
+        FindAttribute(outline, "xmlUrl")
+        ?? (
+            FindAttribute(outline, "type")?.ToLowerInvariant() is "rss" or "atom" ? FindAttribute(outline, "url") : null
+        );
+
+    private static string? FindName(XElement outline) =>
+        FindAttribute(outline, "title") ?? FindAttribute(outline, "text");
+
+    private static string? FindAttribute(XElement outline, string name) =>
+        outline
+            .Attributes()
+            .Where(attribute => attribute.Name.LocalName.Equals(name, StringComparison.OrdinalIgnoreCase))
+            .Select(attribute => attribute.Value.Trim())
+            .FirstOrDefault(value => value.Length > 0);
+
+    private static IReadOnlyList<string> GetSection(string? category, List<XElement> folders) =>
         category?.Split(',')[0].Trim('/', ' ') is { Length: > 0 } path
             ? [.. path.Split('/', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)]
-            : [.. folders.Reverse().OfType<string>()];
+            : [.. folders.Where(folder => FindUrl(folder) is null).Select(FindName).OfType<string>()];
 }

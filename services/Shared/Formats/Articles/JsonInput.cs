@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Unicode;
 using Broadsheet.Contracts;
 
 namespace Broadsheet.Formats.Articles;
@@ -10,6 +11,7 @@ public static class JsonInput
     public static Result<T> Parse<T>(ReadOnlySpan<byte> json, TimeZoneInfo? zone = null)
         where T : class
     {
+        json = json.StartsWith("\uFEFF"u8) ? json[3..] : json;
         try
         {
             return JsonSerializer.Deserialize<T>(json, InputOptions.GetForZone(zone ?? TimeZoneInfo.Utc)) is { } value
@@ -18,20 +20,35 @@ public static class JsonInput
         }
         catch (JsonException exception)
         {
+            if (!Utf8.IsValid(json) || json is [0, ..] or [_, 0, ..])
+                return new Problem("The JSON is not in UTF-8. Save it as UTF-8 and send it again.");
             if (IsTooDeep(json))
                 return new Problem(
                     $"The body is nested deeper than {MaxDepth} levels, which no article needs. Check brackets there."
                 );
+            if (DescribeOtherForm(json.TrimStart(" \t\r\n"u8)) is { } form && exception.Path is not { Length: > 2 })
+                return new Problem(form);
             var position = exception.LineNumber is { } line
                 ? $" (line {line + 1}, byte {exception.BytePositionInLine + 1})"
                 : "";
             return exception.Path is { Length: > 2 } path
                 ? new Problem($"{path[2..]}: the value cannot be read{position}. {DescribeExpected(exception)}")
                 : new Problem(
-                    $"The body is not the JSON object that is expected{position}. Check brackets, quotes and commas there."
+                    $"The body is not the JSON object that is expected{position}. "
+                        + "Check brackets, quotes and commas there. JSON has no comments, and no comma before } or ]."
                 );
         }
     }
+
+    /// <summary>Whether a line opens or closes a block of code in Markdown. No JSON has such a line.</summary>
+    public static bool HasFence(ReadOnlySpan<byte> json) => json.StartsWith("```"u8) || json.IndexOf("\n```"u8) >= 0;
+
+    private static string? DescribeOtherForm(ReadOnlySpan<byte> json) =>
+        HasFence(json) ? "The JSON is in a Markdown fence. Remove the lines with ``` and all text outside them."
+        : json is [(byte)'[', ..]
+            ? "This is a JSON array, but an object in { } is expected. "
+                + "Send several articles as NDJSON: one object on each line, without [ ] and commas between them."
+        : null;
 
     private static int MaxDepth => JsonDefaults.Options.MaxDepth;
 
@@ -62,5 +79,6 @@ public static class JsonInput
     private static string DescribeExpected(JsonException exception) =>
         exception.Message.Contains("DateTimeOffset", StringComparison.Ordinal)
             ? "Give a time that exists as RFC 3339 writes it, for example 2026-05-03T12:00:00Z."
-            : "The API's description at /api/openapi.json says what it must be.";
+        : exception.Message.Contains("Int32", StringComparison.Ordinal) ? "Give a whole number."
+        : "The API's description at /api/openapi.json says what it must be.";
 }
