@@ -1,4 +1,5 @@
 using System.Text;
+using Broadsheet.Contracts;
 
 namespace Broadsheet.Ingestion.Fetching;
 
@@ -9,8 +10,14 @@ internal sealed record Credentials
 
     public string? Password { get; init; }
 
-    /// <summary>Bearer token. If set, user and password are ignored.</summary>
+    /// <summary>Bearer token or API key. If set, user and password are ignored.</summary>
     public string? Token { get; init; }
+
+    /// <summary>The problem of a value that cannot be sent in a header; null if there is none.</summary>
+    public Problem? FindProblem() =>
+        (Token ?? User ?? Password ?? "").Any(char.IsControl)
+            ? new Problem("credentials: give a user and a password, or a token, in one line each.")
+            : null;
 
     /// <summary>Value of the header <c>Authorization</c> (RFC 7617, RFC 6750).</summary>
     public string Authorization() =>

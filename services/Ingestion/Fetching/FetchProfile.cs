@@ -25,6 +25,9 @@ internal sealed record FetchProfile(string Name, int MaxBytes, string? Accept)
     /// </summary>
     public bool TakesIncomplete { get; init; }
 
+    /// <summary>Whether the URL is a secret, so that the request is left out of traces.</summary>
+    public bool HasSecretAddress { get; init; }
+
     /// <summary>A picture. JPEG, PNG and WebP are preferred, since they are usually the original.</summary>
     public static FetchProfile ForPicture(int maxBytes) =>
         new(

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Headers;
 using Broadsheet.Contracts;
 using Microsoft.AspNetCore.Http;
+using OpenTelemetry;
 
 namespace Broadsheet.Ingestion.Fetching;
 
@@ -35,19 +36,53 @@ internal sealed class Fetcher(IHttpClientFactory clients, FetchOptions options, 
         GetAsync(address, profile, null, null, cancellation);
 
     /// <summary>Fetches a document if it has changed since the given validators.</summary>
-    public async Task<Result<FetchResponse>> GetAsync(
+    public Task<Result<FetchResponse>> GetAsync(
         Uri address,
         FetchProfile profile,
         string? etag,
         string? lastModified,
         CancellationToken cancellation
+    ) =>
+        RunAsync(
+            address,
+            profile,
+            limited => FollowRedirectsAsync(address, profile, etag, lastModified, limited),
+            cancellation
+        );
+
+    /// <summary>Sends DELETE to an http(s) URL. No redirect is followed, and the body is not read.</summary>
+    public Task<Result<FetchResponse>> DeleteAsync(Uri address, FetchProfile profile, CancellationToken cancellation) =>
+        RunAsync(address, profile, limited => SendDeleteAsync(address, profile, limited), cancellation);
+
+    private async Task<Result<FetchResponse>> SendDeleteAsync(
+        Uri address,
+        FetchProfile profile,
+        CancellationToken cancellation
     )
     {
+        using var request = new HttpRequestMessage(HttpMethod.Delete, address);
+        if (profile.Credentials?.HeaderFor(address) is var (name, value))
+            request.Headers.TryAddWithoutValidation(name, value);
+        var client = clients.CreateClient(nameof(Fetcher));
+        using var response = await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellation);
+        return response.IsSuccessStatusCode
+            ? CreateResponse(response, address, [], isIncomplete: false)
+            : DescribeRefusal(response, address, profile);
+    }
+
+    private async Task<Result<FetchResponse>> RunAsync(
+        Uri address,
+        FetchProfile profile,
+        Func<CancellationToken, Task<Result<FetchResponse>>> send,
+        CancellationToken cancellation
+    )
+    {
+        using var untraced = profile.HasSecretAddress ? SuppressInstrumentationScope.Begin() : null;
         using var timeout = new CancellationTokenSource(options.TimeLimit, time);
         using var timeoutOrCancellation = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellation);
         try
         {
-            return await FollowRedirectsAsync(address, profile, etag, lastModified, timeoutOrCancellation.Token);
+            return await send(timeoutOrCancellation.Token);
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
@@ -105,8 +140,8 @@ internal sealed class Fetcher(IHttpClientFactory clients, FetchOptions options, 
                         + "Give an http or https URL."
                 );
             using var request = CreateRequest(address, profile, cookies);
-            if (credentials?.AuthorizationFor(address) is { } authorization)
-                request.Headers.TryAddWithoutValidation("Authorization", authorization);
+            if (credentials?.HeaderFor(address) is var (name, value))
+                request.Headers.TryAddWithoutValidation(name, value);
             else
                 // A redirect has left the origin. Later redirects may lead back, but a foreign server chose them.
                 credentials = null;
@@ -233,6 +268,8 @@ internal sealed class Fetcher(IHttpClientFactory clients, FetchOptions options, 
     private static string DescribeRemedy(HttpStatusCode status, FetchProfile profile) =>
         status switch
         {
+            HttpStatusCode.Unauthorized when profile.Credentials?.Credentials.Token is not null =>
+                "It asks for a valid API key or token; set the one that its owner gave you.",
             HttpStatusCode.Unauthorized or HttpStatusCode.ProxyAuthenticationRequired =>
                 $"It asks for a user name and a password; set those that its owner gave you for this {profile.Name}.",
             HttpStatusCode.Forbidden or HttpStatusCode.UnavailableForLegalReasons =>

@@ -16,6 +16,8 @@ internal static class FetcherRegistration
         builder.Services.AddSingleton<Fetcher>();
         builder
             .Services.AddHttpClient(nameof(Fetcher))
+            // They would log the path of each URL, which may be a secret.
+            .RemoveAllLoggers()
             .ConfigureHttpClient(
                 (services, client) =>
                 {

@@ -8,9 +8,14 @@ namespace Broadsheet.Ingestion.Fetching;
 /// </summary>
 internal sealed record OriginCredentials(Uri Origin, Credentials Credentials)
 {
-    /// <summary>
-    /// Value of the header <c>Authorization</c> for a request; null if its address has another origin.
-    /// </summary>
-    public string? AuthorizationFor(Uri address) =>
-        WebAddress.IsSameOrigin(Origin, address) ? Credentials.Authorization() : null;
+    /// <summary>Whether a token is sent in the header <c>x-api-key</c>, as AP wants it.</summary>
+    public bool IsApiKey { get; private init; }
+
+    public OriginCredentials AsApiKey() => this with { IsApiKey = true };
+
+    /// <summary>The header for a request; null if its address has another origin.</summary>
+    public (string Name, string Value)? HeaderFor(Uri address) =>
+        !WebAddress.IsSameOrigin(Origin, address) ? null
+        : IsApiKey && Credentials.Token is { Length: > 0 } key ? ("x-api-key", key)
+        : ("Authorization", Credentials.Authorization());
 }

@@ -1,5 +1,6 @@
 using Broadsheet.Ingestion.Fetching;
 using Broadsheet.Ingestion.Policy;
+using Broadsheet.Ingestion.Sources.Agencies;
 
 namespace Broadsheet.Ingestion.Sources;
 
@@ -56,7 +57,10 @@ internal sealed record FeedSource
 
     /// <summary>The credentials with the only origin that may get them; null if there are none.</summary>
     public OriginCredentials? CredentialsForOrigin() =>
-        Credentials is null ? null : new OriginCredentials(new Uri(Address), Credentials);
+        Credentials is not null ? new OriginCredentials(new Uri(Address), Credentials)
+        // Earlier releases stored AP's key as part of the URL. AP leaves it out of its links.
+        : AgencyAddress.SplitKey(new Uri(Address)) is var (address, key) ? new(address, new() { Token = key })
+        : null;
 
     /// <summary>Whether an operator has paused it.</summary>
     public bool Paused { get; init; }

@@ -17,4 +17,7 @@ internal enum SourceNoteKind
 
     /// <summary>An order of the source took nothing off the site, or an item had expired.</summary>
     Order,
+
+    /// <summary>An item that an agency sends only once could not be taken in.</summary>
+    Rejected,
 }

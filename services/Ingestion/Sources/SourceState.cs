@@ -1,3 +1,5 @@
+using Broadsheet.Ingestion.Sources.Agencies;
+
 namespace Broadsheet.Ingestion.Sources;
 
 /// <summary>The state of a source after its last poll.</summary>
@@ -54,6 +56,9 @@ internal sealed record SourceState
 
     /// <summary>Items that it has recently listed, to recognise them if their guid changes.</summary>
     public IReadOnlyList<KnownItem> KnownItems { get; init; } = [];
+
+    /// <summary>Its position at an agency; null for an ordinary feed.</summary>
+    public AgencyState? Agency { get; init; }
 
     /// <summary>The new address from a permanent redirect (301 or 308); null if there is none.</summary>
     public string? MovedTo { get; init; }

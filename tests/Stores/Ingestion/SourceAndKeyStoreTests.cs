@@ -301,6 +301,41 @@ public abstract class SourceAndKeyStoreTests
     }
 
     [Fact]
+    public async Task A_source_keeps_its_policy_and_its_position_at_an_agency()
+    {
+        var source = new FeedSource
+        {
+            Id = "ap",
+            Name = "AP",
+            Address = "https://ap.example/feed",
+            Policy = "review-all",
+            Profile = "ap",
+        };
+        var state = new SourceState
+        {
+            Agency = new()
+            {
+                Address = source.Address,
+                Next = source.Address + "?seq=7",
+                Retries =
+                [
+                    new()
+                    {
+                        Key = "a",
+                        Json = "{}",
+                        FailedAt = DateTimeOffset.UnixEpoch,
+                    },
+                    new() { Key = "b" },
+                ],
+                Downloaded = ["c"],
+            },
+        };
+        await Sources.AddAsync(source, none);
+        await Sources.SetStateAsync(source.Id, state, none);
+        Assert.Equivalent(source with { State = state }, await Sources.FindAsync(source.Id, none), strict: true);
+    }
+
+    [Fact]
     public async Task A_key_keeps_its_policy_and_profile()
     {
         var agency = Key('a') with { Policy = "review-all", Profile = "dpa" };

@@ -83,7 +83,7 @@ internal static class SourceRoutes
     )
     {
         var address = OpsRoutes.GetForm(context)["address"].ToString();
-        var found = await discovery.FindAsync(address, context.RequestAborted);
+        var found = await discovery.FindAsync(address, null, context.RequestAborted);
         return found.Ok
             ? OpsRoutes.RenderPage(
                 site,
@@ -105,6 +105,7 @@ internal static class SourceRoutes
                 Section = SplitLines(form["section"]),
                 Policy = form["policy"],
                 Profile = form["profile"],
+                Credentials = ReadCredentials(form),
             },
             context.RequestAborted
         );
@@ -256,11 +257,14 @@ internal static class SourceRoutes
                     ? priority
                 : string.IsNullOrWhiteSpace(form["priority"]) ? 0
                 : int.MaxValue,
-            Credentials =
-                form["forget"] == "yes" ? new Credentials()
-                : string.IsNullOrEmpty(form["user"]) ? null
-                : new Credentials { User = form["user"], Password = form["password"] },
+            Credentials = ReadCredentials(form),
         };
+
+    private static Credentials? ReadCredentials(IFormCollection form) =>
+        form["forget"] == "yes" ? new Credentials()
+        : !string.IsNullOrWhiteSpace(form["token"]) ? new Credentials { Token = form["token"].ToString().Trim() }
+        : string.IsNullOrEmpty(form["user"]) ? null
+        : new Credentials { User = form["user"], Password = form["password"] };
 
     private static string? GetNotice(HttpContext context) =>
         context.Request.Query["done"].ToString() switch

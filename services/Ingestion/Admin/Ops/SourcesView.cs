@@ -1,5 +1,6 @@
 using System.Globalization;
 using Broadsheet.Ingestion.Sources.Admin;
+using Broadsheet.Ingestion.Sources.Agencies;
 
 namespace Broadsheet.Ingestion.Admin.Ops;
 
@@ -71,17 +72,20 @@ internal static class SourcesView
     private static SafeHtml Candidate(FeedCandidate feed, string formToken)
     {
         var language = feed.Language is null ? "" : $", {feed.Language}";
+        // An agency's items are not requested before it is added.
+        var items = feed.Items == 0 ? "" : $", {OpsPage.Count(feed.Items, "item")}";
         return SafeHtml.Format(
             $"""
             <section class="panel">
             <h2>{feed.Title}</h2>
-            <p class="quiet">{feed.Format}{language}, {OpsPage.Count(feed.Items, "item")} · {feed.Address}</p>
+            <p class="quiet">{feed.Format}{language}{items} · {feed.Address}</p>
             <ol class="list">{feed.Headlines.Select(headline => SafeHtml.Format($"<li>{headline}</li>"))}</ol>
             <form class="stack" method="post" action="/ops/sources/add">
             {OpsPage.FormTokenField(formToken)}<input type="hidden" name="address" value="{feed.Address}">
             <div class="line">
             <label>Display name<input name="name" value="{feed.Title}" maxlength="300" required></label>
             <label>Default section<input name="section" placeholder="News / World"></label>
+            {SafeHtml.If(feed.Format == AgencyPage.Ap, () => TokenField(""))}
             </div>
             {SourcePolicyFields.Render(null, null)}
             <div class="actions"><button>Add this source</button></div>
@@ -131,6 +135,7 @@ internal static class SourcesView
             )}
             {Notes("Rejected attempts to replace articles of other sources", source.Conflicts, now)}
             {Notes("Kills and withdrawals without effect, and expired items", source.Notices, now)}
+            {Notes("Agency items that were not taken in", source.Rejected, now)}
             {Notes("Skipped pictures", source.PicturesLeftOut, now)}
             {Notes("URL changes", source.Moves, now)}
             {Settings(source, formToken)}
@@ -231,6 +236,7 @@ internal static class SourcesView
             <label>User<input name="user" autocomplete="off" placeholder="{credentialsHint}"></label>
             <label>Password
             <input name="password" type="password" autocomplete="new-password" placeholder="{credentialsHint}"></label>
+            {TokenField(credentialsHint)}
             </div>
             {SourcePolicyFields.Render(source.Policy, source.Profile)}
             <label>Alternate URLs of the same feed, one per line
@@ -242,7 +248,7 @@ internal static class SourcesView
             {SafeHtml.If(source.HasCredentials, () =>
                 SafeHtml.FromTrusted(
                     "<label class=\"check\"><input type=\"checkbox\" name=\"forget\" value=\"yes\">"
-                        + "Delete user and password</label>"
+                        + "Delete user, password and token</label>"
                 )
             )}
             <div class="actions"><button>Save</button></div>
@@ -250,6 +256,14 @@ internal static class SourcesView
             """
         );
     }
+
+    private static SafeHtml TokenField(string hint) =>
+        SafeHtml.Format(
+            $"""
+            <label>API key or token
+            <input name="token" type="password" autocomplete="new-password" placeholder="{hint}"></label>
+            """
+        );
 
     private static SafeHtml Row(SourceReport source, DateTimeOffset now)
     {

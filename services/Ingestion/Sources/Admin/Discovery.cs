@@ -1,8 +1,8 @@
 using Broadsheet.Contracts;
-using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Pages;
 using Broadsheet.Ingestion.Fetching;
 using Broadsheet.Ingestion.Intake;
+using Broadsheet.Ingestion.Sources.Agencies;
 using Broadsheet.Ingestion.Sources.Polling;
 using Broadsheet.Ingestion.Sources.WebSub;
 using Broadsheet.Text;
@@ -38,18 +38,32 @@ internal sealed class Discovery(
     ];
 
     /// <summary>The feeds at an address, the most likely one first. If there is none, the reason.</summary>
-    public async Task<Result<IReadOnlyList<FeedCandidate>>> FindAsync(string? text, CancellationToken cancellation)
+    public async Task<Result<IReadOnlyList<FeedCandidate>>> FindAsync(
+        string? text,
+        Credentials? credentials,
+        CancellationToken cancellation
+    )
     {
         if (ParseAddress(text) is not { } address)
             return new Problem("address: give the http or https URL of a site or of its feed.");
-        var fetched = await fetcher.GetAsync(
-            address,
-            fetcher.FeedProfile with
-            {
-                Accept = "text/html, application/atom+xml, application/rss+xml, application/feed+json, */*;q=0.5",
-            },
-            cancellation
-        );
+        // AP needs a key, which the operators' page asks for next. A queue would hide its entries from the first poll.
+        if (AgencyAddress.IsAp(address) || AgencyAddress.IsWireQ(address))
+            return Result.Success<IReadOnlyList<FeedCandidate>>([
+                DescribeAgency(address, AgencyAddress.IsAp(address) ? AgencyPage.Ap : AgencyPage.Dpa, 0),
+            ]);
+        if (credentials?.FindProblem() is { } invalid)
+            return invalid;
+        var profile = fetcher.FeedProfile with
+        {
+            Accept = "text/html, application/atom+xml, application/rss+xml, application/feed+json, */*;q=0.5",
+        };
+        var fetched = await FeedFetcher.GetAsync(fetcher, address, profile, new(), cancellation);
+        // The credentials are for a feed, and this may be a page. So they are sent only on demand.
+        if (fetched.Problem is { RemoteStatus: 401 or 403 } && credentials is not null)
+        {
+            profile = profile with { Credentials = new(address, credentials) };
+            fetched = await FeedFetcher.GetAsync(fetcher, address, profile, new(), cancellation);
+        }
         if (!fetched.Ok)
             return fetched.Problem;
         var response = fetched.Value;
@@ -203,18 +217,25 @@ internal sealed class Discovery(
             await queue.RunAsync(
                 response.Address.Host,
                 options.Value.FeedBudget,
-                () => AgencyDocument.ReadFeedOrAgency(response.Content, response.ContentType, response.Address),
+                () => FeedReading.Read(response.Address, response),
                 cancellation
             )
-        ).Result
-            is { Ok: true, Value: var feed }
-            ? new FeedCandidate(
+        )
+            .Result
+            .Value switch
+        {
+            { Page: { } page } => DescribeAgency(response.Address, page.Format, page.Items.Count),
+            { Feed: { } feed } => new FeedCandidate(
                 response.Address.AbsoluteUri,
                 feed.Title ?? response.Address.Host,
                 feed.Format,
                 LanguageTags.ToCanonical(feed.Language),
                 feed.Items.Count,
                 [.. feed.Items.Select(item => item.Headline).OfType<string>().Take(MaxHeadlines)]
-            )
-            : null;
+            ),
+            _ => null,
+        };
+
+    private static FeedCandidate DescribeAgency(Uri address, string format, int items) =>
+        new(address.AbsoluteUri, format == AgencyPage.Ap ? "AP" : "dpa", format, null, items, []);
 }

@@ -89,6 +89,9 @@ internal sealed record SourceReport
     /// <summary>Orders that took nothing off the site, and items that had expired, the newest first.</summary>
     public IReadOnlyList<NoteReport> Notices { get; init; } = [];
 
+    /// <summary>Items of AP or dpa that were not taken in and are not tried again, the newest first.</summary>
+    public IReadOnlyList<NoteReport> Rejected { get; init; } = [];
+
     /// <summary>Reasons why pictures of this source were left out, the newest first.</summary>
     public IReadOnlyList<NoteReport> PicturesLeftOut { get; init; } = [];
 
@@ -149,6 +152,7 @@ internal sealed record SourceReport
             Latest = state.Latest,
             Conflicts = [.. noted[SourceNoteKind.Conflict]],
             Notices = [.. noted[SourceNoteKind.Order]],
+            Rejected = [.. noted[SourceNoteKind.Rejected]],
             PicturesLeftOut = [.. noted[SourceNoteKind.Pictures]],
             AnnouncedMove = state is { MovedTo: { } movedTo, MovedSince: { } since }
                 ? string.Create(

@@ -47,7 +47,7 @@ internal sealed class SourceService(
         string? note = null;
         if (string.IsNullOrWhiteSpace(settings.Name))
         {
-            var found = await discovery.FindAsync(settings.Address, cancellation);
+            var found = await discovery.FindAsync(settings.Address, settings.Credentials, cancellation);
             if (!found.Ok)
                 return found.Problem;
             var feedAddress = found.Value[0].Address;

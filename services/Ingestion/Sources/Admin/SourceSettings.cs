@@ -4,6 +4,7 @@ using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Text;
 using Broadsheet.Ingestion.Fetching;
 using Broadsheet.Ingestion.Policy;
+using Broadsheet.Ingestion.Sources.Agencies;
 using Broadsheet.Text;
 
 namespace Broadsheet.Ingestion.Sources.Admin;
@@ -70,6 +71,14 @@ internal sealed record SourceSettings
     {
         if (Discovery.ParseAddress(Address) is not { } address)
             return new Problem("address: give the http or https URL of a feed.");
+        if (AgencyAddress.SplitKey(address) is var (bare, key))
+            return (
+                this with
+                {
+                    Address = bare.AbsoluteUri,
+                    Credentials = new() { Token = key },
+                }
+            ).Checked();
         if (PlainText.ToLine(Name, 300) is not { } name)
             return new Problem("name: give the display name of the source.");
         if (!string.IsNullOrWhiteSpace(Language) && LanguageTags.ToCanonical(Language) is null)
@@ -92,8 +101,8 @@ internal sealed record SourceSettings
             return new Problem(
                 "sectionRules: give each a match (a topic, or a path prefix like /sport) and a section, at most 100 of them."
             );
-        if (Credentials is { } given && (given.Token ?? given.User ?? given.Password ?? "").Any(char.IsControl))
-            return new Problem("credentials: give a user and a password, or a token, in one line each.");
+        if (Credentials?.FindProblem() is { } invalid)
+            return invalid;
         if (new SourcePolicy(Choose(Policy, null), Choose(Profile, null)).FindProblem() is { } unknown)
             return unknown;
         return this with

@@ -87,7 +87,11 @@ internal static class SourcesApi
         var settings = await RequestBody.ReadJsonAsync<SourceSettings>(request);
         return Answer(
             settings.Ok
-                ? await discovery.FindAsync(settings.Value.Address, request.HttpContext.RequestAborted)
+                ? await discovery.FindAsync(
+                    settings.Value.Address,
+                    settings.Value.Credentials,
+                    request.HttpContext.RequestAborted
+                )
                 : settings.Problem
         );
     }

@@ -2,9 +2,9 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Agency;
-using Broadsheet.Formats.Feeds;
 using Broadsheet.Ingestion.Fetching;
 using Broadsheet.Ingestion.Intake;
+using Broadsheet.Ingestion.Sources.Agencies;
 using Broadsheet.Ingestion.Sources.WebSub;
 using Broadsheet.Site;
 using Broadsheet.Text;
@@ -41,6 +41,7 @@ internal sealed partial class FeedPoller(
     internal static readonly TimeSpan MoveDelay = TimeSpan.FromDays(7);
 
     private readonly ConcurrentDictionary<string, SemaphoreSlim> sourceLocks = new();
+    private readonly FeedFetcher feeds = new(fetcher, sources, time);
 
     /// <summary>Polls the source now. If a poll is running, the next one follows it.</summary>
     public Task<PollResult> PollAsync(FeedSource source, CancellationToken cancellation) =>
@@ -130,25 +131,31 @@ internal sealed partial class FeedPoller(
     {
         var host = source.Host ?? new Uri(source.Address).Host;
         var reading = new SourceReadBudget(queue, source, options.Value, site.Value.TimeZone);
+        // A queue hides the entries of a response for some minutes, so that response must be read.
+        var isStream = AgencyState.FindNext(source) is not null || AgencyAddress.IsWireQ(new Uri(source.Address));
         var most =
-            postpones && !queue.IsSlow(host)
+            postpones && !isStream && !queue.IsSlow(host)
                 ? Math.Min(LargeFeedBytes, fetcher.FeedProfile.MaxBytes)
                 : fetcher.FeedProfile.MaxBytes;
-        var response = await FetchFeedAsync(source, reading, most, cancellation);
+        var response = await feeds.FetchAsync(source, reading, most, cancellation);
         if (response.Problem is { IsTooLarge: true } large && most < fetcher.FeedProfile.MaxBytes)
         {
             queue.CountAsSlow(host);
             await sources.SetStateAsync(source.Id, source.State with { NextPoll = time.Now() }, cancellation);
             return new PollResult { Error = large.Detail };
         }
-        var ingested = response.Ok
-            ? response.Value.Feed is { } feed
-                ? await items.IngestAsync(source, feed, response.Value.Fetched.Address, reading, cancellation)
-                : new FeedIngestResult()
-            : response.Problem;
+        var agency = response.Value is { Page: { } page, Fetched: var fetched }
+            ? await new AgencyPoll(source, page, fetched, reading, fetcher, items, sources, time).RunAsync(cancellation)
+            : null;
+        var ingested =
+            !response.Ok ? response.Problem
+            : response.Value.Feed is { } feed
+                ? await items.IngestAsync(source, feed, response.Value.BaseAddress, reading, cancellation)
+            : agency?.Ingested ?? new FeedIngestResult();
         var state = ingested.Ok
             ? await GetSuccessStateAsync(source, response.Value!, ingested.Value, cancellation)
             : GetFailureState(source, ingested.Problem);
+        state = agency?.ApplyTo(state, time.Now()) ?? state;
         // The readable items are accepted. The source is still polled less often, and paused in the end.
         if (ingested is { Ok: true, Value.Overrun: { } overrun })
             state = GetFailureState(source with { State = state with { Failures = source.State.Failures } }, overrun);
@@ -156,11 +163,11 @@ internal sealed partial class FeedPoller(
         if ((ingested.Ok ? ingested.Value.Overrun : ingested.Problem) is { } problem)
             SourceMetrics.CountFailure(problem);
         else
-            SourceMetrics.CountSuccess(isUnchanged: response.Value!.Feed is null);
+            SourceMetrics.CountSuccess(isUnchanged: response.Value!.Fetched.IsUnchanged);
         return ingested.Ok
             ? new PollResult
             {
-                Unchanged = response.Value!.Feed is null,
+                Unchanged = response.Value!.Fetched.IsUnchanged,
                 Items = ingested.Value.Items,
                 Accepted = ingested.Value.Accepted,
                 Dropped = ingested.Value.Dropped,
@@ -182,20 +189,22 @@ internal sealed partial class FeedPoller(
         {
             LastPoll = now,
             Polls = before.Polls + 1,
-            Unchanged = before.Unchanged + (response.Feed is null ? 1 : 0),
-            Dropped = response.Feed is null ? before.Dropped : ingested.Dropped,
-            Format = response.Feed?.Format ?? before.Format,
+            Unchanged = before.Unchanged + (fetched.IsUnchanged ? 1 : 0),
+            Dropped = fetched.IsUnchanged ? before.Dropped : ingested.Dropped,
+            Format = response.Feed?.Format ?? response.Page?.Format ?? before.Format,
             Title = response.Feed?.Title ?? before.Title,
             // The validators are stored only if all items were accepted.
             ETag = ingested.IsComplete ? fetched.ETag : null,
             LastModified = ingested.IsComplete ? fetched.LastModified : null,
             ReadFrom = fetched.Address.AbsoluteUri,
+            // The source has turned out to be an ordinary feed.
+            Agency = response.Feed is null || fetched.IsIncomplete ? before.Agency : null,
         };
         state = await FollowMoveAsync(source, response, state, cancellation);
         var pushed =
             response.Feed is { } feed
                 && await subscriptions.UpdateSubscriptionAsync(source, feed, fetched, cancellation)
-            || response.Feed is null && await subscriptions.IsSubscribedAsync(source.Id, cancellation);
+            || fetched.IsUnchanged && await subscriptions.IsSubscribedAsync(source.Id, cancellation);
         if (pushed && ingested.NewItems > 0)
         {
             await subscriptions.RecordMissAsync(source.Id, cancellation);
@@ -224,7 +233,7 @@ internal sealed partial class FeedPoller(
         CancellationToken cancellation
     )
     {
-        if (response.Address != source.Address)
+        if (response.Requested.AbsoluteUri != source.Address)
             return state;
         var movedTo = response.Fetched.MovedTo;
         if (movedTo is null || movedTo.AbsoluteUri == source.Address)
@@ -259,7 +268,7 @@ internal sealed partial class FeedPoller(
             new SourceNote(source.Id, "moved " + movedTo.AbsoluteUri, SourceNoteKind.Moved, text, time.Now()),
             cancellation
         );
-        Log.Moved(logger, source.Name, movedTo.AbsoluteUri);
+        Log.Moved(logger, source.Name, movedTo.Host);
         return state;
     }
 
@@ -291,59 +300,6 @@ internal sealed partial class FeedPoller(
         };
     }
 
-    // The feed is null if nothing has changed.
-    private async Task<Result<FeedReading>> FetchFeedAsync(
-        FeedSource source,
-        SourceReadBudget reading,
-        int most,
-        CancellationToken cancellation
-    )
-    {
-        Problem? first = null;
-        var limits = fetcher.FeedProfile with
-        {
-            MaxBytes = most,
-            Credentials = source.CredentialsForOrigin(),
-            ValidatorsFrom = WebAddress.Resolve(source.State.ReadFrom),
-        };
-        foreach (var address in source.AlternateAddresses.Prepend(source.Address))
-        {
-            var fetched = await fetcher.GetAsync(
-                new Uri(address),
-                limits,
-                source.State.ETag,
-                source.State.LastModified,
-                cancellation
-            );
-            if (fetched.Problem is { IsTooLarge: true } large && most < fetcher.FeedProfile.MaxBytes)
-                return large;
-            if (fetched is { Ok: true, Value: { IsUnchanged: true } same })
-                return new FeedReading(address, same, null);
-            var read = fetched is { Ok: true, Value: var response }
-                ? await reading.ReadFeedAsync(
-                    () =>
-                        AgencyDocument
-                            .ReadFeedOrAgency(response.Content, response.ContentType, response.Address)
-                            .Then<FeedReading>(feed => new FeedReading(
-                                address,
-                                response,
-                                response.IsIncomplete ? feed with { Dropped = [.. feed.Dropped, BrokenOff] } : feed
-                            )),
-                    cancellation
-                )
-                : fetched.Problem!;
-            if (read.Ok)
-                return read;
-            first ??= read.Problem;
-        }
-        return first!;
-    }
-
-    private const string BrokenOff =
-        "The response was truncated. Complete items were read; the next poll requests the whole feed again.";
-
-    private sealed record FeedReading(string Address, FetchResponse Fetched, ParsedFeed? Feed);
-
     private static partial class Log
     {
         [LoggerMessage(Level = LogLevel.Warning, Message = "Source {Name} cannot be read: {Reason}")]
@@ -357,9 +313,9 @@ internal sealed partial class FeedPoller(
 
         [LoggerMessage(
             Level = LogLevel.Information,
-            Message = "Source {Name} has moved for good and is read from {Address}"
+            Message = "Source {Name} has moved for good and is read from {Host}"
         )]
-        public static partial void Moved(ILogger logger, string name, string address);
+        public static partial void Moved(ILogger logger, string name, string host);
 
         [LoggerMessage(Level = LogLevel.Information, Message = "Source {Name} is read again after {Failures} failures")]
         public static partial void Recovered(ILogger logger, string name, int failures);

@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Ingestion.Intake;
+using Broadsheet.Ingestion.Sources.Agencies;
 
 namespace Broadsheet.Ingestion.Sources.Polling;
 
@@ -36,7 +37,7 @@ internal static class Schedule
         IngestionOptions options
     )
     {
-        if (source.PollEvery is { } set)
+        if (FindInterval(source) is { } set)
             return set;
         var pace = source.State.ItemsPerDay switch
         {
@@ -68,7 +69,7 @@ internal static class Schedule
         // 410 means that the feed is gone for good (RFC 9110 section 15.5.11).
         if (problem.RemoteStatus == StatusCodes.Status410Gone || failures >= options.FailuresBeforePause)
             return null;
-        var every = source.PollEvery ?? options.PollEvery;
+        var every = FindInterval(source) ?? options.PollEvery;
         var longest = Longer(every, options.LongestPoll);
         var pause = Shorter(every * Math.Pow(2, Math.Min(failures - 1, 20)), longest);
         return Longer(Shorter(pause, longest), Shorter(problem.RetryAfter ?? TimeSpan.Zero, LongestRetryAfter));
@@ -95,6 +96,10 @@ internal static class Schedule
         var kept = Math.Exp(-passed / Memory);
         return known * kept + items / passed.TotalDays * (1 - kept);
     }
+
+    // An agency's stream brings kills, which must not wait for hours because the night was quiet.
+    private static TimeSpan? FindInterval(FeedSource source) =>
+        source.PollEvery ?? (AgencyState.FindNext(source) is null ? null : AgencyPoll.Interval);
 
     // The first poll reads a whole archive, so its rate follows from the dates of the items.
     private static double? FromDates(IReadOnlyList<DateTimeOffset> dates, DateTimeOffset now)
