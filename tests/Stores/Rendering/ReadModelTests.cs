@@ -230,7 +230,7 @@ public abstract class ReadModelTests : IAsyncLifetime
         var persian = Article(2) with
         {
             Language = "fa",
-            Topics = ["Night owls"],
+            Topics = ["Night owls", "Été", "$5"],
             Story = "s1",
             Path = "/fa/news/politics/2026/05/03/h-0000000000000002",
         };
@@ -240,6 +240,10 @@ public abstract class ReadModelTests : IAsyncLifetime
             {
                 ("topic:night-owls", "1"),
                 ("topic:fa/night-owls", "2"),
+                ("topic:fa/été", "2"),
+                ("topic:fa/ete", ""),
+                ("slug:topic:fa/ete", "2"),
+                ("topic:fa/$-5", "2"),
                 ("author:mara-velde", "1"),
                 ("author:fa/mara-velde", "2"),
                 ("story:s1", "1 2"),

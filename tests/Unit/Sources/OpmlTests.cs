@@ -35,6 +35,14 @@ public sealed class OpmlTests
     }
 
     [Fact]
+    public void Feeds_whose_tags_are_not_closed_are_not_folders() =>
+        Assert.Equal(
+            Enumerable.Repeat(0, 30),
+            Opml.Read(List(string.Concat(Enumerable.Repeat($"<outline text='A' xmlUrl='{Url}'>", 30))))
+                .Value!.Select(source => source.Section!.Count)
+        );
+
+    [Fact]
     public void A_list_that_breaks_off_is_rejected() =>
         Assert.Contains("breaks off", Opml.Read(List($"<outline xmlUrl='{Url}'/>")[..^20]).Problem!.Detail);
 }

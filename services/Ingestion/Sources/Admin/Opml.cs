@@ -60,13 +60,15 @@ internal static class Opml
         var parsed = LenientXmlParser.Parse(EscapeMarkupInValues(text));
         if (!parsed.Ok)
             return parsed.Problem;
-        var (settings, hasOutlines) = (new List<SourceSettings>(), false);
+        var (settings, folderNames) = (new List<SourceSettings>(), new Dictionary<XElement, string?>());
         foreach (var outline in parsed.Value.Descendants().Where(IsOutline))
         {
-            hasOutlines = true;
             if (FindUrl(outline) is not { } url)
+            {
+                folderNames[outline] = FindName(outline);
                 continue;
-            var folders = outline.Ancestors().Where(IsOutline).Take(MaxFolderDepth + 1).Reverse().ToList();
+            }
+            var folders = outline.Ancestors().Select(folderNames.GetValueOrDefault).OfType<string>().Reverse().ToList();
             if (settings.Count == MaxOutlines || folders.Count > MaxFolderDepth)
                 return new Problem(
                     $"The list has more than {MaxOutlines:N0} feeds, or folders more than {MaxFolderDepth} deep; "
@@ -85,7 +87,7 @@ internal static class Opml
         }
         return LenientXmlParser.IsTruncated(parsed.Value)
                 ? new Problem("The list breaks off before its end, or is too long. Export it again, or in parts.")
-            : hasOutlines && settings.Count == 0
+            : folderNames.Count > 0 && settings.Count == 0
                 ? new Problem("The list has no feed: no outline has the attribute xmlUrl.")
             : Result.Success<IReadOnlyList<SourceSettings>>(settings);
     }
@@ -138,8 +140,8 @@ internal static class Opml
             .Select(attribute => attribute.Value.Trim())
             .FirstOrDefault(value => value.Length > 0);
 
-    private static IReadOnlyList<string> GetSection(string? category, List<XElement> folders) =>
+    private static IReadOnlyList<string> GetSection(string? category, List<string> folders) =>
         category?.Split(',')[0].Trim('/', ' ') is { Length: > 0 } path
             ? [.. path.Split('/', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)]
-            : [.. folders.Where(folder => FindUrl(folder) is null).Select(FindName).OfType<string>()];
+            : folders;
 }
