@@ -14,6 +14,7 @@ using Broadsheet.Ingestion.Api;
 using Broadsheet.Ingestion.Fetching;
 using Broadsheet.Ingestion.Intake;
 using Broadsheet.Ingestion.Intake.Acceptances;
+using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Ingestion.Outbound;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.Admin;
@@ -63,7 +64,10 @@ public static class IngestionService
         builder.Services.AddSingleton<KillReportReader>();
         builder.Services.AddSingleton<FailedMessageService>();
         builder.Services.AddHostedService(services => services.GetRequiredService<FailedMessageService>());
+        // Read before the acceptances, so that an item that is released meanwhile is in one of the two.
+        builder.Services.AddDocuments(IngestionBackup.Service, ReviewItem.Schema);
         builder.Services.AddIngestionBackup();
+        builder.Services.AddDocuments(IngestionBackup.Service, ChangeLog.Schema);
         // Parts of a backup are restored in reverse order, and a delivery needs its subscriber.
         builder.Services.AddDocuments(IngestionBackup.Service, SubscriptionStore.Schema);
         builder.Services.AddDocuments(IngestionBackup.Service, SubscriberStore.DeliverySchema);

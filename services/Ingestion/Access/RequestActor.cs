@@ -1,3 +1,4 @@
+using Broadsheet.Ingestion.Policy;
 using Microsoft.AspNetCore.Http;
 
 namespace Broadsheet.Ingestion.Access;
@@ -14,6 +15,10 @@ internal static class RequestActor
     /// <summary>The sections to which the key is limited, see <see cref="Site.SectionLimit"/>.</summary>
     public static string? GetSections(HttpRequest request) =>
         request.HttpContext.Features.Get<ApiKeyRecord>()?.Sections;
+
+    /// <summary>The policy by which the key's articles are judged.</summary>
+    public static SourcePolicy GetPolicy(HttpRequest request) =>
+        request.HttpContext.Features.Get<ApiKeyRecord>() is { } key ? new(key.Policy, key.Profile) : new();
 
     /// <summary>Whether the client may be told what is not public.</summary>
     public static bool MayRead(HttpRequest request) =>

@@ -1,12 +1,13 @@
 using System.ComponentModel.DataAnnotations;
 using Broadsheet.Ingestion.Fetching;
 using Broadsheet.Ingestion.Intake.Pictures;
+using Broadsheet.Ingestion.Policy;
 using Broadsheet.Text;
 
 namespace Broadsheet.Ingestion.Intake;
 
 /// <summary>Settings under <c>Ingestion</c>.</summary>
-internal sealed class IngestionOptions
+internal sealed class IngestionOptions : IValidatableObject
 {
     /// <summary>
     /// An API key in addition to those in the store, at least 24 characters. If there is no key at all, the first start
@@ -72,6 +73,31 @@ internal sealed class IngestionOptions
     /// </summary>
     public string DropFolder { get; set; } = "drop";
 
+    /// <summary>Review policy of the drop folder: review-doubtful, review-all or explicit-only.</summary>
+    public string DropPolicy { get; set; } = SourcePolicy.ReviewDoubtful;
+
+    /// <summary>
+    /// Agency profile of the drop folder, such as reuters. Without it, the format of each file decides.
+    /// </summary>
+    public string? DropProfile
+    {
+        get;
+        set => field = string.IsNullOrWhiteSpace(value) ? null : value;
+    }
+
+    /// <summary>Review policies of the drop folder's subfolders, by their name.</summary>
+    public Dictionary<string, string> DropPolicies { get; set; } = new(StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>Agency profiles of the drop folder's subfolders, by their name.</summary>
+    public Dictionary<string, string> DropProfiles { get; set; } = new(StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>
+    /// Time after which an item that still waits for review is rejected. A rejected item is deleted after the same time
+    /// again.
+    /// </summary>
+    [Range(typeof(TimeSpan), "01:00:00", "3650.00:00:00")]
+    public TimeSpan ReviewRetention { get; set; } = TimeSpan.FromDays(30);
+
     /// <summary>Subscriptions to hubs, which push the changes of feeds.</summary>
     public WebSubOptions WebSub { get; set; } = new();
 
@@ -84,4 +110,22 @@ internal sealed class IngestionOptions
 
     /// <summary>Limits of importing pictures.</summary>
     public PictureOptions Pictures { get; set; } = new();
+
+    /// <summary>The policy of a path within the drop folder. Its first folder counts.</summary>
+    public SourcePolicy FindDropPolicy(string path)
+    {
+        var name = path.Split(Path.DirectorySeparatorChar)[0];
+        return new(
+            DropPolicies.GetValueOrDefault(name, DropPolicy),
+            DropProfiles.GetValueOrDefault(name) ?? DropProfile
+        );
+    }
+
+    public IEnumerable<ValidationResult> Validate(ValidationContext validationContext) =>
+        from name in DropPolicies.Keys.Union(DropProfiles.Keys).Prepend(".")
+        let problem = FindDropPolicy(name).FindProblem()
+        where problem is not null
+        select new ValidationResult(
+            $"The drop folder{(name == "." ? "" : $"'s subfolder {name}")} has an unknown {problem.Detail}"
+        );
 }

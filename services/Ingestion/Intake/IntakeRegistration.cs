@@ -6,6 +6,7 @@ using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Ingestion.Intake.Files;
 using Broadsheet.Ingestion.Intake.LivePosts;
 using Broadsheet.Ingestion.Intake.Pictures;
+using Broadsheet.Ingestion.Intake.Review;
 
 namespace Broadsheet.Ingestion.Intake;
 
@@ -34,6 +35,12 @@ internal static class IntakeRegistration
         );
         builder.Services.AddSingleton<Outbox>();
         builder.Services.AddHostedService(services => services.GetRequiredService<Outbox>());
+        builder.Services.AddSingleton<ArticleIntake>().AddSingleton<ChangeLog>().AddSingleton<ReviewDesk>();
+        builder.Services.AddSingleton<ReviewRetention>();
+        builder.Services.AddHostedService(services => services.GetRequiredService<ReviewRetention>());
+        builder.AddMeasurement("review queue", (services, cancellation) =>
+            services.GetRequiredService<ReviewRetention>().RecordMetricsAsync(cancellation)
+        );
         builder.Services.AddHostedService<SampleLoader>();
         builder.Services.AddHostedService<IntakeWarmUp>();
         builder.Services.AddHostedService<DropFolderWatcher>();
@@ -74,6 +81,8 @@ internal static class IntakeRegistration
     public static void MapIntake(this RouteGroupBuilder api)
     {
         api.RequireOwnSection();
+        api.RequireUnreviewedKey();
+        api.MapReview();
         api.MapArticles();
         api.MapArticleReads();
         var changes = api.MapGroup("").WithMetadata(ApiParameter.IfMatch);

@@ -14,4 +14,11 @@ public sealed record ListedArticle(
     int Proposals,
     int Plans,
     int StoppedPlans
-);
+)
+{
+    /// <summary>The reasons why it is in review; null in the lists of stored articles.</summary>
+    public IReadOnlyList<string>? Reasons { get; init; }
+
+    /// <summary>Ids of the articles that a suspected kill may mean; null for other items.</summary>
+    public IReadOnlyList<string>? Candidates { get; init; }
+}

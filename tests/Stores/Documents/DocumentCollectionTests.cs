@@ -43,7 +43,8 @@ public abstract class DocumentCollectionTests
         Assert.Equal(note, await notes.FindAsync(note.Id, none));
         await notes.SetAsync(note with { Due = null }, none);
         Assert.Equal(note with { Due = null }, await notes.FindAsync(note.Id, none));
-        Assert.Equal(2, await notes.CountAsync(none));
+        Assert.Equal(2, await notes.CountAsync(new(), none));
+        Assert.Equal(1, await notes.CountAsync(new(("Text", Comparison.Equal, null)), none));
         await notes.RemoveAsync(note.Id, none);
         Assert.Equal([new("other")], await notes.ListAsync(none));
         Assert.Null(await notes.ChangeAsync(note.Id, known => known with { Count = 1 }, none));

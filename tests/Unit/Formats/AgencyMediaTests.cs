@@ -74,7 +74,7 @@ public sealed class AgencyMediaTests
                 + "</ContentItem></NewsComponent><NewsComponent><Role FormalName='Thumbnail'/>"
                 + "<ContentItem Href='https://a.example/3'><Format FormalName='Jpeg'/></ContentItem></NewsComponent>"
         );
-        Assert.Equal("<p>Cars.</p>", draft.Body);
+        Assert.EndsWith("<p>Cars.</p>", draft.Decide("wire").Body);
         Assert.Equal("https://a.example/1", Assert.Single(draft.Videos).Address);
         Assert.Equal("https://a.example/2", Assert.Single(draft.Pictures).Address);
     }

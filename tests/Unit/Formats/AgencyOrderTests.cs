@@ -43,14 +43,14 @@ public sealed class AgencyOrderTests
         Assert.Equal(Moment, WireSample.ReadSingle(Create(format, expires: Time)).Expires);
         Assert.Equal(Moment.AddHours(18), WireSample.ReadSingle(Create(format, expires: "2026-05-04")).Expires);
         Assert.Null(WireSample.ReadSingle(Create(format, expires: "9999-12-31T23:59:59Z")).Expires);
-        Assert.Contains("“soon”", WireSample.ReadProblem(Create(format, expires: "soon")));
+        Assert.Contains("“soon”", WireSample.ReadDoubts(Create(format, expires: "soon")));
     }
 
     [Fact]
     public void An_embargoed_AP_item_is_scheduled_if_it_has_a_time()
     {
         var item = Create("AP", "embargoed");
-        Assert.Contains("without an end", WireSample.ReadProblem(item));
+        Assert.Contains("without an end", WireSample.ReadDoubts(item));
         Assert.Equal(Moment, WireSample.ReadSingle(item.Insert(1, $"\"embargoed\":\"{Time}\",")).Embargo);
     }
 

@@ -75,8 +75,13 @@ public sealed class DocumentReaderTests
         "{\"guid\":\"1\",\"body_text\":\"It is open.\",\"flags\":{\"marked_for_not_publication\":true}}",
         "not for publication"
     )]
-    public void Documents_that_are_not_meant_for_readers_are_refused(string document, string reason) =>
-        Assert.Contains(reason, DocumentReader.Read(Encoding.UTF8.GetBytes(document), "text/plain").Problem?.Detail);
+    public void Documents_that_are_not_meant_for_readers_are_rejected_or_in_doubt(string document, string reason) =>
+        Assert.Contains(
+            reason,
+            DocumentReader.Read(Encoding.UTF8.GetBytes(document), "text/plain") is var read && read.Ok
+                ? Assert.Single(read.Value.Items[0].Doubts)
+                : read.Problem?.Detail
+        );
 
     [Fact]
     public void Fractions_and_names_of_NITF_keep_their_parts_apart()

@@ -149,9 +149,15 @@ public sealed class EditorialSystemTests
     }
 
     [Theory]
-    [InlineData("<EmbargoTime>soon</EmbargoTime><ContentText>It left.</ContentText>", "EmbargoTime")]
     [InlineData("<ContentType>Text</ContentType>", "no text")]
     [InlineData("<ContentType>Photo</ContentType>", "names no file")]
     public void An_item_of_Jimi_without_what_it_needs_is_refused(string members, string words) =>
         Assert.Contains(words, ReadProblem(WriteJimi(members)));
+
+    [Fact]
+    public void An_item_of_Jimi_with_an_unreadable_embargo_goes_to_review() =>
+        Assert.Contains(
+            "EmbargoTime",
+            ReadDoubts(WriteJimi("<EmbargoTime>soon</EmbargoTime><ContentText>It left.</ContentText>"))
+        );
 }

@@ -26,7 +26,7 @@ public sealed class EmbargoParserTests
     [InlineData("2026-05-04T06:00:00 IST", "2026-05-04T05:00:00Z")]
     public void The_end_of_an_embargo_is_never_earlier_than_it_says(string text, string time)
     {
-        Assert.Null(EmbargoParser.Read(text, "embargoed", out var end));
+        var end = EmbargoParser.Parse(text);
         Assert.Equal(DateTimeOffset.Parse(time, CultureInfo.InvariantCulture), end);
     }
 
@@ -48,7 +48,9 @@ public sealed class EmbargoParserTests
     [InlineData("【解禁日時】2026年5月4日17時00分 JST")]
     public void A_notice_is_read_in_the_forms_that_offices_use(string notice)
     {
-        Assert.True(EmbargoNotice.Find(notice, out var end, new DateTimeOffset(2026, 5, 1, 9, 0, 0, TimeSpan.Zero)));
+        var read = EmbargoNotice.Read(notice, new DateTimeOffset(2026, 5, 1, 9, 0, 0, TimeSpan.Zero));
+        Assert.True(read?.IsAboutText);
+        var end = read!.End;
         Assert.Equal(new DateTimeOffset(2026, 5, 4, 8, 0, 0, TimeSpan.Zero), end);
     }
 
@@ -75,18 +77,16 @@ public sealed class EmbargoParserTests
     [InlineData("05/04/2026 06:00")]
     [InlineData("until 2026")]
     [InlineData("tomorrow, 06:00 GMT")]
-    public void An_embargo_that_is_not_understood_holds_the_article(string text)
+    public void An_embargo_that_is_not_understood_is_a_doubt(string text)
     {
-        Assert.Contains("held", EmbargoParser.Read(text, "embargoed", out var end)?.Detail);
-        Assert.Null(end);
+        var draft = new ArticleDraft().AddEmbargo("embargoed", text);
+        Assert.StartsWith("embargoed: ", Assert.Single(draft.Doubts));
+        Assert.Null(draft.Embargo);
     }
 
     [Fact]
-    public void No_value_is_no_embargo()
-    {
-        Assert.Null(EmbargoParser.Read(null, "embargoed", out var end));
-        Assert.Null(end);
-    }
+    public void No_value_is_no_embargo() =>
+        Assert.Equal(new ArticleDraft(), new ArticleDraft().AddEmbargo("embargoed", text: null));
 
     [Theory]
     [InlineData("2026-05-05", "UTC", "2026-05-05T00:00:00Z")]

@@ -39,7 +39,7 @@ public sealed class EuropaPressReaderTests
     }
 
     [Fact]
-    public void A_text_below_an_empty_title_is_read_and_its_first_line_is_the_dateline()
+    public void A_text_below_an_empty_title_is_read()
     {
         var draft = ReadSingle(
             "<NewsML><NewsItem><Identification/><NewsComponent><NewsLines><HeadLine>El aceite gana</HeadLine>"
@@ -48,9 +48,7 @@ public sealed class EuropaPressReaderTests
                 + "<p>PRIEGO DE CÓRDOBA, 2 (EUROPA PRESS)</p><p>Empieza el campeonato.EFE</p></body></html>]]>"
                 + "</DataContent></ContentItem></NewsComponent></NewsItem></NewsML>"
         );
-        Assert.Equal("PRIEGO DE CÓRDOBA", draft.Dateline);
-        Assert.Contains("<p>Empieza el campeonato.</p>", draft.Body);
-        Assert.DoesNotContain("EUROPA", draft.Body);
+        Assert.Contains("<p>PRIEGO DE CÓRDOBA, 2 (EUROPA PRESS)</p><p>Empieza el campeonato.", draft.Body);
     }
 
     [Fact]

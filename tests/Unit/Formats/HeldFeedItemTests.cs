@@ -17,7 +17,7 @@ public sealed class HeldFeedItemTests
             new Uri("https://mill.example/feed")
         );
         Assert.True(feed.Ok, feed.Problem?.Detail);
-        return feed.Value;
+        return feed.Value with { Items = [.. feed.Value.Items.Select(item => item.Decide())] };
     }
 
     private static ParsedFeed ReadRss(string item) =>
@@ -41,8 +41,14 @@ public sealed class HeldFeedItemTests
     }
 
     [Theory]
-    [InlineData("<title>EMBARGOED until the speech: Report</title>", "held")]
-    [InlineData("<title>Report</title><embargo>when she speaks</embargo>", "held")]
+    [InlineData("<title>EMBARGOED until the speech: Report</title>")]
+    [InlineData("<title>Report</title><embargo>when she speaks</embargo>")]
+    [InlineData("<title>Report</title><description>Embargo: Friday 10:00</description>")]
+    [InlineData("<title>Report</title><description>Do not publish before Friday noon</description>")]
+    public void An_embargo_that_cannot_be_read_goes_to_review(string item) =>
+        Assert.Single(Assert.Single(ReadRss(item).Items).Doubts);
+
+    [Theory]
     [InlineData("<title>Report</title><media:status state='deleted'/>", "deleted at its source")]
     public void An_item_that_its_source_holds_is_left_out_with_a_reason(string item, string reason)
     {
@@ -76,6 +82,7 @@ public sealed class HeldFeedItemTests
 
     [Theory]
     [InlineData("post", 1)]
+    [InlineData("video", 1)]
     [InlineData("comment", 0)]
     [InlineData("template", 0)]
     public void Only_the_posts_of_an_exported_blog_are_articles(string kind, int count) =>

@@ -30,7 +30,7 @@ public sealed class JsonWireReaderTests
     [Fact]
     public void An_item_of_Superdesk_is_read_by_its_guid()
     {
-        var draft = WireSample.ReadSingle(Superdesk);
+        var draft = WireSample.ReadSingle(Superdesk, profile: "wire");
         Assert.Equal(
             ("tag:newsroom.example,2026:1", "Bridge opens", "After three years.", "Newsroom"),
             (draft.Guid, draft.Headline, draft.Standfirst, draft.SourceName)
@@ -187,17 +187,15 @@ public sealed class JsonWireReaderTests
     public void An_embargo_that_cannot_be_read_holds_the_item(string value)
     {
         Assert.Contains(
-            "held",
-            WireSample.ReadProblem(Superdesk.Replace("\"embargoed\":null", $"\"embargoed\":{value}"))
+            "embargo",
+            WireSample.ReadDoubts(Superdesk.Replace("\"embargoed\":null", $"\"embargoed\":{value}"))
         );
-        Assert.Contains("held", WireSample.ReadProblem(Dpa.Replace("\"urgency\":4", $"\"embargoed\":{value}")));
+        Assert.Contains("embargo", WireSample.ReadDoubts(Dpa.Replace("\"urgency\":4", $"\"embargoed\":{value}")));
         Assert.Contains(
-            "held",
+            "embargo",
             string.Join(
                 ' ',
-                WireSample.ReadProblem(
-                    Ap.Replace("\"type\":\"picture\"", $"\"type\":\"picture\",\"embargoed\":{value}")
-                )
+                WireSample.ReadDoubts(Ap.Replace("\"type\":\"picture\"", $"\"type\":\"picture\",\"embargoed\":{value}"))
             )
         );
     }

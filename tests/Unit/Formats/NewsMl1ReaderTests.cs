@@ -205,9 +205,9 @@ public sealed class NewsMl1ReaderTests
             new DateTimeOffset(2026, 5, 4, 6, 0, 0, TimeSpan.Zero),
             WireSample.ReadSingle(Create("Embargoed", change.Replace("WHEN", "20260504T060000Z"))).Embargo
         );
-        Assert.Contains("held", WireSample.ReadProblem(Create("Embargoed", change.Replace("WHEN", "HOLD"))));
-        Assert.Contains("held", WireSample.ReadProblem(Create("Embargoed")));
-        Assert.Contains("held", WireSample.ReadProblem(Create("Draft")));
+        Assert.Contains("Status", WireSample.ReadDoubts(Create("Embargoed", change.Replace("WHEN", "HOLD"))));
+        Assert.Contains("Status", WireSample.ReadDoubts(Create("Embargoed")));
+        Assert.Contains("Status", WireSample.ReadDoubts(Create("Draft")));
     }
 
     [Theory]

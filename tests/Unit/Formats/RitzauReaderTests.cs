@@ -38,7 +38,7 @@ public sealed class RitzauReaderTests
     [Fact]
     public void An_embargo_in_the_note_to_editors_holds_the_item() =>
         Assert.Contains(
-            "held",
-            ReadProblem(Item.Replace("<TilRedaktionen/>", "<TilRedaktionen>Embargo til fredag" + "</TilRedaktionen>"))
+            "Embargo til fredag",
+            ReadDoubts(Item.Replace("<TilRedaktionen/>", "<TilRedaktionen>Embargo til fredag" + "</TilRedaktionen>"))
         );
 }

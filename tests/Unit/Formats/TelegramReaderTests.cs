@@ -183,7 +183,7 @@ public sealed class TelegramReaderTests
     {
         var message = German.Replace("(Zusammenfassung 1200 - neu: Zitat)", notice);
         if (end is null)
-            Assert.Contains("held", WireSample.ReadProblem(message));
+            Assert.Contains("embargo notice", WireSample.ReadDoubts(message));
         else
             Assert.Equal(DateTimeOffset.Parse(end), WireSample.ReadSingle(message).Embargo);
     }

@@ -5,6 +5,7 @@ using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Text;
 using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Tests.Unit.Formats;
 using Broadsheet.Tests.Unit.Rules;
 using Xunit;
 
@@ -35,7 +36,7 @@ public sealed class AgencyArticleTests
         Assert.True(read.Ok, read.Problem?.Detail);
         var articles = read
             .Value.Items.Select(draft =>
-                ArticleNormalizer.ToArticle(draft, new SourceDefaults { Key = "api", Name = "Site" }, Now)
+                ArticleNormalizer.ToArticle(draft.Decide(), new SourceDefaults { Key = "api", Name = "Site" }, Now)
             )
             .Select(result => result.Value!)
             .ToList();

@@ -5,6 +5,7 @@ using Broadsheet.Formats;
 using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Tests.Unit.Formats;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Intake;
@@ -123,7 +124,7 @@ public sealed class EmbargoFormTests
             format == "article"
                 ? ArticleFile.ReadDocument("a.json", content)
                 : DocumentReader.Read(content, null, null, Now);
-        foreach (var draft in read.Ok ? read.Value.Items : [])
+        foreach (var draft in read.Decide().Value?.Items.Where(item => item.Doubts.Count == 0) ?? [])
         {
             var article = ArticleNormalizer.ToArticle(draft, new SourceDefaults { Key = "api", Name = "Site" }, Now);
             if (article.Ok && (article.Value.Embargo is not { } end || end < End))

@@ -1,6 +1,7 @@
 using System.Text;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Agency;
+using Broadsheet.Tests.Unit.Formats;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Intake;
@@ -13,7 +14,7 @@ public sealed class EmbargoPlaceTests
     private const string Notice = "EMBARGOED until 0001 GMT, 5 May 2031";
 
     private static Result<AgencyDocument> Read(string document) =>
-        DocumentReader.Read(Encoding.UTF8.GetBytes(document), null);
+        DocumentReader.Read(Encoding.UTF8.GetBytes(document), null).Decide();
 
     private static string Ninjs(string members) =>
         $$"""{"uri":"urn:e:1","headline":"Mill report","body_html":"<p>It turns.</p>",{{members}}}""";
@@ -51,14 +52,8 @@ public sealed class EmbargoPlaceTests
     [MemberData(nameof(Documents))]
     public void A_notice_holds_the_article_wherever_it_stands(string document)
     {
-        var read = Read(document);
-        if (read.Ok)
-            Assert.Equal(
-                new DateTimeOffset(2031, 5, 5, 0, 1, 0, TimeSpan.Zero),
-                Assert.Single(read.Value.Items).Embargo
-            );
-        else
-            Assert.Contains("held", read.Problem.Detail);
+        var draft = Assert.Single(Read(document).Value!.Items);
+        Assert.True(draft.Doubts.Count > 0 || draft.Embargo == new DateTimeOffset(2031, 5, 5, 0, 1, 0, TimeSpan.Zero));
     }
 
     [Theory]
@@ -76,6 +71,6 @@ public sealed class EmbargoPlaceTests
                     .Replace("It turns.", "It turns.</p><p>" + text),
             }
         )
-            Assert.Null(Assert.Single(Read(document).Value!.Items).Embargo);
+            Assert.True(Assert.Single(Read(document).Value!.Items) is { Embargo: null, Doubts: [] });
     }
 }

@@ -4,6 +4,7 @@ using Broadsheet.Formats;
 using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Tests.Unit.Formats;
 using Broadsheet.Tests.Unit.Rules;
 using Broadsheet.Text.Html;
 using Xunit;
@@ -24,7 +25,7 @@ public sealed partial class WireCorpusTests
         var (faults, articles) = (new List<string>(), 0);
         foreach (var file in FindExamples())
         {
-            var read = DocumentReader.Read(File.ReadAllBytes(file), GetMediaType(file), null, Now);
+            var read = DocumentReader.Read(File.ReadAllBytes(file), GetMediaType(file), null, Now).Decide("wire");
             if (!read.Ok)
             {
                 if (!IsSentence(read.Problem.Detail))
@@ -95,7 +96,7 @@ public sealed partial class WireCorpusTests
         };
 
     // Codes with a scheme, numbers, addresses, user ids.
-    [GeneratedRegex(@"^\S*[:_]\S*$|\d{5,}|^[a-z]{1,3}$|@|https?:|^\W*$|^[a-z]+\d+$")]
+    [GeneratedRegex(@"^\S*[:_]\S*$|\d{5,}|@|https?:|^\W*$|^[a-z]+\d+$")]
     private static partial Regex NameFault();
 
     // Time stamps, ids, escaped markup, style sheets, notes for editors, bylines, slug lines, telegraphic marks.

@@ -88,7 +88,7 @@ public sealed class FeedPollerTests : HttpMessageHandler, IHttpClientFactory
     }
 
     [Fact]
-    public async Task A_kill_in_words_withdraws_an_article_and_is_none()
+    public async Task A_kill_in_words_goes_to_review_once_and_leaves_the_article()
     {
         const string Item = "<item><guid>ferry</guid><title>TITLE</title><description>Sails.</description></item>";
         var title = "Ferry sails";
@@ -101,10 +101,11 @@ public sealed class FeedPollerTests : HttpMessageHandler, IHttpClientFactory
         title = "MANDATORY KILL: Ferry sails";
         var poll = await Poller.PollAsync(source, CancellationToken.None);
         Assert.Equal(1, poll.Accepted);
-        Assert.Contains("takes an article back", Assert.Single(poll.Dropped));
-        var waiting = await services.Acceptances.ListWaitingAsync(Guid.Empty, 10, CancellationToken.None);
-        Assert.Single(waiting.DistinctBy(accepted => accepted.Article!.Id));
-        Assert.Single(waiting, accepted => accepted.Article!.Status == ArticleStatus.Withdrawn);
+        Assert.Equal(0, (await Poller.PollAsync(source, CancellationToken.None)).Accepted);
+        var live = Assert.Single(await services.Acceptances.ListWaitingAsync(Guid.Empty, 10, CancellationToken.None));
+        var item = Assert.Single(await services.Reviews.ListAsync(CancellationToken.None));
+        Assert.Equal(("Ferry sails", ArticleStatus.Published), (live.Article!.Headline, live.Article.Status));
+        Assert.Equal(live.Article.Id, Assert.Single(item.Candidates!).Id);
     }
 
     [Theory]

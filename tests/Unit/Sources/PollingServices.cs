@@ -5,6 +5,7 @@ using Broadsheet.Ingestion.Intake;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.Admin;
 using Broadsheet.Ingestion.Sources.Polling;
@@ -46,13 +47,20 @@ internal sealed class PollingServices : IDisposable
         var subscriptions = new SqliteDocumentCollection<Subscription>(file.Sqlite, SubscriptionStore.Schema);
         var finder = new KilledArticleFinder(network, NullLogger<KilledArticleFinder>.Instance);
         var bus = new BusConnectionMonitor(NullLogger<BusConnectionMonitor>.Instance);
+        Reviews = new SqliteDocumentCollection<ReviewItem>(file.Sqlite, ReviewItem.Schema);
+        var intake = new ArticleIntake(
+            new Outbox(Acceptances, null!, null!, null!, null!, time, NullLogger<Outbox>.Instance),
+            Acceptances,
+            Reviews,
+            new(new SqliteDocumentCollection<ChangeLog.Entry>(file.Sqlite, ChangeLog.Schema)),
+            finder,
+            time
+        );
         Poller = new FeedPoller(
             fetcher,
             Sources,
             new FeedIngestor(
-                Acceptances,
-                new Outbox(Acceptances, null!, null!, null!, null!, time, NullLogger<Outbox>.Instance),
-                finder,
+                intake,
                 new DeliveryNotices(
                     new(network, new PendingWrites(Acceptances, bus, this.options, time)),
                     finder,
@@ -60,6 +68,7 @@ internal sealed class PollingServices : IDisposable
                 ),
                 Sources,
                 fetcher,
+                Options.Create(Site),
                 time
             ),
             Queue,
@@ -91,6 +100,8 @@ internal sealed class PollingServices : IDisposable
     public SqliteSourceStore Sources { get; }
 
     public SqliteAcceptanceStore Acceptances { get; }
+
+    public DocumentCollection<ReviewItem> Reviews { get; }
 
     public ReadingQueue Queue { get; }
 

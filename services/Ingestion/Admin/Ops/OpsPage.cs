@@ -47,7 +47,8 @@ internal static partial class OpsPage
                     <a class="skip" href="#main">Skip to content</a>
                     <header class="masthead">
                     <p class="name"><a href="/">{site}</a></p>
-                    <nav aria-label="Operators"><a href="/ops/sources">Sources</a> <a href="/ops/keys">Keys</a>
+                    <nav aria-label="Operators"><a href="/ops/sources">Sources</a> <a href="/ops/review">Review</a>
+                    <a href="/ops/keys">Keys</a>
                     <a href="/ops/failed">Failed messages</a></nav>
                     {SafeHtml.If(formToken is not null, () =>
                         SafeHtml.Format(

@@ -25,6 +25,7 @@ internal static class OpsRoutes
             return Results.Redirect(SourceRoutes.SourcesPath);
         });
         pages.MapKeyPages();
+        pages.MapReviewPages();
         pages.MapFailedPages();
         pages.MapSourcePages();
     }

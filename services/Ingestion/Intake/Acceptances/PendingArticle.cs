@@ -10,6 +10,20 @@ internal sealed record PendingArticle(
     CopyOrigin? Origin = null
 )
 {
+    /// <summary>The reasons to ask a person before it is published, one sentence each.</summary>
+    public IReadOnlyList<string> Doubts { get; init; } = [];
+
+    /// <summary>Content that was removed or changed, one sentence each.</summary>
+    public IReadOnlyList<string> Changes { get; init; } = [];
+
+    public IReadOnlyList<string> EditorNotes { get; init; } = [];
+
+    /// <summary>Searches for the article that it may take back; null if it is no suspected kill.</summary>
+    public IReadOnlyList<string>? KillSearches { get; init; }
+
+    /// <summary>Whether its times are those of its arrival, because it came without any.</summary>
+    public bool IsUndated { get; init; }
+
     /// <summary>The article with the section limit of its sender's key, which Storage enforces.</summary>
     public PendingArticle LimitTo(string? sections) =>
         sections is null ? this : this with { Origin = (Origin ?? new()) with { Sections = sections } };

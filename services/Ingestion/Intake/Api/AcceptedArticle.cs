@@ -1,3 +1,7 @@
+using Broadsheet.Contracts;
+using Broadsheet.Ingestion.Intake.Acceptances;
+using Broadsheet.Ingestion.Intake.Review;
+
 namespace Broadsheet.Ingestion.Intake.Api;
 
 /// <summary>The answer for an accepted article or order.</summary>
@@ -22,4 +26,24 @@ internal sealed record AcceptedArticle(string Id, string Page, string Receipts)
 
     /// <summary>Id of the plan that the text becomes, if it is under embargo and the article is public.</summary>
     public string? Plan { get; init; }
+
+    /// <summary><c>review</c> or <c>rejected</c> if the sent article is not published; otherwise null.</summary>
+    public string? State { get; init; }
+
+    /// <summary>The reasons for the review; null if there is none.</summary>
+    public ReviewReport? Review { get; init; }
+
+    /// <summary>Content that was removed or changed, one sentence each; null if there is none.</summary>
+    public IReadOnlyList<string>? Changes { get; init; }
+
+    /// <summary>The response with the changes of the sent article, and with its review if it has one.</summary>
+    public AcceptedArticle AddOutcome(PendingArticle sent, ReviewItem? review) =>
+        this with
+        {
+            Changes = sent.Changes is [] ? null : sent.Changes,
+            State = review?.State,
+            Review = ReviewReport.Create(review),
+            Notice = review is null ? Notice : ReviewReport.Describe(review),
+            Plan = review is null ? Plan : null,
+        };
 }

@@ -1,6 +1,6 @@
 namespace Broadsheet.Ingestion.Intake.Api;
 
-/// <summary>Answer to a document: its articles are stored and will be published.</summary>
+/// <summary>Answer to a document: its articles are stored, to be published or reviewed.</summary>
 /// <param name="Id">Id of its first article.</param>
 /// <param name="Page">Permanent address that redirects to that article's page.</param>
 /// <param name="Receipts">Address of that article's progress.</param>
@@ -16,4 +16,7 @@ internal sealed record AcceptedDocument(
 {
     /// <summary>The notices of all its articles, such as an order that matches none; null if there are none.</summary>
     public string? Notice { get; init; }
+
+    /// <summary><c>review</c> or <c>rejected</c> if its first article is not published; otherwise null.</summary>
+    public string? State { get; init; }
 }

@@ -1,5 +1,6 @@
 using Broadsheet.Formats.Articles;
 using Broadsheet.Ingestion.Intake.Acceptances;
+using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Site;
 
 namespace Broadsheet.Ingestion.Intake.Api;
@@ -9,7 +10,7 @@ namespace Broadsheet.Ingestion.Intake.Api;
 /// read. Two are never stored at the same time, so that the lines of an article stay in order.
 /// </summary>
 internal sealed class ArticleLineBatch(
-    Outbox outbox,
+    ArticleIntake intake,
     IAcceptanceStore store,
     ArticlePreviewer previewer,
     SiteOptions site
@@ -75,12 +76,26 @@ internal sealed class ArticleLineBatch(
             {
                 // The last of several lines with the same article counts.
                 fresh[id] = incoming;
-                results.Add(accepted with { Cleared = report.Cleared, Notice = report.Notice });
+                results.Add(
+                    accepted with
+                    {
+                        Cleared = report.Cleared,
+                        Notice = report.Notice,
+                        Changes = incoming.Changes is [] ? null : incoming.Changes,
+                    }
+                );
             }
         }
-        if (fresh.Count > 0)
-            await outbox.AcceptAsync(fresh.Values, cancellation);
-        return results;
+        var reviews = await intake.AcceptAsync(fresh.Values, cancellation);
+        return results.ConvertAll(result =>
+            result is { Status: StatusCodes.Status202Accepted, Id: { } id } && reviews.TryGetValue(id, out var review)
+                ? result with
+                {
+                    State = review.State,
+                    Notice = ReviewReport.Describe(review),
+                }
+                : result
+        );
     }
 
     private sealed record PendingLine(int Number, PendingArticle Incoming);

@@ -8,6 +8,7 @@ using Broadsheet.Formats.Articles;
 using Broadsheet.Ingestion.Access;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Site;
 using Microsoft.Extensions.Options;
 using Microsoft.Net.Http.Headers;
@@ -55,7 +56,7 @@ internal static class ArticleLinesApi
     /// <summary>Accepts the lines of a request, and answers each with a line.</summary>
     public static async Task<IResult> AcceptLinesAsync(
         HttpRequest request,
-        Outbox outbox,
+        ArticleIntake intake,
         IAcceptanceStore store,
         IOptions<SiteOptions> site,
         IOptions<IngestionOptions> options,
@@ -66,7 +67,7 @@ internal static class ArticleLinesApi
         var by = RequestActor.GetName(request);
         var answers = new List<ArticleLineResult>();
         var batch = new ArticleLineBatch(
-            outbox,
+            intake,
             store,
             request.HttpContext.RequestServices.GetRequiredService<ArticlePreviewer>(),
             site.Value
@@ -93,7 +94,16 @@ internal static class ArticleLinesApi
                     ? LineTooLong
                     : ArticleRequest
                         .Parse(line, site.Value.TimeZone)
-                        .Then(sent => PendingArticleFactory.Create(sent, by, site.Value, options.Value, time.Now()));
+                        .Then(sent =>
+                            PendingArticleFactory.Create(
+                                sent,
+                                by,
+                                RequestActor.GetPolicy(request),
+                                site.Value,
+                                options.Value,
+                                time.Now()
+                            )
+                        );
                 overruns += article.Problem is { IsOverBudget: true } ? 1 : 0;
                 if (article.Ok)
                     await batch.AddAsync(

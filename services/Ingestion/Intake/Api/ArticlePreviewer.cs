@@ -1,6 +1,9 @@
 using Broadsheet.Contracts;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Pictures;
+using Broadsheet.Ingestion.Intake.Review;
+using Broadsheet.Site;
+using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Ingestion.Intake.Api;
 
@@ -12,6 +15,7 @@ internal sealed class ArticlePreviewer(
     StorageClient storage,
     MediaClient media,
     PendingWrites pending,
+    DocumentCollection<ReviewItem> reviews,
     TimeProvider time
 )
 {
@@ -48,7 +52,9 @@ internal sealed class ArticlePreviewer(
                         var pictures = await CheckPicturesAsync(article.Article.Pictures, cancellation);
                         return report with
                         {
-                            Refusal = report.Refusal ?? pictures.Refusal,
+                            Refusal = report.Refusal
+                                ?? pictures.Refusal
+                                ?? await CheckReviewAsync(article, cancellation),
                             Notice = ChangeReport.JoinNotices(isLate ? Unchecked : report.Notice, pictures.Notice),
                         };
                     }));
@@ -84,6 +90,14 @@ internal sealed class ArticlePreviewer(
             notices.Add("A picture has no alt, so screen readers skip it as decoration.");
         return new() { Notice = ChangeReport.JoinNotices(notices) };
     }
+
+    // Storage does not know the items in review, and a new version would replace one.
+    private async Task<Problem?> CheckReviewAsync(PendingArticle article, CancellationToken cancellation) =>
+        article.Origin?.Sections is { } sections
+        && (await reviews.FindAsync(article.Article.Id, cancellation))?.Pending is { } held
+        && !SectionLimit.Includes(sections, held.Article)
+            ? SectionLimit.DescribeRefusal(sections)
+            : null;
 
     private ArticleReceived ToCopy(PendingArticle article) =>
         new()

@@ -14,9 +14,15 @@ internal static class ArticleReadApi
     public static void MapArticleReads(this RouteGroupBuilder api)
     {
         Forward(HttpMethods.Get, "/articles", "/articles/list")
+            .AddEndpointFilter(
+                async (context, next) =>
+                    ReviewApi.IsQueueRequest(context.HttpContext.Request)
+                        ? await ReviewApi.ListAsync(context.HttpContext.Request)
+                        : await next(context)
+            )
             .WithSummary("List articles in the order of their last change")
             .WithMetadata(
-                new ApiParameter("state", "One of published, embargoed, withdrawn, killed."),
+                new ApiParameter("state", "One of published, embargoed, withdrawn, killed; or review, rejected."),
                 new ApiParameter("section", "Path of a section, like news/local; subsections are included."),
                 new ApiParameter("source", "Name of a source."),
                 new ApiParameter("text", "Text that headline or body contains."),

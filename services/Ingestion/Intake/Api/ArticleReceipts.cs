@@ -28,7 +28,10 @@ internal sealed record ArticleReceipts(
     string? PartOf
 )
 {
-    /// <summary><c>published</c>, <c>embargoed</c>, <c>withdrawn</c> by its source, or <c>killed</c>.</summary>
+    /// <summary>
+    /// <c>published</c>, <c>embargoed</c>, <c>withdrawn</c> by its source, or <c>killed</c>. An article that only the
+    /// review queue has is in <c>review</c> or <c>rejected</c>.
+    /// </summary>
     public string? State { get; init; }
 
     /// <summary>The key, person or source that created this version.</summary>
@@ -57,6 +60,12 @@ internal sealed record ArticleReceipts(
 
     /// <summary>The note that readers get instead of a killed article.</summary>
     public KillNotice? Kill { get; init; }
+
+    /// <summary>A version that waits for review or was rejected; null if there is none.</summary>
+    public ReviewReport? Review { get; init; }
+
+    /// <summary>Content that was removed from the newest copy or changed, one sentence each.</summary>
+    public IReadOnlyList<string>? Changes { get; init; }
 
     /// <summary>The article in the format that the API accepts; null while Storage cannot be reached.</summary>
     public ArticleRequest? Article { get; init; }

@@ -3,6 +3,7 @@ using Broadsheet.Formats.Articles;
 using Broadsheet.Ingestion.Access;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Site;
 using Broadsheet.Text;
 using Microsoft.Extensions.Options;
@@ -39,7 +40,7 @@ internal static class ArticleStatement
         var report = (await previewer.PreviewAsync([pending], receipts is null ? [] : [article.Id], cancellation))[0];
         if (report.Refusal is not null)
             return report.Refusal.ToHttpResult();
-        await services.GetRequiredService<Outbox>().AcceptAsync([pending], cancellation);
+        var reviews = await services.GetRequiredService<ArticleIntake>().AcceptAsync([pending], cancellation);
         var accepted = ArticlesApi.ToAcceptedArticle(
             article.Id,
             services.GetRequiredService<IOptions<SiteOptions>>().Value
@@ -50,7 +51,10 @@ internal static class ArticleStatement
             Plan = report.Plan,
             Notice = ChangeReport.JoinNotices(report.Notice, ArticleNormalizer.DescribeExcessMedia(sent.ToDraft())),
         };
-        return TypedResults.Accepted($"/api/articles/{article.Id}", accepted);
+        return TypedResults.Accepted(
+            $"/api/articles/{article.Id}",
+            accepted.AddOutcome(pending, reviews.GetValueOrDefault(article.Id))
+        );
     }
 
     /// <summary>Names of members that were not read; null if there are none.</summary>

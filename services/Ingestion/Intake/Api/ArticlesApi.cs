@@ -5,6 +5,7 @@ using Broadsheet.Formats.Text;
 using Broadsheet.Ingestion.Access;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Site;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
@@ -47,7 +48,7 @@ internal static class ArticlesApi
 
     private static async Task<IResult> PostAsync(
         HttpRequest request,
-        Outbox outbox,
+        ArticleIntake intake,
         IAcceptanceStore store,
         IOptions<SiteOptions> site,
         IOptions<IngestionOptions> options,
@@ -55,10 +56,17 @@ internal static class ArticlesApi
     )
     {
         if (ArticleLinesApi.IsLinesRequest(request))
-            return await ArticleLinesApi.AcceptLinesAsync(request, outbox, store, site, options, time);
+            return await ArticleLinesApi.AcceptLinesAsync(request, intake, store, site, options, time);
         var sent = await ReadAsync(request, site.Value);
         var pending = sent.Then(article =>
-            PendingArticleFactory.Create(article, RequestActor.GetName(request), site.Value, options.Value, time.Now())
+            PendingArticleFactory.Create(
+                article,
+                RequestActor.GetName(request),
+                RequestActor.GetPolicy(request),
+                site.Value,
+                options.Value,
+                time.Now()
+            )
         );
         return pending.Ok
             ? await ArticleStatement.AcceptAsync(request, sent.Value!, pending.Value)
@@ -85,14 +93,30 @@ internal static class ArticlesApi
         IAcceptanceStore store,
         StorageClient storage,
         PendingWrites pending,
+        ReviewDesk desk,
+        ChangeLog changes,
         IOptions<SiteOptions> site,
         CancellationToken cancellation
     )
     {
         // If a write is late, the response counts it under waiting.
         await pending.WaitForArticleAsync(id, cancellation);
+        var item = await desk.FindAsync(id, cancellation);
+        var sent = item?.Pending is { } copy ? ArticleDocument.FromArticle(copy.Article) : null;
+        var sentChanges = item?.Pending?.Changes is [_, ..] listed ? listed : null;
         if (await store.FindAsync(id, cancellation) is not { } receipts)
-            return ArticleNotFound(id);
+            return sent is null
+                ? ArticleNotFound(id)
+                : TypedResults.Ok(
+                    new ArticleReceipts(id, 0, 0, item!.Since, null, null, null, null, null, null)
+                    {
+                        State = item.State,
+                        By = item.Pending!.Origin?.By,
+                        Review = ReviewReport.Create(item),
+                        Changes = sentChanges,
+                        Article = sent,
+                    }
+                );
         // Storage may have a newer version than the receipts.
         var state = receipts.Version > 0 ? (await storage.FindStateAsync(id, cancellation)).Value : null;
         var version = Math.Max(receipts.Version, state?.Article.Version ?? 0);
@@ -123,6 +147,15 @@ internal static class ArticlesApi
                 IsWithdrawnBySource = state?.IsWithdrawnBySource,
                 Expires = state?.Article.Expires,
                 Kill = state?.Article.Kill,
+                Review =
+                    item is { IsSuperseded: false } && ReviewReport.Create(item) is { } review
+                        ? review with
+                        {
+                            Article = sent,
+                            Changes = sentChanges,
+                        }
+                        : null,
+                Changes = await changes.FindAsync(id, receipts.Fingerprint, cancellation),
                 Article = state is null ? null : ArticleDocument.FromArticle(state.Article),
             }
         );

@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Text;
 
 namespace Broadsheet.Ingestion.Intake.Api;
@@ -31,14 +32,17 @@ internal sealed class DeliveryNotices(StorageClient storage, KilledArticleFinder
             var state = isReachable ? (await storage.FindSettledStateAsync(order.Id, cancellation)).Value : null;
             isReachable = state is not null;
             if (DescribeOutcome(order, state) is { } outcome)
-                notices[order.Id] = Describe(order, await candidates.AddCandidatesAsync(outcome, cancellation));
+                notices[order.Id] = Describe(order, outcome + await ListCandidatesAsync(order, state, cancellation));
         }
         return notices;
     }
 
-    /// <summary>Notices by article id: those on orders, and on texts of killed articles or without an id.</summary>
+    /// <summary>
+    /// Notices by article id: those on orders, reviews, and texts of killed articles or without an id.
+    /// </summary>
     internal async Task<Dictionary<string, string>> CheckAsync(
         IReadOnlyList<PendingDocument> accepted,
+        IReadOnlyDictionary<string, ReviewItem> reviews,
         CancellationToken cancellation
     )
     {
@@ -65,6 +69,8 @@ internal sealed class DeliveryNotices(StorageClient storage, KilledArticleFinder
         var withoutId = accepted.SelectMany(document => document.WithoutItemId).ToHashSet();
         foreach (var article in articles.Where(article => withoutId.Contains(article.Id)))
             notices.TryAdd(article.Id, Describe(article, NoItemId));
+        foreach (var item in reviews.Values)
+            notices[item.Id] = Describe(item.Pending!.Article, ReviewReport.Describe(item));
         return notices;
     }
 
@@ -78,14 +84,20 @@ internal sealed class DeliveryNotices(StorageClient storage, KilledArticleFinder
             // Storage keeps such an order as an empty article, in case its story arrives late.
             { WasPublic: false, Article: { Body: "", Embargo: null, Expires: null } } =>
                 "The order matches no article, so nothing was taken off the site. A story that came without its id or "
-                    + $"through another source is not affected: find it{CreateSearch(order)} and kill it by hand.",
+                    + "through another source is not affected: find it and kill it by hand.",
             _ => null,
         };
 
-    private static string CreateSearch(Article order) =>
-        order.Headline.Length == 0
-            ? ""
-            : $" (/search?q={Uri.EscapeDataString(PlainText.Truncate(order.Headline, 50).TrimEnd('…'))})";
+    private async Task<string> ListCandidatesAsync(
+        Article order,
+        ArticleState? state,
+        CancellationToken cancellation
+    ) =>
+        state is { WasPublic: false } && order.Headline.Length > 0
+            ? KillCandidate.Describe(
+                await candidates.FindAsync([PlainText.Truncate(order.Headline, 50).TrimEnd('…')], cancellation)
+            )
+            : "";
 
     private static string Describe(Article article, string notice) =>
         $"“{PlainText.ToLine(article.Headline, 80) ?? article.Id}”: {notice}";

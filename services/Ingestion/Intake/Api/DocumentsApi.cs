@@ -5,6 +5,7 @@ using Broadsheet.Ingestion.Access;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Ingestion.Intake.Pictures;
+using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Site;
 using Broadsheet.Text;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -27,7 +28,7 @@ internal static class DocumentsApi
                     + "Also RSS, Atom, JSON Feed and WordPress exports, news by e-mail, and pages as a browser saves "
                     + "them; the URL of an HTML page may be given as the parameter address. "
                     + "The same uri or guid is the same article. Canceled, withheld and expired items leave the site; "
-                    + "notice says so if an order matches no article. A "
+                    + "notice says so if an order matches no article. A doubtful item gets the state review. A "
                     + "document may hold several articles: "
                     + "those that cannot be accepted are in the answer's dropped, each with its reason."
             )
@@ -40,10 +41,9 @@ internal static class DocumentsApi
     private static async Task<Results<Accepted<AcceptedDocument>, ProblemHttpResult>> PostAsync(
         HttpRequest request,
         string? address,
-        Outbox outbox,
+        ArticleIntake intake,
         DeliveryNotices deliveries,
         AttachedPictures attachedPictures,
-        KilledArticleFinder killedArticles,
         IOptions<SiteOptions> site,
         IOptions<IngestionOptions> options,
         TimeProvider time
@@ -60,22 +60,14 @@ internal static class DocumentsApi
                 .Then<AgencyDocument>(read => TakeMark.Join(read))
         );
         if (!document.Ok || document.Value.Items.Count == 0)
-        {
-            var problem = document.Ok ? new Problem(document.Value.Dropped[0]) : document.Problem;
-            var detail = await killedArticles.AddCandidatesAsync(problem.Detail, cancellation);
-            return (problem with { Detail = detail }).ToHttpResult();
-        }
+            return (document.Problem ?? new Problem(document.Value!.Dropped[0])).ToHttpResult();
         try
         {
             var stored = await attachedPictures.StoreAsync(document.Value, cancellation);
-            var dropped = await killedArticles.AddCandidatesAsync(stored.Dropped, cancellation);
             return await AcceptAsync(
                 request,
-                stored with
-                {
-                    Dropped = dropped,
-                },
-                outbox,
+                stored,
+                intake,
                 deliveries,
                 site.Value,
                 options.Value,
@@ -92,7 +84,7 @@ internal static class DocumentsApi
     private static async Task<Results<Accepted<AcceptedDocument>, ProblemHttpResult>> AcceptAsync(
         HttpRequest request,
         AgencyDocument document,
-        Outbox outbox,
+        ArticleIntake intake,
         DeliveryNotices deliveries,
         SiteOptions site,
         IngestionOptions options,
@@ -100,16 +92,18 @@ internal static class DocumentsApi
         CancellationToken cancellation
     )
     {
-        var pending = PendingDocument.Create(document, site, options, time.Now());
+        var pending = PendingDocument.Create(document, site, options, time.Now(), RequestActor.GetPolicy(request));
         if (pending.Ok)
             pending = await SectionFilter.CheckDocumentAsync(request, pending.Value);
         if (!pending.Ok)
             return pending.Problem.ToHttpResult();
-        await outbox.AcceptAsync(PendingDocument.ApplyOrders(pending.Value.Articles), cancellation);
-        var notices = await deliveries.CheckAsync([pending.Value], cancellation);
+        var reviews = await intake.AcceptAsync(PendingDocument.ApplyOrders(pending.Value.Articles), cancellation);
+        var notices = await deliveries.CheckAsync([pending.Value], reviews, cancellation);
         var accepted = pending
             .Value.Articles.Select(article =>
-                ArticlesApi.ToAcceptedArticle(article.Article.Id, site) with
+                ArticlesApi
+                    .ToAcceptedArticle(article.Article.Id, site)
+                    .AddOutcome(article, reviews.GetValueOrDefault(article.Article.Id)) with
                 {
                     Notice = notices.GetValueOrDefault(article.Article.Id),
                 }
@@ -121,6 +115,7 @@ internal static class DocumentsApi
             new AcceptedDocument(first.Id, first.Page, first.Receipts, accepted, pending.Value.Dropped)
             {
                 Notice = ChangeReport.JoinNotices(notices.Values),
+                State = first.State,
             }
         );
     }

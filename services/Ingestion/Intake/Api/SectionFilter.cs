@@ -22,9 +22,16 @@ internal static class SectionFilter
                     || http.GetRouteValue("id") is not string id
                 )
                     return await next(context);
+                var item = await http
+                    .RequestServices.GetRequiredService<ReviewDesk>()
+                    .FindAsync(id, http.RequestAborted);
+                if (item?.Pending is { } held && !SectionLimit.Includes(sections, held.Article))
+                    return SectionLimit.DescribeRefusal(sections).ToHttpResult();
                 var storage = http.RequestServices.GetRequiredService<StorageClient>();
                 var state = await storage.FindSettledStateAsync(id, http.RequestAborted);
-                return state.Ok && SectionLimit.Includes(sections, state.Value.Article)
+                var isOnlyInReview =
+                    item?.Pending is not null && state.Problem?.Status == StatusCodes.Status404NotFound;
+                return isOnlyInReview || state.Ok && SectionLimit.Includes(sections, state.Value.Article)
                     ? await next(context)
                     : (state.Problem ?? SectionLimit.DescribeRefusal(sections)).ToHttpResult();
             }

@@ -38,7 +38,13 @@ internal static class ArticleNormalizer
     /// <param name="draft">The draft from a format reader.</param>
     /// <param name="defaults">Values for members that the draft lacks.</param>
     /// <param name="now">Present time, for times that the draft lacks.</param>
-    public static Result<Article> ToArticle(ArticleDraft draft, SourceDefaults defaults, DateTimeOffset now)
+    /// <param name="changes">Gets a sentence for each part of the content that is left out or cut.</param>
+    public static Result<Article> ToArticle(
+        ArticleDraft draft,
+        SourceDefaults defaults,
+        DateTimeOffset now,
+        List<string>? changes = null
+    )
     {
         draft = Schedule(draft, now);
         var address = WebAddress.Resolve(draft.Address, defaults.Address);
@@ -85,6 +91,7 @@ internal static class ArticleNormalizer
             : text;
         var first = KeepIfPlausible(draft.FirstPublished, now) ?? KeepIfPlausible(draft.Updated, now) ?? now;
         var updated = KeepIfPlausible(draft.Updated, now) ?? first;
+        changes?.AddRange(cleaned.Value.Changes.Concat(DescribeCuts(draft)));
         return new Article
         {
             Id = ArticleIdentity.GetId(defaults.Key, draft.Guid, address, headline ?? "", idText),
@@ -174,6 +181,29 @@ internal static class ArticleNormalizer
             addresses.OfType<string>().Distinct().Count() is var count && count > max
                 ? $"{count:N0} {kind}, of which the first {max} are taken"
                 : null;
+    }
+
+    private static IEnumerable<string> DescribeCuts(ArticleDraft draft)
+    {
+        (string Field, IReadOnlyList<string?> Texts, int Count, int Length)[] limits =
+        [
+            ("standfirst", [draft.Standfirst], 1, MaxStandfirst),
+            ("dateline", [draft.Dateline], 1, MaxLine),
+            ("bylines", draft.Bylines, MaxBylines, MaxLine),
+            ("topics", draft.Topics, MaxTopics, MaxName),
+            ("keyPoints", draft.KeyPoints, MaxKeyPoints, MaxLine),
+        ];
+        foreach (var (field, texts, count, length) in limits)
+        {
+            if (texts.Count > count)
+                yield return $"{field}: kept the first {count} of {texts.Count:N0}.";
+            if (
+                texts
+                    .Take(count)
+                    .Any(text => text?.Length > length && PlainText.ToLine(text, length + 1)?.Length >= length)
+            )
+                yield return $"{field}: cut to {length:N0} characters.";
+        }
     }
 
     // Pages write the word before the name themselves.

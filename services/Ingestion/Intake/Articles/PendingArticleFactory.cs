@@ -1,6 +1,8 @@
 using Broadsheet.Contracts;
+using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Ingestion.Intake.Acceptances;
+using Broadsheet.Ingestion.Policy;
 using Broadsheet.Site;
 using Broadsheet.Text;
 
@@ -9,14 +11,17 @@ namespace Broadsheet.Ingestion.Intake.Articles;
 /// <summary>Turns what clients send into normalised articles that can be accepted.</summary>
 internal static class PendingArticleFactory
 {
+    private const int MaxSentences = 100;
+
     /// <summary>The normalised article of a request, with its sender and reason.</summary>
     public static Result<PendingArticle> Create(
         ArticleRequest sent,
         string by,
+        SourcePolicy policy,
         SiteOptions site,
         IngestionOptions options,
         DateTimeOffset now
-    ) => Create(sent, sent.ToDraft(), by, site, options, now);
+    ) => Create(sent, sent.ToDraft(), by, site, options, now, policy);
 
     /// <summary>The normalised article of a request whose draft was changed after reading.</summary>
     public static Result<PendingArticle> Create(
@@ -25,10 +30,11 @@ internal static class PendingArticleFactory
         string by,
         SiteOptions site,
         IngestionOptions options,
-        DateTimeOffset now
+        DateTimeOffset now,
+        SourcePolicy? policy = null
     ) =>
         ArticleNotes.CheckReason(sent.Note)
-        ?? Create(draft, site, options, now)
+        ?? Create(draft, site, options, now, policy)
             .Then<PendingArticle>(pending =>
                 pending with
                 {
@@ -65,14 +71,48 @@ internal static class PendingArticleFactory
         ArticleDraft draft,
         SiteOptions site,
         IngestionOptions options,
-        DateTimeOffset now
+        DateTimeOffset now,
+        SourcePolicy? policy = null
     ) =>
         ReadingBudget.Run(options.ReadingBudget, () =>
-            ArticleNormalizer
-                .ToArticle(draft, GetDefaults(site, draft.SourceName), now)
-                .Then<PendingArticle>(article => new PendingArticle(
-                    article,
-                    Fingerprint.Compute(article, ArticleNormalizer.HasAssumedTimes(draft, now))
-                ))
+            Create(
+                PublicationPolicy.Decide(draft, policy ?? new(), site.TimeZone, now),
+                GetDefaults(site, draft.SourceName),
+                now
+            )
         );
+
+    /// <summary>The normalised article of an item on which the policy has decided.</summary>
+    /// <param name="decision">The decision.</param>
+    /// <param name="defaults">Values for fields that the item lacks.</param>
+    /// <param name="now">Present time.</param>
+    /// <param name="priority">Priority of its source.</param>
+    public static Result<PendingArticle> Create(
+        PolicyDecision decision,
+        SourceDefaults defaults,
+        DateTimeOffset now,
+        int priority = 0
+    )
+    {
+        var (draft, changes) = (decision.Draft, decision.Draft.Changes.ToList());
+        var isUndated = ArticleNormalizer.HasAssumedTimes(draft, now);
+        return ArticleNormalizer
+            .ToArticle(draft, defaults, now, changes)
+            .Then<PendingArticle>(article => new PendingArticle(
+                article,
+                Fingerprint.Compute(article, isUndated, priority),
+                Origin: AgencyOrder.FindOrigin(draft)
+            )
+            {
+                Doubts = [.. draft.Doubts.Distinct().Take(MaxSentences)],
+                Changes =
+                [
+                    .. changes.Distinct().Take(MaxSentences),
+                    .. changes.Count > MaxSentences ? ["More changes are not listed."] : Array.Empty<string>(),
+                ],
+                EditorNotes = draft.EditorNotes,
+                KillSearches = decision.KillSearches,
+                IsUndated = isUndated,
+            });
+    }
 }

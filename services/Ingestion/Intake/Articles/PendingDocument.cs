@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Agency;
 using Broadsheet.Ingestion.Intake.Acceptances;
+using Broadsheet.Ingestion.Policy;
 using Broadsheet.Site;
 using Broadsheet.Text;
 
@@ -41,7 +42,8 @@ internal sealed record PendingDocument(IReadOnlyList<PendingArticle> Articles, I
         AgencyDocument document,
         SiteOptions site,
         IngestionOptions options,
-        DateTimeOffset now
+        DateTimeOffset now,
+        SourcePolicy? policy = null
     )
     {
         var (articles, dropped) = (new List<PendingArticle>(), document.Dropped.ToList());
@@ -49,10 +51,10 @@ internal sealed record PendingDocument(IReadOnlyList<PendingArticle> Articles, I
         Problem? first = null;
         foreach (var draft in document.Items)
         {
-            var article = PendingArticleFactory.Create(draft, site, options, now);
+            var article = PendingArticleFactory.Create(draft, site, options, now, policy);
             if (article.Ok)
             {
-                articles.Add(article.Value with { Origin = AgencyOrder.FindOrigin(draft) });
+                articles.Add(article.Value);
                 if (draft is { SourceName: "AP", Guid: null, Address: null })
                     withoutId.Add(article.Value.Article.Id);
                 if (ArticleNormalizer.DescribeExcessMedia(draft) is { } excess)

@@ -5,6 +5,8 @@ using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Ingestion.Intake.Pictures;
+using Broadsheet.Ingestion.Intake.Review;
+using Broadsheet.Ingestion.Policy;
 using Broadsheet.Site;
 using Microsoft.Extensions.Options;
 
@@ -17,11 +19,9 @@ namespace Broadsheet.Ingestion.Intake.Files;
 /// folder is polled, because network folders send no events.
 /// </summary>
 internal sealed partial class DropFolderWatcher(
-    IAcceptanceStore acceptances,
-    Outbox outbox,
+    ArticleIntake intake,
     DataFolder data,
     AttachedPictures attachedPictures,
-    KilledArticleFinder killedArticles,
     DeliveryNotices deliveries,
     IOptions<IngestionOptions> options,
     IOptions<SiteOptions> site,
@@ -55,9 +55,7 @@ internal sealed partial class DropFolderWatcher(
             // If several processes share a data folder, one of them watches. When it ends, another takes over.
             while (!Path.IsPathRooted(options.Value.DropFolder) && !data.TryLock())
                 await timer.WaitForNextTickAsync(stopping);
-            var folder = Path.IsPathRooted(options.Value.DropFolder)
-                ? options.Value.DropFolder
-                : data.GetFolderPath(options.Value.DropFolder);
+            var folder = FindRoot();
             do
             {
                 try
@@ -76,6 +74,11 @@ internal sealed partial class DropFolderWatcher(
         }
         catch (OperationCanceledException) when (stopping.IsCancellationRequested) { }
     }
+
+    private string FindRoot() =>
+        Path.IsPathRooted(options.Value.DropFolder)
+            ? options.Value.DropFolder
+            : data.GetFolderPath(options.Value.DropFolder);
 
     /// <summary>
     /// Lists the drop folder and its subfolders, since agencies deliver each service into a folder of its own. Each has
@@ -134,11 +137,11 @@ internal sealed partial class DropFolderWatcher(
     {
         var (good, fresh) = (new List<FileInfo>(), new Dictionary<string, PendingArticle>());
         var accepted = new List<(string Name, PendingDocument Content)>();
-        var moved = 0;
+        var (moved, policy) = (0, options.Value.FindDropPolicy(Path.GetRelativePath(FindRoot(), folder)));
         var done = Directory.CreateDirectory(Path.Combine(folder, "done")).FullName;
         foreach (var document in await reader.ReadAsync(files, pictures, stopping))
         {
-            var articles = await ToPendingDocumentAsync(document, stopping);
+            var articles = await ToPendingDocumentAsync(document, policy, stopping);
             if (articles.Ok)
             {
                 good.AddRange(document.Files);
@@ -159,12 +162,11 @@ internal sealed partial class DropFolderWatcher(
         foreach (var incoming in PendingDocument.ApplyOrders(accepted.SelectMany(file => file.Content.Articles)))
             if (
                 incoming.Article.Status == ArticleStatus.Withdrawn
-                || (await acceptances.FindAsync(incoming.Article.Id, stopping))?.Fingerprint != incoming.Fingerprint
+                || incoming.Doubts.Count > 0
+                || await intake.IsRepeatAsync(incoming, stopping) != true
             )
                 fresh[incoming.Article.Id] = incoming;
-        if (fresh.Count > 0)
-            await outbox.AcceptAsync(fresh.Values, stopping);
-        await ReportAsync(done, accepted, stopping);
+        await ReportAsync(done, accepted, await intake.AcceptAsync(fresh.Values, stopping), stopping);
         foreach (var file in good.DistinctBy(file => file.Name))
             MoveFile(file, Path.Combine(done, file.Name));
         progress.Done += good.Count;
@@ -174,10 +176,11 @@ internal sealed partial class DropFolderWatcher(
     private async Task ReportAsync(
         string done,
         List<(string Name, PendingDocument Content)> files,
+        IReadOnlyDictionary<string, ReviewItem> reviews,
         CancellationToken stopping
     )
     {
-        var byId = await deliveries.CheckAsync(files.ConvertAll(file => file.Content), stopping);
+        var byId = await deliveries.CheckAsync(files.ConvertAll(file => file.Content), reviews, stopping);
         foreach (var (name, content) in files)
         {
             var notices = content
@@ -186,7 +189,7 @@ internal sealed partial class DropFolderWatcher(
                 .Distinct()
                 .ToList();
             notices.ForEach(notice => Log.Notice(logger, name, notice));
-            var dropped = await killedArticles.AddCandidatesAsync(content.Dropped, stopping);
+            List<string> dropped = [.. content.Dropped, .. content.Articles.SelectMany(pending => pending.Changes)];
             var path = Path.Combine(done, name + ".reason.txt");
             if (dropped.Count + notices.Count > 0)
                 await File.WriteAllLinesAsync(path, dropped.Concat(notices), stopping);
@@ -198,6 +201,7 @@ internal sealed partial class DropFolderWatcher(
 
     private async Task<Result<PendingDocument>> ToPendingDocumentAsync(
         DroppedDocument document,
+        SourcePolicy policy,
         CancellationToken stopping
     )
     {
@@ -214,14 +218,15 @@ internal sealed partial class DropFolderWatcher(
             Log.PicturesNotStored(logger, document.Files[0].Name, exception.Message);
             return new Problem(exception.Message, StatusCodes.Status423Locked);
         }
-        return PendingDocument.Create(content, site.Value, options.Value, time.Now());
+        return PendingDocument.Create(content, site.Value, options.Value, time.Now(), policy);
     }
 
     private async Task RejectFileAsync(string folder, FileInfo file, string reason, CancellationToken stopping)
     {
         var failed = Directory.CreateDirectory(Path.Combine(folder, "failed")).FullName;
         var target = ChooseName(file, failed);
-        await WriteReasonsAsync(target, [reason], stopping);
+        // The reason comes first, so that no rejected file is without one.
+        await File.WriteAllLinesAsync(target + ".reason.txt", [reason], stopping);
         MoveFile(file, target);
         progress.Failed++;
     }
@@ -244,14 +249,6 @@ internal sealed partial class DropFolderWatcher(
     private static bool HasSameContent(FileInfo file, FileInfo other) =>
         file.Length == other.Length
         && File.ReadAllBytes(file.FullName).AsSpan().SequenceEqual(File.ReadAllBytes(other.FullName));
-
-    // Writes the reasons before the file is moved, so that no refused file is without one.
-    private async Task WriteReasonsAsync(string path, IReadOnlyList<string> reasons, CancellationToken stopping) =>
-        await File.WriteAllLinesAsync(
-            path + ".reason.txt",
-            await killedArticles.AddCandidatesAsync(reasons, stopping),
-            stopping
-        );
 
     private static void MoveFile(FileInfo file, string path)
     {

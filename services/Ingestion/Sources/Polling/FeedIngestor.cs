@@ -7,19 +7,22 @@ using Broadsheet.Ingestion.Fetching;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Ingestion.Intake.Review;
+using Broadsheet.Ingestion.Policy;
+using Broadsheet.Site;
 using Broadsheet.Text;
 using Broadsheet.Text.Html;
+using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Ingestion.Sources.Polling;
 
 /// <summary>Accepts the new and changed items of a source, from a poll or from its hub.</summary>
 internal sealed class FeedIngestor(
-    IAcceptanceStore acceptances,
-    Outbox outbox,
-    KilledArticleFinder killedArticles,
+    ArticleIntake intake,
     DeliveryNotices deliveries,
     ISourceStore sources,
     Fetcher fetcher,
+    IOptions<SiteOptions> site,
     TimeProvider time
 )
 {
@@ -56,7 +59,7 @@ internal sealed class FeedIngestor(
             Address = address,
             Forgiving = true,
         };
-        var dropped = (await killedArticles.AddCandidatesAsync(feed.Dropped, cancellation)).ToList();
+        var dropped = feed.Dropped.ToList();
         var found = await ReadItemsAsync(source, feed, defaults, dropped, reading, now, cancellation);
         if (dropped.Count > 0 && found.Count == 0)
             return new Problem($"None of its {dropped.Count} items can be taken in. The first: {dropped[0]}")
@@ -72,8 +75,11 @@ internal sealed class FeedIngestor(
         IReadOnlyList<PendingArticle> incoming = source.FullContent
             ? await AddFullTextsAsync(due, source, defaults, dropped, reading, cancellation)
             : [.. due.Select(item => item.Incoming)];
-        await outbox.AcceptAsync(incoming, cancellation);
+        var reviews = await intake.AcceptAsync(incoming, cancellation);
         var notices = await deliveries.CheckOrdersAsync([.. incoming.Select(item => item.Article)], cancellation);
+        foreach (var item in reviews.Values.Take(MaxLatest))
+            notices[item.Id] =
+                $"“{PlainText.Truncate(item.Pending!.Article.Headline, 80)}”: {ReviewReport.Describe(item)}";
         foreach (var (id, text) in notices)
             await sources.AddNoteAsync(
                 new(source.Id, $"order {id} {now:u}", SourceNoteKind.Order, text, now),
@@ -92,6 +98,7 @@ internal sealed class FeedIngestor(
             Latest =
             [
                 .. incoming
+                    .Where(accepted => !reviews.ContainsKey(accepted.Article.Id))
                     .Take(MaxLatest)
                     .Select(accepted => new RecentArticle(accepted.Article.Id, accepted.Article.Headline, now)),
             ],
@@ -108,27 +115,23 @@ internal sealed class FeedIngestor(
         var (changed, fresh) = (new List<PendingItem>(), 0);
         foreach (var item in items)
         {
-            var fingerprint = Fingerprint.Compute(item.Article, item.HasAssumedTimes, source.Priority);
-            var before = (await acceptances.FindAsync(item.Article.Id, cancellation))?.Fingerprint;
-            if (before == fingerprint)
+            // Matching may have given the article the id of an earlier item.
+            var pending = item.Pending! with
+            {
+                Article = item.Article,
+                Fingerprint = Fingerprint.Compute(item.Article, item.HasAssumedTimes, source.Priority),
+                Rank = GetRank(source, item.Article, item.Draft),
+            };
+            var isRepeat = await intake.IsRepeatAsync(pending, cancellation);
+            if (isRepeat == true)
                 continue;
-            fresh += before is null ? 1 : 0;
-            changed.Add(
-                new PendingItem(
-                    new PendingArticle(
-                        item.Article,
-                        fingerprint,
-                        GetRank(source, item.Article, item.Draft),
-                        AgencyOrder.FindOrigin(item.Draft)
-                    ),
-                    item
-                )
-            );
+            fresh += isRepeat is null ? 1 : 0;
+            changed.Add(new PendingItem(pending, item));
         }
         return (changed, fresh);
     }
 
-    private static async Task<List<FeedItem>> ReadItemsAsync(
+    private async Task<List<FeedItem>> ReadItemsAsync(
         FeedSource source,
         ParsedFeed feed,
         SourceDefaults defaults,
@@ -156,7 +159,7 @@ internal sealed class FeedIngestor(
                 draft = draft with { Headline = draft.Address };
             var normalised =
                 hasTitle || source.FullContent
-                    ? await reading.ReadItemAsync(() => ArticleNormalizer.ToArticle(draft, defaults, now), cancellation)
+                    ? await reading.ReadItemAsync(() => Decide(draft, source, defaults, now), cancellation)
                     : new Problem(
                         "It has a link and nothing else. Switch on “full content” (fullContent) for this source, "
                             + "so that its page is read."
@@ -164,7 +167,10 @@ internal sealed class FeedIngestor(
             if (normalised.Ok)
             {
                 found.Add(
-                    new FeedItem(draft, normalised.Value, ArticleNormalizer.HasAssumedTimes(draft, now), hasTitle)
+                    new FeedItem(draft, normalised.Value.Article, normalised.Value.IsUndated, hasTitle)
+                    {
+                        Pending = normalised.Value,
+                    }
                 );
                 if (ArticleNormalizer.DescribeExcessMedia(draft) is { } excess)
                     dropped.Add(excess);
@@ -174,6 +180,24 @@ internal sealed class FeedIngestor(
         }
         return found;
     }
+
+    private Result<PendingArticle> Decide(
+        ArticleDraft draft,
+        FeedSource source,
+        SourceDefaults defaults,
+        DateTimeOffset now
+    ) =>
+        PendingArticleFactory.Create(
+            PublicationPolicy.Decide(
+                draft,
+                new(source.Policy, source.Profile),
+                site.Value.TimeZone,
+                now,
+                defaults.Address
+            ),
+            defaults,
+            now
+        );
 
     private static List<PendingItem> TakeForOnePoll(List<PendingItem> items, bool fetchesPages)
     {
@@ -281,10 +305,7 @@ internal sealed class FeedIngestor(
             }
             var page = await FetchPageAsync(item, source, reading, cancellation);
             var article = page.Ok
-                ? await reading.ReadItemAsync(
-                    () => ArticleNormalizer.ToArticle(page.Value, defaults, time.Now()),
-                    cancellation
-                )
+                ? await reading.ReadItemAsync(() => Decide(page.Value, source, defaults, time.Now()), cancellation)
                 : page.Problem;
             if (article.Ok)
                 // The fingerprint stays that of the feed's own text, so that a page is fetched once for each change of
@@ -292,7 +313,14 @@ internal sealed class FeedIngestor(
                 complete.Add(
                     incoming with
                     {
-                        Article = article.Value with { Id = incoming.Article.Id, Names = incoming.Article.Names },
+                        Article = article.Value.Article with
+                        {
+                            Id = incoming.Article.Id,
+                            Names = incoming.Article.Names,
+                            Embargo = new[] { incoming.Article.Embargo, article.Value.Article.Embargo }.Max(),
+                        },
+                        Doubts = [.. incoming.Doubts.Union(article.Value.Doubts)],
+                        Changes = [.. incoming.Changes.Union(article.Value.Changes)],
                     }
                 );
             else if (item.HasTitle)
@@ -319,9 +347,9 @@ internal sealed class FeedIngestor(
         if (first.Ok)
             first = await reading.ReadItemAsync(
                 () =>
-                    PageRelevance.Matches(item.Draft, first.Value)
-                        ? first
-                        : new Problem("its URL returns another page, perhaps a consent or sign-in page."),
+                    first.Value.Doubts is [var doubt, ..] ? new Problem(doubt)
+                    : PageRelevance.Matches(item.Draft, first.Value) ? first
+                    : new Problem("its URL returns another page, perhaps a consent or sign-in page."),
                 cancellation
             );
         if (!first.Ok)

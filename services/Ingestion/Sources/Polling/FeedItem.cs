@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
+using Broadsheet.Ingestion.Intake.Acceptances;
 
 namespace Broadsheet.Ingestion.Sources.Polling;
 
@@ -8,4 +9,8 @@ namespace Broadsheet.Ingestion.Sources.Polling;
 /// <param name="Article">The article.</param>
 /// <param name="HasAssumedTimes">Whether the feed has no plausible date.</param>
 /// <param name="HasTitle">Whether the item has a title. Otherwise its page must have one.</param>
-internal sealed record FeedItem(ArticleDraft Draft, Article Article, bool HasAssumedTimes, bool HasTitle);
+internal sealed record FeedItem(ArticleDraft Draft, Article Article, bool HasAssumedTimes, bool HasTitle)
+{
+    /// <summary>The policy's outcome, with the article before its id was matched.</summary>
+    public PendingArticle? Pending { get; init; }
+}

@@ -28,7 +28,7 @@ public sealed record AgencyDocument(IReadOnlyList<ArticleDraft> Items, IReadOnly
         {
             var feed = FeedReader.Read(content, contentType, address);
             if (feed.Ok)
-                return HoldMessages(feed.Value);
+                return feed;
             var text = DocumentDecoder.Decode(content.Span, contentType);
             return FindAgencyFormat(text) is { } format
                 ? Read(text)
@@ -46,16 +46,14 @@ public sealed record AgencyDocument(IReadOnlyList<ArticleDraft> Items, IReadOnly
     /// </summary>
     public static Result<AgencyDocument> Read(string text)
     {
-        var document =
-            text.AsSpan().TrimStart('\uFEFF').TrimStart() is ['[', ..]
+        return text.AsSpan().TrimStart('\uFEFF').TrimStart() is ['[', ..]
                 ? LenientJsonObject.ParseList(text).Then<AgencyDocument>(ReadJson)
             : JsonFeedReader.IsJsonObject(text)
                 ? LenientJsonObject
                     .ParseOneOrLines(text)
                     .Then<AgencyDocument>(root => IsJsonFeed(root) ? FeedDocument.ReadJson(text, root) : ReadJson(root))
-            : TelegramReader.IsTelegram(text) ? TelegramReader.Read(text)
+            : TelegramReader.IsTelegram(text) ? Clean(TelegramReader.Read(text))
             : LenientXmlParser.Parse(text).Then<AgencyDocument>(ReadWholeItems);
-        return document.Then<AgencyDocument>(Clean);
     }
 
     /// <summary>
@@ -67,47 +65,6 @@ public sealed record AgencyDocument(IReadOnlyList<ArticleDraft> Items, IReadOnly
         || ApMediaReader.FindItems(root).Count > 0
         || DigitalwiresReader.FindEntries(root).Count > 0
         || FindNinjsItems(root).Any();
-
-    // Agencies send these in their feeds too. Only the headline counts there: other sites write to their readers.
-    private static ParsedFeed HoldMessages(ParsedFeed feed)
-    {
-        var document = WithdrawKilled(new AgencyDocument(feed.Items, feed.Dropped), item =>
-            EditorialMessage.IsKill(item.Headline)
-        );
-        var (items, reasons) = (new List<ArticleDraft>(), document.Dropped.ToList());
-        foreach (var item in document.Items)
-        {
-            var news = EditorialMessage.IsMessage(item.Headline)
-                ? EditorialMessage.Find(item)!
-                : EmbargoNotice.ApplyToFeedItem(item);
-            // The notice itself is not for readers.
-            if (news.Ok && news.Value.Embargo != item.Embargo)
-                news = DraftCleaner.Clean(news.Value);
-            if (news.Ok)
-                items.Add(news.Value);
-            else
-                reasons.Add(news.Problem.Detail);
-        }
-        return feed with { Items = items, Dropped = reasons };
-    }
-
-    // An item that only takes another back withdraws what has its id.
-    private static AgencyDocument WithdrawKilled(AgencyDocument document, Func<ArticleDraft, bool> isKill)
-    {
-        var (items, reasons) = (new List<ArticleDraft>(), document.Dropped.ToList());
-        foreach (var draft in document.Items)
-        {
-            if (draft.Status == ArticleStatus.Withdrawn || !isKill(draft))
-            {
-                items.Add(draft);
-                continue;
-            }
-            reasons.Add(EditorialMessage.DescribeKill(draft));
-            if (draft.Guid is not null)
-                items.Add(new ArticleDraft { Guid = draft.Guid, Status = ArticleStatus.Withdrawn });
-        }
-        return document with { Items = items, Dropped = reasons };
-    }
 
     private static string? FindAgencyFormat(string text)
     {
@@ -145,10 +102,9 @@ public sealed record AgencyDocument(IReadOnlyList<ArticleDraft> Items, IReadOnly
             return new Problem(notice);
         if (end != root)
             end?.Remove();
-        return ReadXml(root)
-            .Then<AgencyDocument>(document =>
-                IsTruncated(root) ? document with { Dropped = [notice, .. document.Dropped] } : document
-            );
+        return (FeedDocument.IsFeed(root) ? FeedDocument.Read(root) : Clean(ReadXml(root))).Then<AgencyDocument>(
+            document => IsTruncated(root) ? document with { Dropped = [notice, .. document.Dropped] } : document
+        );
     }
 
     private static bool IsTruncated(XElement element) => element.Annotation<LenientXmlParser.Truncation>() is not null;
@@ -180,7 +136,7 @@ public sealed record AgencyDocument(IReadOnlyList<ArticleDraft> Items, IReadOnly
             "RBNews" => RitzauReader.Read(root).Then<AgencyDocument>(ToDocument),
             "NOTICIA" => EuropaPressReader.Read(root).Then<AgencyDocument>(ToDocument),
             "Publish" when JimiReader.IsItem(root) => JimiReader.Read(root).Then<AgencyDocument>(ToDocument),
-            _ when FeedDocument.IsFeed(root) => FeedDocument.Read(root),
+
             var other => ForeignFormat.FindXml(other) ?? ReadEnvelope(root),
         };
 
@@ -249,36 +205,33 @@ public sealed record AgencyDocument(IReadOnlyList<ArticleDraft> Items, IReadOnly
                 .Where(item => !item.IsTruncated)
                 .Select(item =>
                     read(item)
-                        .Then<ArticleDraft>(draft => NewsAgency.AssumePlace(draft.SourceName, () => EmbargoNotice.Apply(
-                                    draft,
-                                    item.FindTexts()
-                                        // Superdesk gives local times too, with a zone that is wrong.
-                                        .OrderByDescending(text =>
-                                            text.Name.StartsWith("utc_", StringComparison.Ordinal)
-                                        )
-                                        .Select(text =>
-                                            EmbargoNotice.IsReleaseName(text.Name)
-                                                ? $"EMBARGO: {text.Value}"
-                                                : text.Value
-                                        )
-                                )))
+                        .Then<ArticleDraft>(draft =>
+                            DraftCleaner.Clean(
+                                NewsAgency.AssumePlace(draft.SourceName, () => draft.AddOtherFields(item))
+                            )
+                        )
                 ),
             root.IsTruncated ? [TruncationNotice] : []
         );
 
-    /// <summary>
-    /// Cleans each item; those that are held become reasons. An item that only takes another back withdraws what has
-    /// its id.
-    /// </summary>
-    internal static Result<AgencyDocument> Clean(AgencyDocument document)
-    {
-        var news = WithdrawKilled(document, EditorialMessage.IsKill);
-        return Collect(
-                news.Items.Select(draft => NewsAgency.AssumePlace(draft.SourceName, () => DraftCleaner.Clean(draft))),
-                news.Dropped
-            )
-            .Then<AgencyDocument>(clean => clean with { Files = document.Files });
-    }
+    // An agency that names itself as the provider of NewsML or NITF sends its own dialect of it.
+    private static Result<AgencyDocument> Clean(Result<AgencyDocument> read) =>
+        read.Then<AgencyDocument>(document =>
+            document with
+            {
+                Items =
+                [
+                    .. document.Items.Select(draft =>
+                        DraftCleaner.Clean(
+                            draft with
+                            {
+                                Agency = draft.Agency ?? NewsAgency.Find(draft.SourceName)?.Name,
+                            }
+                        )
+                    ),
+                ],
+            }
+        );
 
     /// <summary>
     /// Joins the articles of several documents that came as one. If none has any, the problem is that of the first.

@@ -34,7 +34,7 @@ public static class AgencyOrder
         };
 
     /// <summary>Adds an expiry; the earliest counts. A date without a time includes that whole day.</summary>
-    internal static Result<ArticleDraft> AddExpiry(ArticleDraft draft, string field, params IEnumerable<string?> times)
+    internal static ArticleDraft AddExpiry(ArticleDraft draft, string field, params IEnumerable<string?> times)
     {
         if (draft.Status == ArticleStatus.Withdrawn)
             return draft;
@@ -44,10 +44,7 @@ public static class AgencyOrder
             if (text[..Math.Min(text.Length, 4)] is "0000" or "0001" or "9999")
                 continue;
             if (DateParser.Parse(text) is not { } end)
-                return new Problem(
-                    $"{field}: “{text}” is no time that can be read, so the item is held and not published. "
-                        + "Give the expiry like 2026-05-04T06:00:00Z, or leave it out."
-                );
+                return draft.AddDoubt($"{field}: the expiry, “{text}”, cannot be read as a time.");
             if (end.TimeOfDay == TimeSpan.Zero && text.Count(char.IsDigit) <= "yyyymmdd".Length)
                 end = end.AddDays(1);
             draft = draft with { Expires = draft.Expires < end ? draft.Expires : end };

@@ -43,7 +43,11 @@ internal static partial class AgencyText
         var body = PictureCreditParser.SplitCaption(caption).Caption ?? caption;
         return draft with
         {
-            Headline = draft.Headline ?? CreateHeadline(null, body),
+            // Pictures often have their number in place of a headline.
+            Headline =
+                draft.Headline is { } title && (title.Length < 6 || !title.All(char.IsAsciiDigit))
+                    ? title
+                    : CreateHeadline(null, body) ?? draft.Headline,
             Standfirst = null,
             Body = body is null ? null : HtmlCleaner.TextToHtml(body),
             Pictures =
@@ -77,7 +81,7 @@ internal static partial class AgencyText
         || summary is null
         || PlainText
             .ToLine(HtmlCleaner.ExtractText(body))
-            ?.Contains(summary[..Math.Min(summary.Length, 100)], StringComparison.Ordinal) == true
+            ?.Contains(summary.TrimEnd('.', '…', ' '), StringComparison.Ordinal) == true
             ? null
             : summary;
 

@@ -52,16 +52,10 @@ internal static class ApMediaReader
             return AgencyOrder.Create(guid, item.Text("headline"), null, isWithheld: false);
         if (status == "withheld" || editorialTypes.Contains("withhold"))
             return AgencyOrder.Create(guid, item.Text("headline"), item.Text("versioncreated"), isWithheld: true);
-        if (status is not ("usable" or "embargoed"))
-            return new Problem($"The item is {status} (pubstatus), so it is held; send it again when it is usable.");
-        if (EditorialMessage.FindType(editorialTypes, item.Text("headline")) is { } message)
-            return message;
         var embargoed =
             status == "embargoed" || item.Has("embargoed") || editorialTypes.Contains("holdforrelease")
                 ? item.Text("embargoed") ?? ""
                 : null;
-        if (EmbargoParser.Read(embargoed, "embargoed", out var embargo) is { } held)
-            return held;
         var draft = new ArticleDraft
         {
             Guid = guid,
@@ -86,11 +80,15 @@ internal static class ApMediaReader
             ],
             FirstPublished = DateParser.Parse(item.Text("firstcreated") ?? item.Text("versioncreated")),
             Updated = DateParser.Parse(item.Text("versioncreated")),
-            Embargo = embargo,
+            Agency = "AP",
             Urgency = (int?)item.Number("urgency"),
             SourceName = "AP",
             Rights = item.Text("copyrightnotice"),
-        };
+        }
+            .AddEmbargo("embargoed", embargoed)
+            .AddStatus("pubstatus", status, "usable", "embargoed")
+            .AddTypes(editorialTypes)
+            .AddEditorNotes(item.Text("ednote"));
         var type = item.Text("type");
         if (type is "picture" or "graphic" or "video" or "audio")
             return ReadVisual(item, type, draft);
@@ -113,7 +111,7 @@ internal static class ApMediaReader
             : NitfReader
                 .Read(nitf, draft.Embargo)
                 .Then<ArticleDraft>(text =>
-                    draft with
+                    draft.AddReleaseOf(text) with
                     {
                         Status = text.Status,
                         Headline = draft.Headline ?? text.Headline,
@@ -123,7 +121,7 @@ internal static class ApMediaReader
                         Body = text.Body,
                         Pictures = text.Pictures,
                         Videos = text.Videos,
-                        Embargo = text.Embargo,
+
                         Expires = text.Expires,
                     }
                 );

@@ -7,7 +7,7 @@ namespace Broadsheet.Formats.Agency;
 /// Names in capitals, as agencies write them in bylines: <c>By JANE O'NEIL-McCOY</c>, <c>Par Jean DUPONT</c>. Pages
 /// show them like other names.
 /// </summary>
-internal static partial class CapitalName
+public static partial class CapitalName
 {
     private static readonly HashSet<string> Particles = new(StringComparer.OrdinalIgnoreCase)
     {

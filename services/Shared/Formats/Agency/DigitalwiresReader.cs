@@ -47,17 +47,17 @@ internal static class DigitalwiresReader
             return AgencyOrder.Create(guid, entry.Text("headline"), null, isWithheld: false);
         if (status == "withheld")
             return AgencyOrder.Create(guid, entry.Text("headline"), entry.Text("version_created"), isWithheld: true);
-        if (status != "usable")
-            return new Problem(
-                $"The entry is {PlainText.Truncate(status, 40)} (pubstatus); send it again when it is usable."
+        return ReadUsable(entry, guid)
+            .Then<ArticleDraft>(draft =>
+                draft
+                    .AddStatus("pubstatus", status, "usable")
+                    .AddEmbargo("embargoed", entry)
+                    .AddEditorNotes(ReadNotes(entry))
             );
-        return ReadUsable(entry, guid);
     }
 
     private static Result<ArticleDraft> ReadUsable(LenientJsonObject entry, string guid)
     {
-        if (EmbargoParser.ReadMember(entry, "embargoed", out var embargo) is { } held)
-            return held;
         var categories = entry.Objects("categories").ToList();
         var associations = entry
             .Objects("associations")
@@ -94,7 +94,7 @@ internal static class DigitalwiresReader
             ],
             FirstPublished = DateParser.Parse(entry.Text("content_created") ?? entry.Text("version_created")),
             Updated = DateParser.Parse(entry.Text("version_created")),
-            Embargo = embargo,
+            Agency = "dpa",
             Urgency = (int?)entry.Number("urgency"),
             SourceName = "dpa",
             Rights = entry.Text("copyrightnotice"),
@@ -108,6 +108,14 @@ internal static class DigitalwiresReader
             ? AgencyText.WithCaptionAsBody(draft, caption ?? draft.Standfirst)
             : new Problem("The entry has neither article_html nor a picture or video; it is not an article.");
     }
+
+    // The notepad is no such note: it has contacts, links and the times of past events.
+    private static IEnumerable<string?> ReadNotes(LenientJsonObject entry) =>
+        entry
+            .Objects("ednotes")
+            .Where(note => note.Text("role")?.Contains("embargo", StringComparison.OrdinalIgnoreCase) == true)
+            .Select(note => note.Text("ednote"))
+            .Append(entry.Text("embargo_notice"));
 
     private static Picture? ReadPicture(LenientJsonObject association) =>
         FindLargest(association, "image") is { } best

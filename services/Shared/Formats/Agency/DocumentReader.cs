@@ -61,7 +61,7 @@ public static partial class DocumentReader
             return HtmlPageReader
                 .Read(content, contentType, address, now)
                 .Then<ArticleDraft>(draft =>
-                    EmbargoNotice.HasWord(text) ? ReadEmbargo(FindHeadLines(text, draft.Headline), draft) : draft
+                    EmbargoNotice.HasWord(text) ? draft.AddOtherTexts(FindHeadLines(text, draft.Headline)) : draft
                 )
                 .Then<AgencyDocument>(ToDocument);
         // A saved page may begin with "[Photo]".
@@ -69,28 +69,13 @@ public static partial class DocumentReader
             ? AgencyDocument.Read(text)
             : SavedTextReader
                 .Read(text)
-                .Then<ArticleDraft>(draft => ReadEmbargo(text.Split('\n', MaxNoticeLines + 1), draft))
+                .Then<ArticleDraft>(draft =>
+                    draft.AddOtherTexts(text.Split('\n', MaxNoticeLines + 1).Take(MaxNoticeLines))
+                )
                 .Then<AgencyDocument>(ToDocument);
     }
 
-    // A press release has its embargo above the headline, or among the notes below its text.
-    private static Result<ArticleDraft> ReadEmbargo(IEnumerable<string> lines, ArticleDraft draft)
-    {
-        foreach (var line in lines.Take(MaxNoticeLines))
-            if (EmbargoNotice.Find(line.Trim(), out var end))
-                return end is null
-                    ? EmbargoNotice.CreateProblem(line)
-                    : draft with
-                    {
-                        Embargo = end,
-                        Standfirst = draft.Standfirst == line.Trim() ? null : draft.Standfirst,
-                        // The notice's date may be taken for the article's.
-                        FirstPublished = draft.FirstPublished > end.Value.AddDays(-1) ? null : draft.FirstPublished,
-                    };
-        return EmbargoNotice.Apply(draft, [draft.Body]);
-    }
-
-    // The lines of a page round its headline; those of its menus come before them.
+    // A press release has its embargo near the headline. These are the lines of a page round it.
     private static IEnumerable<string> FindHeadLines(string html, string? headline)
     {
         if (HtmlCleaner.Parse(html) is not { Ok: true, Value.Body: { } body })
@@ -101,7 +86,7 @@ public static partial class DocumentReader
             .Where(node => node.Line.Length > 0)
             .Select(node => node.Line)
             .ToList();
-        return lines.Skip(lines.FindIndex(line => line == headline) - MaxNoticeLines / 2);
+        return lines.Skip(lines.FindIndex(line => line == headline) - MaxNoticeLines / 2).Take(MaxNoticeLines);
     }
 
     /// <summary>Whether the form of a document shows its format: a telegram, an e-mail, XML or JSON.</summary>

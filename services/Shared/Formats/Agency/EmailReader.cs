@@ -100,7 +100,7 @@ internal static partial class EmailReader
         if (forwarded.Count > 0 && depth < MaxForwards)
             return AgencyDocument.Join([.. forwarded.Take(MaxMessages).Select(inner => Read(inner, depth + 1))]);
         if (ReadForm(message) is { } form)
-            return AgencyDocument.Clean(new AgencyDocument([form], []));
+            return new AgencyDocument([form], []);
         return message.TextBody is { } text && IsData(text)
             ? AgencyDocument.Read(text).Then<AgencyDocument>(document => document with { Files = ReadPictures(parts) })
             : ReadText(message, parts);
@@ -143,8 +143,7 @@ internal static partial class EmailReader
     {
         var isForwarded = ForwardPrefix().IsMatch(message.Subject ?? "");
         var subject = PlainText.ToLine(Prefix().Replace(message.Subject ?? "", ""));
-        if (EmbargoNotice.Find(subject, out var embargo) && embargo is null)
-            return EmbargoNotice.CreateProblem(subject!);
+
         var text = message.TextBody;
         var html = message.HtmlBody is { } markup ? InlinePicture().Replace(markup, "") : null;
         // Many mails carry both; the plain text has no frame of logos and links round it. In some it is only a teaser,
@@ -190,11 +189,11 @@ internal static partial class EmailReader
                     Guid = GetGuid(message),
                     Headline = subject,
                     Body = body,
-                    Embargo = embargo,
+
                     FirstPublished = message.Headers.Contains(HeaderId.Date) ? message.Date : null,
                     Language = message.Headers[HeaderId.ContentLanguage]?.Split(',')[0],
                     Pictures = [.. files.Select(file => new Picture { Address = file.Address })],
-                },
+                }.AddOtherTexts((text ?? "").Split('\n').Append(message.Subject ?? "")),
             ],
             [
                 .. attached is null
@@ -208,7 +207,7 @@ internal static partial class EmailReader
         {
             Files = files,
         };
-        return AgencyDocument.Clean(document);
+        return document;
     }
 
     // Without quoted messages, the copied header of a forwarded one and the note above it, and the signature.

@@ -30,13 +30,7 @@ internal static class JimiReader
         // The slug stays the same in all versions of a story.
         if ((ReadText(item, "SystemSlug") ?? ReadText(item, "FileName")) is not { } guid)
             return new Problem("SystemSlug: every ContentItem needs one; the same slug is the same article.");
-        if (EmbargoParser.Read(ReadTime(item, "EmbargoTime"), "EmbargoTime", out var embargo) is { } held)
-            return held;
-        if (
-            EmbargoNotice.ReadNotes([ReadText(item, "EditorNote"), ReadText(item, "UpdateNote")], ref embargo) is
-            { } note
-        )
-            return note;
+
         var headline = ReadText(item, "Headline") ?? ReadText(item, "Headline2");
         var draft = new ArticleDraft
         {
@@ -48,14 +42,16 @@ internal static class JimiReader
             // In UTC, unlike the other times.
             FirstPublished = ReadTime(root, "PublishDateTime") is { } time ? DateParser.Parse(time + "Z") : null,
             Updated = DateParser.Parse(ReadTime(item, "UpdatedDateTime")),
-            Embargo = embargo,
+            Agency = "CP",
             Urgency = int.TryParse(ReadText(item, "RankingValue"), CultureInfo.InvariantCulture, out var urgency)
                 ? urgency
                 : null,
             Language = ReadText(item, "Language") == "2" ? "fr-CA" : "en-CA",
             SourceName = ReadText(item, "Source") is null or "CP" ? "The Canadian Press" : ReadText(item, "Source"),
             Rights = ReadText(item, "Copyright"),
-        };
+        }
+            .AddEmbargo("EmbargoTime", ReadTime(item, "EmbargoTime"))
+            .AddEditorNotes(ReadText(item, "EditorNote"), ReadText(item, "UpdateNote"));
         if (ReadText(item, "ContentType")?.ToLowerInvariant() is "photo" or "picture" or "graphic")
             return ReadPhoto(item, draft);
         return XmlElements.FindChild(item, "ContentText") is { } text && !string.IsNullOrWhiteSpace(text.Value)

@@ -62,29 +62,14 @@ internal static class NewsMl1Reader
             return guid is not null
                 ? ReadOrders(item, guid, isKill)
                 : new Problem("The item is cancelled or withheld, but names no article: give it a NewsIdentifier.");
-        if (
-            EditorialMessage.FindType(
-                item.Descendants()
-                    .Where(type => type.Name.LocalName is "NewsItemType" or "Genre")
-                    .Select(NewsMl1Component.GetFormalName),
-                XmlElements.GetText(XmlElements.FindDescendant(item, "HeadLine"))
-            ) is
-            { } message
-        )
-            return message;
-        if (FindEmbargo(item, management, status, out var embargo) is { } held)
-            return held;
+
         if (XmlElements.FindChild(item, "NewsComponent") is null)
             return new Problem(
                 XmlElements.FindChild(item, "Update") is not null
                     ? "The NewsItem only updates parts of another; send the whole item again."
                     : "The NewsItem has no NewsComponent, so there is nothing to publish; send the item with its text."
             );
-        foreach (var nitf in XmlElements.FindDescendants(item, "nitf"))
-            if (NitfReader.FindEmbargo(nitf, out var release) is { } heldText)
-                return heldText;
-            else
-                embargo = new[] { embargo, release }.Max();
+
         var expiries = XmlElements
             .FindChildren(management, "StatusWillChange")
             .Where(change =>
@@ -94,15 +79,8 @@ internal static class NewsMl1Reader
                         or "withheld"
             )
             .Select(change => XmlElements.FindChild(change, "DateAndTime")?.Value);
-        var draft = new ArticleDraft
-        {
-            Guid = guid,
-            Embargo = embargo,
-            SourceName = agency,
-        };
-        return AgencyOrder
-            .AddExpiry(draft, "StatusWillChange", expiries)
-            .Then<List<ArticleDraft>>(dated => ReadComponents(item, dated));
+        var draft = AddRelease(new ArticleDraft { Guid = guid, SourceName = agency }, item, status);
+        return ReadComponents(item, AgencyOrder.AddExpiry(draft, "StatusWillChange", expiries));
     }
 
     // An order applies to each story of its item.
@@ -246,42 +224,28 @@ internal static class NewsMl1Reader
             .Select(text => HtmlCleaner.ExtractText(text.Value!.Body))
             .FirstOrDefault(text => text is not null);
 
-    // Status Embargoed with the moment at which it changes (StatusWillChange), or words in a comment.
-    private static Problem? FindEmbargo(
-        XElement item,
-        XElement? management,
-        string? status,
-        out DateTimeOffset? embargo
-    )
+    // An embargo is the status Embargoed, with the moment at which it changes (StatusWillChange).
+    private static ArticleDraft AddRelease(ArticleDraft draft, XElement item, string? status)
     {
-        embargo = null;
-        var notes = item.Descendants()
-            .Where(note => note.Name.LocalName is "Comment" or "NewsLineText" or "UsageTerms")
-            .Select(XmlElements.GetText);
-        if (EmbargoNotice.ReadNotes(notes, ref embargo, ReadTime(management, "FirstCreated")) is { } notice)
-            return notice;
-        if (embargo is not null)
-            return null;
-        var change = XmlElements.FindChild(management, "StatusWillChange");
-        var isEmbargoed =
-            status == "embargoed"
-            || (
-                status is not (null or "usable" or "open")
-                && NewsMl1Component.GetFormalName(XmlElements.FindChild(change, "FutureStatus"))?.ToLowerInvariant()
-                    == "usable"
-            );
-        if (isEmbargoed)
-            return EmbargoParser.Read(
-                XmlElements.FindChild(change, "DateAndTime")?.Value ?? "",
-                "StatusWillChange",
-                out embargo
-            );
-        return status is null or "usable" or "open"
-            ? null
-            : new Problem(
-                $"Status: “{PlainText.Truncate(status, 40)}” is none of Usable, Embargoed, Withheld and Canceled, "
-                    + "so the item is held and not published."
-            );
+        var change = XmlElements.FindChild(XmlElements.FindChild(item, "NewsManagement"), "StatusWillChange");
+        var future = NewsMl1Component.GetFormalName(XmlElements.FindChild(change, "FutureStatus"))?.ToLowerInvariant();
+        draft =
+            status == "embargoed" || status is not (null or "usable" or "open") && future == "usable"
+                ? draft.AddEmbargo("StatusWillChange", XmlElements.FindChild(change, "DateAndTime")?.Value ?? "")
+                : draft.AddStatus("Status", status, "usable", "open");
+        return XmlElements
+            .FindDescendants(item, "nitf")
+            .Aggregate(draft, (dated, nitf) => NitfReader.AddRelease(dated, nitf))
+            .AddTypes(Find("NewsItemType", "Genre").Select(NewsMl1Component.GetFormalName))
+            .AddEditorNotes(Find("Comment").Select(XmlElements.GetText))
+            .AddEditorNotes(Find("NewsLine").Where(IsAdvisoryLine).Select(XmlElements.GetText))
+            .AddOtherTexts(Find("NewsLineText", "UsageTerms").Select(line => line.Value));
+
+        IEnumerable<XElement> Find(params string[] names) =>
+            item.Descendants().Where(element => names.Contains(element.Name.LocalName));
+
+        static bool IsAdvisoryLine(XElement line) =>
+            NewsMl1Component.GetFormalName(XmlElements.FindChild(line, "NewsLineType")) == "AdvisoryLine";
     }
 
     // The same item keeps its guid in all revisions, so the revision at the end of a public identifier does not count.

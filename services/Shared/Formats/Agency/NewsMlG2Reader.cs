@@ -23,7 +23,7 @@ internal static class NewsMlG2Reader
             // The agency's country gives the zone of times without one.
             var agency = NewsMlG2Metadata.FindAgency(element);
             var draft = SourcePlace.Assume(agency?.Place, () =>
-                ReadItem(element).Then<ArticleDraft>(draft => EmbargoNotice.Apply(draft, XmlElements.GetTexts(element)))
+                ReadItem(element).Then<ArticleDraft>(draft => draft.AddOtherTexts(XmlElements.GetTexts(element)))
             );
             if (draft.Ok)
                 items.Add(new NewsMlG2Item(element, draft.Value));
@@ -36,9 +36,13 @@ internal static class NewsMlG2Reader
                     ? reasons[0]
                     : $"The document <{PlainText.Truncate(root.Name.LocalName, 40)}> holds no news item."
             );
-        // A picture that is killed or withheld must not appear with its text.
+        // A picture that is killed, withheld or in doubt must not appear with its text.
         var recalled = items.FindAll(item =>
-            item.Draft.Status == ArticleStatus.Withdrawn && NewsMlG2Metadata.IsMedium(item.Element)
+            (
+                item.Draft.Status == ArticleStatus.Withdrawn
+                || item.Draft.Doubts.Count > 0
+                || item.Draft.EditorNotes.Any(EmbargoNotice.IsMentioned)
+            ) && NewsMlG2Metadata.IsMedium(item.Element)
         );
         var drafts = NewsMlG2Media.AttachToTexts([.. items.Except(recalled)], root, reasons);
         return new AgencyDocument([.. drafts, .. recalled.Select(item => item.Draft)], reasons);
@@ -78,12 +82,7 @@ internal static class NewsMlG2Reader
             {
                 SourceName = NewsMlG2Metadata.Read(item, new ArticleDraft(), null).SourceName,
             };
-        var embargoed = XmlElements.FindChild(itemMeta, "embargoed");
-        if (
-            EmbargoParser.Read(embargoed?.Value ?? IdfReader.FindStart(itemMeta), "embargoed", out var embargo) is
-            { } held
-        )
-            return held;
+
         var contentMeta = XmlElements.FindChild(item, "contentMeta");
         var contentSet = XmlElements.FindChild(item, "contentSet");
         var language = XmlElements.GetAttribute(XmlElements.FindChild(contentMeta, "language"), "tag")
@@ -92,39 +91,31 @@ internal static class NewsMlG2Reader
         RemoveTranslations(contentSet, language);
         var inlineXml = XmlElements.FindChild(contentSet, "inlineXML");
         var nitfElement = XmlElements.FindDescendant(inlineXml, "nitf");
-        if (nitfElement is not null && NitfReader.FindEmbargo(nitfElement, out _) is { } heldText)
-            return heldText;
+
         var nitf =
             nitfElement is not null && NitfReader.Read(nitfElement) is { Ok: true, Value: var read }
                 ? read
                 : TtTextReader.Read(inlineXml) ?? IdfReader.Read(item) ?? new ArticleDraft();
-        var draft = NewsMlG2Metadata.Read(item, nitf, language) with { Guid = guid, Embargo = embargo ?? nitf.Embargo };
-        if (status is not (null or "usable"))
-            return new Problem(
-                $"pubStatus: “{PlainText.Truncate(status, 40)}” is none of usable, withheld and canceled, "
-                    + "so the item is held and not published."
-            );
-        if (
-            EditorialMessage.FindType(
-                XmlElements
-                    .FindChildren(contentMeta, "genre")
-                    .Concat(XmlElements.FindChildren(itemMeta, "role"))
-                    .SelectMany(genre => new[] { NewsMlG2Metadata.ReadCode(genre), NewsMlG2Metadata.ReadName(genre) }),
-                draft.Headline
-            ) is
-            { } message
-        )
-            return message;
-        embargo = draft.Embargo;
-        var notes = XmlElements.FindChildren(itemMeta, "edNote").Select(XmlElements.GetText);
-        if (EmbargoNotice.ReadNotes(notes, ref embargo) is { } notice)
-            return notice;
-        var expiries = XmlElements.FindChildren(itemMeta, "expires").Select(XmlElements.GetText);
-        return AgencyOrder
-            .AddExpiry(draft with { Embargo = embargo }, "expires", expiries)
-            .Then<ArticleDraft>(dated =>
-                NewsMlG2Metadata.IsMedium(item) ? NewsMlG2Media.ReadItem(item, dated) : ReadTextItem(item, dated)
-            );
+        var genres = XmlElements.FindChildren(contentMeta, "genre").Concat(XmlElements.FindChildren(itemMeta, "role"));
+        var draft = (NewsMlG2Metadata.Read(item, nitf, language) with { Guid = guid })
+            .AddEmbargo(
+                "embargoed",
+                XmlElements.FindChild(itemMeta, "embargoed")?.Value ?? IdfReader.FindStart(itemMeta)
+            )
+            .AddStatus("pubStatus", status, "usable")
+            .AddTypes(
+                genres.SelectMany(genre => new[] { NewsMlG2Metadata.ReadCode(genre), NewsMlG2Metadata.ReadName(genre) })
+            )
+            .AddEditorNotes(XmlElements.FindChildren(itemMeta, "edNote").Select(XmlElements.GetText))
+            .AddEditorNotes(NewsMlG2Text.FindNotes(inlineXml));
+        if (nitfElement is not null && nitf.Body is null)
+            draft = NitfReader.AddRelease(draft, nitfElement);
+        draft = AgencyOrder.AddExpiry(
+            draft,
+            "expires",
+            XmlElements.FindChildren(itemMeta, "expires").Select(XmlElements.GetText)
+        );
+        return NewsMlG2Metadata.IsMedium(item) ? NewsMlG2Media.ReadItem(item, draft) : ReadTextItem(item, draft);
     }
 
     private static Result<ArticleDraft> ReadTextItem(XElement item, ArticleDraft draft)

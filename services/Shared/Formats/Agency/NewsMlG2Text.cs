@@ -48,6 +48,16 @@ internal static class NewsMlG2Text
         return XmlElements.FindChild(contentSet, "inlineData") is { } inlineData ? ReadInlineData(inlineData) : null;
     }
 
+    /// <summary>The notes to editors that stand within the text.</summary>
+    public static IEnumerable<string?> FindNotes(XElement? inlineXml) =>
+        (inlineXml?.Descendants() ?? [])
+            .Where(element =>
+                (XmlElements.GetAttribute(element, "class") ?? "")
+                    .Split(' ')
+                    .Any(name => name is "ednote" or "editorsnote")
+            )
+            .Select(XmlElements.GetText);
+
     // Other XML than HTML and NITF, such as sports results, holds data instead of a text.
     private static XElement? FindHtml(XElement? inlineXml) =>
         XmlElements.FindDescendant(inlineXml, "body")

@@ -82,17 +82,7 @@ internal static class NinjsReader
             };
         if (NinjsValidator.FindFatalFlaw(item) is { } flaw)
             return new Problem(flaw);
-        if (
-            (
-                FindEmbargo(item, out var embargo)
-                ?? EmbargoNotice.ReadNotes(
-                    [HtmlCleaner.ExtractText(NinjsMembers.ReadText(item, "edNote"))],
-                    ref embargo
-                )
-            ) is
-            { } held
-        )
-            return held;
+
         var draft = new ArticleDraft
         {
             Guid = guid,
@@ -128,32 +118,13 @@ internal static class NinjsReader
             FirstPublished = DateParser.Parse(NinjsMembers.ReadText(item, "firstCreated"))
                 ?? DateParser.Parse(NinjsMembers.ReadText(item, "versionCreated")),
             Updated = DateParser.Parse(NinjsMembers.ReadText(item, "versionCreated")),
-            Embargo = embargo,
+
             Urgency = (int?)item.Number("urgency"),
             SourceName = ReadSourceName(item),
             Rights = NinjsMembers.ReadText(item, "copyrightNotice") ?? NinjsMembers.ReadText(item, "copyrightHolder"),
         };
-        if (
-            item.Text("state") == "spiked"
-            || item.Object("flags")?.Kind("marked_for_not_publication") == JsonValueKind.True
-        )
-            return new Problem(
-                "The item is spiked or marked as not for publication; send it again once it is released."
-            );
+        draft = AddRelease(draft, item, status);
         var type = item.Text("type");
-        if (
-            EditorialMessage.FindType(
-                [
-                    item.Text("profile"),
-                    .. new[] { "genre", "genres" }
-                        .SelectMany(item.Objects)
-                        .SelectMany(genre => new[] { genre.Text("code"), genre.Text("name") }),
-                ],
-                draft.Headline
-            ) is
-            { } message
-        )
-            return message;
         if (type is "event" or "planning" or "component")
             return CreateProblem(
                 $"The item is of type {type}, which is not an article; send text, pictures, videos or composite items.",
@@ -195,13 +166,20 @@ internal static class NinjsReader
         };
     }
 
-    private static Problem? FindEmbargo(LenientJsonObject item, out DateTimeOffset? embargo)
+    private static ArticleDraft AddRelease(ArticleDraft draft, LenientJsonObject item, string? status)
     {
-        embargo = null;
-        foreach (var name in new[] { "embargoedUntil", "embargoeduntil", "embargoed" })
-            if (item.Has(name) && EmbargoParser.ReadMember(item, name, out embargo) is { } held)
-                return held;
-        return null;
+        var isSpiked =
+            item.Text("state") == "spiked"
+            || item.Object("flags")?.Kind("marked_for_not_publication") == JsonValueKind.True;
+        var genres = new[] { "genre", "genres" }
+            .SelectMany(item.Objects)
+            .SelectMany(genre => new[] { genre.Text("code"), genre.Text("name") });
+        return new[] { "embargoedUntil", "embargoeduntil", "embargoed" }
+            .Aggregate(draft, (dated, name) => dated.AddEmbargo(name, item))
+            .AddStatus("pubStatus", status, "usable")
+            .AddDoubt(isSpiked ? "The item is spiked or marked as not for publication." : null)
+            .AddTypes([item.Text("type"), item.Text("profile"), .. genres])
+            .AddEditorNotes(HtmlCleaner.ExtractText(NinjsMembers.ReadText(item, "edNote")));
     }
 
     // Superdesk sends the desk's section as a service; Broadsheet marks each level among the subjects.

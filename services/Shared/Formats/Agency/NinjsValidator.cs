@@ -182,8 +182,7 @@ internal static partial class NinjsValidator
         )
             if (item.Kind(name) is not (JsonValueKind.Undefined or JsonValueKind.Array))
                 return $"{name}: give a list.";
-        if (EditorialMessage.FindType([item.Text("type")], item.Text("headline")) is { } message)
-            return message.Detail;
+
         if (item.Text("type") is { } type && !Types.Contains(type))
             return $"type: “{PlainText.Truncate(type, 40)}” is none of {string.Join(", ", Types)}.";
         if (ReadText(item, "pubStatus") is { } status && status is not ("usable" or "withheld" or "canceled"))

@@ -37,8 +37,10 @@ internal static class NitfReader
                 )
                 ?.Place,
             () =>
-                ReadArticle(nitf, release)
-                    .Then<ArticleDraft>(draft => EmbargoNotice.Apply(draft, XmlElements.GetTexts(nitf)))
+                ReadArticle(nitf)
+                    .Then<ArticleDraft>(draft =>
+                        draft.Status == ArticleStatus.Withdrawn ? draft : AddRelease(draft, nitf, release)
+                    )
                     .Then<ArticleDraft>(draft =>
                         AgencyOrder.AddExpiry(
                             draft,
@@ -48,16 +50,14 @@ internal static class NitfReader
                     )
         );
 
-    private static Result<ArticleDraft> ReadArticle(XElement nitf, DateTimeOffset? release)
+    private static Result<ArticleDraft> ReadArticle(XElement nitf)
     {
         var docData = XmlElements.FindDescendant(nitf, "docdata");
         var head = XmlElements.FindDescendant(nitf, "body.head");
         var content = XmlElements.FindDescendant(nitf, "body.content");
         var status = ReadStatus(nitf);
         var isOrder = status is "canceled" or "cancelled" or "killed" or "withheld";
-        if (FindEmbargo(nitf, out var embargo) is { } held && !isOrder && release is null)
-            return held;
-        embargo = new[] { embargo, release }.Max();
+
         // Some agencies give the headline only in the document's title.
         var headline = HtmlCleaner.ExtractText(
             XmlElements.GetValue(
@@ -91,7 +91,7 @@ internal static class NitfReader
                 .FindDescendants(nitf, "revision-history")
                 .Select(revision => DateParser.Parse(XmlElements.GetAttribute(revision, "norm")))
                 .Max(),
-            Embargo = embargo,
+
             Urgency = int.TryParse(
                 XmlElements.GetAttribute(XmlElements.FindDescendant(docData, "urgency"), "ed-urg"),
                 NumberStyles.None,
@@ -114,21 +114,7 @@ internal static class NitfReader
                     SourceName = draft.SourceName,
                 }
                 : new Problem("The order names no article: give docdata a doc-id with an id-string.");
-        if (
-            EditorialMessage.FindType(
-                [
-                    XmlElements.GetAttribute(XmlElements.FindDescendant(nitf, "tobject"), "tobject.type"),
-                    .. XmlElements
-                        .FindDescendants(nitf, "tobject.property")
-                        .Select(property => XmlElements.GetAttribute(property, "tobject.property.type")),
-                ],
-                headline
-            ) is
-            { } message
-        )
-            return message;
-        if (status == "embargoed" && embargo is null)
-            return new Problem($"The document is {status} (management-status); send it again when it is usable.");
+
         if (content is null && draft.Standfirst is null)
             return new Problem("The NITF document has no body.content; nothing can be read from it.");
         return content is null
@@ -143,24 +129,38 @@ internal static class NitfReader
             };
     }
 
-    /// <summary>The reason why a document is held: an embargo that cannot be read. A kill is never held.</summary>
-    public static Problem? FindEmbargo(XElement nitf, out DateTimeOffset? embargo)
+    /// <summary>Adds the embargo, status, types and notes of a document to a draft.</summary>
+    /// <param name="draft">The draft.</param>
+    /// <param name="nitf">The document.</param>
+    /// <param name="release">End of its item's embargo, which explains an unreadable one.</param>
+    public static ArticleDraft AddRelease(ArticleDraft draft, XElement nitf, DateTimeOffset? release = null)
     {
-        embargo = null;
-        if (ReadStatus(nitf) is "canceled" or "cancelled" or "killed")
-            return null;
-        var docData = XmlElements.FindDescendant(nitf, "docdata");
-        var release = XmlElements.FindDescendant(docData, "date.release");
-        return EmbargoParser.Read(
-            release is null ? null : XmlElements.GetAttribute(release, "norm") ?? release.Value,
-            "date.release",
-            out embargo
-        )
-            ?? EmbargoNotice.ReadNotes(
-                XmlElements.FindDescendants(docData, "ed-msg").Select(note => XmlElements.GetAttribute(note, "info")),
-                ref embargo
-            );
+        var date = XmlElements.FindDescendant(XmlElements.FindDescendant(nitf, "docdata"), "date.release");
+        var end = date is null ? null : XmlElements.GetAttribute(date, "norm") ?? date.Value;
+        var dated = draft.AddEmbargo("date.release", end ?? (ReadStatus(nitf) == "embargoed" ? "" : null));
+        return (release is null ? dated : draft with { Embargo = new[] { release, dated.Embargo }.Max() })
+            .AddTypes(
+                XmlElements
+                    .FindDescendants(nitf, "tobject.property")
+                    .Select(property => XmlElements.GetAttribute(property, "tobject.property.type"))
+                    .Prepend(XmlElements.GetAttribute(XmlElements.FindDescendant(nitf, "tobject"), "tobject.type"))
+            )
+            .AddEditorNotes(
+                XmlElements.FindDescendants(nitf, "ed-msg").Select(note => XmlElements.GetAttribute(note, "info"))
+            )
+            .AddEditorNotes(
+                nitf.Descendants().Where(IsEditorNote).Take(FeedReader.MaxNames).Select(XmlElements.GetText)
+            )
+            .AddOtherTexts(XmlElements.GetTexts(nitf));
     }
+
+    private static bool IsEditorNote(XElement element) =>
+        element.Name.LocalName == "ednote"
+        || element.Name.LocalName == "note"
+            && (
+                XmlElements.GetAttribute(element, "type") == "npa"
+                || EditorialNotes.Contains(XmlElements.GetAttribute(element, "noteclass") ?? "")
+            );
 
     private static string? ReadStatus(XElement nitf) =>
         XmlElements
@@ -241,20 +241,8 @@ internal static class NitfReader
         var copy = new XElement(content);
         copy.Descendants()
             .Where(element =>
-                element.Name.LocalName
-                    is "media"
-                        or "hl1"
-                        or "dateline"
-                        or "byline"
-                        or "ednote"
-                        or "nitf-table-metadata"
-                || (
-                    element.Name.LocalName == "note"
-                    && (
-                        XmlElements.GetAttribute(element, "type") == "npa"
-                        || EditorialNotes.Contains(XmlElements.GetAttribute(element, "noteclass") ?? "")
-                    )
-                )
+                element.Name.LocalName is "media" or "hl1" or "dateline" or "byline" or "nitf-table-metadata"
+                || IsEditorNote(element)
             )
             .ToList()
             .ForEach(element => element.Remove());

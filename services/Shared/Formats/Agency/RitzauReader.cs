@@ -21,9 +21,7 @@ internal static class RitzauReader
             return new Problem("NewsID: every RBNews needs one; the same id is the same article.");
         if (ReadText(item, "Annuleret") == "true")
             return new ArticleDraft { Guid = guid, Status = ArticleStatus.Withdrawn };
-        DateTimeOffset? embargo = null;
-        if (EmbargoNotice.ReadNotes([ReadText(item, "TilRedaktionen")], ref embargo) is { } held)
-            return held;
+
         if (ReadText(item, "content") is null)
             return new Problem("content: the RBNews has no text, so there is nothing to publish.");
         return new ArticleDraft
@@ -41,7 +39,7 @@ internal static class RitzauReader
                 ),
             ],
             FirstPublished = DateParser.Parse(ReadText(item, "PublishDate")),
-            Embargo = embargo,
+
             Urgency = int.TryParse(ReadText(item, "Priority"), CultureInfo.InvariantCulture, out var urgency)
                 ? urgency
                 : null,
@@ -50,7 +48,7 @@ internal static class RitzauReader
                 HtmlCleaner.ExtractText(XmlElements.FindChild(item, "content")!.Value) ?? ""
             ) ?? "da",
             SourceName = "Ritzau",
-        };
+        }.AddEditorNotes(ReadText(item, "TilRedaktionen"));
     }
 
     private static string? ReadText(XElement item, string name) =>

@@ -67,35 +67,33 @@ internal static partial class TelegramReader
         return SourcePlace.Assume<Result<ArticleDraft>>(agency?.Place, () =>
         {
             var text = TelegramText.Read(body, parsed.Slug);
-            if (text.Held is { } held)
-                return held;
+
             if (text.Headline is null || text.Html.Length == 0)
                 return new Problem(
                     "The message has a header and no text below it that could be an article; "
                         + "send a headline and at least one paragraph."
                 );
-            if (parsed.IsAdvisory || EditorialMessage.IsMessage(parsed.Slug))
-                return EditorialMessage.CreateProblem(text.Headline, "its category or slug says so");
+
             var sent = ReadSendingTime(trailer);
-            var kill = text.Marks.Split('\n').Append(parsed.Slug).FirstOrDefault(EditorialMessage.IsKill);
+
             return new ArticleDraft
             {
-                // Numbers begin anew each day, so they name a message only together with its time. The message that is
-                // killed has another one.
+                // Numbers begin anew each day, so they name a message only together with its time.
                 Guid =
-                    kill is null && parsed.Number is not null && sent is not null
+                    parsed.Number is not null && sent is not null
                         ? string.Create(CultureInfo.InvariantCulture, $"{parsed.Number}:{sent:yyyyMMddHHmm}")
                         : null,
-                Headline = kill ?? text.Headline,
+                Headline = text.Headline,
                 Standfirst = text.Standfirst,
                 Bylines = text.Bylines,
                 Body = text.Html,
-                Embargo = text.Embargo,
+                Agency = agency?.Name ?? "wire",
+                Types = parsed.IsAdvisory ? ["advisory"] : [],
                 Urgency = parsed.Urgency,
                 FirstPublished = sent,
                 SourceName = agency?.Name,
                 Take = TakeMark.Find(parsed.Slug) ?? TakeMark.Find(text.Marks, parsed.Slug),
-            };
+            }.AddEditorNotes(text.Marks.Split('\n').Prepend(parsed.Slug));
         });
     }
 
@@ -125,7 +123,7 @@ internal static partial class TelegramReader
         var second = text.IndexOf('\n', first + 1);
         var line = second < 0 ? "" : text[(first + 1)..second];
         var headerEnd =
-            line.Trim().Length > 0 && (DraftCleaner.IsSlug(line.Trim()) || AnpaSecondLine().IsMatch(line))
+            line.Trim().Length > 0 && (TelegramText.IsSlug(line.Trim()) || AnpaSecondLine().IsMatch(line))
                 ? second
                 : first;
         if (Zczc().IsMatch(text))

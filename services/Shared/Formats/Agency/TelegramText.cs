@@ -23,11 +23,6 @@ internal sealed partial record TelegramText
 
     public string Html { get; private init; } = "";
 
-    public DateTimeOffset? Embargo { get; private init; }
-
-    /// <summary>Reason why the message is held; null if it may be published.</summary>
-    public Problem? Held { get; private init; }
-
     /// <summary>Slug lines and notes above the text, which may say that it is a part of a story.</summary>
     public string Marks { get; private init; } = "";
 
@@ -36,7 +31,7 @@ internal sealed partial record TelegramText
     {
         var lines = RemoveControls(text).Split('\n').ToList();
         var (head, bodyStart) = SplitHead(lines);
-        var paragraphs = ReadParagraphs(lines.Skip(bodyStart));
+        var (paragraphs, notes) = (ReadParagraphs(lines.Skip(bodyStart)), new List<string>());
         // Without marks, the headline is a short first paragraph with others below it.
         while (
             head.Count == 0
@@ -48,13 +43,17 @@ internal sealed partial record TelegramText
         )
         {
             paragraphs.RemoveAt(0);
-            var isNote = DraftCleaner.IsSlug(first.Text) || DraftCleaner.IsEditorsNote(first.Text);
-            if (isNote && !EmbargoNotice.Find(first.Text, out _))
+            if (IsSlug(first.Text) || EditorsNote().IsMatch(first.Text) || EmbargoNotice.Find(first.Text, out _))
+            {
+                notes.Add(first.Text);
                 continue;
+            }
             // Kyodo marks the end of a headline with a plus.
             head.Add(first.Text.TrimEnd('+'));
         }
-        return ReadHead(head, slug) with { Html = WriteHtml(paragraphs) } is var result && result.Headline is null
+        notes.AddRange(paragraphs.Select(paragraph => paragraph.Text).Where(line => EditorsNote().IsMatch(line)));
+        return
+            ReadHead(head, slug, notes) with { Html = WriteHtml(paragraphs) } is var result && result.Headline is null
             ? result with
             {
                 Headline = AgencyText.CreateHeadline(result.Html, null),
@@ -62,22 +61,16 @@ internal sealed partial record TelegramText
             : result;
     }
 
-    private static TelegramText ReadHead(List<string> head, string? slug)
+    private static TelegramText ReadHead(List<string> head, string? slug, List<string> marks)
     {
-        var (rest, bylines, marks) = (new List<string>(), new List<string>(), new List<string>());
-        DateTimeOffset? embargo = null;
+        var (rest, bylines) = (new List<string>(), new List<string>());
         var hasByline = false;
         foreach (var line in head)
         {
-            if (EmbargoNotice.Find(line, out var end))
-            {
-                if (end is null)
-                    return new TelegramText { Held = EmbargoNotice.CreateProblem(line) };
-                embargo = end;
-            }
-            else if (
-                DraftCleaner.IsSlug(line)
-                || DraftCleaner.IsEditorsNote(line)
+            if (
+                EmbargoNotice.Find(line, out _)
+                || IsSlug(line)
+                || EditorsNote().IsMatch(line)
                 || Brackets().IsMatch(line)
                 || EditionMark().IsMatch(line)
                 || NewsAgency.Find(line) is not null
@@ -100,7 +93,7 @@ internal sealed partial record TelegramText
             Headline = rest.FirstOrDefault(),
             Standfirst = rest.Count > 1 ? rest[1] : null,
             Bylines = bylines,
-            Embargo = embargo,
+
             Marks = string.Join('\n', marks),
         };
     }
@@ -139,7 +132,7 @@ internal sealed partial record TelegramText
                 line.EndsWith('=')
                 || line.EndsWith('<')
                 || Brackets().IsMatch(text)
-                || DraftCleaner.IsSlug(text)
+                || IsSlug(text)
                 || EditionMark().IsMatch(text);
             if (isWhole)
                 Close();
@@ -168,7 +161,7 @@ internal sealed partial record TelegramText
             if (Notebook().IsMatch(line))
                 break;
             var isNew = line.StartsWith("  ", StringComparison.Ordinal) && !Columns().IsMatch(line.Trim());
-            var isBelowSlug = paragraphs.Count == 0 && open.Count == 1 && DraftCleaner.IsSlug(open[0].Trim());
+            var isBelowSlug = paragraphs.Count == 0 && open.Count == 1 && IsSlug(open[0].Trim());
             if (line.Trim().Length == 0 || isNew || isBelowSlug || line[0] == '^' || ListItem().IsMatch(line))
                 Close();
             if (line.Trim(' ', '^').Length > 0)
@@ -196,13 +189,31 @@ internal sealed partial record TelegramText
     {
         var html = new StringBuilder();
         foreach (var paragraph in paragraphs)
-            if (!DraftCleaner.IsEditorsNote(paragraph.Text))
+            if (!EditorsNote().IsMatch(paragraph.Text))
                 html.Append(paragraph.IsTable ? "<pre>" : "<p>")
                     .Append(HtmlCleaner.Escape(paragraph.Text))
                     .Append(paragraph.IsTable ? "</pre>" : "</p>")
                     .Append('\n');
         return html.ToString().TrimEnd();
     }
+
+    /// <summary>Whether a line is the name under which editors file a story: <c>BC-AL--Fire, 1st Ld</c>.</summary>
+    public static bool IsSlug(string line) => line.Length < 200 && Slug().IsMatch(line);
+
+    [GeneratedRegex(
+        @"^(?:(?-i:(?:BC|AM|PM)-[A-Z-]).*|/?[!-~]+/[!-~]*(?:\s\([^)]*\))?|[!-~]*[-_][!-~]*[-_][!-~]*"
+            + @"|.*,\s?\d(?:st|nd|rd|th)\s(?:ld|lead|take|add)\b.*)$",
+        RegexOptions.IgnoreCase | RegexOptions.NonBacktracking,
+        RegexTimeout.Milliseconds
+    )]
+    private static partial Regex Slug();
+
+    [GeneratedRegex(
+        @"^\W{0,3}(?:eds?|editors)[:,]|^(?:\p{L}{2,10}\s)?(?:photo|graphic)s?\s[a-z]{2,5}\d{2,4}\b",
+        RegexOptions.IgnoreCase,
+        RegexTimeout.Milliseconds
+    )]
+    private static partial Regex EditorsNote();
 
     // Teleprinters had neither quotation marks nor dashes.
     private static string Typeset(string text) => text.Replace("``", "“").Replace("''", "”").Replace(" _ ", " — ");

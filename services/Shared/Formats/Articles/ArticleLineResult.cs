@@ -19,4 +19,10 @@ public sealed record ArticleLineResult(int Line, int Status)
 
     /// <summary>Effects of the line that its sender may not expect.</summary>
     public string? Notice { get; init; }
+
+    /// <summary><c>review</c> or <c>rejected</c> if the article is not published; otherwise null.</summary>
+    public string? State { get; init; }
+
+    /// <summary>Content that was removed or changed, one sentence each.</summary>
+    public IReadOnlyList<string>? Changes { get; init; }
 }

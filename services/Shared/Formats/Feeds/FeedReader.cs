@@ -146,13 +146,7 @@ internal static partial class FeedReader
             else if (DescribeHeld(element) is { } reason)
                 dropped.Add($"Item {count} {reason}");
             else if (count <= MaxItems)
-            {
-                var held = ReadEmbargo(element, out var embargo);
-                if (held is null)
-                    drafts.Add(embargo is null ? read(element) : read(element) with { Embargo = embargo });
-                else
-                    dropped.Add($"Item {count}: {held.Detail}");
-            }
+                drafts.Add(AddEmbargo(read(element), element));
         }
         if (count > MaxItems)
             dropped.Add(DescribeExcess(count));
@@ -172,7 +166,7 @@ internal static partial class FeedReader
         : item.Elements()
             .Any(category =>
                 category.Attribute("scheme")?.Value.EndsWith("#kind", StringComparison.Ordinal) == true
-                && category.Attribute("term")?.Value.EndsWith("#post", StringComparison.Ordinal) == false
+                && category.Attribute("term")?.Value.Split('#')[^1] is "comment" or "template" or "settings"
             )
             ? "is a comment, a template or a setting of its blog."
         // Media RSS, "media:status"
@@ -183,11 +177,10 @@ internal static partial class FeedReader
         : null;
 
     // An element of the item's own for the end of its embargo, as of PRISM: <prism:embargoDate>.
-    private static Problem? ReadEmbargo(XElement item, out DateTimeOffset? end)
-    {
-        var element = item.Elements().FirstOrDefault(child => EmbargoNotice.IsReleaseName(child.Name.LocalName));
-        return EmbargoParser.Read(FeedElements.GetText(element), element?.Name.LocalName ?? "", out end);
-    }
+    private static ArticleDraft AddEmbargo(ArticleDraft draft, XElement item) =>
+        item.Elements().FirstOrDefault(child => ExplicitFields.IsReleaseName(child.Name.LocalName)) is { } element
+            ? draft.AddEmbargo(element.Name.LocalName, FeedElements.GetText(element))
+            : draft;
 
     private static string DescribeTooLong(int item) =>
         $"Item {item} and later ones were not read: the feed has more than {LenientXmlParser.MaxNodes:N0} tags.";

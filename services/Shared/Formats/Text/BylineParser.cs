@@ -7,7 +7,7 @@ namespace Broadsheet.Formats.Text;
 /// <summary>
 /// Reads the lines under a headline: authors, place and date, on separate lines or separated by bars and points.
 /// </summary>
-internal static partial class BylineParser
+public static partial class BylineParser
 {
     /// <summary>Content of a byline; all members are empty if the line is something else.</summary>
     public sealed record ParsedLine(

@@ -26,6 +26,31 @@ internal static class DateNames
 
     private static readonly FrozenDictionary<string, DayOfWeek> Weekdays = LoadWeekdayNames();
 
+    // Full names only, because the short ones are words in other languages.
+    private static readonly Lazy<string[]> FullWeekdays = new(() =>
+        [
+            .. (Cultures + " zh zh-Hant ja ko fa")
+                .Split(' ')
+                .SelectMany(culture => CultureInfo.GetCultureInfo(culture).DateTimeFormat.DayNames)
+                .Concat(CultureInfo.GetCultureInfo("zh").DateTimeFormat.AbbreviatedDayNames)
+                .Select(name => name.ToLowerInvariant())
+                .Distinct(),
+        ]
+    );
+
+    /// <summary>Whether a text names a day of the week. A longer name may have an ending: tiistaina, пятницу.</summary>
+    public static bool HasWeekday(string text)
+    {
+        var (lower, words) = (text.ToLowerInvariant(), Word.Split(text));
+        return FullWeekdays.Value.Any(name =>
+            name[0] > '\u024f' || !name.All(char.IsLetter)
+                ? lower.Contains(name.Length > 6 ? name[..^1] : name, StringComparison.Ordinal)
+                : words.Any(word =>
+                    name.Length > 5 ? word.Text.StartsWith(name, StringComparison.Ordinal) : word.Text == name
+                )
+        );
+    }
+
     /// <summary>Whether a word is the name of a month.</summary>
     public static bool IsMonth(string word) => ParseMonth(word) is not null;
 

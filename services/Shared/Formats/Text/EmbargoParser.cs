@@ -7,7 +7,7 @@ using Broadsheet.Text;
 namespace Broadsheet.Formats.Text;
 
 /// <summary>
-/// Reads the end of an embargo. A value that is there and not fully understood holds the article, since an article that
+/// Reads the end of an embargo. A value that is not fully understood gives no time, since an article that
 /// is public too early cannot be taken back. A date, or a time without a zone, is in that of the
 /// <see cref="SourcePlace"/>: an agency's country, or else in the publication's. If both are unknown, the
 /// embargo ends when the time has come everywhere.
@@ -20,35 +20,6 @@ internal static partial class EmbargoParser
     private static readonly TimeSpan LastOffset = TimeSpan.FromHours(-12);
 
     /// <summary>
-    /// Reads a value. The problem says why the article is held; null if the value is absent or readable.
-    /// </summary>
-    /// <param name="text">The value; null if there is none, empty if it is there without a date.</param>
-    /// <param name="member">Name of the element or member, for the problem.</param>
-    /// <param name="end">End of the embargo; null if there is none.</param>
-    public static Problem? Read(string? text, string member, out DateTimeOffset? end)
-    {
-        end = null;
-        if (text is null)
-            return null;
-        if (string.IsNullOrWhiteSpace(text))
-            return new Problem(
-                $"{member}: the item is under embargo without an end, so it is held and not published. "
-                    + "Send it again with the time at which it may appear, or without the embargo."
-            );
-        end = text.Length <= MaxLength ? Parse(text) : null;
-        return end is null
-            ? new Problem(
-                $"{member}: “{PlainText.ToLine(text, 60)}” is no time that can be read, so the item is held and not "
-                    + "published. Give the end of the embargo like 2026-05-04T06:00:00Z, or leave it out."
-            )
-            : null;
-    }
-
-    /// <summary>Reads a member of a JSON object. Null stands for an embargo without an end.</summary>
-    public static Problem? ReadMember(LenientJsonObject item, string member, out DateTimeOffset? end) =>
-        Read(item.Has(member) ? item.Text(member) ?? "" : null, member, out end);
-
-    /// <summary>
     /// The moment that a text names, if all of it is understood: a date, and at most one time and one zone, in any
     /// order. An ambiguous or missing zone gives the latest moment that is possible.
     /// </summary>
@@ -56,6 +27,8 @@ internal static partial class EmbargoParser
     /// <param name="written">Time at which it was written. A date without a year is the next one.</param>
     public static DateTimeOffset? Parse(string text, DateTimeOffset? written = null)
     {
+        if (text.Length > MaxLength)
+            return null;
         var rest = TimeZoneNames.Abbreviate(DateParser.ToAsciiDigits(WhiteSpace.Collapse(text.Trim())));
         if (
             TakeDate(ref rest) is not var (year, month, day)

@@ -7,7 +7,7 @@ namespace Broadsheet.Formats.Text;
 /// The country that a document comes from. It decides what an abbreviated time zone means, and in which zone a time
 /// without one is. It holds for one call on one thread, since dates stand everywhere in a document.
 /// </summary>
-internal sealed record SourcePlace
+public sealed record SourcePlace
 {
     [ThreadStatic]
     private static SourcePlace? current;

@@ -101,6 +101,14 @@ public static class SiteMetrics
     public static Gauge<long> FailedMessages { get; } =
         Meter.CreateGauge<long>("broadsheet.messages.failed", "{message}", "Messages that wait for an operator.");
 
+    /// <summary>Items that wait in the review queue.</summary>
+    public static Gauge<long> ReviewItems { get; } =
+        Meter.CreateGauge<long>("broadsheet.review.items", "{item}", "Items that wait for review.");
+
+    /// <summary>Seconds for which the oldest item of the review queue has waited; 0 if it is empty.</summary>
+    public static Gauge<double> OldestReviewAge { get; } =
+        Meter.CreateGauge<double>("broadsheet.review.oldest.age", "s", "Age of the oldest item that waits for review.");
+
     /// <summary>Whether purges of the CDN fail or are late: 1 or 0.</summary>
     public static Gauge<int> CdnFailing { get; } =
         Meter.CreateGauge<int>("broadsheet.cdn.failing", "{cdn}", "Whether purges of the CDN fail or are late.");

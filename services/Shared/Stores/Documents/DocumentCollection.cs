@@ -8,7 +8,7 @@ public abstract class DocumentCollection<T>
 {
     public abstract Task<IReadOnlyList<T>> ListAsync(DocumentQuery query, CancellationToken cancellation);
 
-    public abstract Task<long> CountAsync(CancellationToken cancellation);
+    public abstract Task<long> CountAsync(DocumentQuery query, CancellationToken cancellation);
 
     /// <summary>Adds or changes a record without overwriting a concurrent change. Returns what is stored.</summary>
     /// <param name="id">Id of the record.</param>

@@ -30,8 +30,8 @@ public sealed class MongoDocumentCollection<T> : DocumentCollection<T>
         return await documents.Find(ToFilter(query)).Sort(order).Limit(query.Limit).As<T>().ToListAsync(cancellation);
     }
 
-    public override Task<long> CountAsync(CancellationToken cancellation) =>
-        documents.EstimatedDocumentCountAsync(cancellationToken: cancellation);
+    public override Task<long> CountAsync(DocumentQuery query, CancellationToken cancellation) =>
+        documents.CountDocumentsAsync(ToFilter(query), cancellationToken: cancellation);
 
     public override async Task<T?> UpsertAsync(string id, Func<T?, T?> change, CancellationToken cancellation)
     {

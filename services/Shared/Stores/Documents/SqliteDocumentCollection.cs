@@ -41,8 +41,12 @@ public sealed class SqliteDocumentCollection<T> : DocumentCollection<T>
         );
     }
 
-    public override Task<long> CountAsync(CancellationToken cancellation) =>
-        Task.FromResult(sqlite.Read(file => file.Query(row => row.GetInt64(0), $"SELECT count(*) FROM {table}"))[0]);
+    public override Task<long> CountAsync(DocumentQuery query, CancellationToken cancellation)
+    {
+        var (where, values) = ToWhere(query);
+        var sql = $"SELECT count(*) FROM {table} WHERE {where}";
+        return Task.FromResult(sqlite.Read(file => file.Query(row => row.GetInt64(0), sql, values))[0]);
+    }
 
     public override Task<T?> UpsertAsync(string id, Func<T?, T?> change, CancellationToken cancellation) =>
         sqlite.WriteAsync(

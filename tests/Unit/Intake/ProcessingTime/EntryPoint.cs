@@ -14,6 +14,7 @@ using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Ingestion.Sources.Admin;
 using Broadsheet.Ingestion.Sources.WebSub;
 using Broadsheet.Site;
+using Broadsheet.Tests.Unit.Formats;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Intake.ProcessingTime;
@@ -152,7 +153,7 @@ internal sealed record EntryPoint(string Name, int MaxBytes, Action<byte[]> Proc
             Address = forgiving ? Address : null,
             Forgiving = forgiving,
         };
-        if (ArticleNormalizer.ToArticle(draft, defaults, Now) is { Ok: true, Value: var article })
+        if (ArticleNormalizer.ToArticle(draft.Decide("reuters"), defaults, Now) is { Ok: true, Value: var article })
             Fingerprint.Compute(article, ArticleNormalizer.HasAssumedTimes(draft, Now));
     }
 }

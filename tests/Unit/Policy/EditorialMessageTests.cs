@@ -1,37 +1,48 @@
 using Broadsheet.Contracts;
+using Broadsheet.Formats.Articles;
+using Broadsheet.Ingestion.Policy;
+using Broadsheet.Tests.Unit.Formats;
 using Xunit;
 using static Broadsheet.Tests.Unit.Formats.WireSample;
 
-namespace Broadsheet.Tests.Unit.Formats;
+namespace Broadsheet.Tests.Unit.Policy;
 
-/// <summary>Agencies' messages to editors are held with a sentence, and a kill in words is never an article.</summary>
+/// <summary>Messages to editors and kills in words go to review, and change nothing else.</summary>
 public sealed class EditorialMessageTests
 {
     [Theory]
-    [InlineData("EDITORS: Our budget for Tuesday")]
-    [InlineData("ADVISORY-Northlight poll on rates moves at 0900 GMT")]
+    [InlineData("wire", "EDITORS: Our budget for Tuesday")]
+    [InlineData("wire", "ADVISORY-Northlight poll on rates moves at 0900 GMT")]
+    [InlineData("ap", "BC-AP News Digest 6 am")]
+    [InlineData("reuters", "Reuters World News Schedule at 1000 GMT")]
+    [InlineData("dpa", "dpa-Nachrichtenplan für Dienstag, 5. Mai")]
+    [InlineData("afp", "Prévisions du mardi 5 mai")]
+    [InlineData("afp", "PREVISIONS AFP")]
+    [InlineData("wire", "Previsiones informativas para el martes")]
+    [InlineData("wire", "AVISO A LOS CLIENTES")]
+    [InlineData("wire", "HOLD HOLD HOLD")]
+    [InlineData("wire", "This is a test")]
+    [InlineData("wire", "WITHDRAWAL: Ferry talks")]
+    public void An_agencys_message_goes_to_review_under_its_profile_and_is_news_elsewhere(
+        string profile,
+        string headline
+    )
+    {
+        var document = WriteNitf(headline, "<p>The ferry talks begin at nine.</p>");
+        Assert.NotEmpty(ReadDoubts(document, profile: profile));
+        Assert.Equal(headline, ReadSingle(document).Headline);
+    }
+
+    [Theory]
     [InlineData("Attention editors")]
-    [InlineData("BC-AP News Digest 6 am")]
-    [InlineData("Reuters World News Schedule at 1000 GMT")]
-    [InlineData("dpa-Nachrichtenplan für Dienstag, 5. Mai")]
     [InlineData("Achtung Redaktionen: Neuer Termin")]
-    [InlineData("Prévisions du mardi 5 mai")]
-    [InlineData("PREVISIONS AFP")]
     [InlineData("Avis aux rédactions")]
-    [InlineData("Previsiones informativas para el martes")]
-    [InlineData("AVISO A LOS CLIENTES")]
     [InlineData("Avviso alle redazioni")]
     [InlineData("Let op redacties: persmoment verplaatst")]
     [InlineData("Till redaktionerna")]
-    [InlineData("HOLD HOLD HOLD")]
     [InlineData("TEST - please ignore")]
-    [InlineData("This is a test")]
-    public void Messages_to_editors_are_held(string headline)
-    {
-        var problem = ReadProblem(WriteNitf(headline, "<p>The ferry talks begin at nine.</p>"));
-        Assert.Contains(headline, problem);
-        Assert.Contains("message to editors", problem);
-    }
+    public void A_headline_that_addresses_editors_goes_to_review(string headline) =>
+        Assert.Contains("message to editors", ReadDoubts(WriteNitf(headline, "<p>The talks begin at nine.</p>")));
 
     [Theory]
     [InlineData("Tsunami advisory for the north coast")]
@@ -40,6 +51,8 @@ public sealed class EditorialMessageTests
     [InlineData("Editor's note: why we changed our name")]
     [InlineData("Test: the new electric ferry")]
     [InlineData("Kill Bill returns to cinemas")]
+    [InlineData("KILL THE LIGHTS: town goes dark for an hour")]
+    [InlineData("Mandatory kill orders anger farmers")]
     [InlineData("Annulation du festival de Lowmere")]
     [InlineData("ANNULE ET REMPLACE - Le pont est ouvert")]
     [InlineData("ANNULÉ : le festival de jazz de Lowmere")]
@@ -50,7 +63,7 @@ public sealed class EditorialMessageTests
     public void News_with_similar_words_is_published(string headline) =>
         Assert.Equal(
             ArticleStatus.Published,
-            ReadSingle(WriteNitf(headline, "<p>The ferry talks begin at nine.</p>")).Status
+            ReadSingle(WriteNitf(headline, "<p>The ferry talks begin at nine.</p>", "AP")).Status
         );
 
     [Theory]
@@ -59,8 +72,10 @@ public sealed class EditorialMessageTests
     [InlineData("STORNO", "Die Meldung „Ferry Talks“ wird zurückgezogen.")]
     public void A_kill_that_names_its_article_by_slug_leads_to_the_search_for_it(string headline, string text) =>
         Assert.Contains(
-            "(/search?q=Ferry%20Talks)",
-            Assert.Single(ReadAll(WriteNitf(headline, $"<p>{text}</p>")).Dropped)
+            "ferry talks",
+            PublicationPolicy
+                .Decide(new ArticleDraft { Headline = headline, Body = $"<p>{text}</p>" }, new(), "UTC", Now)
+                .KillSearches!
         );
 
     [Theory]
@@ -72,23 +87,22 @@ public sealed class EditorialMessageTests
     [InlineData("ACHTUNG: Meldung „Gespräche über Fähre“ zurückgezogen", "The earlier text is wrong.")]
     [InlineData("Ferry talks", "Editors: Please kill the story Ferry-Talks, sent at 0900.")]
     [InlineData("Ferry talks", "A kill is mandatory.")]
-    [InlineData("Fähre", "Die dpa-Meldung „Gespräche über Fähre“ (dpa 0123) wird zurückgezogen.")]
+    [InlineData("Fähre", "Achtung: Die dpa-Meldung „Gespräche über Fähre“ (dpa 0123) wird zurückgezogen.")]
     [InlineData("Ferry", "Prière de ne pas tenir compte de notre dépêche sur le ferry.")]
-    public void A_kill_in_words_withdraws_what_has_its_id(string headline, string text)
+    public void A_kill_in_words_goes_to_review_and_withdraws_nothing(string headline, string text)
     {
-        var document = ReadAll(WriteNitf(headline, $"<p>{text}</p>"));
-        var draft = Assert.Single(document.Items);
-        Assert.Equal((ArticleStatus.Withdrawn, "ferry-1", null), (draft.Status, draft.Guid, draft.Headline));
-        Assert.Contains("takes an article back", Assert.Single(document.Dropped));
+        var draft = Assert.Single(ReadAll(WriteNitf(headline, $"<p>{text}</p>", "AP")).Items);
+        Assert.Equal((ArticleStatus.Published, headline), (draft.Status, draft.Headline));
+        Assert.Contains("take an article back", Assert.Single(draft.Doubts));
     }
 
     [Fact]
-    public void A_kill_that_names_no_id_is_held()
+    public void A_kill_by_telegram_goes_to_review()
     {
         const string Telegram =
             "ZCZC dpa157 3 pl 40 dpa 0157\nUS-Ferry/\nKILL KILL KILL =\n"
             + "Please kill item dpa 123 \"Ferry opens\". It did not.\ndpa mv yyzz\n031405 mai 26\nNNNN";
-        Assert.Contains("withdraw it by hand", ReadProblem(Telegram));
+        Assert.Contains("take an article back", ReadDoubts(Telegram));
     }
 
     [Fact]
@@ -106,7 +120,6 @@ public sealed class EditorialMessageTests
             """{"uri":"urn:x:1","type":"TYPE","headline":"Ferry","genre":[{"code":"GENRE"}],"body_html":"<p>a</p>"}""";
         string[] documents =
         [
-            ninjs.Replace("TYPE", "advisory").Replace("GENRE", "Current"),
             ninjs.Replace("TYPE", "text").Replace("GENRE", "genre:Advisory"),
             WriteNitf("Ferry", Body).Replace("<docdata", "<tobject tobject.type='Advisory'/><docdata"),
             "<NewsML><NewsItem><Identification/><NewsManagement><NewsItemType FormalName='Advisory'/></NewsManagement>"
@@ -117,10 +130,11 @@ public sealed class EditorialMessageTests
             """{"altids":{"itemid":"1"},"headline":"Ferry","editorialtypes":["Advisory"],"body_text":"."}""",
             "\u0001a0123--- r v BC-Ferry 05-03 0020\u0002\n^Ferry<\n   The talks begin at nine.\n\u0003",
         ];
-        Assert.All(documents, document => Assert.Contains("“Ferry” is a message to editors", ReadProblem(document)));
+        Assert.All(documents, document => Assert.Contains("message to editors", ReadDoubts(document)));
     }
 
-    private static string WriteNitf(string headline, string text) =>
+    private static string WriteNitf(string headline, string text, string agency = "") =>
         "<nitf><head><docdata><doc-id id-string='ferry-1'/></docdata></head><body><body.head><hedline>"
-        + $"<hl1>{headline}</hl1></hedline></body.head><body.content>{text}</body.content></body></nitf>";
+        + $"<hl1>{headline}</hl1></hedline><distributor>{agency}</distributor></body.head>"
+        + $"<body.content>{text}</body.content></body></nitf>";
 }

@@ -1,0 +1,139 @@
+using System.Globalization;
+using Broadsheet.Contracts;
+using Broadsheet.Ingestion.Intake.Review;
+using Broadsheet.Ingestion.Policy;
+using Broadsheet.Text.Html;
+
+namespace Broadsheet.Ingestion.Admin.Ops;
+
+/// <summary>The operators' pages of the review queue, as pure functions of their data.</summary>
+internal static class ReviewView
+{
+    /// <summary>A page of the waiting or the rejected items, the oldest first.</summary>
+    public static SafeHtml List(
+        string state,
+        IReadOnlyList<ReviewItem> items,
+        string? next,
+        string? notice,
+        string? problem,
+        DateTimeOffset now
+    )
+    {
+        var isWaiting = state == ReviewItem.Waiting;
+        var summary =
+            !isWaiting ? "A rejected item can still be released, until it is deleted."
+            : items.Count == 0 ? "Nothing waits for review."
+            : "Readers see none of these items until you release them. The oldest is first.";
+        var (otherPath, other) = isWaiting ? ("?state=rejected", "Rejected items") : ("", "Waiting items");
+        return SafeHtml.Format(
+            $"""
+            <div class="heading"><h1>{(isWaiting ? "Review" : "Rejected items")}</h1>
+            <p class="quiet">{summary} <a href="/ops/review{otherPath}">{other}</a></p></div>
+            {OpsPage.Notice(problem, bad: true)}{OpsPage.Notice(notice)}
+            <ul class="sources keys">{items.Select(item => Row(item, now))}</ul>
+            {SafeHtml.If(next is not null, () =>
+                SafeHtml.Format($"""<p><a href="/ops/review?state={state}&amp;after={next}">More items</a></p>""")
+            )}
+            """
+        );
+    }
+
+    /// <summary>One item with its reasons, its text and the forms to decide.</summary>
+    public static SafeHtml Details(
+        ReviewItem item,
+        bool isUpdate,
+        TimeZoneInfo zone,
+        string formToken,
+        string? problem,
+        DateTimeOffset now
+    )
+    {
+        var (pending, article) = (item.Pending!, item.Pending!.Article);
+        var paragraphs = TextBlocks
+            .SplitLines(article.Body)
+            .Select(line => HtmlCleaner.ExtractText(line))
+            .Prepend(article.Standfirst)
+            .OfType<string>();
+        return SafeHtml.Format(
+            $"""
+            <div class="heading"><h1 lang="{article.Language}" dir="auto">{article.Headline}</h1>
+            <p class="quiet">{Facts(item, now)}</p></div>
+            {OpsPage.Notice(problem, bad: true)}
+            {OpsPage.Notice(item.Decision is null ? null : "Rejected. " + item.Decision)}
+            {Section("Why it waits", pending.Doubts.Select(Line))}
+            {SafeHtml.If(isUpdate, () =>
+                SafeHtml.Format($"""<p>It updates <a href="/articles/{item.Id}">an article</a>, if released.</p>""")
+            )}
+            {SafeHtml.If(item.Candidates is [], () =>
+                SafeHtml.FromTrusted("<p>No article was found that it may mean.</p>")
+            )}
+            {Section("Articles that it may mean", (item.Candidates ?? []).Select(Candidate))}
+            {Section("Removed or changed", pending.Changes.Select(Line))}
+            <section><h2>Text</h2><div class="panel" lang="{article.Language}" dir="auto">
+            {paragraphs.Select(text => SafeHtml.Format($"<p>{text}</p>"))}</div></section>
+            {Section("Pictures, video and audio", ListMedia(article).Select(Line))}
+            {SafeHtml.If(!item.IsSuperseded, () => Forms(item, zone, formToken, now))}
+            """
+        );
+    }
+
+    private static SafeHtml Forms(ReviewItem item, TimeZoneInfo zone, string formToken, DateTimeOffset now)
+    {
+        var hidden = SafeHtml.Format(
+            $"""{OpsPage.FormTokenField(formToken)}<input type="hidden" name="tag" value="{item.Tag}">"""
+        );
+        var release =
+            item.Pending!.Article.Embargo is { } end && end > now
+                ? string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"Release for {TimeZoneInfo.ConvertTime(end, zone):d MMM yyyy, HH:mm}, when its embargo ends"
+                )
+                : "Release now";
+        return SafeHtml.Format(
+            $"""
+            <section><h2>Decide</h2>
+            <form method="post" action="/ops/review/{item.Id}/release">{hidden}<button>{release}</button></form>
+            <form class="line" method="post" action="/ops/review/{item.Id}/release">{hidden}
+            <label>Or at a time ({zone.Id})<input type="datetime-local" name="time" required></label>
+            <button class="plain">Schedule</button></form>
+            {SafeHtml.If(item.State == ReviewItem.Waiting, () => SafeHtml.Format(
+                $"""
+                <form class="line" method="post" action="/ops/review/{item.Id}/reject">{hidden}
+                <label>Reason to reject it (optional)<input name="reason" maxlength="1000"></label>
+                <button class="plain">Reject</button></form>
+                """
+            ))}
+            </section>
+            """
+        );
+    }
+
+    private static SafeHtml Row(ReviewItem item, DateTimeOffset now) =>
+        SafeHtml.Format(
+            $"""
+            <li><h2 dir="auto"><a href="/ops/review/{item.Id}">{item.Pending!.Article.Headline}</a></h2>
+            <p class="wait">{item.Decision ?? item.Pending.Doubts[0]}</p>
+            <p class="quiet">{Facts(item, now)}</p></li>
+            """
+        );
+
+    private static string Facts(ReviewItem item, DateTimeOffset now) =>
+        $"{item.Pending!.Article.Source.Name} · {string.Join(" / ", item.Pending.Article.Section)} · "
+        + OpsPage.Time(item.Since, now);
+
+    private static IEnumerable<string> ListMedia(Article article) =>
+        article
+            .Pictures.Select(picture => $"{picture.Caption} {picture.Address ?? picture.MediaId}")
+            .Concat(article.Videos.Select(video => $"{video.Title} {video.Address}"))
+            .Concat(article.Audio.Select(audio => $"{audio.Title} {audio.Address}"));
+
+    private static SafeHtml Line(string text) => SafeHtml.Format($"<li>{text}</li>");
+
+    private static SafeHtml Candidate(KillCandidate candidate) =>
+        SafeHtml.Format($"""<li><a href="{candidate.Path}">{candidate.Headline}</a> · {candidate.Id}</li>""");
+
+    private static SafeHtml Section(string title, IEnumerable<SafeHtml> lines) =>
+        SafeHtml.If(lines.Any(), () =>
+            SafeHtml.Format($"""<section><h2>{title}</h2><ul class="list">{lines}</ul></section>""")
+        );
+}

@@ -1,0 +1,186 @@
+using System.Globalization;
+using Broadsheet.Contracts;
+using Broadsheet.Ingestion.Access;
+using Broadsheet.Ingestion.Intake.Acceptances;
+using Broadsheet.Ingestion.Intake.Review;
+using Broadsheet.Ingestion.Policy;
+using Broadsheet.Site;
+using Broadsheet.Text;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Ingestion.Intake.Api;
+
+/// <summary>Endpoints of the review queue.</summary>
+internal static class ReviewApi
+{
+    private const int MaxLimit = 500;
+
+    public static void MapReview(this RouteGroupBuilder api)
+    {
+        Describe(api.MapPost("/articles/{id}/release", ReleaseAsync), "Release an item from review, now or at a time");
+        Describe(api.MapPost("/articles/{id}/reject", RejectAsync), "Reject an item in review; a live version stays");
+
+        static void Describe(RouteHandlerBuilder endpoint, string summary) =>
+            endpoint
+                .Accepts<ReviewRequest>(isOptional: true, "application/json")
+                .WithSummary(summary)
+                .ProducesProblem(400)
+                .ProducesProblem(404)
+                .ProducesProblem(409)
+                .ProducesProblem(412);
+    }
+
+    /// <summary>
+    /// Keeps a key whose articles are all reviewed from changing any article directly. It may still kill.
+    /// </summary>
+    public static void RequireUnreviewedKey(this RouteGroupBuilder api) =>
+        api.AddEndpointFilter(
+            async (context, next) =>
+                context.HttpContext is { Request: var request } http
+                && RequestActor.GetPolicy(request).Policy == SourcePolicy.ReviewAll
+                && request.Path.StartsWithSegments("/api/articles", StringComparison.OrdinalIgnoreCase)
+                && (http.GetRouteValue("id") is not null || request.Headers.IfMatch.Count > 0)
+                && !HttpMethods.IsGet(request.Method)
+                && (
+                    ScopePolicy.GetScope(http) != KeyScope.Kill
+                    || request.Path.Value!.TrimEnd('/').EndsWith("/revive", StringComparison.OrdinalIgnoreCase)
+                )
+                    ? new Problem(
+                        "Everything that this key sends is reviewed, so it cannot change or release an article. "
+                            + "Send the whole article to POST /api/articles, without If-Match.",
+                        StatusCodes.Status403Forbidden
+                    ).ToHttpResult()
+                    : await next(context)
+        );
+
+    /// <summary>Whether a request for the list of articles asks for the review queue.</summary>
+    public static bool IsQueueRequest(HttpRequest request) =>
+        request.Query["state"].ToString() is ReviewItem.Waiting or ReviewItem.Rejected;
+
+    /// <summary>The list of articles for a state of the queue, with the filters of the other states.</summary>
+    public static async Task<IResult> ListAsync(HttpRequest request)
+    {
+        var (query, sections) = (request.Query, RequestActor.GetSections(request));
+        var (limit, since) = (100, DateTimeOffset.MinValue);
+        if (query["limit"] is [{ } given] && !(int.TryParse(given, out limit) && limit is >= 1 and <= MaxLimit))
+            return new Problem($"limit: give a number from 1 to {MaxLimit}.").ToHttpResult();
+        if (
+            query["since"] is [{ } time]
+            && !DateTimeOffset.TryParse(time, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out since)
+        )
+            return new Problem("since: give a time like 2026-05-03T12:00:00Z.").ToHttpResult();
+        var services = request.HttpContext.RequestServices;
+        var found = await services
+            .GetRequiredService<ReviewDesk>()
+            .ListAsync(query["state"]!, query["after"], limit + 1, IsWanted, request.HttpContext.RequestAborted);
+        if (!found.Ok)
+            return found.Problem.ToHttpResult();
+        var listed = new List<ListedArticle>();
+        foreach (var item in found.Value.Take(limit))
+        {
+            var live = await services
+                .GetRequiredService<IAcceptanceStore>()
+                .FindAsync(item.Id, request.HttpContext.RequestAborted);
+            var article = item.Pending!.Article;
+            listed.Add(
+                new(
+                    item.Id,
+                    live?.Version ?? 0,
+                    item.State,
+                    item.Since,
+                    item.Pending.Origin?.By,
+                    article.Headline,
+                    article.Section,
+                    article.Source.Name,
+                    live?.Path,
+                    0,
+                    0,
+                    0
+                )
+                {
+                    Reasons = item.Pending.Doubts,
+                    Candidates = item.Candidates?.Select(candidate => candidate.Id).ToList(),
+                }
+            );
+        }
+        request.HttpContext.Response.Headers.CacheControl = "no-store";
+        return TypedResults.Ok(
+            new ArticleListPage(listed, found.Value.Count > limit ? ReviewDesk.GetCursor(found.Value[limit - 1]) : null)
+        );
+
+        bool IsWanted(ReviewItem item) =>
+            item.Pending!.Article is var article
+            && item.Since > since
+            && SectionLimit.Includes(sections, article)
+            && SectionLimit.Includes(
+                query["section"] is [{ Length: > 0 } path] ? SectionLimit.ToPath(path.Trim('/').Split('/')) : null,
+                article
+            )
+            && (
+                query["source"] is not [{ Length: > 0 } source]
+                || article.Source.Name.Equals(source, StringComparison.OrdinalIgnoreCase)
+            )
+            && (
+                query["text"] is not [{ } text]
+                || $"{article.Headline}\n{article.Body}".Contains(text, StringComparison.OrdinalIgnoreCase)
+            );
+    }
+
+    private static async Task<Results<Accepted<AcceptedArticle>, ProblemHttpResult>> ReleaseAsync(
+        string id,
+        HttpRequest request,
+        ReviewDesk desk,
+        IOptions<SiteOptions> site
+    )
+    {
+        var decision = await ReadAsync(request);
+        var report = decision.Ok
+            ? await desk.ReleaseAsync(
+                id,
+                decision.Value,
+                RequestActor.GetName(request),
+                RequestActor.GetSections(request),
+                request.HttpContext.RequestAborted
+            )
+            : decision.Problem;
+        return report.Ok
+            ? TypedResults.Accepted(
+                $"/api/articles/{id}",
+                ArticlesApi.ToAcceptedArticle(id, site.Value) with
+                {
+                    Notice = report.Value.Notice,
+                    Plan = report.Value.Plan,
+                }
+            )
+            : report.Problem.ToHttpResult();
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> RejectAsync(
+        string id,
+        HttpRequest request,
+        ReviewDesk desk
+    )
+    {
+        var decision = await ReadAsync(request);
+        var problem = decision.Problem
+            ?? await desk.RejectAsync(
+                id,
+                decision.Value!,
+                RequestActor.GetName(request),
+                RequestActor.GetSections(request),
+                request.HttpContext.RequestAborted
+            );
+        return problem is null ? TypedResults.NoContent() : problem.ToHttpResult();
+    }
+
+    private static async Task<Result<ReviewRequest>> ReadAsync(HttpRequest request) =>
+        (await RequestBody.ReadOptionalJsonAsync<ReviewRequest>(request)).Then<ReviewRequest>(decision =>
+            (decision.Unknown?.Keys.FirstOrDefault() ?? request.Query.Keys.FirstOrDefault()) is { } unknown
+                ? new Problem(
+                    $"{PlainText.Truncate(unknown, 40)}: a decision has only time, reason and tag, "
+                        + "in a JSON body. Nothing was changed."
+                )
+                : decision
+        );
+}

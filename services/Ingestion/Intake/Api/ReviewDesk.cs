@@ -1,0 +1,217 @@
+using System.Globalization;
+using Broadsheet.Contracts;
+using Broadsheet.Ingestion.Intake.Acceptances;
+using Broadsheet.Ingestion.Intake.Review;
+using Broadsheet.Site;
+using Broadsheet.Stores.Documents;
+using Broadsheet.Text;
+
+namespace Broadsheet.Ingestion.Intake.Api;
+
+/// <summary>Lists, releases and rejects the items of the review queue, for the API and the operators' page.</summary>
+internal sealed partial class ReviewDesk(
+    DocumentCollection<ReviewItem> reviews,
+    Outbox outbox,
+    ChangeLog changes,
+    ArticlePreviewer previewer,
+    TimeProvider time,
+    ILogger<ReviewDesk> logger
+)
+{
+    private const int ScanSize = 100;
+    private const int MaxReason = 1_000;
+
+    private static readonly Problem Outdated = new(
+        "The source has sent another version since you read this one. Read it again, then decide.",
+        StatusCodes.Status412PreconditionFailed
+    );
+
+    public Task<ReviewItem?> FindAsync(string id, CancellationToken cancellation) =>
+        reviews.FindAsync(id, cancellation);
+
+    /// <summary>Items in a state, the oldest first.</summary>
+    /// <param name="state"><see cref="ReviewItem.Waiting"/> or <see cref="ReviewItem.Rejected"/>.</param>
+    /// <param name="after">The <see cref="GetCursor"/> of the last item of the page before; null for the first.</param>
+    /// <param name="limit">The most items.</param>
+    /// <param name="isWanted">Leaves out other items.</param>
+    /// <param name="cancellation">Cancels the listing.</param>
+    public async Task<Result<List<ReviewItem>>> ListAsync(
+        string state,
+        string? after,
+        int limit,
+        Func<ReviewItem, bool> isWanted,
+        CancellationToken cancellation
+    )
+    {
+        var (since, id) = (DateTimeOffset.UnixEpoch, "");
+        if (after is not null)
+        {
+            if (
+                after.Split('.') is not [{ Length: <= 14 } digits, var last]
+                || !long.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var milliseconds)
+            )
+                return new Problem("after: give the value of next from the page before.");
+            (since, id) = (DateTimeOffset.FromUnixTimeMilliseconds(milliseconds), last);
+        }
+        var page = new List<ReviewItem>();
+        while (page.Count < limit)
+        {
+            // Items of one document share their time, so the rest of that millisecond comes first.
+            var found = await ScanAsync(
+                (nameof(ReviewItem.Since), Comparison.Equal, since),
+                (nameof(ReviewItem.Id), Comparison.Greater, id)
+            );
+            if (
+                found.Count == 0
+                && (found = await ScanAsync((nameof(ReviewItem.Since), Comparison.Greater, since))).Count == 0
+            )
+                break;
+            page.AddRange(found.Where(isWanted).Take(limit - page.Count));
+            (since, id) = (found[^1].Since, found[^1].Id);
+        }
+        return page;
+
+        Task<IReadOnlyList<ReviewItem>> ScanAsync(params (string, Comparison, object?)[] conditions) =>
+            reviews.ListAsync(
+                new([(nameof(ReviewItem.State), Comparison.Equal, state), .. conditions])
+                {
+                    OrderBy = nameof(ReviewItem.Since),
+                    Limit = ScanSize,
+                },
+                cancellation
+            );
+    }
+
+    public static string GetCursor(ReviewItem item) =>
+        string.Create(CultureInfo.InvariantCulture, $"{item.Since.ToUnixTimeMilliseconds()}.{item.Id}");
+
+    /// <summary>Publishes an item, or schedules it. A rejected one can be released as long as it is kept.</summary>
+    public async Task<Result<ChangeReport>> ReleaseAsync(
+        string id,
+        ReviewRequest request,
+        string by,
+        string? sections,
+        CancellationToken cancellation
+    )
+    {
+        var now = time.Now();
+        if (request.Time <= now)
+            return new Problem(
+                "time: this time has passed. Give a later one, or leave it out to release the item now."
+            );
+        var found = Check(await reviews.FindAsync(id, cancellation), id, request, sections);
+        if (found is not { Ok: true, Value: { Pending: { } pending } item })
+            return found.Problem!;
+        var at = request.Time?.TruncateToMilliseconds();
+        var origin = (pending.Origin ?? new()) with { Sections = sections ?? pending.Origin?.Sections };
+        pending = pending with
+        {
+            Article = pending.Article with { Embargo = at ?? pending.Article.Embargo },
+            Origin = origin with
+            {
+                By = by,
+                Note = PlainText.ToLine(request.Reason, MaxReason) ?? origin.Note ?? "Released from review.",
+            },
+        };
+        var report = (await previewer.PreviewAsync([pending], [id], cancellation))[0];
+        if (report.Refusal is { } refusal)
+            return refusal;
+        if (await ChangeAsync(item, known => known with { IsReleasing = true }, cancellation) is { } conflict)
+            return conflict;
+        // From here on the release must finish, even if the client goes away.
+        await outbox.AcceptAsync([pending], CancellationToken.None);
+        await changes.AddAsync(id, pending.Fingerprint, pending.Changes, CancellationToken.None);
+        var released = new ReviewItem
+        {
+            Id = id,
+            Tag = item.Tag,
+            State = ReviewItem.Released,
+            Since = now,
+            ReleaseAt = at,
+            Decision = by,
+        };
+        await reviews.ChangeAsync(
+            id,
+            known => known.Tag == item.Tag ? released : known with { ReleaseAt = at },
+            CancellationToken.None
+        );
+        Log.Decided(logger, by, ReviewItem.Released, id);
+        var embargo = pending.Article.Embargo > now ? $"It appears at {pending.Article.Embargo:u}." : null;
+        return report with { Notice = ChangeReport.JoinNotices(embargo, report.Notice) };
+    }
+
+    /// <summary>Rejects an item. A live version of its article stays as it is. Null on success.</summary>
+    public async Task<Problem?> RejectAsync(
+        string id,
+        ReviewRequest request,
+        string by,
+        string? sections,
+        CancellationToken cancellation
+    )
+    {
+        var found = Check(await reviews.FindAsync(id, cancellation), id, request, sections);
+        if (!found.Ok)
+            return found.Problem;
+        if (request.Time is not null)
+            return new Problem("time: a rejection has no time. Leave it out.");
+        if (found.Value.IsReleasing)
+            return new Problem(
+                "A release of this item has begun. Finish that, then kill the article.",
+                StatusCodes.Status409Conflict
+            );
+        var decision = $"{by}: {PlainText.ToLine(request.Reason, MaxReason) ?? "no reason given"}";
+        var conflict = await ChangeAsync(
+            found.Value,
+            known => known with { State = ReviewItem.Rejected, Since = time.Now(), Decision = decision },
+            cancellation
+        );
+        if (conflict is null)
+            Log.Decided(logger, by, ReviewItem.Rejected, id);
+        return conflict;
+    }
+
+    private static Result<ReviewItem> Check(ReviewItem? item, string id, ReviewRequest request, string? sections) =>
+        item is null
+            ? new Problem(
+                $"No item {PlainText.Truncate(id, 40)} waits for review. "
+                    + "GET /api/articles?state=review lists those that do.",
+                StatusCodes.Status404NotFound
+            )
+        : item.Pending is null
+            ? new Problem("The item is released already. Edit or kill its article.", StatusCodes.Status409Conflict)
+        : !SectionLimit.Includes(sections, item.Pending.Article) ? SectionLimit.DescribeRefusal(sections!)
+        : item.IsSuperseded ? new Problem($"The item is out of date. {item.Decision}", StatusCodes.Status409Conflict)
+        : request.Tag is { } tag && tag != item.Tag ? Outdated
+        : item;
+
+    // Fails if another decision or another version has come since the item was read.
+    private async Task<Problem?> ChangeAsync(
+        ReviewItem read,
+        Func<ReviewItem, ReviewItem> change,
+        CancellationToken cancellation
+    )
+    {
+        var isChanged = false;
+        var stored = await reviews.ChangeAsync(
+            read.Id,
+            known =>
+                (
+                    isChanged =
+                        (known.Tag, known.State, known.IsReleasing, known.IsSuperseded)
+                        == (read.Tag, read.State, read.IsReleasing, false)
+                )
+                    ? change(known)
+                    : known,
+            cancellation
+        );
+        return isChanged && stored is not null ? null
+            : stored?.Tag != read.Tag ? Outdated
+            : new Problem("Somebody else has just decided on this item.", StatusCodes.Status409Conflict);
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(Level = LogLevel.Information, Message = "Review: {By} {Decision} article {Id}")]
+        public static partial void Decided(ILogger logger, string by, string decision, string id);
+    }
+}

@@ -1,0 +1,21 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace Broadsheet.Ingestion.Intake.Api;
+
+/// <summary>A decision on an item in review.</summary>
+internal sealed record ReviewRequest
+{
+    /// <summary>Time of the release. Without it the item appears now, or when its own embargo ends.</summary>
+    public DateTimeOffset? Time { get; init; }
+
+    /// <summary>The reason, for editors.</summary>
+    public string? Reason { get; init; }
+
+    /// <summary>The <c>review.tag</c> that was read. The response is 412 if another version has come since.</summary>
+    public string? Tag { get; init; }
+
+    /// <summary>Other fields. They are rejected, because a misspelt time would publish the item at once.</summary>
+    [JsonExtensionData]
+    public Dictionary<string, JsonElement>? Unknown { get; init; }
+}

@@ -1,0 +1,13 @@
+namespace Broadsheet.Ingestion.Intake.Review;
+
+/// <summary>A public article that a kill may mean.</summary>
+internal sealed record KillCandidate(string Id, string Headline, string Path)
+{
+    /// <summary>A sentence that names candidates, after a space; empty if there are none.</summary>
+    public static string Describe(IReadOnlyList<KillCandidate>? candidates) =>
+        candidates is null or []
+            ? ""
+            : " It may be one of these: "
+                + string.Join("; ", candidates.Select(one => $"“{one.Headline}” ({one.Path})"))
+                + ".";
+}

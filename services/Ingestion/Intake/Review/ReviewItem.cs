@@ -1,0 +1,55 @@
+using System.Security.Cryptography;
+using System.Text;
+using Broadsheet.Ingestion.Intake.Acceptances;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Ingestion.Intake.Review;
+
+/// <summary>An item that waits for a person, or the memory of the decision on it.</summary>
+internal sealed record ReviewItem : IDocument
+{
+    public const string Waiting = "review";
+    public const string Released = "released";
+    public const string Rejected = "rejected";
+
+    public static readonly DocumentSchema<ReviewItem> Schema = new("reviews", [nameof(State), nameof(Since)]);
+
+    /// <summary>Id of the article.</summary>
+    public required string Id { get; init; }
+
+    /// <summary>Differs for each text and each set of notes. A poll compares it, and so does a release.</summary>
+    public required string Tag { get; init; }
+
+    /// <summary><see cref="Waiting"/>, <see cref="Released"/> or <see cref="Rejected"/>.</summary>
+    public required string State { get; init; }
+
+    /// <summary>Time at which it got its state.</summary>
+    public required DateTimeOffset Since { get; init; }
+
+    /// <summary>The item, whole. Null once it is released.</summary>
+    public PendingArticle? Pending { get; init; }
+
+    /// <summary>Articles that a suspected kill may mean; null for other items.</summary>
+    public IReadOnlyList<KillCandidate>? Candidates { get; init; }
+
+    /// <summary>
+    /// Whether a release has begun. After a crash in the middle it can be released again, not rejected.
+    /// </summary>
+    public bool IsReleasing { get; init; }
+
+    /// <summary>Whether its source has withdrawn or replaced it, so that it must not be released.</summary>
+    public bool IsSuperseded { get; init; }
+
+    /// <summary>The time that a person chose for its release.</summary>
+    public DateTimeOffset? ReleaseAt { get; init; }
+
+    /// <summary>The key or person that decided, and the reason.</summary>
+    public string? Decision { get; init; }
+
+    public static string ComputeTag(PendingArticle pending) =>
+        Convert.ToHexStringLower(
+            SHA256
+                .HashData(Encoding.UTF8.GetBytes(string.Join('\n', [pending.Fingerprint, .. pending.EditorNotes])))
+                .AsSpan(0, 8)
+        );
+}

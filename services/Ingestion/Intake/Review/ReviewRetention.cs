@@ -1,0 +1,100 @@
+using Broadsheet.Contracts;
+using Broadsheet.Hosting.Metrics;
+using Broadsheet.Stores.Documents;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Ingestion.Intake.Review;
+
+/// <summary>Ends the retention of review items, and records the size and age of the queue.</summary>
+internal sealed partial class ReviewRetention(
+    DocumentCollection<ReviewItem> reviews,
+    IOptions<IngestionOptions> options,
+    TimeProvider time,
+    ILogger<ReviewRetention> logger
+) : BackgroundService
+{
+    private const int BatchSize = 100;
+    private const string State = nameof(ReviewItem.State);
+    private const string Since = nameof(ReviewItem.Since);
+
+    private static readonly DocumentQuery WaitingItems = new((State, Comparison.Equal, ReviewItem.Waiting));
+    private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
+
+    public async Task RecordMetricsAsync(CancellationToken cancellation)
+    {
+        var oldest = await reviews.ListAsync(WaitingItems with { OrderBy = Since, Limit = 1 }, cancellation);
+        SiteMetrics.ReviewItems.Record(await reviews.CountAsync(WaitingItems, cancellation));
+        SiteMetrics.OldestReviewAge.Record(
+            oldest is [var item] ? Math.Max(0, (time.Now() - item.Since).TotalSeconds) : 0
+        );
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stopping)
+    {
+        using var timer = new PeriodicTimer(Interval, time);
+        while (await timer.WaitForNextTickAsync(stopping))
+            try
+            {
+                await ExpireAsync(stopping);
+            }
+            catch (Exception exception) when (!stopping.IsCancellationRequested)
+            {
+                Log.Failed(logger, exception.Message);
+            }
+    }
+
+    /// <summary>
+    /// Rejects items that nobody has decided in time. Decided ones are deleted after the same time again, so that a
+    /// feed which still lists one does not bring it back at once.
+    /// </summary>
+    public async Task ExpireAsync(CancellationToken cancellation)
+    {
+        var (now, retention) = (time.Now(), options.Value.ReviewRetention);
+
+        var expired = new DocumentQuery([.. WaitingItems.Conditions, (Since, Comparison.Less, now - retention)]);
+        foreach (var item in await reviews.ListAsync(expired with { Limit = BatchSize }, cancellation))
+        {
+            await reviews.ChangeAsync(
+                item.Id,
+                known =>
+                    known.State != ReviewItem.Waiting
+                        ? known
+                        : known with
+                        {
+                            State = ReviewItem.Rejected,
+                            Since = now,
+                            Decision = "Nobody decided in time.",
+                        },
+                cancellation
+            );
+            Log.Expired(logger, item.Id, retention.TotalDays);
+        }
+        foreach (var state in (string[])[ReviewItem.Rejected, ReviewItem.Released])
+        foreach (
+            var item in await reviews.ListAsync(
+                new((State, Comparison.Equal, state), (Since, Comparison.Less, now - retention)) { Limit = BatchSize },
+                cancellation
+            )
+        )
+            if (!(item.ReleaseAt > now))
+                await reviews.RemoveAsync(
+                    new DocumentQuery(
+                        (nameof(item.Id), Comparison.Equal, item.Id),
+                        (Since, Comparison.Equal, item.Since)
+                    ),
+                    cancellation
+                );
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(
+            Level = LogLevel.Warning,
+            Message = "Rejected article {Id}, which waited for review for {Days} days"
+        )]
+        public static partial void Expired(ILogger logger, string id, double days);
+
+        [LoggerMessage(Level = LogLevel.Warning, Message = "Could not clear old review items ({Reason}); trying again")]
+        public static partial void Failed(ILogger logger, string reason);
+    }
+}
