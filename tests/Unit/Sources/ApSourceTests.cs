@@ -141,6 +141,17 @@ public sealed class ApSourceTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_kill_acts_although_a_version_follows_whose_text_fails()
+    {
+        await StartAsync();
+        Publish("ferry")["pubstatus"] = "canceled";
+        Publish("ferry");
+        texts["ferry"] = () => Results.StatusCode(503);
+        await agency.PollAsync();
+        Assert.Equal(ArticleStatus.Withdrawn, Assert.Single(await agency.ListAcceptedAsync()).Status);
+    }
+
+    [Fact]
     public async Task Texts_that_always_fail_let_the_others_pass_and_are_reported_in_the_end()
     {
         await StartAsync();

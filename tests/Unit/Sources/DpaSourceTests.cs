@@ -78,12 +78,16 @@ public sealed class DpaSourceTests : IAsyncLifetime
     {
         Publish("empty").Remove("article_html");
         Publish("nameless").Remove("urn");
+        var bare = Publish("bare");
+        bare.Remove("article_html");
+        bare.Remove("version_created");
         await agency.AddAsync(Queue);
         Assert.Null((await agency.PollAsync()).Error);
         Assert.Empty(entries);
         await agency.PollAsync();
         var reported = (await agency.ReportAsync()).Rejected.Select(note => note.Text).ToList();
         Assert.Single(reported, text => text.Contains("urn:example:empty", StringComparison.Ordinal));
+        Assert.Single(reported, text => text.Contains("nor version_created", StringComparison.Ordinal));
         Assert.Single(reported, text => text.Contains("News of nameless", StringComparison.Ordinal));
     }
 

@@ -189,7 +189,7 @@ internal static class SourcesView
         var items = source.Latest.Select(article =>
             SafeHtml.Format(
                 $"""
-                <li><a href="/articles/{article.Id}">{article.Headline}</a>
+                <li><a href="/articles/{article.Id}">{(article.Headline is "" ? "Withdrawal" : article.Headline)}</a>
                 <span class="quiet">{OpsPage.Time(article.At, now)}</span></li>
                 """
             )

@@ -25,8 +25,14 @@ internal sealed record AgencyItem(string? Id, string Key, string Label, DateTime
     /// <summary>Whether AP charges for the download of its text.</summary>
     public bool IsPriced { get; init; }
 
+    /// <summary>Whether its fields kill or withhold the story.</summary>
+    public bool IsOrder { get; init; }
+
     /// <summary>Whether it is a picture, video or the like of AP.</summary>
     public bool IsMedia { get; init; }
+
+    /// <summary>Explains why it may not be recognised as the agency's; null if it has the usual fields.</summary>
+    public string? Defect { get; init; }
 
     /// <summary>Reads an entry of dpa.</summary>
     public static AgencyItem FromDpa(JsonElement entry) =>
@@ -34,6 +40,9 @@ internal sealed record AgencyItem(string? Id, string Key, string Label, DateTime
         {
             Json = entry.WriteWithout(field => field.NameEquals(ReceiptField)),
             Receipt = entry.FindText(ReceiptField),
+            Defect = (entry.FindText("article_html") ?? entry.FindText("version_created")) is null
+                ? "It has neither article_html nor version_created."
+                : null,
         };
 
     /// <summary>Reads an item of AP.</summary>
@@ -51,9 +60,8 @@ internal sealed record AgencyItem(string? Id, string Key, string Label, DateTime
         }
         // A kill must act even if its text cannot be downloaded.
         var needsText =
-            item.FindText("pubstatus")?.ToLowerInvariant() is null or "usable" or "embargoed"
-            && !item.FindList("editorialtypes")
-                .Any(type => type.FindText()?.ToLowerInvariant() is "kill" or "elimination" or "withhold")
+            !read.IsOrder
+            && item.FindText("pubstatus")?.ToLowerInvariant() is null or "usable" or "embargoed"
             && (item.FindText("nitf") ?? item.FindText("body_html") ?? item.FindText("body_text")) is null
             && item.FindText("nitf", "body_html") is null;
         return read with
@@ -80,7 +88,13 @@ internal sealed record AgencyItem(string? Id, string Key, string Label, DateTime
                 ? at
                 : null,
             "{}"
-        );
+        )
+        {
+            IsOrder =
+                item.FindText("pubstatus")?.ToLowerInvariant() is "canceled" or "cancelled" or "withheld"
+                || item.FindList("editorialtypes")
+                    .Any(type => type.FindText()?.ToLowerInvariant() is "kill" or "elimination" or "withhold"),
+        };
     }
 
     // A price tag is a word such as "Unlimited", or an amount such as "USD:35.00".

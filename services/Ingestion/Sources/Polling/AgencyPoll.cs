@@ -122,8 +122,12 @@ internal sealed class AgencyPoll(
     private async Task TakeStoryAsync(List<AgencyItem> versions, CancellationToken cancellation)
     {
         var hasTimes = versions.TrueForAll(version => version.Time is not null);
+        var newestFirst = versions.OrderBy(version => hasTimes ? version.Time : null).Reverse().ToList();
+        // A kill acts even if a version follows it, because that version may wait for its text or for review.
+        if (newestFirst.FindIndex(version => version.IsOrder) is > 0 and var order)
+            await TakeAsync(newestFirst[order], cancellation);
         var outcome = Outcome.Rejected;
-        foreach (var version in versions.OrderBy(version => hasTimes ? version.Time : null).Reverse())
+        foreach (var version in newestFirst)
         {
             if (outcome == Outcome.Rejected)
                 outcome = await TakeAsync(version, cancellation);
@@ -156,7 +160,7 @@ internal sealed class AgencyPoll(
         }
         var result = await IngestAsync(item.ToDocument(text.Value), cancellation);
         if (result.Problem is { IsOverBudget: false } problem)
-            return await RejectAsync(item, problem.Detail, cancellation);
+            return await RejectAsync(item, item.Defect ?? problem.Detail, cancellation);
         if (result.Value is not { } ingested || ingested is { IsComplete: false, Accepted: 0 })
             return await RetryAsync(item, "Reading it took too long.", RefusalRetryTime, cancellation);
         if (text.Ok)
