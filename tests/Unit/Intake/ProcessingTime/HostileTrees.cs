@@ -37,6 +37,13 @@ internal static class HostileTrees
         .. Nested("paragraphs in divisions", "<div class=\"teaser text\">", "<p>x</p>"),
         .. Nested("links in divisions", "<div class=breadcrumb>", "<a href=/x>y</a> "),
         .. Nested("pictures in figures", "<figure>", "<img src=/a.jpg>", "<blockquote>x</blockquote>"),
+        .. Nested("captions in figures", "<figure><div>", "<img src=/a.jpg>x", levels: 110),
+        .. ForArticleAndPage("tracked changes", "<del cite=mailto:a>x</del><ins cite=mailto:a>y</ins>"),
+        .. ForArticleAndPage(
+            "list paragraphs",
+            "<p style='mso-list:l0 level1'><span style='mso-list:Ignore'>1.</span>x"
+        ),
+        .. Nested("text in styles", "<b style='font-weight:400;font-style:italic'>", "<u>x</u> "),
         .. Nested("text in emphasis", "<em>", "x "),
         .. Nested("text in bylines", "<span class=byline>", "word "),
         .. Nested(
@@ -57,8 +64,13 @@ internal static class HostileTrees
         ),
     ];
 
-    private static IEnumerable<HostileInput> Nested(string name, string level, string part, string end = "") =>
-        ForArticleAndPage(name, part, start: string.Concat(Enumerable.Repeat(level, 220)), end: end);
+    private static IEnumerable<HostileInput> Nested(
+        string name,
+        string level,
+        string part,
+        string end = "",
+        int levels = 220
+    ) => ForArticleAndPage(name, part, start: string.Concat(Enumerable.Repeat(level, levels)), end: end);
 
     private static IEnumerable<HostileInput> ForArticleAndPage(
         string name,
