@@ -108,6 +108,8 @@ public abstract partial class PictureDeliveryTests(TestSite site, ITestOutputHel
         Assert.DoesNotContain($":{Port}/", page);
         Assert.All(names, name => Assert.Contains($"Caption of {name}", page));
         Assert.Contains("<figure><figcaption>Of a bomb</figcaption></figure>", page);
+        var changes = (await site.GetReceiptsAsync(id))["changes"]!.ToJsonString();
+        Assert.Contains("setup.exe.jpg was left out. It is a program", changes);
     }
 
     [Fact]

@@ -105,6 +105,7 @@ public sealed class OutboxTests : IDisposable
             new SqliteAcceptanceStore(file.Sqlite),
             new SqliteFailedMessageStore(file.Sqlite),
             null!,
+            null!,
             services.GetRequiredService<ITestHarness>().Bus,
             services.GetRequiredService<BusConnectionMonitor>(),
             time,

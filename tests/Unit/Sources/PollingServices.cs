@@ -49,7 +49,7 @@ internal sealed class PollingServices : IDisposable
         var bus = new BusConnectionMonitor(NullLogger<BusConnectionMonitor>.Instance);
         Reviews = new SqliteDocumentCollection<ReviewItem>(file.Sqlite, ReviewItem.Schema);
         var intake = new ArticleIntake(
-            new Outbox(Acceptances, null!, null!, null!, null!, time, NullLogger<Outbox>.Instance),
+            new Outbox(Acceptances, null!, null!, null!, null!, null!, time, NullLogger<Outbox>.Instance),
             Acceptances,
             Reviews,
             new(new SqliteDocumentCollection<ChangeLog.Entry>(file.Sqlite, ChangeLog.Schema)),

@@ -21,6 +21,7 @@ internal sealed partial class Outbox(
     IAcceptanceStore store,
     IFailedAcceptances failedAcceptances,
     PictureAttacher pictures,
+    ChangeLog changes,
     IBus bus,
     BusConnectionMonitor watch,
     TimeProvider time,
@@ -195,6 +196,7 @@ internal sealed partial class Outbox(
             // Storage is probably restarting. The sweep tries again, so that the article does not lose its pictures.
             if (illustrated.ShouldRetry && MayStillWait(acceptance))
                 return;
+            await RecordMissingAsync(acceptance, illustrated, stopping);
             await sender.SendAsync(acceptance with { Article = illustrated.Article }, stopping);
             if (illustrated.PendingPictures is { } late)
                 _ = ResendWithLatePicturesAsync(acceptance, illustrated.Article, late, stopping);
@@ -224,6 +226,7 @@ internal sealed partial class Outbox(
                 illustrated = await pictures.AttachPicturesAsync(acceptance.Article!, stopping)
             )
                 await Task.Delay(SweepInterval, time, stopping);
+            await RecordMissingAsync(acceptance, illustrated, stopping);
             var complete = illustrated.Article;
             if (
                 Copies(complete) > Copies(sent)
@@ -258,6 +261,23 @@ internal sealed partial class Outbox(
             article.Pictures.Count(picture => picture.MediaId is not null)
             + article.Videos.Count(video => video.Still is not null)
             + VideoCaptions.FindFetched(article.Videos).Count;
+    }
+
+    // The receipts say why a picture is missing. They describe the newest copy, and never hold up the article.
+    private async Task RecordMissingAsync(Acceptance acceptance, PictureAttachResult result, CancellationToken stopping)
+    {
+        try
+        {
+            if (
+                result.Changes.Count > 0
+                && (await store.FindAsync(acceptance.ArticleId, stopping))?.Fingerprint == acceptance.Fingerprint
+            )
+                await changes.AddAsync(acceptance.ArticleId, acceptance.Fingerprint, result.Changes, stopping);
+        }
+        catch (Exception exception) when (!stopping.IsCancellationRequested)
+        {
+            Log.NotRecorded(logger, acceptance.ArticleId, exception.Message);
+        }
     }
 
     private bool MayStillWait(Acceptance acceptance) => time.Now() - acceptance.ReceivedAt < MaxPictureWait;
@@ -335,5 +355,8 @@ internal sealed partial class Outbox(
             Message = "Could not add late pictures to article {Id} ({Reason}); send the article again to add them"
         )]
         public static partial void NotFollowedUp(ILogger logger, string id, string reason);
+
+        [LoggerMessage(Level = LogLevel.Warning, Message = "Could not record missing pictures of {Id}: {Reason}")]
+        public static partial void NotRecorded(ILogger logger, string id, string reason);
     }
 }
