@@ -55,6 +55,12 @@ public sealed class LanguageDetectorTests
     [InlineData("ko", "시의회는 사십 년 만에 항구를 열기로 결정했다.")]
     [InlineData("el", "Το δημοτικό συμβούλιο αποφάσισε να ανοίξει το λιμάνι.")]
     [InlineData("hi", "नगर परिषद ने बंदरगाह खोलने का निर्णय लिया।")]
+    [InlineData("kk", "Қала кеңесі қырық жылдан кейін портты қайта ашу туралы шешім қабылдады, бұл бір ғана қадам.")]
+    [InlineData("mk", "Советот на градот одлучи дека пристаништето ќе се отвори во мај, по четириесет години.")]
+    [InlineData("mr", "नगर परिषदेने बंदर पुन्हा उघडण्याचा निर्णय घेतला आहे आणि काम लवकरच सुरू होणार आहे.")]
+    [InlineData("ne", "नगर परिषद्ले बन्दरगाह खोल्ने निर्णय गरेको छ र काम पनि सुरु भएको छ।")]
+    [InlineData("en", "The café of the town was closed on Monday, as José Núñez said that it would be.")]
+    [InlineData("ru", "Новый порт Selm открыт для грузовых судов")]
     public void A_language_is_detected_by_its_script_and_common_words(string language, string text) =>
         Assert.Equal(language, LanguageDetector.Detect(text));
 
@@ -63,5 +69,14 @@ public sealed class LanguageDetectorTests
     [InlineData("12:0")]
     [InlineData("Lorem ipsum Bratwurst")]
     public void A_text_without_known_words_has_no_detected_language(string text) =>
+        Assert.Null(LanguageDetector.Detect(text));
+
+    [Theory]
+    [InlineData("Хотын зөвлөл дөчин жилийн дараа боомтыг дахин нээхээр шийдвэрлэсэн бөгөөд ажил удахгүй эхэлнэ.")]
+    [InlineData(
+        "Gradsko vijeće je odlučilo da se luka otvori na proljeće, a radovi će trajati do jeseni i koštat će više od "
+            + "devet milijuna."
+    )]
+    public void An_unknown_language_is_not_taken_for_its_neighbour(string text) =>
         Assert.Null(LanguageDetector.Detect(text));
 }

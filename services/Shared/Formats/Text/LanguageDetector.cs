@@ -4,8 +4,8 @@ using Broadsheet.Contracts;
 namespace Broadsheet.Formats.Text;
 
 /// <summary>
-/// Detects the language of a text, first by its script and by letters that only one language uses. Among languages in
-/// Latin and Cyrillic script, the most frequent small words decide.
+/// Detects the language of a text by its script. Where languages share a script, those remain whose alphabet fits the
+/// text, and their most frequent small words decide. A text that does not tell them apart has no language.
 /// </summary>
 public static partial class LanguageDetector
 {
@@ -38,35 +38,79 @@ public static partial class LanguageDetector
         ("ru", '\u0400', '\u04FF'),
     ];
 
-    private static readonly (string Language, string Words)[] SmallWords =
+    // Letters that all the listed languages of a script have.
+    private const string CommonLetters = "abcdefghijklmnopqrstuvwxyzабвгдежзклмнопрстуфхцчш";
+
+    private static readonly Profile[] Latin =
     [
-        ("en", "the of and to in that is was for with on as by said from at has have are be it which"),
-        ("fr", "le la les de des et est un une à en que qui dans pour sur du au avec par pas ont été"),
-        ("de", "der die das und ist nicht von den mit dem für auf ein eine sich des auch im werden wurde sie dass"),
-        ("es", "el la los las de que y en un una por con para del se es al no su como más fue"),
-        ("pt", "o os a as de que e em um uma do da no na para com não dos das por mais foi ao são"),
-        ("it", "il lo la gli le di che e è un una per con del della dei nel non si al alla sono ha più"),
-        ("nl", "de het een en van in is dat op te zijn voor met niet aan die er ook bij werd naar"),
-        ("tr", "ve bir bu için ile da de olarak olan daha çok gibi kadar sonra dedi ise değil ancak yeni"),
-        ("pl", "w i na z się nie do to że jest od po jak za przez oraz ale są tym był o"),
-        ("sv", "och att det som en på är av för med den till inte har om ett var från vid också"),
-        ("da", "og at det som en på er af for med den til ikke har om et var fra ved også blev"),
-        ("no", "og at det som en på er av for med den til ikke har om et var fra ved også ble"),
-        ("fi", "ja on ei se että oli hän mutta myös ovat kun joka sen mukaan ole jos tai kuin"),
-        ("cs", "a se v na je že to s z do o i ve pro jako podle které by jsou byl ale"),
-        ("hu", "a az és hogy nem is egy volt meg ez van de csak már el mint szerint"),
-        ("ro", "și de în la a cu pe care nu din că o un este mai pentru sunt au fost"),
-        ("id", "yang dan di untuk dengan dari pada dalam ini itu tidak akan ke oleh juga telah"),
-        ("vi", "và của là có trong cho không được với một các đã người những này khi"),
-        ("ca", "el la els les de que i en un una per amb del és no al més són va"),
-        ("ru", "и в не на что с по как это из за от для к его был но при а году"),
-        ("uk", "і в не на що з як це та до за від для у його був але при й року"),
-        ("bg", "и в на да не се от за с че по са е до като това при бе"),
-        ("sr", "и у на је да се за од са што као не су о који из био ће"),
+        new("en", "", "", "the of and to in that is was for with on as by said from at has have are be it which"),
+        new(
+            "fr",
+            "àâçéèêëîïôœùûü",
+            "",
+            "le la les de des et est un une à en que qui dans pour sur du au avec par pas ont été"
+        ),
+        new(
+            "de",
+            "äöüß",
+            "",
+            "der die das und ist nicht von den mit dem für auf ein eine sich des auch im werden wurde sie dass"
+        ),
+        new("es", "áéíñóúü", "", "el la los las de que y en un una por con para del se es al no su como más fue"),
+        new(
+            "pt",
+            "áàâãçéêíóôõú",
+            "",
+            "o os a as de que e em um uma do da no na para com não dos das por mais foi ao são"
+        ),
+        new(
+            "it",
+            "àèéìòù",
+            "",
+            "il lo la gli le di che e è un una per con del della dei nel non si al alla sono ha più"
+        ),
+        new("nl", "éëïóè", "", "de het een en van in is dat op te zijn voor met niet aan die er ook bij werd naar"),
+        new(
+            "tr",
+            "âçğıîöşûü",
+            "ğış",
+            "ve bir bu için ile da de olarak olan daha çok gibi kadar sonra dedi ise değil ancak yeni"
+        ),
+        new("pl", "ąćęłńóśźż", "ąęłśż", "w i na z się nie do to że jest od po jak za przez oraz ale są tym był o"),
+        new("sv", "åäöé", "åäö", "och att det som en på är av för med den till inte har om ett var från vid också"),
+        new("da", "åæøé", "åæø", "og at det som en på er af for med den til ikke har om et var fra ved også blev"),
+        new("no", "åæøé", "åæø", "og at det som en på er av for med den til ikke har om et var fra ved også ble"),
+        new("fi", "äö", "äö", "ja on ei se että oli hän mutta myös ovat kun joka sen mukaan ole jos tai kuin"),
+        new("cs", "áčďéěíňóřšťúůýž", "ěřů", "a se v na je že to s z do o i ve pro jako podle které by jsou byl ale"),
+        new("hu", "áéíóöőúüű", "áéöő", "a az és hogy nem is egy volt meg ez van de csak már el mint szerint"),
+        new("ro", "ăâîșțşţ", "ăîșțşţ", "și de în la a cu pe care nu din că o un este mai pentru sunt au fost"),
+        new("id", "", "", "yang dan di untuk dengan dari pada dalam ini itu tidak akan ke oleh juga telah"),
+        new(
+            "vi",
+            "àáâãèéêìíòóôõùúýăđĩũơư",
+            "đơư",
+            "và của là có trong cho không được với một các đã người những này khi"
+        ),
+        new("ca", "àçèéíïòóúü", "", "el la els les de que i en un una per amb del és no al més són va"),
     ];
 
-    // By whether the language is written in Cyrillic letters.
-    private static readonly ILookup<bool, (string Language, string[] Words)> SmallWordsByScript = SplitSmallWords();
+    private static readonly Profile[] Cyrillic =
+    [
+        new("ru", "ёийщъыьэюя", "", "и в не на что с по как это из за от для к его был но при а году"),
+        new("uk", "ґєиіїйщьюя", "єії", "і в не на що з як це та до за від для у його був але при й року"),
+        new("be", "ёійўыьэюя", "іў", "і ў у на не з што да па як але гэта для ад пра быў яго"),
+        new("bg", "ийщъьюяѝ", "", "и в на да не се от за с че по са е до като това при бе"),
+        new("sr", "ђијљњћџ", "ђјљњћ", "и у на је да се за од са што као не су о који из био ће"),
+        new("mk", "ѓѕијљњќџѐѝ", "ѓјњќ", "и во на да се од за со ќе не што го ја е како дека кои"),
+        new("kk", "әғёиійқңөұүһщъыьэюя", "әғқұ", "және мен бұл үшін деп да де бір бойынша туралы еді"),
+    ];
+
+    private static readonly Profile[] Devanagari =
+    [
+        new("hi", "", "", "है हैं के में की ने का को से और पर कि भी था थी लिए लिया किया गया नहीं"),
+        new("mr", "", "", "आहे आहेत आणि या हे ते व होते होता केले केली नाही मध्ये यांनी त्यांनी असे"),
+        new("ne", "", "", "छ छन् र पनि गरेको भएको गर्न लागि थियो यो तथा भने गरेका छैन हुने"),
+    ];
 
     /// <summary>The language as a BCP 47 tag, or null if it cannot be detected.</summary>
     public static string? Detect(string text)
@@ -82,14 +126,15 @@ public static partial class LanguageDetector
                 votes[language] = votes.GetValueOrDefault(language) + 1;
         }
         if (votes.Count == 0 || latinCount > votes.Values.Max() * 2)
-            return latinCount < 4 ? null : DetectByWords(sample, cyrillic: false);
+            return latinCount < 4 ? null : Choose(sample, Latin, minVotes: 3);
         // Japanese text mixes kana with many Chinese characters.
         if (votes.GetValueOrDefault("ja") * 10 > votes.GetValueOrDefault("zh") && votes.ContainsKey("ja"))
             return "ja";
         return votes.MaxBy(vote => vote.Value).Key switch
         {
             "ar" => DetectArabicScript(sample),
-            "ru" => DetectCyrillicScript(sample),
+            "ru" => Choose(sample, Cyrillic, minVotes: 0),
+            "hi" => Choose(sample, Devanagari, minVotes: 1),
             "zh" => CountLetters(sample, "們這來國說對時會學後發經東車長門開關")
             > CountLetters(sample, "们这来国说对时会学后发经东车长门开关")
                 ? "zh-Hant"
@@ -113,40 +158,52 @@ public static partial class LanguageDetector
         : CountLetters(text, "پچژگکی") > CountLetters(text, "كيىةإؤ") ? "fa"
         : "ar";
 
-    private static string DetectCyrillicScript(string text) =>
-        CountLetters(text, "ў") > 1 ? "be"
-        : CountLetters(text, "іїєґ") * 60 > text.Length ? "uk"
-        : CountLetters(text, "ђћџљњј") * 60 > text.Length ? "sr"
-        : CountLetters(text, "әғқңөұүһі") * 60 > text.Length ? "kk"
-        : DetectByWords(text, cyrillic: true) ?? "ru";
-
-    private static ILookup<bool, (string Language, string[] Words)> SplitSmallWords() =>
-        SmallWords.ToLookup(
-            entry => entry.Words.Any(letter => letter is >= '\u0400' and <= '\u04FF'),
-            entry => (entry.Language, entry.Words.Split(' '))
-        );
-
-    private static string? DetectByWords(string text, bool cyrillic)
+    private static string? Choose(string text, Profile[] profiles, int minVotes)
     {
-        var words = Word()
-            .Matches(text.ToLowerInvariant())
-            .Select(match => match.Value)
-            .CountBy(word => word)
+        var words = Word().Matches(text).Select(match => match.Value).ToList();
+        var counts = words.CountBy(word => word.ToLowerInvariant()).ToDictionary();
+        // Names keep their letters in any language. Latin words stand in texts of any script.
+        var letters = words
+            .Where(word => !char.IsUpper(word[0]))
+            .SelectMany(word => word)
+            .Where(letter => char.IsLower(letter) && letter < '\u0530' && (profiles == Latin) == (letter < '\u0250'))
+            .CountBy(letter => letter)
             .ToDictionary();
-        var wordCount = words.Values.Sum();
-        var ranking = SmallWordsByScript[cyrillic]
-            .Select(entry => (entry.Language, Votes: entry.Words.Sum(word => words.GetValueOrDefault(word))))
+        var ranking = profiles
+            .Where(profile => profile.Fits(letters, profiles == Latin))
+            .Select(profile => (profile.Language, Votes: profile.Words.Sum(counts.GetValueOrDefault)))
             .OrderByDescending(entry => entry.Votes)
             .ToList();
-        var (first, second) = (ranking[0], ranking[1]);
-        // Three small words are enough if they are frequent and no other language has as many. A short headline often
-        // has fewer.
-        return first.Votes >= 3 && first.Votes > second.Votes && first.Votes * 12 > wordCount ? first.Language : null;
+        if (ranking.Count == 0 || (ranking.Count > 1 && ranking[0].Votes == ranking[1].Votes))
+            return null;
+        // Far more languages have the Latin alphabet than are listed, so its small words must be frequent too.
+        var (language, votes) = ranking[0];
+        return votes >= minVotes && (profiles != Latin || votes * 12 > words.Count) ? language : null;
     }
 
     private static int CountLetters(string text, string letters) => text.Count(letter => letters.Contains(letter));
 
     // Takes "city's" as one word. Its "s" alone would count as Czech.
-    [GeneratedRegex(@"\p{L}+(?:['’]s\b)?", RegexOptions.None, RegexTimeout.Milliseconds)]
+    [GeneratedRegex(@"[\p{L}\p{M}]+(?:['’]s\b)?", RegexOptions.None, RegexTimeout.Milliseconds)]
     private static partial Regex Word();
+
+    // A language with the letters that it adds to the common ones, and those that few of its sentences lack.
+    private sealed class Profile(string language, string alphabet, string typical, string words)
+    {
+        public string Language => language;
+
+        public string[] Words { get; } = words.Split(' ');
+
+        public bool Fits(Dictionary<char, int> letters, bool isLatin)
+        {
+            var count = letters.Values.Sum();
+            var foreign = letters
+                .Where(letter => !CommonLetters.Contains(letter.Key) && !alphabet.Contains(letter.Key))
+                .Sum(letter => letter.Value);
+            // Latin texts borrow words such as "café", and their typical letters are rarer.
+            var (borrowed, minCount) = isLatin ? (2, 100) : (0, 20);
+            return foreign <= count / 100 + borrowed
+                && (typical.Length == 0 || count < minCount || typical.Any(letters.ContainsKey));
+        }
+    }
 }
