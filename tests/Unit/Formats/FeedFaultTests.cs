@@ -134,6 +134,45 @@ public sealed class FeedFaultTests
             ).Body
         );
 
+    [Theory]
+    [InlineData("“The [video referee] was wrong,” she said.")]
+    [InlineData("The [gallery] was shut, and the [audio] was lost.")]
+    [InlineData("He signed it [harbour_master], as always.")]
+    [InlineData("Few of them replied [where n=12].")]
+    public void Words_in_square_brackets_stay(string text)
+    {
+        var draft = ReadItem($"<title>New quay</title><description><![CDATA[<p>{text}</p>]]></description>");
+        Assert.Equal($"<p>{text}</p>", draft.Body);
+        Assert.Empty(draft.Changes);
+    }
+
+    [Fact]
+    public void Removed_codes_and_placeholders_are_reported()
+    {
+        var draft = ReadItem(
+            "<title>New quay</title><description><![CDATA[<p>It opens.</p>[gallery]]]></description>"
+                + "<dc:creator>admin</dc:creator><category>Uncategorized</category>"
+        );
+        Assert.Equal("<p>It opens.</p>", draft.Body);
+        Assert.Empty(draft.Bylines);
+        Assert.Collection(
+            draft.Changes,
+            change => Assert.Contains("[gallery]", change),
+            change => Assert.Contains("admin, Uncategorized", change)
+        );
+    }
+
+    [Fact]
+    public void A_year_is_a_topic() =>
+        Assert.Equal(["1984"], ReadItem("<title>a</title><category>1984</category>").Topics);
+
+    [Theory]
+    [InlineData("Ferry News")]
+    [InlineData("Sunday")]
+    [InlineData("Friends of the island ferry service")]
+    public void The_author_field_of_an_item_is_believed(string author) =>
+        Assert.Equal([author], ReadItem($"<title>a</title><dc:creator>{author}</dc:creator>").Bylines);
+
     [Fact]
     public void An_item_of_a_collection_does_not_repeat_its_source()
     {

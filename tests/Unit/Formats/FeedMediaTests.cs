@@ -26,18 +26,6 @@ public sealed class FeedMediaTests
         );
     }
 
-    [Theory]
-    [InlineData("Hosted on Acast. See <a href='https://acast.com/privacy'>acast.com/privacy</a> for more information.")]
-    [InlineData("Learn more about your ad choices. Visit megaphone.fm/adchoices")]
-    public void The_notice_of_a_podcast_host_is_no_part_of_the_text(string notice)
-    {
-        var text = $"<![CDATA[<p>All about the ferry.</p><p>{notice}</p>]]>";
-        Assert.Equal(
-            "<p>All about the ferry.</p>",
-            ReadItem($"<title>x</title><description>{text}</description>").Body
-        );
-    }
-
     [Fact]
     public void A_media_group_is_one_thing_in_several_renditions()
     {

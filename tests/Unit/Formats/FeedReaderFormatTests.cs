@@ -38,10 +38,7 @@ public sealed class FeedReaderFormatTests
             </rdf:RDF>
             """
         );
-        Assert.Equal(
-            ("Paper", "All of it", "fr", new Uri("https://paper.example/")),
-            (feed.Title, feed.Description, feed.Language, feed.Home)
-        );
+        Assert.Equal(("Paper", "fr", new Uri("https://paper.example/")), (feed.Title, feed.Language, feed.Home));
         var draft = Assert.Single(feed.Items);
         Assert.Equal(
             ("https://paper.example/1", "Le pont", "https://paper.example/1", "fr"),
@@ -78,8 +75,8 @@ public sealed class FeedReaderFormatTests
             """
         );
         Assert.Equal(
-            ("Paper", "All of it", "en-GB", new Uri("https://paper.example/"), Address),
-            (feed.Title, feed.Description, feed.Language, feed.Home, feed.Self)
+            ("Paper", "en-GB", new Uri("https://paper.example/"), Address),
+            (feed.Title, feed.Language, feed.Home, feed.Self)
         );
         Assert.Equal([new Uri("https://hub.example/")], feed.Hubs);
         var (first, second) = (feed.Items[0], feed.Items[1]);

@@ -40,10 +40,10 @@ public sealed class FeedReaderTests
     [Theory]
     [InlineData("<dc:creator>wpadmin</dc:creator>", "")]
     [InlineData("<author>noreply@paper.example (Unknown)</author>", "")]
-    [InlineData("<dc:creator>Paper</dc:creator>", "")]
+    [InlineData("<dc:creator>Paper</dc:creator>", "Paper")]
     [InlineData("<dc:creator>https://paper.example/staff/7</dc:creator>", "")]
     [InlineData("<author><name>Mara Velde</name><uri>https://velde.example</uri></author>", "Mara Velde")]
-    public void An_account_or_the_site_is_no_author(string author, string names) =>
+    public void An_account_is_no_author(string author, string names) =>
         Assert.Equal(names, string.Join(", ", ReadItem("<title>x</title>" + author).Bylines));
 
     [Fact]

@@ -34,15 +34,11 @@ public sealed class SavedTextBodyTests
     [InlineData("ما را در تلگرام دنبال کنید")]
     [InlineData("Advertisement")]
     [InlineData("Related articles\n\nHarbour toll rises\n\nThe flood of 1984 in pictures")]
-    [InlineData("Read more\n\nA ship that never sailed came home on Friday.\n\nTen bridges that lead nowhere.")]
     [InlineData("Most popular\n1. Harbour toll rises\n2. The flood of 1984 in pictures\n3. Ten bridges")]
-    [InlineData("• Harbour toll rises\n• The flood of 1984 in pictures")]
-    [InlineData("Comments (12)\n\nHans: I have waited forty years for this, and now it comes.\n\nGreta: So have I.")]
     [InlineData("Copyright © 2026 Lowmere Gazette. All rights reserved.")]
     [InlineData("© 2026 Lowmere Gazette Ltd")]
     [InlineData("Alle Rechte vorbehalten.")]
     [InlineData("We use cookies to improve your experience. Accept all cookies.")]
-    [InlineData("Mara Velde")]
     [InlineData("Mehr zum Thema\n\nHafengebühr steigt")]
     [InlineData("À lire aussi\n\nLe péage du port augmente")]
     [InlineData(
@@ -58,6 +54,34 @@ public sealed class SavedTextBodyTests
             ToExpectedBody(First, Second, Third),
             ReadDraft(CreatePage(Headline, "Share\n\n" + bottom + "\n\nBack to top")).Body
         );
+    }
+
+    [Fact]
+    public void Removed_lines_are_reported() =>
+        Assert.Equal(
+            ["Removed the line “Menu”.", "Removed the line “SHARE”.", "Removed the line “Gazette on Roku”."],
+            ReadDraft(CreatePage("Menu\n\n" + Headline, "SHARE\nGazette on Roku")).Changes
+        );
+
+    [Theory]
+    [InlineData("Lowmere v Oster", "Velm v Halder", "Selm v Reedham")]
+    [InlineData("Tickets are also available at:", "www.tickets.example")]
+    [InlineData("Drivers find alternative routes here: roads.example")]
+    [InlineData("Mara Velde")]
+    public void Short_lines_below_the_last_paragraph_stay(params string[] lines) =>
+        Assert.Equal(
+            ToExpectedBody([First, Second, Third, .. lines]),
+            ReadDraft(CreatePage(Headline, string.Join('\n', lines) + "\n\nSHARE")).Body
+        );
+
+    [Theory]
+    [InlineData("Read more", "A ship that never sailed came home on Friday.")]
+    [InlineData("Comments (12)", "Hans: I have waited forty years for this, and now it comes.")]
+    public void Sentences_below_the_heading_of_a_box_stay_and_are_doubted(string heading, string sentence)
+    {
+        var draft = ReadDraft(CreatePage(Headline, $"{heading}\n\n{sentence}"));
+        Assert.EndsWith($"<h2>{heading}</h2>\n<p>{sentence}</p>", draft.Body);
+        Assert.Contains(heading, Assert.Single(draft.Doubts));
     }
 
     [Theory]
@@ -87,6 +111,8 @@ public sealed class SavedTextBodyTests
     [InlineData("All that is left of the old mirror of the sea is a mirror in the hall.")]
     [InlineData("Comments were not answered.")]
     [InlineData("He declined.")]
+    [InlineData("Fans must accept all cookies before they can buy a ticket, the club said.")]
+    [InlineData("“Follow us on Facebook,” the banner read.")]
     [InlineData("“Facebook and Twitter are where the harbour lives now,” she said.")]
     [InlineData("The photo: a grey wall, a grey sea, and nobody in sight, as the jury put it.")]
     [InlineData("They cited one source: the harbour master herself.")]
@@ -118,7 +144,6 @@ public sealed class SavedTextBodyTests
     )]
     [InlineData("Mirror: https://mirror.example/", "https://mirror.example")]
     [InlineData("Alternate addresses: a.example, b.example", "https://a.example|https://b.example")]
-    [InlineData("You can also read us at a.example and b.example.", "https://a.example|https://b.example")]
     [InlineData(
         "Unsere Website ist auch unter diesen Adressen erreichbar:\n\na.example\nb.example",
         "https://a.example|https://b.example"
@@ -126,10 +151,6 @@ public sealed class SavedTextBodyTests
     [InlineData(
         "وب‌سایت ما از این نشانی‌ها نیز در دسترس است:\n\na.example\nb.example",
         "https://a.example|https://b.example"
-    )]
-    [InlineData(
-        "www.gazette.example\nhttp://gazettexyz234567.onion",
-        "https://www.gazette.example|http://gazettexyz234567.onion"
     )]
     public void Alternate_addresses_of_the_source_are_extracted_from_the_body(string block, string addresses)
     {

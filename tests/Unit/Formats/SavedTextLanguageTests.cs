@@ -48,7 +48,7 @@ public sealed class SavedTextLanguageTests
 
             Mehr zum Thema
 
-            Die Flut von 1984: Eine Chronik in Bildern.
+            Die Flut von 1984: Eine Chronik in Bildern
 
             Kommentare (34)
 
@@ -187,7 +187,8 @@ public sealed class SavedTextLanguageTests
 
             "אנחנו עדיין מאמינים שרשת משותפת אפשרית", אמרה ולדה.
 
-            שתפו בפייסבוק
+            שתפו
+            בפייסבוק
             תגובות (5)
             """,
             "he",
@@ -337,8 +338,8 @@ public sealed class SavedTextLanguageTests
             null,
             "2024-04-12T18:22Z",
             "<p>OSTER, April 12",
-            "to be named.</p>",
-            paragraphs: 3
+            "to be named.</p>\n<p>Our Standards: The Northlight Principles.</p>",
+            paragraphs: 4
         );
 
     private static void AssertRead(

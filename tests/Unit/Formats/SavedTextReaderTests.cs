@@ -44,8 +44,6 @@ public sealed class SavedTextReaderTests
     [InlineData("The harbour in March. (By Northlight)", "The harbour in March.", "Northlight")]
     [InlineData("The harbour in March. (Photo by AFP)", "The harbour in March.", "AFP")]
     [InlineData("The harbour in March. (Photo: Ilse Brandt/AFP)", "The harbour in March.", "Ilse Brandt/AFP")]
-    [InlineData("The harbour in March (Reuters)", "The harbour in March", "Reuters")]
-    [InlineData("The harbour in March. [Northlight]", "The harbour in March.", "Northlight")]
     [InlineData(
         "The harbour in March [File: Ilse Brandt/Northlight]",
         "The harbour in March",
@@ -58,8 +56,6 @@ public sealed class SavedTextReaderTests
         "The harbour in March.",
         "Ilse Brandt/Northlight"
     )]
-    [InlineData("The harbour in March. Ilse Brandt via AP", "The harbour in March.", "Ilse Brandt via AP")]
-    [InlineData("The harbour in March. Ilse Brandt/Pool via AP", "The harbour in March.", "Ilse Brandt/Pool via AP")]
     [InlineData("The harbour in March | Photo credit: Ilse Brandt", "The harbour in March", "Ilse Brandt")]
     [InlineData(
         "The harbour in March. (Courtesy of the Lowmere Museum)",
@@ -70,8 +66,6 @@ public sealed class SavedTextReaderTests
     [InlineData("Der Hafen im März. (Bild: Imago)", "Der Hafen im März.", "Imago")]
     [InlineData("Le port en mars. Crédit photo : Ilse Brandt", "Le port en mars.", "Ilse Brandt")]
     [InlineData("نمایی از بندر در بهار (عکس: نورلایت)", "نمایی از بندر در بهار", "نورلایت")]
-    [InlineData("The harbour in March.\nPhoto: Ilse Brandt", "The harbour in March.", "Ilse Brandt")]
-    [InlineData("The harbour in March.\n\nIlse Brandt/Northlight", "The harbour in March.", "Ilse Brandt/Northlight")]
     [InlineData("Image caption, The harbour in March.", "The harbour in March.", null)]
     public void A_caption_is_split_from_its_credit(string line, string caption, string? credit)
     {
@@ -89,6 +83,82 @@ public sealed class SavedTextReaderTests
             Assert.Equal(credit, picture.Credit);
             Assert.Equal(ToExpectedBody(First, Second, Third), draft.Body);
         }
+    }
+
+    [Theory]
+    [InlineData("The quay is sound, says the Marine Works Office (MWO).")]
+    [InlineData("She said that most of the grain reaches the town via Oster.")]
+    [InlineData("The quay is closed until Sunday, the council said. Jonas Eick")]
+    [InlineData("The quay is closed until Sunday, the council said. Reuters/AP")]
+    [InlineData("The quay is closed until Sunday, the council said. © Northlight 2026")]
+    [InlineData("Trade fell by a third in a year. (Source: Harbour Office)")]
+    [InlineData("She held up a print (photo: her mother in 1984).")]
+    [InlineData("The mayor, pictured on the quay on Monday, has resigned.")]
+    [InlineData("The quay closed on 3 May 2026.")]
+    [InlineData("3. Mai war der letzte Tag des Hafens.")]
+    [InlineData("Copyright in the plans belongs to the guild, the court found.")]
+    [InlineData("Terms were not disclosed. Northlight")]
+    [InlineData("THEY NEVER CAME BACK.")]
+    public void A_first_or_last_paragraph_that_resembles_a_caption_or_small_print_is_text(string paragraph)
+    {
+        var draft = ReadDraft(CreatePage($"{Headline}\n\n{paragraph}", paragraph));
+        Assert.Equal(ToExpectedBody(paragraph, First, Second, Third, paragraph), draft.Body);
+        Assert.Empty(draft.Pictures);
+        Assert.Empty(draft.Changes);
+    }
+
+    [Theory]
+    [InlineData("Grain Harbour Company")]
+    [InlineData("Dividend 9.50 vs 7.50")]
+    [InlineData("Oster/Lowmere")]
+    [InlineData("Oster Grain, 70 years on")]
+    [InlineData("Year ended 31 March 2026")]
+    public void A_subhead_that_resembles_a_name_or_a_date_stays(string subhead) =>
+        Assert.StartsWith($"<h2>{subhead}</h2>", ReadDraft(CreatePage($"{Headline}\n\n{subhead}")).Body);
+
+    [Fact]
+    public void A_paragraph_above_a_credit_line_is_text()
+    {
+        var draft = ReadDraft($"{Headline}\n\n{First}\n\nPhoto: Ilse Brandt\n\n{Second}");
+        Assert.Equal(ToExpectedBody(First, Second), draft.Body);
+        Assert.Equal(["Removed the line “Photo: Ilse Brandt”."], draft.Changes);
+    }
+
+    [Theory]
+    [InlineData("Quay sold", "The council has completed its sale of the quay.")]
+    [InlineData("Quay sold", "Council gets two million for its oldest building")]
+    [InlineData("Police find new links between two gangs", First)]
+    [InlineData("Council launches new website", First)]
+    [InlineData("Harbour festival returns on 3 May 2026", First)]
+    [InlineData("Copyright case goes to appeal", First)]
+    [InlineData("Subscribe now, says guild", First)]
+    [InlineData("Velde/Eick", First)]
+    [InlineData("OIL/GAS TALKS END", "Both sides go home without a word")]
+    [InlineData("HARBOUR GRAIN PRICES", "Wheat and barley as offered at the close")]
+    public void The_first_line_is_the_headline_whatever_it_resembles(string headline, string next)
+    {
+        var draft = ReadDraft($"{headline}\n\n{next}\n\n{Second}\n\n{Third}");
+        Assert.Equal(headline, draft.Headline);
+        Assert.Contains(next, draft.Standfirst + draft.Body);
+    }
+
+    [Theory]
+    [InlineData("EMBARGOED until 3 May 2036 10:00 UTC")]
+    [InlineData("Embargoed until 10:00 GMT on 3 May 2036.")]
+    [InlineData("For immediate release")]
+    [InlineData("FOR IMMEDIATE RELEASE")]
+    public void A_notice_above_the_headline_is_passed_on_and_is_not_the_headline(string notice)
+    {
+        var draft = ReadDraft(CreatePage($"{notice}\n\n{Headline}"));
+        Assert.Equal((Headline, null), (draft.Headline, draft.FirstPublished));
+        Assert.Equal([notice], draft.OtherTexts);
+    }
+
+    [Fact]
+    public void A_text_with_the_headline_of_an_error_page_is_doubted()
+    {
+        Assert.Contains("Access denied", Assert.Single(ReadDraft(CreatePage("Access denied")).Doubts));
+        Assert.Empty(ReadDraft(CreatePage("Access denied to harbour inspectors")).Doubts);
     }
 
     [Fact]

@@ -109,11 +109,10 @@ public sealed class SectionFrontTests
     private static readonly string TextCards = Repeat((headline, _) => $"{headline}\n{Teaser}\n2 hours ago\n\n");
 
     [Fact]
-    public void A_section_front_that_was_saved_as_text_is_refused()
-    {
-        var page = DocumentReader.Read(Encoding.UTF8.GetBytes($"The Paper\nPolitics\n\n{TextCards}"), "text/plain");
-        Assert.Contains("list of headlines", page.Problem?.Detail ?? "");
-    }
+    public void A_section_front_that_was_saved_as_text_is_doubted() =>
+        Assert.Contains(SavedTextSample.ReadDraft($"The Paper\nPolitics\n\n{TextCards}").Doubts, doubt =>
+            doubt.Contains("list of headlines")
+        );
 
     [Fact]
     public void An_article_among_many_headlines_that_was_saved_as_text_is_read()
@@ -121,6 +120,8 @@ public sealed class SectionFrontTests
         var text =
             $"Bridge near Velm is closed\nBy Mara Velde\n\n{Teaser} {Teaser}\n\n{Teaser} {Teaser}\n\n"
             + $"Read more\n\n{TextCards}";
-        Assert.Equal("Bridge near Velm is closed", WireSample.ReadSingle(text, "text/plain").Headline);
+        var draft = SavedTextSample.ReadDraft(text);
+        Assert.Equal("Bridge near Velm is closed", draft.Headline);
+        Assert.Contains("teasers of other articles", Assert.Single(draft.Doubts));
     }
 }

@@ -13,12 +13,7 @@ internal static class RegexTextLengths
             300,
             "PictureCreditParser.InBrackets PictureCreditParser.Labelled PictureCreditParser.Copyright "
                 + "PictureCreditParser.Says PictureCreditParser.Nobody PictureCreditParser.Leading "
-                + "PictureCreditParser.Agency PictureCreditParser.Particle"
-        ),
-        (
-            "names before “via”",
-            160,
-            "PictureCreditParser.ViaAtOnce PictureCreditParser.ViaAfterASign PictureCreditParser.ViaAnywhere"
+                + "PictureCreditParser.Marked"
         ),
         (
             "a line",
@@ -30,18 +25,11 @@ internal static class RegexTextLengths
                 + "BoilerplateClassifier.ShareThis"
         ),
         (
-            "a line",
-            1_000,
-            "AlternateAddressParser.Address AlternateAddressParser.Elsewhere AlternateAddressParser.Site "
-                + "AlternateAddressParser.Reach AlternateAddressParser.Own AlternateAddressParser.Possessor "
-                + "AlternateAddressParser.Pronoun"
-        ),
-        (
             "names of authors",
             1_000,
             "BylineParser.By BylineParser.ByBehind BylineParser.DateWord BylineParser.Place BylineParser.And "
-                + "BylineParser.Role BylineParser.UpdatedWord BylineParser.Clock BylineParser.HasClock "
-                + "BylineParser.Particle BylineParser.Pieces"
+                + "BylineParser.Role BylineParser.UpdatedWord BylineParser.HasClock "
+                + "BylineParser.Pieces"
         ),
         (
             "a line",
@@ -58,9 +46,8 @@ internal static class RegexTextLengths
         (
             "a line",
             200,
-            "SavedTextBody.RightsOwner BoilerplateRemover.Credit ShownDates.ShortYear " + "ShownDates.AtTheEnd"
+            "SavedTextFurniture.RightsOwner BoilerplateRemover.Credit ShownDates.ShortYear " + "ShownDates.AtTheEnd"
         ),
-        ("a line", 40, "SavedTextLines.EndsWithSign"),
         (
             "names of an element",
             2_000,

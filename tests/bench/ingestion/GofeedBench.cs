@@ -57,12 +57,6 @@ internal static class GofeedBench
             yield return ("feed title", FeedBench.Plain(title), FeedBench.Plain(feed.Title));
         if (Link(root) is { } link)
             yield return ("feed link", Address(link), feed.Home?.AbsoluteUri ?? "");
-        if (Author(root) is { } author)
-            yield return ("feed author", author, string.Join(", ", feed.Authors));
-        if ((Text(root, "description") ?? Text(root, "subtitle")) is { } description)
-            yield return ("feed description", FeedBench.Plain(description), FeedBench.Plain(feed.Description));
-        if (Date(root, ["updatedParsed", "lastBuildDateParsed"]) is { } changed)
-            yield return ("feed updated", changed, Date(feed.Updated));
         var items =
             (root.TryGetProperty("items", out var list) || root.TryGetProperty("entries", out list))
             && list.ValueKind == JsonValueKind.Array

@@ -78,7 +78,7 @@ internal static partial class WordPressExport
     // The editor stores paragraphs as lines, and captions and galleries as codes in square brackets.
     private static string WriteParagraphs(string content)
     {
-        var html = RemoveCodes(content.ReplaceLineEndings("\n"));
+        var html = RemoveCodes(content.ReplaceLineEndings("\n"), removed: []);
         // WordPress shows the film, sound or post whose address stands alone in a line.
         html = AddressLine().Replace(html, "<a href=\"${address}\">${address}</a>");
         if (Paragraph().IsMatch(html))
@@ -95,11 +95,23 @@ internal static partial class WordPressExport
     /// Removes codes in square brackets, which WordPress replaces on its own pages only. A picture with a caption
     /// becomes a figure.
     /// </summary>
-    public static string RemoveCodes(string html) =>
-        html.Contains('[')
-            ? Shortcode()
-                .Replace(Caption().Replace(html, "<figure>${picture}<figcaption>${text}</figcaption></figure>"), "")
-            : html;
+    /// <param name="html">The text of a post.</param>
+    /// <param name="removed">Receives the codes that were removed.</param>
+    public static string RemoveCodes(string html, List<string> removed)
+    {
+        if (!html.Contains('['))
+            return html;
+        html = Caption().Replace(html, "<figure>${picture}<figcaption>${text}</figcaption></figure>");
+        var closed = Shortcode().Matches(html).Select(code => code.Groups["closed"].Value).ToHashSet();
+        return Shortcode()
+            .Replace(html, code =>
+            {
+                if (code.Groups["bare"] is { Success: true } bare && !closed.Contains(bare.Value))
+                    return code.Value;
+                removed.Add(code.Value);
+                return "";
+            });
+    }
 
     private static string? ReadText(XElement item, string name) =>
         XmlElements.GetText(XmlElements.FindChild(item, name));
@@ -111,13 +123,14 @@ internal static partial class WordPressExport
     )]
     private static partial Regex Caption();
 
+    // A code has an end or attributes, or is a gallery on a line of its own. Other words in brackets are text: "[sic]",
+    // "[video assistant referee]".
     [GeneratedRegex(
-        @"\[/?(?:gallery|embed|audio|video|playlist|caption|contact-form)\b[^\]]{0,2000}\]"
-            // Codes of plugins have an underscore in their name, attributes or an end. A word in brackets is text:
-            // "[sic]".
-            + @"|\[(?<name>[a-z][a-z0-9-]{1,40})\](?=[^\[]{0,2000}\[/\k<name>\])"
-            + @"|\[/?[a-z][a-z0-9-]{0,40}(?:_[^\]]{0,2000}|\s+[\w-]{1,40}=[""'\w&][^\]]{0,2000})\]"
-            + @"|\[/[a-z][a-z0-9-]{1,40}\]",
+        @"\[(?:/(?<closed>[a-z][\w-]{1,40})|(?<=(?:^|[>\n])\[)(?:gallery|playlist)(?=\](?:$|[<\r\n]))"
+            + @"|(?<bare>[a-z][\w-]{1,40})"
+            + @"|(?:[a-z][\w-]{0,40}\s{1,3}[\w-]{1,40}=[""'“”&]"
+            + @"|(?:gallery|audio|video|[a-z]{1,20}_\w{1,40})\s[\w-]{1,40}=)"
+            + @"[^\[\]]{0,2000})\]",
         RegexOptions.IgnoreCase,
         RegexTimeout.Milliseconds
     )]

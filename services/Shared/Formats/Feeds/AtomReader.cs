@@ -33,14 +33,6 @@ internal static class AtomReader
         return new ParsedFeed
         {
             Title = ReadPlainText(FeedElements.FindChild(root, "title")),
-            Description = ReadPlainText(
-                FeedElements.FindChild(root, "subtitle") ?? FeedElements.FindChild(root, "tagline")
-            ),
-            Authors =
-            [
-                .. FeedElements.FindChildren(root, "author").Take(FeedReader.MaxNames).SelectMany(ReadAuthorNames),
-            ],
-            Updated = ReadDate(root, "updated") ?? ReadDate(root, "modified"),
             Language = FeedReader.FindLanguage(root),
             Home = ResolveLink(FindLink(root, "alternate"), address),
             Self = ResolveLink(FindLink(root, "self"), address),
@@ -132,10 +124,8 @@ internal static class AtomReader
 
     // Some feeds write the name without an element of its own, as RSS does.
     private static IEnumerable<string> ReadAuthorNames(XElement author) =>
-        BylineParser.ParseNames(
-            RssAuthor.FindName(
-                ReadPlainText(FeedElements.FindChild(author, "name") ?? (author.HasElements ? null : author))
-            )
+        RssAuthor.ParseNames(
+            ReadPlainText(FeedElements.FindChild(author, "name") ?? (author.HasElements ? null : author))
         );
 
     // Converts a text construct (section 3.1) or atom:content (section 4.1.3) to HTML.

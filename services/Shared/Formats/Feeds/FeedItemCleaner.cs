@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Formats.Pages;
 using Broadsheet.Formats.Text;
 using Broadsheet.Text;
 using Broadsheet.Text.Html;
@@ -42,14 +41,12 @@ internal static partial class FeedItemCleaner
             var isText = headline?.Length > MaxHeadline;
             if (headline is not null || draft.Address is not null)
                 drafts.Add(
-                    draft with
+                    RemovePlaceholders(draft) with
                     {
                         // Notes of social networks have their whole text in the title.
                         Headline = isText ? PlainText.Truncate(headline!, 100) : headline,
                         Body = isText && draft.Body is null ? HtmlCleaner.TextToHtml(headline!) : draft.Body,
                         Language = CorrectLanguage(draft),
-                        Bylines = [.. draft.Bylines.Where(name => IsAuthor(name, feed.Title))],
-                        Topics = [.. draft.Topics.Where(topic => !NoTopic().IsMatch(topic))],
                     }
                 );
             else if (dropped.Count < MaxReasons)
@@ -70,11 +67,19 @@ internal static partial class FeedItemCleaner
             : draft.Language;
     }
 
-    // Blog software names an account or the site where no author is set.
-    private static bool IsAuthor(string name, string? feedTitle) =>
-        !ShownAuthors.IsLabel(name)
-        && !NoAuthor().IsMatch(name)
-        && !string.Equals(name, feedTitle, StringComparison.OrdinalIgnoreCase);
+    // Blog software names an account where no author is set, and a default where there is no category.
+    private static ArticleDraft RemovePlaceholders(ArticleDraft draft)
+    {
+        var authors = draft.Bylines.ToLookup(NoAuthor().IsMatch);
+        var topics = draft.Topics.ToLookup(NoTopic().IsMatch);
+        return authors[true].Concat(topics[true]).ToList() is [_, ..] removed
+            ? draft.AddRemoval("placeholders among authors and topics:", string.Join(", ", removed)) with
+            {
+                Bylines = [.. authors[false]],
+                Topics = [.. topics[false]],
+            }
+            : draft;
+    }
 
     // Short notes often have no title: their first words become the headline. A picture or recording without a word is
     // called by its own title, else by the feed and the day.
@@ -110,17 +115,18 @@ internal static partial class FeedItemCleaner
             : null;
 
     [GeneratedRegex(
-        @"^(?:unknown|anonymous|anonym|anonyme|anónimo|n/a|none|null|no-?reply|https?:.*)$",
+        @"^(?:(?:wp)?admin(?:istrator)?|root|user|webmaster|super\s?user|guest|author|unknown|unbekannt|anonymous"
+            + @"|anonyme?|anónimo|n/a|none|null|no-?reply|https?:.*)$",
         RegexOptions.IgnoreCase,
         RegexTimeout.Milliseconds
     )]
     private static partial Regex NoAuthor();
 
-    // Names that blog software gives to articles without a category, and numbers and addresses for programs.
+    // Names that blog software gives to articles without a category, and ids and URLs for programs.
     [GeneratedRegex(
         @"^(?:uncategori[sz]ed|non\sclass[ée]e?|sin\scategor[íi]a|sem\scategoria|senza\scategoria|geen\scategorie"
             + @"|bez\skategorii|без\sрубрики|nezařazené|genel|kategorisiz|okategoriserade|ukategorisert"
-            + @"|ikke\skategoriseret|未分[类類]|미분류|غير\sمصنف|دسته‌بندی\sنشده|\d+|https?:.*)$",
+            + @"|ikke\skategoriseret|未分[类類]|미분류|غير\sمصنف|دسته‌بندی\sنشده|\d{5,}|https?:.*)$",
         RegexOptions.IgnoreCase,
         RegexTimeout.Milliseconds
     )]

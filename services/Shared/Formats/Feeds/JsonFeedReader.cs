@@ -47,7 +47,6 @@ internal static partial class JsonFeedReader
         return new ParsedFeed
         {
             Title = FeedReader.CleanPlainText(root.Text("title")),
-            Description = FeedReader.CleanPlainText(root.Text("description")),
             Language = language,
             Home = WebAddress.Resolve(root.Text("home_page_url"), address),
             Self = WebAddress.Resolve(root.Text("feed_url"), address),
@@ -58,8 +57,6 @@ internal static partial class JsonFeedReader
                     .Select(hub => WebAddress.Resolve(hub.Text("url"), address))
                     .OfType<Uri>(),
             ],
-            Authors = authors,
-            Updated = items.Max(item => item.Updated ?? item.FirstPublished),
             Items = items,
             Dropped =
             [
@@ -183,7 +180,7 @@ internal static partial class JsonFeedReader
                 .Select(author => author.Text("name"))
                 .OfType<string>()
                 .Take(FeedReader.MaxNames)
-                .SelectMany(name => BylineParser.ParseNames(name))
+                .SelectMany(BylineParser.ParseAuthorField)
                 .Distinct(),
         ];
 

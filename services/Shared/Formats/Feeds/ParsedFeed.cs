@@ -10,15 +10,6 @@ public sealed record ParsedFeed
 
     public string? Title { get; init; }
 
-    /// <summary>The feed's own description.</summary>
-    public string? Description { get; init; }
-
-    /// <summary>Names of the feed's authors or editor. In Atom, entries without an author inherit them.</summary>
-    public IReadOnlyList<string> Authors { get; init; } = [];
-
-    /// <summary>Time of the last change, as the feed declares it.</summary>
-    public DateTimeOffset? Updated { get; init; }
-
     /// <summary>BCP 47 tag, as the feed gives it.</summary>
     public string? Language { get; init; }
 

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Agency;
@@ -12,7 +11,7 @@ namespace Broadsheet.Formats.Feeds;
 /// <summary>
 /// Reads RSS 2.0 and 0.9x, with the extensions that newspapers use: Content, Dublin Core, Media RSS, Atom and iTunes.
 /// </summary>
-internal static partial class Rss20Reader
+internal static class Rss20Reader
 {
     private static readonly XNamespace Content = "http://purl.org/rss/1.0/modules/content/";
     private static readonly XNamespace Dc = "http://purl.org/dc/elements/1.1/";
@@ -68,23 +67,6 @@ internal static partial class Rss20Reader
             Title = FeedReader.CleanLongText(
                 FirstFilled(FeedElements.FindChild(channel, "title")?.Value, channel.Element(Dc + "title")?.Value)
             ),
-            Description = FeedReader.CleanLongText(
-                FirstFilled([
-                    .. FeedElements
-                        .FindChildren(channel, "description")
-                        .Select(element => LenientXmlParser.ToHtml(element)),
-                    channel.Element(Dc + "description")?.Value,
-                    channel.Element(Itunes + "summary")?.Value,
-                    channel.Element(Itunes + "subtitle")?.Value,
-                ])
-            ),
-            Authors = [.. ReadChannelAuthors(channel)],
-            Updated = FeedElements.ReadFirstDate(
-                FeedElements.FindChild(channel, "lastBuildDate"),
-                FeedElements.FindChild(channel, "pubDate"),
-                channel.Element(Dc + "date"),
-                channel.Element(DcTerms + "modified")
-            ),
             Language = language,
             Ttl = FeedElements.ParseMinutes(FeedElements.GetText(FeedElements.FindChild(channel, "ttl")))
                 ?? FeedElements.ReadUpdateInterval(channel),
@@ -124,7 +106,8 @@ internal static partial class Rss20Reader
             sourceName
         );
         var descriptionElement = FeedElements.FindChild(item, "description");
-        var (bodyElement, body) = FindBody(item, headline, sourceName);
+        var removed = new List<string>();
+        var (bodyElement, body) = FindBody(item, headline, sourceName, removed);
         var enclosures = FeedElements
             .FindChildren(item, "enclosure")
             .Select(enclosure => new FeedEnclosure(
@@ -136,7 +119,7 @@ internal static partial class Rss20Reader
                 enclosure.Attribute("length")?.Value
             ));
         var media = MediaRssReader.Read(item, enclosures, documentAddress, hasText: body is not null);
-        return new ArticleDraft
+        var draft = new ArticleDraft
         {
             Guid = FeedElements.GetText(guid) ?? PlainText.ToLine(identifier),
             Address = FindAddress(item, guid, documentAddress)?.AbsoluteUri,
@@ -146,7 +129,7 @@ internal static partial class Rss20Reader
                 descriptionElement is null || bodyElement == descriptionElement
                     ? null
                     : CleanTeaser(
-                        HtmlCleaner.ExtractText(ReadText(descriptionElement, headline, sourceName)),
+                        HtmlCleaner.ExtractText(ReadText(descriptionElement, headline, sourceName, removed)),
                         headline
                     ),
             Body = media.AddLinksTo(body ?? media.Text),
@@ -181,6 +164,9 @@ internal static partial class Rss20Reader
             Videos = media.Videos,
             Audio = media.Audio,
         };
+        return removed.Count == 0
+            ? draft
+            : draft.AddRemoval("what the blog software added:", string.Join(' ', removed.Distinct()));
     }
 
     private static Uri? FindAddress(XElement item, XElement? guid, Uri documentAddress)
@@ -204,7 +190,12 @@ internal static partial class Rss20Reader
     }
 
     // The first element that says more than the headline, from the whole text to the summary.
-    private static (XElement? Element, string? Html) FindBody(XElement item, string? headline, string? sourceName)
+    private static (XElement? Element, string? Html) FindBody(
+        XElement item,
+        string? headline,
+        string? sourceName,
+        List<string> removed
+    )
     {
         XElement?[] texts =
         [
@@ -225,7 +216,7 @@ internal static partial class Rss20Reader
         ];
         return texts
             .OfType<XElement>()
-            .Select(element => (Element: (XElement?)element, Html: ReadText(element, headline, sourceName)))
+            .Select(element => (Element: (XElement?)element, Html: ReadText(element, headline, sourceName, removed)))
             .FirstOrDefault(text => text.Html is not null);
     }
 
@@ -238,12 +229,12 @@ internal static partial class Rss20Reader
             : headline;
 
     // The HTML of a text; null if it says no more than the headline and the source.
-    private static string? ReadText(XElement element, string? headline, string? sourceName)
+    private static string? ReadText(XElement element, string? headline, string? sourceName, List<string> removed)
     {
         var html = FeedReader.DecodeMarkup(LenientXmlParser.ToHtml(element));
         if (string.IsNullOrWhiteSpace(html))
             return null;
-        html = RemoveOriginLine(HostingNotice().Replace(WordPressExport.RemoveCodes(html), ""), headline);
+        html = RemoveOriginLine(WordPressExport.RemoveCodes(html, removed), headline, removed);
         return
             sourceName is not null
             && headline is not null
@@ -255,32 +246,26 @@ internal static partial class Rss20Reader
             : html;
     }
 
-    // "Hosted on Acast. See acast.com/privacy for more information.": hosts of podcasts put it below each text.
-    [GeneratedRegex(
-        @"<p\b[^<>]{0,300}>(?:(?!</?p\b).){0,400}\b(?:acast\.com/privacy|art19\.com/privacy|megaphone\.fm/adchoices"
-            + @"|adswizz\.com|omnystudio\.com/listener|podcastchoices\.com)\b(?:(?!</?p\b).){0,400}</p>",
-        RegexOptions.IgnoreCase | RegexOptions.Singleline,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex HostingNotice();
-
     // WordPress ends each text with "The post HEADLINE appeared first on SITE.", in the language of the site. The page
     // of the article names and links its source already.
-    private static string RemoveOriginLine(string html, string? headline)
+    private static string RemoveOriginLine(string html, string? headline, List<string> removed)
     {
         var start = html.LastIndexOf("<p", StringComparison.OrdinalIgnoreCase);
         var end = start < 0 ? -1 : html.IndexOf("</p>", start, StringComparison.OrdinalIgnoreCase);
         if (headline is null || end < 0 || end - start > FeedReader.MaxShortText)
             return html;
         var line = html[start..end];
-        return
-            line.Contains("<a ", StringComparison.OrdinalIgnoreCase)
-            && HtmlCleaner.Parse(line) is { Ok: true, Value: var tree }
-            && HtmlCleaner.ExtractText(tree.Body!)?.Length <= headline.Length + MaxOriginWords
-            && tree.QuerySelectorAll("a") is [var article, _]
-            && HtmlCleaner.ExtractText(article) == headline
-            ? html.Remove(start, end + 4 - start)
-            : html;
+        if (
+            !line.Contains("<a ", StringComparison.OrdinalIgnoreCase)
+            || HtmlCleaner.Parse(line) is not { Ok: true, Value: var tree }
+            || HtmlCleaner.ExtractText(tree.Body!) is not { } text
+            || text.Length > headline.Length + MaxOriginWords
+            || tree.QuerySelectorAll("a") is not [var article, _]
+            || HtmlCleaner.ExtractText(article) != headline
+        )
+            return html;
+        removed.Add(text);
+        return html.Remove(start, end + 4 - start);
     }
 
     // Blog software cuts a text with "[…]" and names the article and itself behind that.
@@ -344,19 +329,8 @@ internal static partial class Rss20Reader
             ];
         return creators
             .Take(FeedReader.MaxNames)
-            .SelectMany(creator => BylineParser.ParseNames(RssAuthor.FindName(FeedReader.CleanShortText(creator))));
+            .SelectMany(creator => RssAuthor.ParseNames(FeedReader.CleanShortText(creator)));
     }
-
-    private static IEnumerable<string> ReadChannelAuthors(XElement channel) =>
-        FeedElements
-            .FindChildren(channel, "managingEditor")
-            .Concat(channel.Elements(Dc + "creator"))
-            .Concat(channel.Elements(Dc + "author"))
-            .Concat(FeedElements.FindChildren(channel, "author"))
-            .Concat(channel.Elements(Itunes + "author"))
-            .Concat(FeedElements.FindChildren(channel, "webMaster"))
-            .Take(1)
-            .SelectMany(author => BylineParser.ParseNames(RssAuthor.FindName(FeedReader.CleanShortText(author.Value))));
 
     private static Uri? FindAtomLink(XElement element, string? relation, Uri document) =>
         element.Elements(Atom + "link").FirstOrDefault(link => link.Attribute("rel")?.Value == relation) is { } found

@@ -1,286 +1,228 @@
+using System.Text;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
+using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Text;
+using Broadsheet.Text;
+using Broadsheet.Text.Html;
+using static Broadsheet.Formats.Text.SavedTextLines;
+using LineKind = Broadsheet.Formats.Text.BoilerplateClassifier.LineKind;
 
 namespace Broadsheet.Formats.SavedText;
 
 /// <summary>
-/// Reads the body of a page saved as text, from the first paragraph to the last sentence, and the lines below and
-/// between.
+/// Reads the body of a page saved as text and the page's foot below it. Every sentence stays, wherever it stands. Short
+/// lines stay too, unless they are furniture, links under the heading of a box, or part of the foot.
 /// </summary>
-internal sealed partial record SavedTextBody
+internal sealed partial class SavedTextBody(List<string> lines)
 {
-    public string Html { get; private init; } = "";
+    private const int MaxLinkWords = 10;
+    private const int MaxCaptionWords = 90;
 
-    public string Text { get; private init; } = "";
+    private readonly List<string> kept = [];
 
-    public IReadOnlyList<Picture> Pictures { get; private init; } = [];
+    /// <summary>Lines that are in no field of the draft.</summary>
+    public List<string> Removed { get; } = [];
 
-    public IReadOnlyList<string> Addresses { get; private init; } = [];
+    /// <summary>The body as plain text.</summary>
+    public string Text => string.Join('\n', kept);
 
-    public IReadOnlyList<string> Topics { get; private init; } = [];
-
-    public string? SourceName { get; private init; }
-
-    public string? Rights { get; private init; }
-
-    public DateTimeOffset? Published { get; private init; }
-
-    public DateTimeOffset? Updated { get; private init; }
-
-    /// <summary>The part that a line has in the article.</summary>
-    internal enum LineKind
+    /// <summary>The picture of a line that is marked as a caption, by a label or a credit; null for others.</summary>
+    public static Picture? ReadCaption(string line)
     {
-        Sentence,
-        Short,
-        Item,
-        Caption,
-        Ignorable,
-        ShareButtons,
-        LinkBoxHeading,
-        EndOfArticle,
-        Address,
+        var label = CaptionLabel().Match(line);
+        var (caption, credit) = PictureCreditParser.SplitCaption(line[label.Length..], out var isMarked);
+        return caption is not null && (label.Success || isMarked) && CountWords(line) <= MaxCaptionWords
+            ? new Picture { Caption = caption, Credit = credit }
+            : null;
     }
 
-    public static SavedTextBody Read(List<string> lines, int start, string headline)
+    /// <summary>Adds the body, its captions and what the foot tells to the draft of the head.</summary>
+    public ArticleDraft Read(ArticleDraft draft)
     {
-        var (addresses, announcements) = FindAddresses(lines, start);
-        var pictures = new List<Picture>();
-        var kinds = new LineKind[lines.Count];
-        for (var at = start; at < lines.Count; at++)
-            kinds[at] = announcements.Contains(at)
-                ? LineKind.Address
-                : ClassifyLine(lines, at, headline, start, pictures);
-        var end = FindEnd(lines, kinds, start);
-        while (end > start && kinds[end - 1] is not (LineKind.Sentence or LineKind.Item))
-            end--;
-        var (html, text) = new SavedTextBodyWriter(lines, kinds, start, end).Write();
-        var below = lines.Skip(end).ToList();
-        var print = below.Select(line => BylineParser.ParseLine(line, bare: false)).ToList();
-        var rights = below.FirstOrDefault(line => RightsLine().IsMatch(line) && line.Length <= 200);
-        return new SavedTextBody
+        var kinds = lines.Select(ClassifyLine).ToList();
+        var last = FindLastSentence(kinds);
+        var pictures = new List<Picture>(draft.Pictures);
+        string? doubt = null;
+        var isInBox = false;
+        var at = 0;
+        for (; at < lines.Count && (at <= last || kept.Count == 0 || !StartsFoot(at, kinds[at])); at++)
         {
-            Html = html,
-            Text = text,
-            Pictures = pictures,
-            Addresses = addresses,
-            Topics = below.Select(line => TopicLine().Match(line)).FirstOrDefault(match => match.Success) is { } topics
-                ?
-                [
-                    .. topics
-                        .Groups["topics"]
-                        .Value.Split(
+            var (line, kind) = (lines[at], kinds[at]);
+            var isSentence = IsSentence(line);
+            var isHeading = !isSentence && at < last && IsHeading(line, kind);
+            if (isHeading && !IsRightsOrCredit(line) && IsAboveOtherText(at, last))
+            {
+                doubt ??=
+                    $"The text below “{PlainText.ToLine(line, 100)}” may be comments or teasers of other articles.";
+                kind = LineKind.None;
+            }
+            isInBox = isInBox ? !IsText(line) : isHeading && kind == LineKind.LinkBoxHeading;
+            if (at < last && ReadCaption(line) is { } picture)
+                pictures.Add(picture);
+            else if (
+                isInBox
+                || (
+                    (kept.Count > 0 || at < last)
+                    && (at > last || !isSentence)
+                    && (kind != LineKind.None || IsRightsOrCredit(line) || !line.Any(char.IsLetterOrDigit))
+                )
+            )
+                Removed.Add(line);
+            else
+                kept.Add(line);
+        }
+        return ReadFoot(at, draft.AddDoubt(doubt) with { Body = WriteHtml(), Pictures = pictures });
+    }
+
+    // The rest of a wrapped sentence is no label, whatever its words.
+    private LineKind ClassifyLine(string line, int at) =>
+        at > 0 && char.IsLower(line[0]) && !BoilerplateClassifier.IsSentenceEnd(lines[at - 1])
+            ? LineKind.None
+            : SavedTextFurniture.Classify(line);
+
+    private int FindLastSentence(List<LineKind> kinds)
+    {
+        var last = lines.Count - 1;
+        while (last >= 0 && (kinds[last] != LineKind.None || !IsText(lines[last]) || IsSmallPrint(last)))
+            last--;
+        return last;
+    }
+
+    // A short question may be the headline of another article.
+    private static bool IsText(string line) =>
+        BoilerplateClassifier.IsSentenceEnd(line)
+            ? line[^1] is not ('?' or '!') || CountWords(line) > MaxLinkWords
+            : IsSentence(line);
+
+    // "Comments (12)" has the words of a button.
+    private static bool IsHeading(string line, LineKind kind) =>
+        kind is LineKind.LinkBoxHeading or LineKind.EndOfArticle
+        || (kind == LineKind.ShareButtons && line.Any(char.IsDigit));
+
+    /// <summary>Whether a line is a copyright notice, or a credit that names itself as one of a picture.</summary>
+    public static bool IsRightsOrCredit(string line) =>
+        SavedTextFurniture.IsRights(line)
+        || (!IsText(line) && PictureCreditParser.SplitCaption(line, out var isMarked).Caption is null && isMarked);
+
+    private bool IsSmallPrint(int at) =>
+        SavedTextFurniture.IsRights(lines[at])
+        || TopicLine().IsMatch(lines[at])
+        || AlternateAddressParser.Parse(lines, at, out _).Count > 0;
+
+    private bool StartsFoot(int at, LineKind kind) =>
+        kind is not (LineKind.None or LineKind.Ignorable) || IsSmallPrint(at);
+
+    // An article continues below a box with links and then paragraphs in a row. Comments and teasers do not.
+    private bool IsAboveOtherText(int heading, int last)
+    {
+        var below = lines.Skip(heading + 1).Take(Math.Min(last - heading, 40)).Select(IsText).ToList();
+        return kept.Count > 0
+            && (below[0] || (below.Count(isText => isText) > 2 && !below.Zip(below.Skip(1)).Contains((true, true))));
+    }
+
+    private ArticleDraft ReadFoot(int start, ArticleDraft draft)
+    {
+        for (var at = start; at < lines.Count; at++)
+        {
+            var line = lines[at];
+            if (
+                draft.AlternateAddresses.Count == 0
+                && AlternateAddressParser.Parse(lines, at, out var count) is [_, ..] addresses
+            )
+            {
+                var owner = AlternateAddressParser.FindOwner(line);
+                draft = draft with { AlternateAddresses = addresses, SourceName = owner ?? draft.SourceName };
+                Removed.AddRange(lines.GetRange(at, count));
+                at += count - 1;
+            }
+            else if (draft.Rights is null && SavedTextFurniture.IsRights(line))
+                draft = draft with
+                {
+                    Rights = line,
+                    SourceName = draft.SourceName ?? SavedTextFurniture.FindRightsOwner(line),
+                };
+            else if (draft.Topics.Count == 0 && TopicLine().Match(line) is { Success: true } label)
+                draft = draft with
+                {
+                    Topics = line[label.Length..]
+                        .Split(
                             [',', ';', '،', '|', '#', '、'],
                             StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries
                         ),
-                ]
-                : [],
-            SourceName = announcements
-                .Select(at => AlternateAddressParser.FindOwner(lines[at]))
-                .FirstOrDefault(name => name is not null)
-                ?? (rights is not null ? FindRightsOwner(rights) : null),
-            Rights = rights,
-            Published = print.Select(found => found.Published).FirstOrDefault(date => date is not null),
-            Updated = print.Select(found => found.Updated).FirstOrDefault(date => date is not null),
-        };
-    }
-
-    /// <summary>Whether a line has at least one sentence: it ends like one, or it is long.</summary>
-    public static bool IsSentence(string line)
-    {
-        var words = SavedTextLines.CountWords(line);
-        return words >= 20
-            || SavedTextLines.CountColumns(line) >= 140
-            || (BoilerplateClassifier.IsSentenceEnd(line) || line.EndsWith(':') || line.EndsWith('：'))
-                && (words >= 4 || SavedTextLines.CountColumns(line) >= 18);
-    }
-
-    /// <summary>A line without a label such as "Image caption," in front.</summary>
-    public static string RemoveCaptionLabel(string line, out bool labelled)
-    {
-        var match = CaptionLabel().Match(line);
-        labelled = match.Success;
-        return labelled ? line[match.Length..] : line;
-    }
-
-    /// <summary>Whether a line has a label that marks it as a caption.</summary>
-    public static bool DescribesPicture(string line) => PictureWords().IsMatch(line);
-
-    private static LineKind ClassifyLine(List<string> lines, int at, string headline, int start, List<Picture> pictures)
-    {
-        var line = lines[at];
-        switch (BoilerplateClassifier.Classify(line, inBody: true))
-        {
-            case BoilerplateClassifier.LineKind.Ignorable:
-                return LineKind.Ignorable;
-            case BoilerplateClassifier.LineKind.ShareButtons:
-                return LineKind.ShareButtons;
-            case BoilerplateClassifier.LineKind.LinkBoxHeading:
-                return LineKind.LinkBoxHeading;
-            case BoilerplateClassifier.LineKind.EndOfArticle:
-                return LineKind.EndOfArticle;
-        }
-        if (!line.Any(char.IsLetterOrDigit))
-            return LineKind.Ignorable;
-        if (AlternateAddressParser.ParseAddressLine(line).Count > 0 && !IsSentence(line))
-            return LineKind.Short;
-        if (PictureCreditParser.ParseCreditLine(line) is { } credit)
-        {
-            if (pictures.Count > 0 && pictures[^1].Credit is null)
-                pictures[^1] = pictures[^1] with { Credit = credit };
-            return LineKind.Caption;
-        }
-        if (SavedTextHead.IsCaption(lines, at, out var picture, first: false))
-        {
-            pictures.Add(picture);
-            return LineKind.Caption;
-        }
-        if (
-            string.Equals(line, headline, StringComparison.OrdinalIgnoreCase)
-            || (at < start + 3 && !SavedTextHead.IsProse(line) && BylineParser.ParseLine(line, bare: false).HasAny)
-        )
-            return LineKind.Ignorable;
-        if (SavedTextLines.ListItem().IsMatch(line))
-            return LineKind.Item;
-        return IsSentence(line) || (BoilerplateClassifier.IsSentenceEnd(line) && line.Any(char.IsLetter))
-            ? LineKind.Sentence
-            : LineKind.Short;
-    }
-
-    // Lines with addresses after a sentence that announces them, or below the last sentence.
-    private static (IReadOnlyList<string> Addresses, HashSet<int> Lines) FindAddresses(List<string> lines, int start)
-    {
-        var addresses = new List<string>();
-        var own = new HashSet<int>();
-        var last = Enumerable
-            .Range(start, lines.Count - start)
-            .LastOrDefault(
-                at =>
-                    IsSentence(lines[at])
-                    && BoilerplateClassifier.Classify(lines[at]) == BoilerplateClassifier.LineKind.None
-                    && !(
-                        AlternateAddressParser.IsAnnouncement(lines[at])
-                        && (AlternateAddressParser.IsOwnAnnouncement(lines[at]) || HasAddressesBelow(lines, at))
-                    )
-                    && AlternateAddressParser.ParseAddressLine(lines[at]).Count == 0,
-                start
-            );
-        for (var at = 0; at < lines.Count; at++)
-        {
-            var only = AlternateAddressParser.ParseAddressLine(lines[at]);
-            var announces = AlternateAddressParser.IsAnnouncement(lines[at]);
-            if (only.Count > 0 && (announces || at > last || (at > 0 && own.Contains(at - 1))))
+                };
+            else
             {
-                addresses.AddRange(only);
-                own.Add(at);
+                var dates = SavedTextHead.ReadByline(line);
+                draft = draft with
+                {
+                    FirstPublished = draft.FirstPublished ?? dates?.Published,
+                    Updated = draft.Updated ?? dates?.Updated,
+                };
+                Removed.Add(line);
             }
+        }
+        return draft;
+    }
+
+    private string WriteHtml()
+    {
+        var html = new StringBuilder();
+        for (var at = 0; at < kept.Count; at++)
+        {
+            var items = FindListItems(at);
+            if (items.Count > 0)
+            {
+                var name = char.IsDigit(kept[at][0]) ? "ol" : "ul";
+                var content = items.Select(item => HtmlCleaner.Escape(item[ListItem().Match(item).Length..]));
+                html.Append('<').Append(name).Append("><li>").AppendJoin("</li><li>", content);
+                html.Append("</li></").Append(name).Append('>');
+                at += items.Count - 1;
+            }
+            // One short line above a paragraph or list is a subhead. Several are verses or a table.
             else if (
-                announces
-                && (
-                    HasAddressesBelow(lines, at)
-                    || (AlternateAddressParser.IsOwnAnnouncement(lines[at]) && at > last && at > start)
-                )
+                IsShort(at)
+                && CountWords(kept[at]) <= 14
+                && at + 1 < kept.Count
+                && !IsShort(at + 1)
+                && (at == 0 || !IsShort(at - 1))
             )
-            {
-                addresses.AddRange(AlternateAddressParser.FindAddresses(lines[at]));
-                own.Add(at);
-            }
+                html.Append("<h2>").Append(HtmlCleaner.Escape(kept[at])).Append("</h2>");
+            else
+                html.Append(HtmlCleaner.ToParagraph(kept[at]));
+            html.Append('\n');
         }
-        return ([.. addresses.Distinct()], own);
+        return html.ToString().TrimEnd('\n');
     }
 
-    // The addresses are directly below, or after another line of the announcement.
-    private static bool HasAddressesBelow(List<string> lines, int at) =>
-        (at + 1 < lines.Count && AlternateAddressParser.ParseAddressLine(lines[at + 1]).Count > 0)
-        || (
-            at + 2 < lines.Count
-            && !BoilerplateClassifier.IsSentenceEnd(lines[at + 1])
-            && AlternateAddressParser.IsAnnouncement(lines[at + 1])
-            && AlternateAddressParser.ParseAddressLine(lines[at + 2]).Count > 0
-        );
-
-    // Finds the end of the article: the first line that begins something else, if there is less text below it than
-    // above. Lines that also occur within articles need a larger difference.
-    private static int FindEnd(List<string> lines, LineKind[] kinds, int start)
+    // Numbers must count from 1, because "3. Mai" is a date. A single line with a dash is speech.
+    private List<string> FindListItems(int start)
     {
-        var above = 0;
-        var below = Enumerable
-            .Range(start, lines.Count - start)
-            .Where(at => kinds[at] == LineKind.Sentence)
-            .Sum(at => SavedTextLines.CountWords(lines[at]));
-        for (var at = start; at < lines.Count; at++)
-        {
-            if (kinds[at] == LineKind.Sentence)
-            {
-                above += SavedTextLines.CountWords(lines[at]);
-                below -= SavedTextLines.CountWords(lines[at]);
-            }
-            var ends = kinds[at] switch
-            {
-                LineKind.EndOfArticle or LineKind.Address => below <= above,
-                // Sentences directly below the heading introduce other articles. After a few links, the article
-                // continues.
-                LineKind.LinkBoxHeading => below <= above
-                    && (
-                        below * 6 <= above
-                        || kinds.Skip(at + 1).FirstOrDefault(kind => kind != LineKind.Ignorable, LineKind.Sentence)
-                            == LineKind.Sentence
-                    ),
-                LineKind.ShareButtons => below * 3 <= above,
-                LineKind.Ignorable => below * 5 <= above && SavedTextLines.CountWords(lines[at]) >= 4,
-                _ => false,
-            };
-            if (above > 0 && ends)
-                return at;
-        }
-        return lines.Count;
+        var isNumbered = char.IsDigit(kept[start][0]);
+        var items = kept.Skip(start)
+            .TakeWhile(
+                (line, index) =>
+                    ListItem().IsMatch(line)
+                    && (isNumbered ? line.Split('.', ')')[0] == $"{index + 1}" : !char.IsDigit(line[0]))
+            )
+            .ToList();
+        return items.Count == 1 && (isNumbered || items[0][0] is '–' or '-') ? [] : items;
     }
 
-    private static string? FindRightsOwner(string rights) =>
-        RightsOwner().Match(WhiteSpace.Collapse(rights)) is { Success: true } match
-        && match.Groups["name"].Value.Trim() is { Length: > 2 } name
-        && SavedTextLines.CountWords(name) <= 5
-            ? name
-            : null;
+    private bool IsShort(int at) =>
+        !IsSentence(kept[at]) && !BoilerplateClassifier.IsSentenceEnd(kept[at]) && !ListItem().IsMatch(kept[at]);
 
     [GeneratedRegex(
-        @"^(?:image|photo|picture|video|foto|bild)?\s?(?:caption|bildunterschrift|légende|leyenda|legenda"
-            + @"|didascalia)\s*[,:]\s*",
+        @"^(?:(?:image|photo|picture|video)\s?caption\s?[,:]|(?:caption|bildunterschrift|didascalia)\s?:)\s?",
         RegexOptions.IgnoreCase,
         RegexTimeout.Milliseconds
     )]
     private static partial Regex CaptionLabel();
 
     [GeneratedRegex(
-        @"\b(?:(?:in|on)\s+this\s+(?:\w+\s+)?(?:photo|picture|image|frame|still)|(?:file|handout|undated"
-            + @"|archive|combination)\s+(?:photo|picture|image)|pictured\b|(?:photo|picture|image)\s+(?:taken|shows"
-            + @"|released|provided|obtained)|screengrab|screenshot\s+from|archivbild|symbolbild"
-            + @"|photo\s+d[’']archives?|imagen\s+de\s+archivo)\b|عکس\s+(?:آرشیوی|تزئینی)|صورة\s+(?:أرشيفية"
-            + @"|من\s+الأرشيف)|资料图",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex PictureWords();
-
-    [GeneratedRegex(
-        @"^(?:©|\(c\)|copyright\b|ⓒ)|all\s+rights\s+reserved",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex RightsLine();
-
-    [GeneratedRegex(
-        @"^(?:©|\(c\)|copyright|ⓒ|\s|\d{4}|[–-]|by)*(?<name>\p{L}[^.,|©\d]*?)(?:\s?[.,|]|\s(?:ltd|inc|llc|gmbh"
-            + @"|ag|plc|all\srights).*|$)",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.None
-    )]
-    private static partial Regex RightsOwner();
-
-    [GeneratedRegex(
-        @"^(?:tags?|topics?|keywords?|filed\s+under|schlagw[oö]rter|themen|mots-clés|thèmes|etiquetas|temas"
-            + @"|argomenti|trefwoorden|słowa\s+kluczowe|etiketler|теги|темы|برچسب‌?ها|کلیدواژه‌?ها|الوسوم|תגיות|标签"
-            + @"|タグ|태그)\s*[:：]\s*(?<topics>\S.*)$",
+        @"^(?:tags?|topics?|keywords?|filed\sunder|schlagw[oö]rter|themen|mots-clés|thèmes|etiquetas|temas"
+            + @"|argomenti|trefwoorden|słowa\skluczowe|etiketler|теги|темы|برچسب‌?ها|کلیدواژه‌?ها|الوسوم|תגיות|标签"
+            + @"|タグ|태그)\s?[:：](?=.{1,300}(?<![.!?])$)",
         RegexOptions.IgnoreCase,
         RegexTimeout.Milliseconds
     )]

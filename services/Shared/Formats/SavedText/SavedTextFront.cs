@@ -14,6 +14,9 @@ internal static class SavedTextFront
             + "lead to, or add the site's feed as a source."
     );
 
+    /// <summary>The reason why such a text goes to review. Without links it could be an article with a list.</summary>
+    public const string Doubt = "The text looks like a list of headlines that lead to other pages, not an article.";
+
     private const int MinHeadlines = 10;
     private const int MinHeadlineWords = 4;
 
@@ -36,7 +39,7 @@ internal static class SavedTextFront
                 textColumns = 0;
             }
             else if (
-                SavedTextBody.IsSentence(line)
+                SavedTextLines.IsSentence(line)
                 && (textColumns += SavedTextLines.CountColumns(line)) > MaxTeaserColumns
             )
                 return false;
@@ -48,10 +51,10 @@ internal static class SavedTextFront
     private static bool IsHeadline(string line) =>
         SavedTextLines.CountColumns(line) >= MinHeadlineColumns
         && SavedTextLines.CountWords(line) >= MinHeadlineWords
-        && !SavedTextBody.IsSentence(line)
+        && !SavedTextLines.IsSentence(line)
         && !SavedTextLines.ListItem().IsMatch(line)
         && !line.EndsWith(',')
         && line.Count(char.IsDigit) * 10 < line.Length
         && BoilerplateClassifier.Classify(line) == BoilerplateClassifier.LineKind.None
-        && !BylineParser.ParseLine(line, bare: false).HasAny;
+        && SavedTextHead.ReadByline(line) is null;
 }

@@ -1,336 +1,241 @@
-using Broadsheet.Contracts;
+using Broadsheet.Formats.Agency;
+using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Text;
+using static Broadsheet.Formats.Text.SavedTextLines;
+using LineKind = Broadsheet.Formats.Text.BoilerplateClassifier.LineKind;
 
 namespace Broadsheet.Formats.SavedText;
 
-/// <summary>Reads the top of a page saved as text, down to the first paragraph of the body.</summary>
-internal sealed record SavedTextHead
+/// <summary>The top of a page saved as text, down to the first paragraph of the body.</summary>
+/// <param name="Draft">Headline, section, standfirst, authors, dates and captions.</param>
+/// <param name="BodyStart">Index of the first line that belongs to the body.</param>
+/// <param name="Removed">Lines that are in no field of the draft.</param>
+internal sealed record SavedTextHead(ArticleDraft Draft, int BodyStart, IReadOnlyList<string> Removed)
 {
-    // Most lines above a headline, because menus are long.
-    private const int MaxHeadLines = 60;
+    // Most lines above a headline, because menus are long, and between it and the body.
+    private const int MaxLines = 60;
 
-    // Most authors. A file with a name on each line is not an article.
-    private const int MaxBylines = 50;
+    private const int MaxHeadline = 300;
 
-    public string? Headline { get; private init; }
-
-    public IReadOnlyList<string> Section { get; private init; } = [];
-
-    public string? Standfirst { get; private init; }
-
-    public IReadOnlyList<string> Bylines { get; private init; } = [];
-
-    public string? Dateline { get; private init; }
-
-    public DateTimeOffset? Published { get; private init; }
-
-    public DateTimeOffset? Updated { get; private init; }
-
-    public IReadOnlyList<Picture> Pictures { get; private init; } = [];
-
-    /// <summary>Index of the first line that belongs to the body.</summary>
-    public int BodyStart { get; private init; }
-
-    public static SavedTextHead Read(List<string> lines)
+    /// <summary>Reads the top of a page; null if it has no headline.</summary>
+    public static SavedTextHead? Read(List<string> lines)
     {
-        var prose = Enumerable
-            .Range(0, Math.Min(lines.Count, MaxHeadLines))
-            .FirstOrDefault(at => IsProse(lines[at]) && !IsSmallPrint(lines[at]), -1);
-        var end = prose < 0 ? Math.Min(lines.Count, MaxHeadLines) : prose;
-        var crumb = -1;
-        IReadOnlyList<string> section = [];
-        string? title = null;
-        for (var at = 0; at < Math.Min(lines.Count, end + 3) && crumb < 0; at++)
-        {
-            // Below the first sentence, a slash separates other things, such as photographer and agency.
-            if (at > 0 && lines[at - 1].EndsWith('.') && SavedTextBody.IsSentence(lines[at - 1]))
-                break;
-            if (
-                BreadcrumbParser.Parse(lines[at], out title) is { Count: > 0 } path
-                && !BylineParser.ParseLine(lines[at], bare: false).HasAny
-            )
-                (crumb, section) = (at, path);
-        }
-        var headline = FindHeadline(lines, end, prose, crumb, section, title);
-        return headline.At < 0
-            ? new SavedTextHead()
-            : ReadBelowHeadline(lines, headline.At, headline.Text, section, crumb);
-    }
-
-    private static (int At, string Text) FindHeadline(
-        List<string> lines,
-        int end,
-        int prose,
-        int crumb,
-        IReadOnlyList<string> section,
-        string? title
-    )
-    {
-        var candidates = Enumerable.Range(0, end).Where(at => at != crumb && IsCandidate(lines[at], section)).ToList();
-        var found =
-            crumb >= 0
-                ? FindHeadlineNearBreadcrumbs(lines, candidates, prose, crumb, title)
-                : FindFirstHeadline(lines, candidates);
-        return found
-            ?? (prose >= 0 && lines[prose].Length <= 300 && lines.Count > prose + 1 ? (prose, lines[prose]) : (-1, ""));
-    }
-
-    private static (int At, string Text)? FindHeadlineNearBreadcrumbs(
-        List<string> lines,
-        List<int> candidates,
-        int prose,
-        int crumb,
-        string? title
-    )
-    {
-        var after = candidates.Where(at => at > crumb).ToList();
-        var before = candidates.Where(at => at < crumb).ToList();
-        var below = after.FirstOrDefault(at => IsHeadlineLike(lines[at]), -1);
-        var above = before.LastOrDefault(
-            at => SavedTextLines.CountWords(lines[at]) >= 5 || SavedTextLines.CountColumns(lines[at]) >= 36,
-            -1
-        );
-        // The headline is directly above the breadcrumbs. A longer standfirst may follow.
-        if (above >= 0 && above == crumb - 1 && (below < 0 || lines[below].Length > lines[above].Length * 1.3))
-            return (above, RemoveSiteName(lines[above]));
-        if (below >= 0)
-            return (below, RemoveSiteName(lines[below]));
-        // The headline ends with a full stop.
-        if (prose > crumb && IsSentenceHeadline(lines, prose))
-            return (prose, lines[prose]);
-        if (title is not null && after.Count == 0)
-            return (crumb, title.TrimEnd('…'));
-        var any =
-            after.Count > 0 ? after[0]
-            : before.Count > 0 ? before[^1]
-            : -1;
-        return any >= 0 ? (any, RemoveSiteName(lines[any])) : null;
-    }
-
-    private static (int At, string Text)? FindFirstHeadline(List<string> lines, List<int> candidates)
-    {
-        if (candidates.Count == 0)
+        var top = lines.Take(MaxLines).TakeWhile(line => !IsParagraph(line)).ToList();
+        var crumb = top.FindIndex(IsBreadcrumbs);
+        var at = FindHeadline(lines, top, crumb);
+        if (at < 0)
             return null;
-        var first = candidates.FirstOrDefault(at => IsHeadlineLike(lines[at]), candidates[0]);
-        // After a page's title, "Headline - Newspaper", the headline often follows alone.
-        var alone = candidates.FirstOrDefault(
-            at =>
-                at > first
-                && lines[at].Length >= 15
-                && lines[first].Length > lines[at].Length
-                && lines[first].Contains(lines[at], StringComparison.OrdinalIgnoreCase),
-            first
-        );
-        // A line above with at least three words that occurs only once may also be the headline, if the longer line
-        // below is a standfirst.
-        var early = candidates[0];
-        var isEarly =
-            alone == first
-            && early < first
-            && SavedTextLines.CountWords(lines[early]) >= 3
-            && first == early + 1
-            && lines[first].Length > 90
-            && !IsRepeated(lines, early);
-        var headline = isEarly ? early : alone;
-        return (headline, RemoveSiteName(lines[headline]));
-    }
-
-    private static SavedTextHead ReadBelowHeadline(
-        List<string> lines,
-        int at,
-        string headline,
-        IReadOnlyList<string> section,
-        int crumb
-    )
-    {
-        var head = new SavedTextHead { Headline = headline, Section = section };
-        // Some pages have the date above the headline.
-        for (var above = Math.Max(0, at - 6); above < at; above++)
-            if (above != crumb && BylineParser.ParseLine(lines[above], bare: false) is { HasAny: true } early)
-                head = head.WithByline(early with { Dateline = null });
-        var pictures = new List<Picture>();
-        var next = at + 1;
-        for (; next < lines.Count; next++)
-        {
-            var line = lines[next];
-            if (
-                next == crumb
-                || BoilerplateClassifier.Classify(line) != BoilerplateClassifier.LineKind.None
-                || string.Equals(line, headline, StringComparison.OrdinalIgnoreCase)
-            )
-                continue;
-            if (PictureCreditParser.ParseCreditLine(line) is { } credit)
-            {
-                AddCredit(pictures, credit);
-                continue;
-            }
-            // A caption may contain a date, and a line with a date may contain a source.
-            var isCaption = IsCaption(lines, next, out var picture, first: true);
-            if (
-                (!isCaption || SavedTextLines.CountWords(picture.Caption!) <= 5)
-                && BylineParser.ParseLine(line, bare: head.Bylines.Count == 0) is { HasAny: true } byline
-            )
-            {
-                head = head.WithByline(byline);
-                // "OSTER, 3 May 2026 - The new pier opens …": the first paragraph of a press release.
-                if (IsProse(line))
-                    break;
-            }
-            else if (isCaption)
-                pictures.Add(picture);
-            else if (head.IsBeforeBody(lines, next))
-                head = head.WithStandfirst(line);
+        // Below the headline a bare slash joins other things, such as photographer and agency.
+        if (crumb >= at && (crumb > at + 2 || HasBareSlash(lines[crumb])))
+            crumb = -1;
+        string? title = null;
+        var section = crumb < 0 ? [] : BreadcrumbParser.Parse(lines[crumb], out title);
+        var removed = new List<string>();
+        var headline = crumb == at ? title?.TrimEnd('…') ?? lines[at] : RemoveSiteName(lines[at], removed);
+        var draft = new ArticleDraft { Headline = headline, Section = section };
+        foreach (var (above, line) in lines.Take(at).Index().Where(line => line.Index != crumb))
+            if (above >= at - 6 && ReadByline(line) is { } byline)
+                draft = AddByline(draft, byline);
             else
-                break;
-        }
-        return head with { Pictures = [.. pictures.Where(picture => picture.Caption is not null)], BodyStart = next };
+                removed.Add(line);
+        var next = at + 1;
+        while (
+            next < lines.Count && next <= at + MaxLines && (next == crumb || TryRead(lines, next, ref draft, removed))
+        )
+            next++;
+        // "OSTER, 3 May 2026 - The new pier opens …": the first paragraph of a press release.
+        if (next < lines.Count && lines[next].Split([" - ", " – ", " — "], 2, default) is [var place, _])
+            draft = draft with { FirstPublished = draft.FirstPublished ?? ReadByline(place)?.Published };
+        return new SavedTextHead(draft, next, removed);
     }
 
-    private SavedTextHead WithByline(BylineParser.ParsedLine byline) =>
-        this with
+    /// <summary>The authors and dates of a line that has nothing else; null for other lines.</summary>
+    /// <param name="line">The line.</param>
+    /// <param name="bare">Whether a name without "By" counts.</param>
+    public static BylineParser.ParsedLine? ReadByline(string line, bool bare = false) =>
+        (!BoilerplateClassifier.IsSentenceEnd(line) || line.EndsWith(".m.", StringComparison.Ordinal))
+        && BylineParser.ParseLine(line, bare) is { HasAny: true } byline
+        && !IsNotice(line)
+        && (
+            byline.Names.Count > 0
+                ? byline.Names.All(name => CountWords(name) <= 4 && !char.IsLower(name.Split(' ')[^1][0]))
+                : CountOtherWords(line) <= (byline.Updated is null ? 1 : 3)
+        )
+            ? byline
+            : null;
+
+    // Words beside a date. "Published" is a label; more of them say something.
+    private static int CountOtherWords(string line) =>
+        line.Split([' ', ',', ':', '.'])
+            .Count(word =>
+                word.Length > (word.Any(char.IsLower) ? 3 : 4)
+                && word.All(char.IsLetter)
+                && !DateNames.IsMonth(word)
+                && !DateNames.IsWeekday(word)
+            );
+
+    private static int FindHeadline(List<string> lines, List<string> top, int crumb)
+    {
+        var possible = Enumerable.Range(0, top.Count).Where(at => top[at].Any(char.IsLetter)).ToList();
+        var candidates = possible.FindAll(at => at != crumb && IsCandidate(top[at]));
+        // Menus and the page's title stand above the breadcrumbs, unless these follow the headline.
+        var below = candidates.FindAll(at => at > crumb);
+        if (below.Count > 0 && !(candidates.Contains(crumb - 1) && IsAboveStandfirst(top[crumb - 1], top[below[0]])))
+            candidates = below;
+        else if (crumb > 0)
+            candidates = [.. candidates.Where(at => at < crumb).TakeLast(1)];
+        if (candidates is [var first, ..])
+            return
+                candidates.FindIndex(at => IsHeadlineLike(top[at])) is > 0 and var index
+                && top.Count < lines.Count
+                && (first > 0 || IsLabelAbove(lines, candidates[index]))
+                ? candidates[index]
+                : first;
+        string? title = null;
+        if (
+            crumb >= 0
+            && BreadcrumbParser.Parse(top[crumb], out title).Count > 0
+            && (title is not null || HasBareSlash(top[crumb]))
+        )
+            return crumb;
+        // A headline may be worded like furniture, a date or a notice, or end like a sentence.
+        var worded = possible.FindIndex(at => at != crumb && CountWords(top[at]) > 1);
+        return worded >= 0 ? possible[worded]
+            : top.Count + 1 < lines.Count && lines[top.Count].Length <= MaxHeadline ? top.Count
+            : -1;
+    }
+
+    // A short first line is the headline, unless it looks like the site's name or a kicker above a later one.
+    private static bool IsLabelAbove(List<string> lines, int later) =>
+        IsName(lines[0])
+        && !char.IsLower(lines[later + 1][0])
+        && (
+            CountWords(lines[0]) <= 2
+            || lines[0].StartsWith("The ", StringComparison.Ordinal)
+            || IsAboveByline(lines, later)
+        );
+
+    // "OIL/GAS TALKS END" is a headline.
+    private static bool IsBreadcrumbs(string line) =>
+        BreadcrumbParser.Parse(line, out _).Count > 0
+        && ReadByline(line) is null
+        && !(HasBareSlash(line) && CountWords(line) > 2);
+
+    // Reads a line between the headline and the body. False if the body begins with it.
+    private static bool TryRead(List<string> lines, int at, ref ArticleDraft draft, List<string> removed)
+    {
+        var line = lines[at];
+        var isLong = CountWords(line) >= 6 || CountColumns(line) >= 40;
+        var hasByline = draft.Bylines.Count > 0 || draft.FirstPublished is not null;
+        var isSentence = IsSentence(line) || BoilerplateClassifier.IsSentenceEnd(line);
+        if (!lines.Skip(at + 1).Take(MaxLines).Any(IsSentence))
+            return false;
+        if (SavedTextBody.ReadCaption(line) is { } picture)
+            draft = draft with { Pictures = [.. draft.Pictures, picture] };
+        else if (ReadByline(line, bare: draft.Bylines.Count == 0 && MayBeBareName(lines, at)) is { } byline)
+            draft = AddByline(draft, byline);
+        else if (
+            line.Equals(draft.Headline, StringComparison.OrdinalIgnoreCase)
+            || !line.Any(char.IsLetterOrDigit)
+            || (
+                !isSentence
+                && (
+                    SavedTextFurniture.Classify(line) != LineKind.None
+                    || SavedTextBody.IsRightsOrCredit(line)
+                    || (!isLong && ((hasByline && BylineParser.IsDetail(line)) || IsAboveByline(lines, at)))
+                )
+            )
+        )
+            removed.Add(line);
+        // Without a byline or date below it, a sentence is the first one of the body.
+        else if (
+            draft.Standfirst is null
+            && !ListItem().IsMatch(line)
+            && (isSentence ? !hasByline && IsAboveByline(lines, at) : isLong)
+            && (isSentence || !char.IsLower(lines[at + 1][0]))
+        )
+            draft = draft with { Standfirst = line };
+        else
+            return false;
+        return true;
+    }
+
+    // Capitalised words alone may be a subhead. A date, a role or a place makes them a name.
+    private static bool MayBeBareName(List<string> lines, int at) =>
+        DateParser.FindDate(lines[at]) is not null
+        || BylineParser.IsNameWithRole(lines[at])
+        || (
+            lines[at].Split(", ") is [_, var place]
+            && place.All(char.IsLetter)
+            && place.Any(char.IsLower)
+            && IsName(place)
+        )
+        || (!IsSentence(lines[at + 1]) && BylineParser.IsDetail(lines[at + 1]))
+        || IsAboveByline(lines, at);
+
+    private static ArticleDraft AddByline(ArticleDraft draft, BylineParser.ParsedLine byline) =>
+        draft with
         {
-            Bylines = Bylines.Count < MaxBylines ? [.. Bylines, .. byline.Names] : Bylines,
-            Dateline = Dateline ?? byline.Dateline,
-            Published = Published ?? byline.Published,
-            Updated = Updated ?? byline.Updated,
+            Bylines = [.. draft.Bylines, .. byline.Names],
+            Dateline = draft.Dateline ?? byline.Dateline,
+            FirstPublished = draft.FirstPublished ?? byline.Published,
+            Updated = draft.Updated ?? byline.Updated,
         };
 
-    // Short lines, such as labels, are no standfirst.
-    private SavedTextHead WithStandfirst(string line) =>
-        Standfirst is null
-        && (SavedTextBody.IsSentence(line) || IsLong(line))
-        && AlternateAddressParser.ParseAddressLine(line).Count == 0
-        && !AlternateAddressParser.IsAnnouncement(line)
-            ? this with
-            {
-                Standfirst = line,
-            }
-            : this;
+    private static bool IsAboveByline(List<string> lines, int at) =>
+        lines.Skip(at + 1).Take(4).TakeWhile(line => !IsSentence(line)).Any(line => ReadByline(line) is not null);
 
-    // A sentence above the byline or date is the standfirst. Without them, it is the first sentence of the body.
-    private bool IsBeforeBody(List<string> lines, int at) =>
-        !(SavedTextLines.ListItem().IsMatch(lines[at]) && IsLong(lines[at]))
+    // A short question or exclamation may be a headline.
+    private static bool IsParagraph(string line) =>
+        IsSentence(line)
+        && (CountColumns(line) >= 90 || line[^1] is not ('?' or '!'))
+        && SavedTextFurniture.Classify(line) == LineKind.None
+        && !IsNotice(line);
+
+    // Boxes and footers do not stand above a headline, so "Copyright case goes to appeal" is none.
+    private static bool IsCandidate(string line) =>
+        line is { Length: <= MaxHeadline } and not [.., ',' or '-']
+        && BoilerplateClassifier.Classify(line) is var kind
         && (
-            !SavedTextBody.IsSentence(lines[at])
-            || (Standfirst is null && Bylines.Count == 0 && Published is null && IsFollowedByByline(lines, at))
-        );
-
-    private static bool IsLong(string line) =>
-        SavedTextLines.CountWords(line) >= 6 || SavedTextLines.CountColumns(line) >= 40;
-
-    private static void AddCredit(List<Picture> pictures, string credit)
-    {
-        if (pictures.Count > 0 && pictures[^1].Credit is null)
-            pictures[^1] = pictures[^1] with { Credit = credit };
-        else
-            pictures.Add(SavedTextReader.CreatePicture(null, credit));
-    }
-
-    /// <summary>Whether a line is the caption of a picture, by its credit and place.</summary>
-    /// <param name="first">Whether the body has not begun yet. A name in brackets is then enough.</param>
-    public static bool IsCaption(List<string> lines, int at, out Picture picture, bool first)
-    {
-        var (caption, credit) = PictureCreditParser.SplitCaption(
-            SavedTextBody.RemoveCaptionLabel(lines[at], out var labelled),
-            out var sign
-        );
-        picture = SavedTextReader.CreatePicture(caption, credit);
-        if (caption is null)
-            return false;
-        // The body must not be empty.
-        var bodyFollows = Enumerable
-            .Range(at + 1, Math.Min(12, lines.Count - at - 1))
-            .Any(next => SavedTextBody.IsSentence(lines[next]));
-        if (
-            labelled || (sign == PictureCreditParser.CreditCertainty.Strong && SavedTextLines.CountWords(caption) <= 90)
+            kind == LineKind.None
+            || (kind is LineKind.LinkBoxHeading or LineKind.EndOfArticle && IsHeadlineLike(line) && !IsSentence(line))
         )
-            return bodyFollows || labelled || !first;
-        if (!bodyFollows || SavedTextLines.CountWords(caption) > 60)
-            return false;
-        // The credit may be on the next line.
-        if (at + 1 < lines.Count && PictureCreditParser.ParseCreditLine(lines[at + 1]) is not null)
-            return true;
-        return first && (sign == PictureCreditParser.CreditCertainty.Weak || SavedTextBody.DescribesPicture(lines[at]));
-    }
-
-    private static bool IsFollowedByByline(List<string> lines, int at)
-    {
-        for (var next = at + 1; next < Math.Min(lines.Count, at + 5); next++)
-        {
-            if (BylineParser.ParseLine(lines[next], bare: false).HasAny)
-                return true;
-            // A name alone may be a subhead. With a date below, it is a byline.
-            if (
-                BylineParser.ParseLine(lines[next], bare: true).HasAny
-                && next + 1 < lines.Count
-                && BylineParser.ParseLine(lines[next + 1], bare: false).HasAny
-            )
-                return true;
-            if (SavedTextBody.IsSentence(lines[next]))
-                return false;
-        }
-        return false;
-    }
-
-    private static bool IsCandidate(string line, IReadOnlyList<string> section) =>
-        line.Length <= 300
-        && BoilerplateClassifier.Classify(line) == BoilerplateClassifier.LineKind.None
-        && !IsSmallPrint(line)
-        && AlternateAddressParser.ParseAddressLine(line).Count == 0
-        && !AlternateAddressParser.IsAnnouncement(line)
-        && !BreadcrumbParser.IsHomeLabel(line)
-        && !IsMenu(line)
-        && line.Any(char.IsLetter)
-        && PictureCreditParser.ParseCreditLine(line) is null
-        && !section.Contains(line, StringComparer.OrdinalIgnoreCase)
+        && ReadByline(line) is null
+        && !IsNotice(line)
+        && SavedTextBody.ReadCaption(line) is null
+        // "Home News Politics Sport"
         && !(
-            PictureCreditParser.SplitCaption(line, out var sign) is { Caption: not null, Credit: not null }
-            && sign == PictureCreditParser.CreditCertainty.Strong
+            BreadcrumbParser.IsHomeLabel(line.Split(' ')[0])
+            && IsName(line)
+            && line.Any(char.IsLower)
+            && CountWords(line) <= 6
         );
 
-    private static bool IsSmallPrint(string line) =>
-        BylineParser.ParseLine(line, bare: false).HasAny
-        || BoilerplateClassifier.Classify(line) != BoilerplateClassifier.LineKind.None;
+    private static bool IsNotice(string line) =>
+        EmbargoNotice.Find(line, out _) || line.StartsWith("For immediate release", StringComparison.OrdinalIgnoreCase);
 
     private static bool IsHeadlineLike(string line) =>
-        SavedTextLines.CountWords(line) >= 4 || SavedTextLines.CountColumns(line) >= 24;
+        (CountWords(line) >= 4 || CountColumns(line) >= 24) && line.Count(char.IsDigit) * 5 < line.Length;
 
-    // "Home News Politics Sport": a row with names of sections, beginning with the home page.
-    private static bool IsMenu(string line) =>
-        line.Split(' ', StringSplitOptions.RemoveEmptyEntries) is { Length: >= 3 } words
-        && BreadcrumbParser.IsHomeLabel(words[0])
-        && words.All(word => !char.IsLower(word[0]));
+    private static bool IsAboveStandfirst(string line, string next) =>
+        IsHeadlineLike(line) && next.Length > line.Length * 1.3;
 
-    /// <summary>Whether a line is text of the article: long, and with the end of a sentence.</summary>
-    public static bool IsProse(string line) =>
-        BoilerplateClassifier.IsSentenceEnd(line)
-            && (
-                SavedTextLines.CountColumns(line) >= 90
-                || (SavedTextLines.CountColumns(line) >= 60 && !line.EndsWith('?') && !line.EndsWith('!'))
-            )
-        || SavedTextLines.CountColumns(line) >= 220;
+    private static bool IsName(string line) =>
+        !line.Split(' ').Any(word => word is [var first, ..] && char.IsLower(first));
 
-    // A line that is short enough for a headline and has more prose below it.
-    private static bool IsSentenceHeadline(List<string> lines, int at) =>
-        lines[at].Length <= 160
-        && lines.Skip(at + 1).Where(IsProse).Select(line => line.Length).DefaultIfEmpty(0).Average() > lines[at].Length;
+    private static bool HasBareSlash(string line) =>
+        line.Contains('/') && !line.Contains(" /", StringComparison.Ordinal);
 
-    private static bool IsRepeated(List<string> lines, int at) =>
-        lines
-            .Index()
-            .Any(line => line.Index != at && line.Item.Contains(lines[at], StringComparison.OrdinalIgnoreCase));
-
-    // "Headline | Newspaper": the short part is the site's name.
-    private static string RemoveSiteName(string line)
+    // "Headline | Newspaper" is the title of a browser's window.
+    private static string RemoveSiteName(string line, List<string> removed)
     {
-        var parts = line.Split(" | ");
-        return parts.Length == 2
-            && SavedTextLines.CountWords(parts[0]) >= 4
-            && SavedTextLines.CountWords(parts[1]) <= 4
-            && SavedTextLines.CountWords(parts[1]) < SavedTextLines.CountWords(parts[0])
-                ? parts[0].Trim()
-            : parts.Length == 2 && SavedTextLines.CountWords(parts[1]) >= 5 && SavedTextLines.CountWords(parts[0]) <= 3
-                ? parts[1].Trim()
-            : line;
+        if (
+            line.Split(" | ") is not [var headline, var site]
+            || !IsName(site)
+            || CountWords(site) >= Math.Min(5, CountWords(headline))
+        )
+            return line;
+        removed.Add(site);
+        return headline.Trim();
     }
 }

@@ -6,7 +6,7 @@ namespace Broadsheet.Formats.SavedText;
 
 /// <summary>
 /// Reads an article's page that was saved as text. The meaning of a line follows from its form and place: the body has
-/// sentences, while the lines around it are short and have no full stop. No rule is made for a certain newspaper.
+/// sentences, while the lines around it are short and have no full stop. Each line that is removed is reported.
 /// </summary>
 public static class SavedTextReader
 {
@@ -15,14 +15,11 @@ public static class SavedTextReader
 
     private const int MaxLines = 20_000;
     private const int MaxLineEnds = 100_000;
+    private const int MaxChanges = 50;
 
     /// <summary>Reads the article of a page, or says what is missing.</summary>
     public static Result<ArticleDraft> Read(string text)
     {
-        if (string.IsNullOrWhiteSpace(text))
-            return new Problem(
-                "The document is empty; send the text of an article's page, the headline above its paragraphs."
-            );
         if (IsBinary(text))
             return new Problem("The document is not text; send the page as plain text in UTF-8, or as text/html.");
         if (text.Length > MaxLength)
@@ -46,46 +43,31 @@ public static class SavedTextReader
                 $"The document has {lines.Count:N0} lines; send one article's page of at most {MaxLines:N0}.",
                 413
             );
-        if (SavedTextFront.IsSectionFront(lines))
-            return SavedTextFront.Refusal;
-        var head = SavedTextHead.Read(lines);
-        if (head.Headline is null)
+        if (SavedTextHead.Read(lines) is not { } head)
             return new Problem(
                 "No headline was found; the document needs one line for the headline above the paragraphs of the body."
             );
-        var body = SavedTextBody.Read(lines, head.BodyStart, head.Headline);
-        if (body.Html.Length == 0 && head.Standfirst is null && head.Pictures.Count == 0)
-            return new Problem(
-                "No body was found: below the headline there must be at least one paragraph that ends like a sentence."
-            );
-        if (AccessNotice.FindErrorPage(head.Headline, body.Text) is { } error)
-            return error;
-        var prose = $"{head.Headline}\n{body.Text}";
-        return new ArticleDraft
+        var body = new SavedTextBody(lines[head.BodyStart..]);
+        var draft = body.Read(head.Draft);
+        if (string.IsNullOrEmpty(draft.Body))
+            return new Problem("No body was found: below the headline there must be at least one paragraph.");
+        List<string> removed = [.. head.Removed, .. body.Removed];
+        foreach (var line in removed.Take(MaxChanges))
+            draft = draft.AddRemoval("the line", line);
+        if (removed.Count > MaxChanges)
+            draft = draft.AddRemoval($"{removed.Count - MaxChanges} more lines, the last of them", removed[^1]);
+        return draft
+            .AddDoubt(AccessNotice.FindErrorPage(draft.Headline, body.Text)?.Detail)
+            .AddDoubt(SavedTextFront.IsSectionFront(lines) ? SavedTextFront.Doubt : null) with
         {
-            Headline = head.Headline,
-            Section = head.Section.Where(name => !IsSourceName(name, body.SourceName)).ToList(),
-            Standfirst = head.Standfirst,
-            Bylines = head.Bylines,
-            Dateline = head.Dateline,
-            FirstPublished = head.Published ?? body.Published,
-            Updated = head.Updated ?? body.Updated,
-            Pictures = [.. head.Pictures, .. body.Pictures],
-            Body = body.Html,
-            Topics = body.Topics,
-            Language = LanguageDetector.Detect(prose),
-            SourceName = body.SourceName,
-            Rights = body.Rights,
-            AlternateAddresses = body.Addresses,
+            Section =
+            [
+                .. draft.Section.Where(name => !name.Equals(draft.SourceName, StringComparison.OrdinalIgnoreCase)),
+            ],
+            Language = LanguageDetector.Detect($"{draft.Headline}\n{body.Text}"),
+            OtherTexts = head.Removed,
         };
     }
-
-    /// <summary>A picture without an address, of which the page only has the caption.</summary>
-    public static Picture CreatePicture(string? caption, string? credit) =>
-        new() { Caption = caption, Credit = credit };
-
-    private static bool IsSourceName(string name, string? source) =>
-        source is not null && string.Equals(name, source, StringComparison.OrdinalIgnoreCase);
 
     // More than a few control characters or undecodable letters mean that this is not text. Line breaks and tabs do not
     // count.

@@ -29,6 +29,11 @@ public static partial class BylineParser
     // Most authors of an article.
     private const int MaxNames = 20;
 
+    private static readonly HashSet<string> Particles =
+    [
+        .. "de del della di da do dos van von der den la le al el bin ibn ter ten zu af av du ben y e i".Split(' '),
+    ];
+
     /// <summary>Reads a line under a headline.</summary>
     /// <param name="line">The line.</param>
     /// <param name="bare">Whether a name without "By" counts, because the line can only be a byline.</param>
@@ -55,7 +60,9 @@ public static partial class BylineParser
             // "3 May 2026 - 14:05": the time is a separate piece.
             if (
                 (
-                    at + 1 < pieces.Count && Clock().IsMatch(pieces[at + 1]) && DateParser.FindDate(piece) is not null
+                    at + 1 < pieces.Count
+                    && HasClock().Match(pieces[at + 1]) is { Success: true, Index: 0 }
+                    && DateParser.FindDate(piece) is not null
                         ? DateParser.FindDate(piece + " " + pieces[at + 1])
                         : DateParser.FindDate(piece)
                 ) is
@@ -114,7 +121,7 @@ public static partial class BylineParser
     }
 
     /// <summary>
-    /// Reads the authors of a text that only has names: <c>By Mara Velde and Jonas Eick, Reuters</c>.
+    /// Reads the authors of a byline: <c>By Mara Velde and Jonas Eick, Reuters</c>. A phrase in its place has none.
     /// </summary>
     public static IReadOnlyList<string> ParseNames(string? text)
     {
@@ -126,19 +133,55 @@ public static partial class BylineParser
             .Replace(WhiteSpace.Collapse(RemoveSoftHyphens(WhiteSpace.TakeStart(text, MaxText)!)), "");
         if (SurnameFirst().Match(text) is { Success: true } person)
             return [person.Result("${first} ${last}")];
+        // "Von Arle" is a name, "Von dpa" names no author.
+        if (text.Split(' ') is [var first, var second] && IsParticle(first.ToLowerInvariant()))
+            return Agency().IsMatch("/" + second) ? [] : [text];
+        if (IsPhrase(text))
+            return names;
         AddNames(By().Match(text) is { Success: true } by ? by.Groups["rest"].Value : text, names, ref dateline);
         // "Staff Reporter" is not a name, but the source has no other.
-        return names.Count > 0 || text.Contains('@') || text.Length > 80 ? names
-            : PlainText.ToLine(text) is { } line ? [line]
-            : [];
+        return names.Count > 0 ? names : KeepWhole(text);
     }
+
+    /// <summary>
+    /// Reads a field that its format defines as the author. Words that are no names stay whole, because an
+    /// organisation may be called anything.
+    /// </summary>
+    public static IReadOnlyList<string> ParseAuthorField(string? text) =>
+        text is { Length: <= MaxText } && IsPhrase(text) ? KeepWhole(text) : ParseNames(text);
+
+    /// <summary>Whether a short line beside a byline gives the author's role or the time of an update.</summary>
+    public static bool IsDetail(string line) =>
+        line.Length <= MaxLine
+        && SavedTextLines.CountWords(line) <= 5
+        && (Role().IsMatch(line) || (UpdatedWord().IsMatch(line) && HasClock().IsMatch(line)));
+
+    /// <summary>Whether a word in lower case can be part of a name.</summary>
+    public static bool IsParticle(string word) => Particles.Contains(word);
+
+    private static IReadOnlyList<string> KeepWhole(string text) =>
+        !text.Contains('@') && text.Length <= 80 && PlainText.ToLine(text) is { } line ? [line] : [];
+
+    // "Fares frozen, more boats says mayor". Names in lower case, such as "ada lind", have no capital at all.
+    private static bool IsPhrase(string text) =>
+        text is [var first, ..]
+        && char.IsUpper(first)
+        && text.Split(' ') is var words
+        && words.Count(word => word.Length > 3 && char.IsLower(word[0]) && !IsParticle(word)) is >= 3 and var lower
+        && lower > words.Length / 2
+        && !LooksLikePerson(text.Split(',')[0])
+        && !By().IsMatch(text);
 
     private static string RemoveSoftHyphens(string text) => text.Replace("\u00AD", "");
 
     private static void AddNames(string text, List<string> names, ref string? dateline)
     {
         text = BracketedRole().Replace(ClockAtTheEnd().Replace(text, ""), "");
-        if (Place().Match(text) is { Success: true } place)
+        // "Landesanstalt für Wald" is one name.
+        if (
+            Place().Match(text) is { Success: true } place
+            && (place.Groups["place"].Success || text.AsSpan(0, place.Index).Contains(' '))
+        )
         {
             dateline ??= place.Groups["place"] is { Success: true, Value: var name } ? name : null;
             text = text[..place.Index];
@@ -218,7 +261,7 @@ public static partial class BylineParser
             && !text.Any(letter => char.IsDigit(letter) || ":;!?/|".Contains(letter))
             && char.IsUpper(words[0][0])
             && char.IsUpper(words[^1][0])
-            && words.All(word => char.IsUpper(word[0]) || Particle().IsMatch(word));
+            && words.All(word => char.IsUpper(word[0]) || IsParticle(word));
     }
 
     // Agencies that papers name behind an author.
@@ -284,16 +327,15 @@ public static partial class BylineParser
         @"^(?:(?:(?i:written\sby|report(?:ed|ing)\sby|story\sby|words\sby|by|von|par|por|di|door|av|af|przez|text\svon"
             + @"|(?:eine?\s)?(?:gast)?(?:beitrag|artikel|kolumne|kommentar|interview|essay"
             + @"|reportage|analyse|bericht)\svon"
-            + @"|(?:geschrieben|erstellt|verfasst|veröffentlicht|gepostet|gespeichert|eingestellt|eingetragen"
-            + @"|eingereicht|aufgezeichnet|protokolliert|geführt)\svon|veröffentlicht\sdurch"
-            + @"|(?:das\s(?:interview|gespräch)\sführt|die\sfragen\sstellt)en?|interview\sgeführt\svon"
+            + @"|(?:geschrieben|erstellt|verfasst|veröffentlicht|gepostet|eingestellt)\svon"
+            + @"|(?:das\s(?:interview|gespräch)\sführt|die\sfragen\sstellt)en?"
             + @"|von\sunser\w{2}\s[\p{L}-]{5,30}(?:\s[\p{L}-]{5,30})?|rozmawiał[ay]?|oprac\.?"
-            + @"|(?:posted|published|submitted|created|added|contributed|interviewed?|photos?\sand\s(?:text|words))\sby"
+            + @"|(?:posted|published|submitted|interviewed?)\sby"
             + @"|(?:an?\s)?(?:guest\s)?(?:article|column|interview|review"
-            + @"|essay|analysis|post)\sby|(?:publié|écrit|posté|rédigé|soumis|proposé|envoyé|mis\sen\sligne)\spar"
-            + @"|(?:publicado|postado|escrito|enviado|redactado|creado)\spor|escriben?"
-            + @"|(?:scritto|pubblicato|postato|inviato)\sda|a\scura\sdi"
-            + @"|(?:geschreven|gepost|geplaatst|ingediend)\sdoor|(?:skriven|skrevet|publicerad|text)\sa[vf]"
+            + @"|essay|analysis|post)\sby|(?:publié|écrit|posté|rédigé)\spar"
+            + @"|(?:publicado|postado|escrito)\spor|escriben?"
+            + @"|(?:scritto|pubblicato)\sda|a\scura\sdi"
+            + @"|(?:geschreven|geplaatst)\sdoor|(?:skriven|skrevet|publicerad|text)\sa[vf]"
             + @"|propos\srecueillis\spar|een\sartikel\svan|oleh|napisane\sprzez|dodał[ay]?|Του|Της)\s?:?\s(?=\p{Lu}"
             + @"|\p{Lo}))|(?i:by|words?"
             + @"|(?:text|words)(?:\s(?:und|and|&)\s(?:interview|fotos?|photos?|bilder))?|texte|texto|testo|tekst"
@@ -334,8 +376,9 @@ public static partial class BylineParser
     private static partial Regex Place();
 
     [GeneratedRegex(
-        @"(?:\s?[,;،、&]|\s/)\s?(?:(?:and|und|et|y|e|en|og|och|i|и|та|و|ve)\s)?|\s(?:and|und|et|y|e|en|og|och|i|и|та"
-            + @"|و|ve)\s",
+        @"(?:\s?[,;،、&]|\s/)\s?(?:(?:and|und|et|y|e|en|og|och|i|и|та|و|ve)\s)?|\s(?:and|und|et|en|og|och|и|та|و|ve)\s"
+            // These also join two surnames: "José Ortega y Marín".
+            + @"|\s[yei]\s(?=[^\s,;]{1,40}\s(?![yei]\s))",
         RegexOptions.None,
         RegexTimeout.None
     )]
@@ -363,9 +406,6 @@ public static partial class BylineParser
     )]
     private static partial Regex UpdatedWord();
 
-    [GeneratedRegex(@"^\d{1,2}[:.]\d{2}\b", RegexOptions.None, RegexTimeout.None)]
-    private static partial Regex Clock();
-
     [GeneratedRegex(
         @"\d{1,2}[:.h]\d{2}|\b(?:ago|vor|il\sy\sa|hace|há|fa|geleden|önce|назад|پیش|منذ)\b|\b(?:GMT|UTC|CET"
             + @"|CEST|EST|EDT)\b|^\d+\s\p{L}+\sago$",
@@ -373,11 +413,4 @@ public static partial class BylineParser
         RegexTimeout.None
     )]
     private static partial Regex HasClock();
-
-    [GeneratedRegex(
-        @"^(?:de|del|della|di|da|dos|van|von|der|den|la|le|al|el|bin|ibn|ter|ten|zu|af|av|du|ben)$",
-        RegexOptions.None,
-        RegexTimeout.None
-    )]
-    private static partial Regex Particle();
 }

@@ -19,44 +19,32 @@ internal static partial class PictureCreditParser
     // Words around a name: "File photo: courtesy of".
     private const int MaxLabels = 8;
 
-    // The certainty that a line with such a credit is a caption.
-    public enum CreditCertainty
-    {
-        None,
-
-        /// <summary>
-        /// Names in brackets or after the last sentence. It is a caption only in a place for captions.
-        /// </summary>
-        Weak,
-
-        /// <summary>Explicitly marked as a credit.</summary>
-        Strong,
-    }
-
-    private const string Label =
+    private const string PictureLabel =
         @"(?:(?:file|handout|archive|stock|press|video|archiv|symbol)?[\s-]?(?:photo(?:graph(?:er|y)?)?"
-        + @"|picture|image|illustration|graphic|screenshot|screengrab)s?|photo\scredit|file|archives?"
-        + @"|image\s(?:credit|source)|picture\scredit|credits?|source|courtesy|handout"
-        + @"|fotos?|(?:titel|aufmacher)?bild(?:er|quelle|nachweis)?|quelle|grafik"
-        + @"|cr[ée]dits?(?:\sphotos?)?|imagen|fotograf[íi]a"
-        + @"|fotografie|fuente|fonte|immagine|zdjęcie|fot\.|kaynak|fotoğraf|kuva|kilde|источник|фото|снимка"
-        + @"|عکس(?:‌?ها)?|تصویر|منبع|الصورة|صورة|تصوير|المصدر|צילום|תמונה|图片?|图源|图片来源|来源|摄影?|圖|写真|撮影|사진)";
+        + @"|picture|image|illustration|graphic|screenshot|screengrab)s?|(?:photo|picture|image)\s(?:credit|source)"
+        + @"|file|courtesy|handout|fotos?|(?:titel|aufmacher)?bild(?:er|quelle|nachweis)?|grafik|cr[ée]dits?\sphotos?"
+        + @"|imagen|fotograf[íi][ae]|immagine|zdjęcie|fot\.|fotoğraf|kuva|фото|снимка"
+        + @"|عکس(?:‌?ها)?|تصویر|الصورة|صورة|تصوير|צילום|תמונה|图片?|图源|图片来源|摄影?|圖|写真|撮影|사진)";
 
-    // Up to three names, or a name and an agency, and behind "via" an agency of up to four words.
-    private const string NameVia =
-        @"\s?(?<credit>(?:\p{Lu}[\p{L}'’.-]{0,40}[ /]){0,3}(?:\p{Lu}[\p{L}'’.-]{0,40}(?:/\p{Lu}[\p{L}'’. -]{0,40})?\s)?via\s\p{Lu}[\p{L}'’/&-]*(?:\s\p{Lu}[\p{L}'’/&-]*){0,3})\.?\s?$";
+    // Figures and quotations have a source too, so these words do not make a line a caption.
+    private const string Label =
+        "(?:"
+        + PictureLabel
+        + "|archives?|cr[ée]dits?|source|quelle|fuente|fonte|kaynak|kilde|источник|منبع|المصدر|来源)";
 
-    private const int MaxNamesBeforeVia = 160;
+    private const string SentenceEnds = ".!?…。”\"";
 
     private const string By = @"(?:by|courtesy(?:\sof)?|von|par|por|di|da|door|av|af|przez|von\sder|از|توسط|بواسطة)";
 
     /// <summary>Caption and credit, either null if it is not there.</summary>
     public static (string? Caption, string? Credit) SplitCaption(string? text) => SplitCaption(text, out _);
 
-    /// <summary>Caption and credit, and how surely the text is a caption.</summary>
-    public static (string? Caption, string? Credit) SplitCaption(string? text, out CreditCertainty sign)
+    /// <summary>Caption and credit of a text that may be no caption at all.</summary>
+    /// <param name="text">The text.</param>
+    /// <param name="isMarked">Whether the credit says that it belongs to a picture. A name alone does not.</param>
+    public static (string? Caption, string? Credit) SplitCaption(string? text, out bool isMarked)
     {
-        sign = CreditCertainty.None;
+        isMarked = false;
         if (string.IsNullOrWhiteSpace(text))
             return (null, null);
         text = text.Trim();
@@ -65,58 +53,26 @@ internal static partial class PictureCreditParser
         text = WhiteSpace.Collapse(text);
         if (Terms().Match(text) is { Success: true, Index: > 0 } terms)
             text = text[..terms.Index];
-        var tail = Math.Max(0, text.Length - MaxCredit);
-        var brackets = InBrackets().Match(text, tail);
-        if (brackets.Success && Nobody().IsMatch(brackets.Groups["in"].Value.Trim()))
-        {
-            // "(file photo)": a caption without a name.
-            sign = CreditCertainty.Strong;
-            return (CleanCaption(text[..brackets.Index]), null);
-        }
-        if (brackets.Success && ParseBrackets(brackets.Groups["in"].Value.Trim(), out sign) is { } inner)
-            return (CleanCaption(text[..brackets.Index]), inner);
-        // "AP Photo/Ilse Brandt": the label is within the name.
-        var after = FindNameAfterSentence(text);
-        if (after > 0 && text.IndexOf('/', after) > 0 && IsName(text[after..]))
-            return CreateResult(text[..after], text[after..], CreditCertainty.Strong, out sign);
-        if (
-            Labelled().Match(text, tail) is { Success: true } labelled
-            && IsCreditLine(text[..labelled.Index], labelled.Groups["credit"].Value)
-        )
-            return CreateResult(
-                text[..labelled.Index],
-                labelled.Groups["credit"].Value,
-                CreditCertainty.Strong,
-                out sign
-            );
-        if (Copyright().Match(text, tail) is { Success: true } copyright)
-            return CreateResult(
-                text[..copyright.Index],
-                copyright.Groups["credit"].Value,
-                CreditCertainty.Strong,
-                out sign
-            );
-        if (MatchVia(text) is { Success: true } via)
-            return CreateResult(text[..via.Index], via.Groups["credit"].Value, CreditCertainty.Strong, out sign);
-        if (after > 0 && IsName(text[after..]))
-            return CreateResult(text[..after], text[after..], CreditCertainty.Weak, out sign);
-        var bar = FindNameAfterBar(text);
-        if (bar > 0 && IsName(text[bar..]))
-            return CreateResult(text[..bar].TrimEnd()[..^1], text[bar..], CreditCertainty.Weak, out sign);
-        return (text, null);
+        if (FindCredit(text) is not var (start, credit))
+            return (text, null);
+        var caption = text[..start].Trim().TrimEnd('|', '–', '—', '-', '/', ' ');
+        var isNobody = Nobody().IsMatch(credit);
+        // "She held up a print (a photo of her mother)." goes on to its full stop.
+        isMarked = text[^1] is not ('.' or '。')
+            ? isNobody
+                || Marked().IsMatch(credit)
+                || (IsAfterSentence(caption) && credit.StartsWith("By ", StringComparison.Ordinal))
+            : IsAfterSentence(caption) && Marked().IsMatch(credit);
+        return (caption.Any(char.IsLetterOrDigit) ? caption : null, isNobody ? null : CleanName(credit));
     }
 
     /// <summary>
     /// The name in a separate credit line: <c>Photo: Reuters</c>, <c>© AFP</c>, <c>(By AP)</c>; null if it is none.
     /// </summary>
-    public static string? ParseCreditLine(string line)
-    {
-        // "Ilse Brandt/Northlight": photographer and agency.
-        if (line.Length <= 80 && Agency().IsMatch(line) && IsName(line))
-            return line;
-        var (caption, credit) = SplitCaption(line, out var sign);
-        return sign != CreditCertainty.None && caption is null ? credit : null;
-    }
+    public static string? ParseCreditLine(string line) =>
+        IsNameWithAgency(line) ? line
+        : SplitCaption(line) is (null, var credit) ? credit
+        : null;
 
     /// <summary>A credit without the words round the name.</summary>
     public static string? CleanName(string? credit)
@@ -134,18 +90,6 @@ internal static partial class PictureCreditParser
     [GeneratedRegex(@"^[A-Z]{0,3}\d{3,8}\s?/\s?_?", RegexOptions.None, RegexTimeout.Milliseconds)]
     private static partial Regex Number();
 
-    private static (string?, string?) CreateResult(
-        string caption,
-        string credit,
-        CreditCertainty with,
-        out CreditCertainty sign
-    )
-    {
-        var name = CleanName(credit);
-        sign = name is null ? CreditCertainty.None : with;
-        return (CleanCaption(caption), name);
-    }
-
     // "RESTRICTED TO EDITORIAL USE - MANDATORY CREDIT …" is written for editors.
     [GeneratedRegex(
         @"\s?[-–/(]?\s?(?:RESTRICTED\sTO\sEDITORIAL|EDITORIAL\sUSE\sONLY|MANDATORY\sCREDIT|NO\s(?:RESALES?"
@@ -155,82 +99,47 @@ internal static partial class PictureCreditParser
     )]
     private static partial Regex Terms();
 
-    private static string? CleanCaption(string caption)
+    private static (int Start, string Credit)? FindCredit(string text)
     {
-        var text = caption.Trim().TrimEnd('|', '–', '—', '-', '/', ' ').Trim();
-        return text.Any(char.IsLetterOrDigit) ? text : null;
+        var tail = Math.Max(0, text.Length - MaxCredit);
+        // A name in brackets before the full stop belongs to the sentence: "… says the Safety Board (HSB)."
+        if (
+            InBrackets().Match(text, tail) is { Success: true } brackets
+            && brackets.Groups["in"].Value.Trim() is var inner
+            && (Nobody().IsMatch(inner) || Says().IsMatch(inner) || (text[^1] is not ('.' or '。') && IsName(inner)))
+        )
+            return (brackets.Index, inner);
+        // "A bridge. AP Photo/Ilse Brandt"
+        var end = text.AsSpan().LastIndexOfAny(SentenceEnds) + 1;
+        if (end > 0 && IsNameWithAgency(text[end..].Trim()))
+            return (end, text[end..].Trim());
+        if (
+            Labelled().Match(text, tail) is { Success: true } labelled
+            && IsCreditLine(text[..labelled.Index], labelled.Groups["credit"].Value)
+        )
+            return (labelled.Index, labelled.Groups["credit"].Value);
+        return Copyright().Match(text, tail) is { Success: true } copyright
+            ? (copyright.Index, copyright.Groups["credit"].Value)
+            : null;
     }
 
-    private static string? ParseBrackets(string inner, out CreditCertainty sign)
-    {
-        sign = CreditCertainty.None;
-        var says = Says().IsMatch(inner);
-        if (!says && !(IsName(inner) && WordCount(inner) <= 6))
-            return null;
-        if (CleanName(inner) is not { } name)
-            return null;
-        sign = says || inner.Contains('/') ? CreditCertainty.Strong : CreditCertainty.Weak;
-        return name;
-    }
+    private static bool IsAfterSentence(string caption) => caption is [.., var last] && SentenceEnds.Contains(last);
 
     // "Photo: supplied" after a sentence is a credit; "… citing one source: Reuters" within one is not.
     private static bool IsCreditLine(string text, string credit)
     {
         var name = CleanName(credit);
-        if (name is null || WordCount(name) > 10)
+        if (name is null || SavedTextLines.CountWords(name) > 10)
             return false;
         var before = text.TrimEnd();
         return before.Length == 0 || ".!?…。”\"’»|)–—-".Contains(before[^1])
-            ? WordCount(name) <= 3 || IsName(name)
+            ? SavedTextLines.CountWords(name) <= 3 || IsName(name)
             : !char.IsLower(credit[0]) && IsName(name);
     }
 
-    // The start of a name after the last sentence: a capital, and no stop behind it. 0 if there is none.
-    private static int FindNameAfterSentence(string text)
-    {
-        for (
-            var at = text.Length - 2;
-            at > 1 && text.Length - at <= 71 && !".!?…。".Contains(text[at]) && !".!?…。".Contains(text[at + 1]);
-            at--
-        )
-            if (char.IsUpper(text[at]) && char.IsWhiteSpace(text[at - 1]) && ".!?…。”\"".Contains(text[at - 2]))
-                return at;
-        return 0;
-    }
-
-    // The start of a name after the last bar or dash, with a caption before it. 0 if there is none.
-    private static int FindNameAfterBar(string text)
-    {
-        for (
-            var at = text.Length - 2;
-            at > 16 && text.Length - at <= 61 && !".!?…。|".Contains(text[at]) && !".!?…。|".Contains(text[at + 1]);
-            at--
-        )
-        {
-            var sign = char.IsWhiteSpace(text[at - 1]) ? at - 2 : at - 1;
-            if (
-                char.IsUpper(text[at])
-                && "|–—/-".Contains(text[sign])
-                && sign > 15
-                && char.IsWhiteSpace(text[sign - 1])
-            )
-                return at;
-        }
-        return 0;
-    }
-
-    // "Mara Velde via AP": from the line's beginning, from a sentence's end, else wherever the names before it begin.
-    private static Match MatchVia(string text)
-    {
-        var sign = text.LastIndexOf("via", StringComparison.Ordinal);
-        if (sign < 0 || text.Length - sign > MaxCredit)
-            return Match.Empty;
-        var from = Math.Max(0, sign - MaxNamesBeforeVia);
-        var first = from == 0 ? ViaAtOnce().Match(text) : Match.Empty;
-        return first.Success ? first
-            : ViaAfterASign().Match(text, from) is { Success: true } after ? after
-            : ViaAnywhere().Match(text, from);
-    }
+    // "Ilse Brandt/Northlight", "Ilse Brandt via AP"
+    private static bool IsNameWithAgency(string text) =>
+        (text.Contains('/') || text.Contains(" via ", StringComparison.Ordinal)) && IsName(text);
 
     // Every word a name's: a capital, or a script without any, or a particle between two.
     private static bool IsName(string text)
@@ -240,7 +149,11 @@ internal static partial class PictureCreditParser
         var words = text.Split([' ', '\u00A0', '/'], StringSplitOptions.RemoveEmptyEntries);
         return words.Length is > 0 and <= 8
             && !text.Any(char.IsDigit)
-            && words.All(word => Particle().IsMatch(word) || IsNameWord(word))
+            && words.All(word =>
+                BylineParser.IsParticle(word)
+                || word is "via" or "&" or "and" or "und" or "for" or "of" or "the"
+                || IsNameWord(word)
+            )
             && words.Any(IsNameWord)
             && !char.IsLower(words[0][0]);
     }
@@ -253,8 +166,6 @@ internal static partial class PictureCreditParser
             && !word.EndsWith('?')
             && !word.EndsWith('!');
     }
-
-    private static int WordCount(string text) => text.Split(' ', StringSplitOptions.RemoveEmptyEntries).Length;
 
     [GeneratedRegex(
         @"\s?[\(\[（【](?<in>[^()\[\]（）【】]{2,120})[\)\]）】]\s?[.。]?\s?$",
@@ -273,27 +184,20 @@ internal static partial class PictureCreditParser
     [GeneratedRegex(@"\s?(?<credit>(?:©|\(c\)|ⓒ)\s?[^©.!?]{2,80})\.?\s?$", RegexOptions.IgnoreCase, RegexTimeout.None)]
     private static partial Regex Copyright();
 
-    [GeneratedRegex("^" + NameVia, RegexOptions.None, RegexTimeout.None)]
-    private static partial Regex ViaAtOnce();
-
-    [GeneratedRegex(@"(?<=[.!?…”""’»|–—,])" + NameVia, RegexOptions.None, RegexTimeout.None)]
-    private static partial Regex ViaAfterASign();
-
-    [GeneratedRegex(NameVia, RegexOptions.None, RegexTimeout.None)]
-    private static partial Regex ViaAnywhere();
-
     [GeneratedRegex(
-        @"^(?:©|\(c\)|"
-            + Label
-            + @"\b|"
-            + By
-            + @"\s(?-i:[\p{Lu}\p{Lo}])|via\s)|\svia\s(?-i:\p{Lu})|^"
-            + Label
-            + @"\s?[:：]",
+        @"^(?:©|\(c\)|" + Label + @"(?:\b|\s?[:：])|" + By + @"\s(?-i:[\p{Lu}\p{Lo}]))",
         RegexOptions.IgnoreCase,
         RegexTimeout.None
     )]
     private static partial Regex Says();
+
+    // The sign of an agency's copyright below its report has a year.
+    [GeneratedRegex(
+        @"^©\D*$|\b" + PictureLabel + @"\s?(?:[:：/]|" + By + @"\s)|^courtesy\s",
+        RegexOptions.IgnoreCase,
+        RegexTimeout.None
+    )]
+    private static partial Regex Marked();
 
     [GeneratedRegex(
         @"^(?:(?:file|archive|stock|handout|undated|representational)\s?)?(?:photos?|pictures?|images?|file"
@@ -317,19 +221,4 @@ internal static partial class PictureCreditParser
         RegexTimeout.None
     )]
     private static partial Regex Leading();
-
-    [GeneratedRegex(
-        @"^\p{Lu}[^/\s]+(?:\s\p{Lu}[^/\s]+){0,3}/\p{L}[^/]{1,40}(?:/[^/]{1,30})?$",
-        RegexOptions.None,
-        RegexTimeout.None
-    )]
-    private static partial Regex Agency();
-
-    [GeneratedRegex(
-        @"^(?:and|und|et|y|e|i|&|of|the|for|de|del|della|di|da|do|dos|van|von|der|den|la|le|al|el|bin|ter|ten"
-            + @"|via|\+|-|–)$",
-        RegexOptions.None,
-        RegexTimeout.None
-    )]
-    private static partial Regex Particle();
 }

@@ -13,13 +13,15 @@ internal static partial class SavedTextLines
     /// </summary>
     public static readonly char[] LineEnds = ['\n', '\r', '\u2028', '\u2029', '\f', '\v', '\u0085'];
 
+    private static readonly char[] Blanks = [.. " \t\u00A0\u202F\u2007\u2009\u3000\u200B\u2060\uFEFF\0"];
+
     /// <summary>
     /// All lines except empty ones, trimmed. White space within a line becomes one space, or three for a gap between
     /// columns.
     /// </summary>
     public static List<string> SplitLines(string text)
     {
-        var raw = text.Replace("\r\n", "\n").Split(LineEnds).Select(TrimLine).ToList();
+        var raw = text.Replace("\r\n", "\n").Split(LineEnds).Select(line => line.Trim(Blanks)).ToList();
         var lines = new List<StringBuilder>();
         var width = FindWrapWidth(raw);
         var open = false;
@@ -61,6 +63,12 @@ internal static partial class SavedTextLines
                 .Count();
     }
 
+    /// <summary>Whether a line has at least one sentence: one ends in it, or it is long.</summary>
+    public static bool IsSentence(string line) =>
+        EndsSentence(line) || InnerSentenceEnd().IsMatch(line)
+            ? CountWords(line) >= 4 || CountColumns(line) >= 18
+            : CountWords(line) >= 20 || CountColumns(line) >= 140;
+
     private static bool IsWide(char letter) =>
         letter
             is >= '\u2E80'
@@ -71,23 +79,6 @@ internal static partial class SavedTextLines
                 and <= '\uFAFF'
                 or >= '\uFF00'
                 and <= '\uFF60';
-
-    private static string TrimLine(string line) => line.Trim(BlankCharacters);
-
-    private static readonly char[] BlankCharacters =
-    [
-        ' ',
-        '\t',
-        '\u00A0',
-        '\u202F',
-        '\u2007',
-        '\u2009',
-        '\u3000',
-        '\u200B',
-        '\u2060',
-        '\uFEFF',
-        '\0',
-    ];
 
     // The width at which the text is wrapped, where the next word would not have fitted. 0 if it is not wrapped.
     private static int FindWrapWidth(List<string> raw)
@@ -117,16 +108,16 @@ internal static partial class SavedTextLines
         return best.Width;
     }
 
-    // The width may vary by a few columns, because programs count differently.
+    // The width may vary, because programs count differently. A small letter shows that the sentence continues.
     private static bool IsWrappedLine(string line, string next, int width) =>
         CountColumns(line) <= width + 4
-        && CountColumns(line) + 1 + CountFirstWordColumns(next) > width - (char.IsLower(next[0]) ? 4 : 0);
+        && CountColumns(line) + 1 + CountFirstWordColumns(next) > (char.IsLower(next[0]) ? width / 2 : width);
 
     private static int CountFirstWordColumns(string line) =>
         IsWide(line[0]) ? 1 : CountColumns(line.Split(' ', '\u00A0')[0]);
 
     private static bool EndsSentence(string line) =>
-        ".!?…。！？؟۔:".Contains(line.TrimEnd('"', '”', '’', '»', ')', ']')[^1..] is { Length: 1 } last ? last : "x");
+        BoilerplateClassifier.IsSentenceEnd(line) || line is [.., ':' or '：'];
 
     private static void AppendLine(StringBuilder line, string next) =>
         line.Append(IsWide(line[^1]) && IsWide(next[0]) ? "" : " ").Append(next);
@@ -135,30 +126,26 @@ internal static partial class SavedTextLines
     private static List<string> JoinBreadcrumbs(List<string> lines)
     {
         const int Top = 20;
+        const string Signs = @"/\|›»>→▸▶❯‹❮←";
         var joined = new List<StringBuilder>();
         var open = false;
         foreach (var (at, line) in lines.Index())
         {
-            var sign = Sign().IsMatch(line);
-            var starts = sign || StartsWithSign().IsMatch(line);
+            var starts = Signs.Contains(line[0]);
             if (at < Top && joined.Count > 0 && line.Length <= 40 && (open || (starts && joined[^1].Length <= 60)))
                 joined[^1].Append(' ').Append(line);
             else
                 joined.Add(new StringBuilder(line));
-            open = line.Length <= 40 && (sign || EndsWithSign().IsMatch(line));
+            open = line.Length <= 40 && Signs.Contains(line[^1]) && !line.AsSpan().ContainsAny(".@<«");
         }
         return [.. joined.Select(line => line.ToString())];
     }
 
-    [GeneratedRegex(@"^(?:[•◦▪●‣·*–-]|\d{1,2}[.)])\s+\S", RegexOptions.None, RegexTimeout.Milliseconds)]
+    // After a whole word in small letters, unlike "Dr. Velde" and "vs. Oster".
+    [GeneratedRegex(@"\s\p{Ll}{4,30}\.\s\P{Ll}", RegexOptions.None, RegexTimeout.Milliseconds)]
+    private static partial Regex InnerSentenceEnd();
+
+    /// <summary>Matches the bullet or number of a list's item.</summary>
+    [GeneratedRegex(@"^(?:[•◦▪●‣·*–-]|\d{1,2}[.)])\s+(?=\S)", RegexOptions.None, RegexTimeout.Milliseconds)]
     public static partial Regex ListItem();
-
-    [GeneratedRegex(@"^[/\\|›»>→▸▶❯‹❮←]+$", RegexOptions.None, RegexTimeout.Milliseconds)]
-    private static partial Regex Sign();
-
-    [GeneratedRegex(@"^[/\\|›>→▸▶❯‹❮]\s*\p{L}", RegexOptions.None, RegexTimeout.Milliseconds)]
-    private static partial Regex StartsWithSign();
-
-    [GeneratedRegex(@"^[^.@]*\p{L}\s*[/\\|›»>→▸▶❯‹❮]$", RegexOptions.None, RegexTimeout.None)]
-    private static partial Regex EndsWithSign();
 }
