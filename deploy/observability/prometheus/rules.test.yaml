@@ -190,6 +190,26 @@ tests:
     alert_rule_test:
       - alertname: SourcesGivenUp
         eval_time: 3m
+  - name: "ReviewOverdue fires: an item waits for more than four hours"
+    interval: 1m
+    input_series:
+      - { series: 'broadsheet_review_oldest_age_seconds{instance="a"}', values: '14400+60x6' }
+    alert_rule_test:
+      - alertname: ReviewOverdue
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: { severity: ticket }
+            exp_annotations:
+              runbook: docs/runbooks/news-flow.md#reviewoverdue
+              summary: 'An item has waited for review for 4h 6m 0s'
+  - name: "ReviewOverdue stays quiet: many items wait, none for more than an hour"
+    interval: 1m
+    input_series:
+      - { series: 'broadsheet_review_items{instance="a"}', values: '500x10' }
+      - { series: 'broadsheet_review_oldest_age_seconds{instance="a"}', values: '3000+60x10' }
+    alert_rule_test:
+      - alertname: ReviewOverdue
+        eval_time: 10m
   - name: "GatewayDown fires: the only gateway is gone"
     interval: 1m
     input_series:

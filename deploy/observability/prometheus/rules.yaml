@@ -149,6 +149,13 @@ groups:
         annotations:
           summary: "{{ $value }} sources failed so often that they are no longer polled"
           runbook: docs/runbooks/news-flow.md#sourcesgivenup
+      - alert: ReviewOverdue
+        expr: max(broadsheet_review_oldest_age_seconds) > 4 * 3600
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "An item has waited for review for {{ $value | humanizeDuration }}"
+          runbook: docs/runbooks/news-flow.md#reviewoverdue
 
   - name: machines
     rules:
