@@ -10,6 +10,9 @@ namespace Broadsheet.Ingestion.Admin.Backup;
 /// </summary>
 internal sealed class PublicationBackup(IConfiguration configuration, TimeProvider time)
 {
+    // RFC 8615. Its files are served whatever their type, and most have no extension.
+    private const string WellKnown = ".well-known";
+
     private readonly string folder = Path.GetDirectoryName(Path.GetFullPath(PublicationFile.GetPath(configuration)))!;
 
     /// <summary>A file of the publication.</summary>
@@ -32,7 +35,10 @@ internal sealed class PublicationBackup(IConfiguration configuration, TimeProvid
             // A half-edited file must not stop the backup. It is saved with the files that the running site uses.
         }
         var below = new EnumerationOptions { RecurseSubdirectories = true, MaxRecursionDepth = 1 };
-        var files = named.SelectMany(path => Directory.Exists(path) ? Directory.GetFiles(path, "*", below) : [path]);
+        // The enumeration skips hidden folders.
+        var files = named
+            .Concat(named.Select(path => Path.Combine(path, WellKnown)))
+            .SelectMany(path => Directory.Exists(path) ? Directory.GetFiles(path, "*", below) : [path]);
         foreach (var file in files.Where(File.Exists).Distinct().Order(StringComparer.Ordinal))
         {
             var id = (
@@ -100,7 +106,7 @@ internal sealed class PublicationBackup(IConfiguration configuration, TimeProvid
             ".svg" or ".png" or ".webp" or ".md" => true,
             ".txt" or ".html" or ".xml" or ".json" => id == PublicationFile.FileName
                 || id.Contains('/', StringComparison.Ordinal),
-            _ => false,
+            _ => Path.GetFileName(Path.GetDirectoryName(id)) == WellKnown,
         };
 
     private static IEnumerable<string> ListPaths(IEnumerable<KeyValuePair<string, string?>> settings) =>
