@@ -99,6 +99,8 @@ internal static class ImportCommand
                 $"{left.Count - progress.Refused:N0} files taken in, {progress.Refused:N0} refused{(progress.Refused > 0 ? $": see {arguments.Failed}" : "")}."
             )
         );
+        foreach (var line in sender.DescribeUnpublished())
+            Console.WriteLine(line);
         return progress.Refused > 0 ? 1 : 0;
     }
 

@@ -27,6 +27,23 @@ internal sealed class ImportSender(HttpClient client, TimeProvider time, Action<
         .. new[] { 1, 2, 4, 8, 15, 30, 30, 30 }.Select(seconds => TimeSpan.FromSeconds(seconds)),
     ];
 
+    // By article id, because several files can be versions of one item.
+    private readonly ConcurrentDictionary<string, string> unpublished = new();
+
+    /// <summary>A line for each kind of accepted item that was not published, with the page that lists them.</summary>
+    public IEnumerable<string> DescribeUnpublished() =>
+        unpublished
+            .Values.CountBy(state => state == "rejected")
+            .OrderBy(group => group.Key)
+            .Select(group =>
+                $"Not published: {Output.Count(group.Value, "item")} "
+                + (
+                    group.Key
+                        ? $"rejected in review before: see {new Uri(client.BaseAddress!, "/ops/review?state=rejected")}"
+                        : $"sent to review: see {new Uri(client.BaseAddress!, "/ops/review")}"
+                )
+            );
+
     /// <summary>Sends files. Returns for each the reason why it was refused, or null if it was accepted.</summary>
     public async Task<IReadOnlyDictionary<string, string?>> SendAsync(
         IReadOnlyList<string> files,
@@ -48,7 +65,7 @@ internal sealed class ImportSender(HttpClient client, TimeProvider time, Action<
             if (content.Length == 0)
                 results[file] = "The file is empty.";
             else if (IsLinesFile(file))
-                results[file] = await SendLinesAsync(content, cancellation);
+                results[file] = await SendLinesAsync(file, content, cancellation);
             else if (ArticleFile.GetMediaType(file) == "application/json" && ArticleFile.IsArticleJson(content))
             {
                 if (ToSingleLine(content) is { } line)
@@ -71,7 +88,7 @@ internal sealed class ImportSender(HttpClient client, TimeProvider time, Action<
             }
         );
         foreach (var part in SplitIntoParts(lines, line => line.Line.Length))
-        foreach (var (line, reason) in await SendPartAsync([.. part.Select(line => line.Line)], cancellation))
+        foreach (var (line, reason) in await SendPartAsync(part, cancellation))
             results[part[line - 1].File] = reason;
         return results;
     }
@@ -79,7 +96,7 @@ internal sealed class ImportSender(HttpClient client, TimeProvider time, Action<
     private static bool IsLinesFile(string file) => ArticleFile.GetMediaType(file) == ArticleFile.LinesMediaType;
 
     // The good lines of a file are accepted. The reason lists the others.
-    private async Task<string?> SendLinesAsync(byte[] content, CancellationToken cancellation)
+    private async Task<string?> SendLinesAsync(string file, byte[] content, CancellationToken cancellation)
     {
         var lines = new List<(int Number, byte[] Line)>();
         foreach (var range in content.AsSpan().Split((byte)'\n'))
@@ -90,19 +107,22 @@ internal sealed class ImportSender(HttpClient client, TimeProvider time, Action<
                 line.Line.Length
             )
         )
-        foreach (var (line, reason) in await SendPartAsync([.. part.Select(line => line.Line)], cancellation))
-            if (reason is not null)
-                reasons.Add($"Line {part[line - 1].Number}: {reason}");
+        {
+            var named = part.ConvertAll(line => ($"{file}, line {line.Number}", line.Line));
+            foreach (var (line, reason) in await SendPartAsync(named, cancellation))
+                if (reason is not null)
+                    reasons.Add($"Line {part[line - 1].Number}: {reason}");
+        }
         return reasons.Count == 0 ? null : string.Join('\n', reasons);
     }
 
     private async Task<IEnumerable<(int Line, string? Reason)>> SendPartAsync(
-        IReadOnlyList<byte[]> lines,
+        List<(string Name, byte[] Line)> lines,
         CancellationToken cancellation
     )
     {
         var content = new MemoryStream();
-        foreach (var line in lines)
+        foreach (var (_, line) in lines)
         {
             content.Write(line);
             content.WriteByte((byte)'\n');
@@ -115,8 +135,16 @@ internal sealed class ImportSender(HttpClient client, TimeProvider time, Action<
         );
         if (status != HttpStatusCode.OK)
             return lines.Select((_, index) => (index + 1, (string?)GetDetail(status, text)));
-        return text.Split('\n', StringSplitOptions.RemoveEmptyEntries)
+        var results = text.Split('\n', StringSplitOptions.RemoveEmptyEntries)
             .Select(line => JsonSerializer.Deserialize<ArticleLineResult>(line, JsonDefaults.Options)!)
+            .ToList();
+        foreach (var result in results)
+            if (result is { Id: { } id, State: { } state })
+            {
+                unpublished[id] = state;
+                report($"{lines[result.Line - 1].Name}: {result.Notice}");
+            }
+        return results
             .Select(result =>
                 (
                     result.Line,
@@ -135,6 +163,9 @@ internal sealed class ImportSender(HttpClient client, TimeProvider time, Action<
         if (status != HttpStatusCode.Accepted)
             return GetDetail(status, text);
         var response = JsonNode.Parse(text)!;
+        foreach (var article in response["articles"]?.AsArray() ?? [])
+            if ((string?)article!["state"] is { } state)
+                unpublished[(string)article["id"]!] = state;
         foreach (var notice in (response["dropped"]?.AsArray() ?? []).Append(response["notice"]).OfType<JsonNode>())
             report($"{file}: {notice}");
         return null;
