@@ -74,6 +74,8 @@ internal static class ReviewRoutes
         var time = WallTime.Parse(form["time"].ToString(), GetSite(context).Value.FindZone());
         if (form.ContainsKey("time") && time is null)
             return await ShowAsync(id, context, desk, new Problem("Choose the day and the time of the release."));
+        if (time <= GetNow(context))
+            return await ShowAsync(id, context, desk, new Problem("This time has passed. Choose a later one."));
         var embargo = time ?? (await desk.FindAsync(id, context.RequestAborted))?.Pending?.Article.Embargo;
         var report = await desk.ReleaseAsync(
             id,

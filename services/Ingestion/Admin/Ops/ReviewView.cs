@@ -30,7 +30,7 @@ internal static class ReviewView
             <div class="heading"><h1>{(isWaiting ? "Review" : "Rejected items")}</h1>
             <p class="quiet">{summary} <a href="/ops/review{otherPath}">{other}</a></p></div>
             {OpsPage.Notice(problem, bad: true)}{OpsPage.Notice(notice)}
-            <ul class="sources keys">{items.Select(item => Row(item, now))}</ul>
+            <ul class="sources keys queue">{items.Select(item => Row(item, now))}</ul>
             {SafeHtml.If(next is not null, () =>
                 SafeHtml.Format($"""<p><a href="/ops/review?state={state}&amp;after={next}">More items</a></p>""")
             )}
@@ -54,13 +54,17 @@ internal static class ReviewView
             .Select(line => HtmlCleaner.ExtractText(line))
             .Prepend(article.Standfirst)
             .OfType<string>();
+        var notes = pending.EditorNotes.Where(note =>
+            !pending.Doubts.Concat(pending.Changes).Any(line => line.Contains(note, StringComparison.Ordinal))
+        );
         return SafeHtml.Format(
             $"""
             <div class="heading"><h1 lang="{article.Language}" dir="auto">{article.Headline}</h1>
             <p class="quiet">{Facts(item, now)}</p></div>
             {OpsPage.Notice(problem, bad: true)}
             {OpsPage.Notice(item.Decision is null ? null : "Rejected. " + item.Decision)}
-            {Section("Why it waits", pending.Doubts.Select(Line))}
+            {Section("Reasons for the review", pending.Doubts.Select(Line))}
+            {Section("Notes to editors", notes.Select(Line))}
             {SafeHtml.If(isUpdate, () =>
                 SafeHtml.Format($"""<p>It updates <a href="/articles/{item.Id}">an article</a>, if released.</p>""")
             )}
@@ -68,8 +72,14 @@ internal static class ReviewView
                 SafeHtml.FromTrusted("<p>No article was found that it may mean.</p>")
             )}
             {Section("Articles that it may mean", (item.Candidates ?? []).Select(Candidate))}
+            {SafeHtml.If(item.Candidates is not null, () => SafeHtml.FromTrusted(
+                """
+                <p class="prose wait">A release publishes the text below and withdraws nothing. If it is a kill, kill
+                the article that it means, then reject this item.</p>
+                """
+            ))}
             {Section("Removed or changed", pending.Changes.Select(Line))}
-            <section><h2>Text</h2><div class="panel" lang="{article.Language}" dir="auto">
+            <section class="prose"><h2>Text</h2><div class="panel" lang="{article.Language}" dir="auto">
             {paragraphs.Select(text => SafeHtml.Format($"<p>{text}</p>"))}</div></section>
             {Section("Pictures, video and audio", ListMedia(article).Select(Line))}
             {SafeHtml.If(!item.IsSuperseded, () => Forms(item, zone, formToken, now))}
@@ -91,8 +101,9 @@ internal static class ReviewView
                 : "Release now";
         return SafeHtml.Format(
             $"""
-            <section><h2>Decide</h2>
-            <form method="post" action="/ops/review/{item.Id}/release">{hidden}<button>{release}</button></form>
+            <section class="prose"><h2>Decide</h2>
+            <form method="post" action="/ops/review/{item.Id}/release">{hidden}
+            <button class="{(item.Candidates is null ? "" : "plain")}">{release}</button></form>
             <form class="line" method="post" action="/ops/review/{item.Id}/release">{hidden}
             <label>Or at a time ({zone.Id})<input type="datetime-local" name="time" required></label>
             <button class="plain">Schedule</button></form>
@@ -127,13 +138,13 @@ internal static class ReviewView
             .Concat(article.Videos.Select(video => $"{video.Title} {video.Address}"))
             .Concat(article.Audio.Select(audio => $"{audio.Title} {audio.Address}"));
 
-    private static SafeHtml Line(string text) => SafeHtml.Format($"<li>{text}</li>");
+    private static SafeHtml Line(string text) => SafeHtml.Format($"""<li dir="auto">{text}</li>""");
 
     private static SafeHtml Candidate(KillCandidate candidate) =>
         SafeHtml.Format($"""<li><a href="{candidate.Path}">{candidate.Headline}</a> · {candidate.Id}</li>""");
 
     private static SafeHtml Section(string title, IEnumerable<SafeHtml> lines) =>
         SafeHtml.If(lines.Any(), () =>
-            SafeHtml.Format($"""<section><h2>{title}</h2><ul class="list">{lines}</ul></section>""")
+            SafeHtml.Format($"""<section class="prose"><h2>{title}</h2><ul class="list">{lines}</ul></section>""")
         );
 }
