@@ -101,14 +101,17 @@ internal static class OrderRule
     private static string ToSearch(string text)
     {
         var words = Word.Split(text);
-        var kept = words.Where(
-            (word, at) =>
-                !KillMarks.IsAt(words, at)
-                && !KillLabels.IsAt(words, at)
-                && !(word.Text is "withdrawal" or "withdrawn")
-                && !(word.Text.Length <= 2 && IsCapital(text, word))
-        );
-        return string.Join(' ', kept.Take(MaxSearchWords).Select(word => word.Text));
+        var search = text.Select(sign => char.IsPunctuation(sign) || char.IsSymbol(sign) ? ' ' : sign).ToArray();
+        foreach (var (at, word) in words.Index())
+            if (
+                KillMarks.IsAt(words, at)
+                || KillLabels.IsAt(words, at)
+                || word.Text is "withdrawal" or "withdrawn"
+                || word.Text.Length == 2 && IsCapital(text, word) && text.AsSpan(word.End).StartsWith("-")
+            )
+                search.AsSpan(word.Start..word.End).Fill(' ');
+        var kept = new string(search).ToLowerInvariant().Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        return string.Join(' ', kept.Take(MaxSearchWords));
     }
 
     private static IEnumerable<string> FindFirstLines(ArticleDraft draft) =>
