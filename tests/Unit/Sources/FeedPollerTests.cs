@@ -100,7 +100,7 @@ public sealed class FeedPollerTests : HttpMessageHandler, IHttpClientFactory
         await Poller.PollAsync(source, CancellationToken.None);
         title = "MANDATORY KILL: Ferry sails";
         var poll = await Poller.PollAsync(source, CancellationToken.None);
-        Assert.Equal(1, poll.Accepted);
+        Assert.Equal((1, 1), (poll.Accepted, poll.Review));
         Assert.Equal(0, (await Poller.PollAsync(source, CancellationToken.None)).Accepted);
         var live = Assert.Single(await services.Acceptances.ListWaitingAsync(Guid.Empty, 10, CancellationToken.None));
         var item = Assert.Single(await services.Reviews.ListAsync(CancellationToken.None));

@@ -9,7 +9,7 @@ var commands = new Dictionary<string, (string About, Func<BenchArguments, int> R
     ),
     ["wires"] = ("articles parsed from ninjs, NewsML-G2 and NITF examples, and rejections", AgencyBench.Run),
     ["news"] = ("ordinary news as RSS, ninjs and saved text: lost text, reviews and time", NewsBench.Run),
- ["html"] = ("article pages: text kept and dropped, titles, dates, time and memory", HtmlPageBench.Run),
+    ["html"] = ("article pages: text kept and dropped, titles, dates, time and memory", HtmlPageBench.Run),
     ["duplicates"] = ("near-duplicate pairs found: recall, precision, time and memory", DuplicateBench.Run),
 };
 

@@ -169,6 +169,7 @@ internal sealed class AgencyPoll(
         total = new FeedIngestResult
         {
             Accepted = total.Accepted + ingested.Accepted,
+            Review = total.Review + ingested.Review,
             NewItems = total.NewItems + ingested.NewItems,
             Dates = [.. total.Dates, .. ingested.Dates],
             KnownItems = ingested.KnownItems ?? total.KnownItems,

@@ -10,6 +10,9 @@ internal sealed record FeedIngestResult
     /// <summary>Number of new or changed articles.</summary>
     public int Accepted { get; init; }
 
+    /// <summary>Number of the accepted articles that wait for review.</summary>
+    public int Review { get; init; }
+
     /// <summary>Number of new articles.</summary>
     public int NewItems { get; init; }
 

@@ -89,6 +89,7 @@ internal sealed class FeedIngestor(
         {
             Items = feed.Items.Count,
             Accepted = incoming.Count,
+            Review = reviews.Count,
             NewItems = Math.Min(fresh, incoming.Count),
             IsComplete = due.Count == changed.Count && reading.Overrun is null,
             Overrun = reading.Overrun,

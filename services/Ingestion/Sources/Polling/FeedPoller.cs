@@ -170,6 +170,7 @@ internal sealed partial class FeedPoller(
                 Unchanged = response.Value!.Fetched.IsUnchanged,
                 Items = ingested.Value.Items,
                 Accepted = ingested.Value.Accepted,
+                Review = ingested.Value.Review,
                 Dropped = ingested.Value.Dropped,
             }
             : new PollResult { Error = ingested.Problem.Detail };

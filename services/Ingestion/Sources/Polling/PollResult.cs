@@ -12,6 +12,9 @@ internal sealed record PollResult
     /// <summary>Number of accepted items: new and changed ones.</summary>
     public int Accepted { get; init; }
 
+    /// <summary>Number of the accepted items that are not published, because they wait for review.</summary>
+    public int Review { get; init; }
+
     /// <summary>Items left out, each with its reason; not more than 50.</summary>
     public IReadOnlyList<string> Dropped { get; init; } = [];
 
