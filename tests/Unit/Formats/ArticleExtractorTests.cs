@@ -31,17 +31,6 @@ public sealed class ArticleExtractorTests
         return result.Value;
     }
 
-    [Theory]
-    [InlineData("[<a href='/e'>edit</a> | <a href='/s'>source</a>]")]
-    [InlineData("[<a href='/e'>edit</a>]")]
-    public void A_heading_stays_without_the_links_for_editing_beside_it(string links)
-    {
-        var heading = $"<div class='mw-heading'><h2>The barge</h2><span>{links}</span></div>";
-        var body = Read($"<main><h1>Harbour</h1><div>{Text}{heading}{Text}</div></main>").Body!;
-        Assert.Contains("<h2>The barge</h2>", body);
-        Assert.DoesNotContain("/e'", body.Replace('"', '\''));
-    }
-
     [Fact]
     public void The_linked_headings_of_a_list_stay()
     {
@@ -64,14 +53,12 @@ public sealed class ArticleExtractorTests
         Assert.Contains(words, Read($"<article><h1>Harbour</h1>{Text}{end}</article>").Body!);
 
     [Fact]
-    public void A_time_above_the_text_and_the_title_of_a_drawing_are_no_text()
+    public void The_title_of_a_drawing_is_no_text()
     {
-        const string Time = "<p><time datetime='2026-05-03'>3 May</time></p>";
         const string Link = "<a href='/l'>the list<svg><title>Opens outside</title></svg></a>";
         var body = Read(
-            $"<article><h1>Harbour</h1>{Time}{Text}<p>See {Link} of ships that have come to Lowmere.</p></article>"
+            $"<article><h1>Harbour</h1>{Text}<p>See {Link} of ships that have come to Lowmere.</p></article>"
         ).Body!;
-        Assert.DoesNotContain("3 May<", body);
         Assert.Contains("See the list of ships", HtmlCleaner.Clean(body, null).Value!.Text);
     }
 
@@ -113,16 +100,6 @@ public sealed class ArticleExtractorTests
         "a bridge was opened"
     )]
     [InlineData("<script>var leaked = 'this is a script';</script>", "this is a script")]
-    [InlineData(
-        "<p>For the latest stories and updates, download the <a href='/a'>Lowmere apps</a> for your phone.</p>",
-        "Lowmere apps"
-    )]
-    [InlineData("<p>¡Visita nuestro canal de Telegram!</p>", "nuestro canal")]
-    [InlineData(
-        "<p>This article has affiliate links: if you buy a boat, the paper gets a part of its price.</p>",
-        "buy a boat"
-    )]
-    [InlineData("<p>Dieser Beitrag enthält unbezahlte Werbung für Schiffe aus Holz.</p>", "Schiffe aus Holz")]
     [InlineData("<p><a href='javascript:history.back()'>Zurück</a></p>", "Zurück")]
     [InlineData(
         "<div class='wp-block-lowmere-newsletter'><p>Every morning at six we write to you about boats.</p></div>",

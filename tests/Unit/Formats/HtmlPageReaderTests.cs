@@ -65,36 +65,6 @@ public sealed class HtmlPageReaderTests
     }
 
     [Fact]
-    public void News_with_the_words_of_a_paywall_stays()
-    {
-        const string Sentence = "Fishermen will get unlimited access to the harbour from May.";
-        Assert.Contains(Sentence, Read(CreatePage("", $"<h1>Harbour</h1>{Text}<p>{Sentence}</p>")).Body);
-    }
-
-    [Theory]
-    [InlineData("You have reached your limit of free articles for this month, we are sorry to say.")]
-    [InlineData("We need your consent before this player, which another company runs, is loaded.")]
-    [InlineData("Il vous reste 62,5 % de cet article à lire, que nous gardons pour nos lecteurs.")]
-    [InlineData("Ich bin damit einverstanden, dass mir externe Inhalte angezeigt werden.")]
-    public void Requests_to_pay_or_consent_are_left_out_unless_they_are_quoted(string words)
-    {
-        Assert.DoesNotContain(words, Read(CreatePage("", $"<h1>Harbour</h1>{Text}<p class=x1>{words}</p>")).Body);
-        Assert.Contains(words, Read(CreatePage("", $"<h1>Harbour</h1>{Text}<p>It said: “{words}”</p>")).Body);
-    }
-
-    [Theory]
-    [InlineData("Just a moment...")]
-    [InlineData("Error 404: Page not found")]
-    [InlineData("403 Forbidden")]
-    [InlineData("Seite nicht gefunden")]
-    public void An_error_page_is_refused_and_news_with_its_words_is_not(string title)
-    {
-        var refused = HtmlPageReader.Read(CreatePage("", $"<h1>{title}</h1>"), null);
-        Assert.Contains("instead of the article", refused.Problem?.Detail);
-        Assert.NotNull(Read(CreatePage("", $"<h1>{title}, says the harbour's website all day</h1>")).Body);
-    }
-
-    [Fact]
     public void The_frame_of_an_embedded_post_is_content() =>
         Assert.Contains(
             "@oda/1",

@@ -94,22 +94,18 @@ public sealed class PageAuthorTests
     [InlineData("<p class='byline'>by Mara Velde - May 3, 2026 8:02 pm UTC</p>")]
     [InlineData("<div class='Byline_x1'><span>Mara Velde</span><span>Harbour reporter</span></div>")]
     [InlineData("<div class='author'><span>Mara</span> <span>Velde</span></div>")]
-    [InlineData("<div class='writer'>Mara Velde <a href='mailto:m@paper.example'>m@paper.example</a></div>")]
     [InlineData("<div class='field-author'><div>Author</div><div>Mara Velde</div></div>")]
-    [InlineData("<ul class='meta'><li><i class='fa fa-user'></i> Mara Velde</li><li>0 comments</li></ul>")]
     [InlineData("<aside class='meta'><p class='authors'>By:<br><a href='/mara'>Mara Velde</a></p></aside>")]
     public void A_marked_author_is_read_without_the_buttons_dates_and_roles_beside_the_name(string top) =>
         Assert.Equal("Mara Velde", ReadAuthors(top));
 
     [Theory]
     [InlineData("<p><span>3. Mai 2026</span> <span>Mara Velde</span> <span>4 Kommentare</span></p>")]
-    [InlineData("<p>Mara Velde, Staff Writer</p>")]
     [InlineData("<p>Von unserer Mitarbeiterin Mara Velde</p>")]
     [InlineData("<p>TEXT Mara Velde FOTOS Jonas Eick</p>")]
     [InlineData("<p>Text: Mara Velde / Foto: Jonas Eick</p>")]
     [InlineData("<p>By Mara Velde<br>Special to The Paper</p>")]
     [InlineData("<dl><dt>Author</dt><dd>Mara Velde</dd><dt>Date</dt><dd>3 May 2026</dd></dl>")]
-    [InlineData("<p>The vote was close, and it took the council three hours to count. By Mara Velde</p>")]
     [InlineData("<p>Von Ma&shy;ra Vel&shy;de</p>")]
     public void A_byline_near_the_headline_is_read_in_all_common_forms(string top) =>
         Assert.Equal("Mara Velde", ReadAuthors(top));
@@ -120,9 +116,6 @@ public sealed class PageAuthorTests
     [InlineData("<p>(Reporting by Mara Velde; Editing by Jonas Eick)</p>")]
     [InlineData("<p>Das Gespräch führte Mara Velde.</p>")]
     [InlineData("<p>– Mara Velde</p>")]
-    [InlineData("<p><em>Mara Velde is a reporter at The Paper and writes about harbours.</em></p>")]
-    [InlineData("<h3>About the author</h3><h4>Mara Velde</h4><p>She came to the paper in 2004.</p>")]
-    [InlineData("<table><tr><th>Autor</th><td>Mara Velde</td></tr></table>")]
     public void An_author_below_a_long_text_is_found(string end) => Assert.Equal("Mara Velde", ReadAuthors(end: end));
 
     [Theory]
@@ -148,14 +141,20 @@ public sealed class PageAuthorTests
             )
         );
 
-    [Fact]
-    public void The_author_in_the_data_for_statistics_is_used_if_the_page_shows_none() =>
-        Assert.Equal(
-            "Mara Velde",
-            ReadAuthors(
-                beside: """<script>dataLayer.push({"pagePostAuthor":"Mara Velde","pageType":"post"})</script>"""
-            )
-        );
+    [Theory]
+    [InlineData("<div style='display: none'><span class='author-menu'>Dismiss</span></div>", "")]
+    [InlineData("<button class='authorFollow'>Unfollow</button>", "")]
+    [InlineData("", "<meta name='author' content='Unknown author'>")]
+    [InlineData("", "<meta name='author' content='Illustration: Northlight Pictures'>")]
+    public void Buttons_placeholders_and_credits_are_no_authors(string top, string head) =>
+        Assert.Empty(ReadAuthors(top, head));
+
+    [Theory]
+    [InlineData("Institut für Seefahrt", "Institut für Seefahrt")]
+    [InlineData("Autor: Mara Velde", "Mara Velde")]
+    [InlineData("Noa Author", "Noa Author")]
+    public void A_name_in_the_metadata_stays_whole(string value, string name) =>
+        Assert.Equal(name, ReadAuthors(head: $"<meta name='author' content='{value}'>"));
 
     [Theory]
     [InlineData(

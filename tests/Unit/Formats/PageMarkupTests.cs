@@ -5,23 +5,13 @@ using Xunit;
 
 namespace Broadsheet.Tests.Unit.Formats;
 
-/// <summary>Articles in pages that are meant for browsers with scripts, or hold several articles.</summary>
+/// <summary>Captions, quoted posts and other markup of pages.</summary>
 public sealed class PageMarkupTests
 {
     private const string Text = """
         <p>The council of Lowmere voted on Tuesday to reopen the old grain harbour, which has been closed since the flood of 1984, and the hall stood up.</p>
         <p>Work will begin in autumn and is expected to cost nine million crowns, a third of which the province will pay, if its own council agrees in June.</p>
         """;
-
-    [Theory]
-    [InlineData("<script type='text/x-template' id=story>{0}</script>")]
-    [InlineData("<template>{0}</template>")]
-    public void A_text_in_a_template_is_read_where_the_page_has_no_other(string holder) =>
-        Assert.Contains(
-            "nine million",
-            Read(holder.Replace("{0}", Text, StringComparison.Ordinal)).Body!,
-            StringComparison.Ordinal
-        );
 
     [Fact]
     public void The_next_article_below_the_first_is_another_one()
@@ -45,6 +35,33 @@ public sealed class PageMarkupTests
             Read($"<article><h1>Harbour</h1>{Text}{picture}{Text}</article>").Body!,
             StringComparison.Ordinal
         );
+
+    [Theory]
+    [InlineData("<div><img src='b.jpg'><p class='caption'>The barge. {0}</p></div>")]
+    [InlineData("<img src='b.jpg'><p class='caption'>The barge.</p><p class='credit'>{0}</p>")]
+    [InlineData("<figure><img src='b.jpg'><figcaption>The barge.<p class='credits'>{0}</p></figcaption></figure>")]
+    [InlineData("<figure><img src='b.jpg'><p>The barge.</p><div class='copyright'>© {0}</div></figure>")]
+    [InlineData("<figure><img src='b.jpg'><img src='c.jpg'><figcaption>The barge.</figcaption><p>{0}</p></figure>")]
+    [InlineData("<p class='caption'>The barge. {0}</p>")]
+    public void A_figure_keeps_its_words_and_links_also_if_its_picture_leads(string figure)
+    {
+        const string Link = "<a href=\"https://archive.example/7\">Town archive</a>";
+        figure = figure.Replace("{0}", Link, StringComparison.Ordinal);
+        foreach (var head in new[] { "", "<meta property='og:image' content='b.jpg'>" })
+        {
+            var body = Read($"<article><h1>Harbour</h1>{Text}{figure}{Text}</article>", head).Body;
+            Assert.Contains("The barge.", body, StringComparison.Ordinal);
+            Assert.Contains(Link, body, StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
+    public void A_figure_that_the_lead_picture_has_whole_is_not_repeated_in_the_text()
+    {
+        var draft = Read($"<article>{Text}<figure><img src='b.jpg'><figcaption>The barge.</figcaption></figure>");
+        Assert.Equal("The barge.", draft.Pictures[0].Caption);
+        Assert.DoesNotContain("b.jpg", draft.Body, StringComparison.Ordinal);
+    }
 
     [Fact]
     public void The_caption_of_a_table_is_no_caption_of_a_picture() =>

@@ -50,7 +50,6 @@ public sealed class PageMetadataTests
         "<title>Lowmere: Council votes to reopen the harbour | Paper</title>"
     )]
     [InlineData("<h1>Coun&shy;cil votes to re&shy;open the har&shy;bour</h1>", "")]
-    [InlineData("<h1>03.05.2026 - Council votes to reopen the harbour</h1>", "")]
     [InlineData(
         "<header><h1><a href='/'>The Lowmere Gazette of Record</a></h1></header><h2>Council votes to reopen the harbour</h2>",
         "<title>The Lowmere Gazette of Record » Council votes to reopen the harbour</title>"
@@ -90,6 +89,7 @@ public sealed class PageMetadataTests
         Assert.Equal(headline, Read(top + Text, head).Headline);
 
     [Theory]
+    [InlineData("<h1>09.11.1989 - the night of the open gates</h1>", "09.11.1989 - the night of the open gates")]
     [InlineData("<h1>Interview: Oda Finnmark on waiting</h1>", "Interview: Oda Finnmark on waiting")]
     [InlineData("<h1><em>Moby-Dick</em> comes to Lowmere again</h1>", "Moby-Dick comes to Lowmere again")]
     [InlineData("<h1>The harbour <a href='/x'>of Lowmere</a> opens</h1>", "The harbour of Lowmere opens")]

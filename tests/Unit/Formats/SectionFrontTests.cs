@@ -89,6 +89,8 @@ public sealed class SectionFrontTests
             { "", $"<h1>Bridge near Velm is closed</h1><p>{Teaser}</p><h2>More</h2>{Cards}" },
             { "", $"<div><ul>{Links}</ul></div><h2>Bridge near Velm is closed</h2>Trains wait. {Teaser}" },
             { "", $"<article><h1>What we read this week</h1><ul>{ForeignLinks}</ul></article>" },
+            { "", $"<div>Bridge closed</div><p>It is shut.</p><p>Trains wait.</p><p>Buses run.</p><ul>{Links}</ul>" },
+            { "", $"<article><h1>Bridge closed</h1><h3>No trains to Velm until the end of May</h3></article>{Cards}" },
             { "", $"<h1>News in brief</h1>{Briefs}" },
             { "<meta property='og:type' content='article'>", $"<h1>The week</h1><p>{Teaser}</p>{Cards}" },
             {

@@ -40,26 +40,16 @@ internal static class RegexTextLengths
         (
             "a line",
             300,
-            "BreadcrumbParser.AnySign BreadcrumbParser.Label BreadcrumbParser.Other BreadcrumbParser.Names "
-                + "ShownAuthors.LabelledAuthor"
+            "BreadcrumbParser.Label BreadcrumbParser.Other BreadcrumbParser.Names ShownAuthors.LabelledAuthor"
         ),
-        (
-            "a line",
-            200,
-            "SavedTextFurniture.RightsOwner BoilerplateRemover.Credit ShownDates.ShortYear " + "ShownDates.AtTheEnd"
-        ),
+        ("a line", 200, "SavedTextFurniture.RightsOwner ShownDates.ShortYear"),
         (
             "names of an element",
             2_000,
-            "BylineCandidates.Marks BylineCandidates.BesideName PageOutline.OutsideName HeadlineFinder.Label "
-                + "HeadlineFinder.Kicker ElementRoleClassifier.HiddenStyle PageMetadata.Account"
+            "BylineCandidates.Marks BylineCandidates.BesideName PageOutline.OutsideName "
+                + "HeadlineFinder.Kicker ElementRoleClassifier.HiddenStyle"
         ),
-        (
-            "one name of an element",
-            80,
-            "ElementRoleClassifier.BodyCompound ElementRoleClassifier.BoilerplateCompound "
-                + "ElementRoleClassifier.LayoutState"
-        ),
+        ("one name of an element", 80, "ElementRoleClassifier.BodyCompound " + "ElementRoleClassifier.LayoutState"),
         ("a language tag", 35, "LanguageTags.Tag"),
         ("a namespace", 300, "FeedElements.FormatNamespace"),
         (

@@ -19,11 +19,13 @@ internal static class ArticleExtractor
     private static readonly ShareLimit LayoutTagLimit = new(0.4, LargerShare: 0.6, MinProseElsewhere: 400);
     private static readonly ShareLimit BoilerplateLimit = new(0.3, LargerShare: 0.5, MinProseElsewhere: 600);
 
+    // A footer may be the only prose of a page whose text is missing.
+    private const int MaxFooterProse = 600;
+
     // Old systems wrap the whole page in one form.
     private const double MaxFormShare = 0.3;
 
     // Articles in short lines (lists, poems) have little prose; this much text without links is an article too.
-    private const int MinPlainTextBesideComments = 1_500;
     private const int MinPlainTextBesideLayoutTag = 600;
     private const double MaxLayoutTagShareBesidePlainText = 0.85;
 
@@ -62,9 +64,6 @@ internal static class ArticleExtractor
     // An inner part with nearly all of the prose is chosen for having less around it.
     private const double MinInnerShare = 0.9;
 
-    // A title with less of the prose before it begins a chapter, not the next article.
-    private const double MinProseShareBeforeNext = 0.3;
-
     // A parent replaces the chosen part if it has clearly more prose and is mostly prose. A name is good evidence, so
     // the parent of a named part must be purer.
     private const double MinParentGain = 1.3;
@@ -99,27 +98,33 @@ internal static class ArticleExtractor
     /// <param name="headline">The article's headline, which its text does not repeat.</param>
     /// <param name="description">The description in the page's metadata: often the article's opening
     /// sentences.</param>
-    public static PageNode? FindArticle(PageNode root, string headline, string? description)
+    /// <param name="address">URL of the page, if known.</param>
+    public static PageNode? FindArticle(PageNode root, string headline, string? description, Uri? address = null)
     {
-        DropSurroundings(root, headline);
+        var parts = ArticleBounds.FindTextParts(root);
+        DropSurroundings(root, headline, parts);
         var article = ChooseArticle(root);
         if (article is null)
             return null;
+        if (parts.Count > 0)
+            article = article
+                .SelfAndAncestors()
+                .First(node => parts.TrueForAll(part => part.SelfAndAncestors().Contains(node)));
         article = IncludeLead(article, headline, description);
-        DropNextArticle(article, headline);
+        ArticleBounds.DropNextArticles(article, headline, address);
         if (article.ProseLength > 0)
             BoilerplateRemover.RemoveBoilerplate(article, headline);
         return article.TextLength > 0 ? article : null;
     }
 
-    private static void DropSurroundings(PageNode root, string headline)
+    private static void DropSurroundings(PageNode root, string headline, List<PageNode> textParts)
     {
-        // A part with the headline and prose belongs to the article, whatever its name.
+        // A part with the headline and prose, or with a part of the text, belongs to the article, whatever its name.
         var title = root.SelfAndDescendants()
             .FirstOrDefault(run =>
                 run.Parent?.TagName is "h1" && string.Equals(run.Line, headline, StringComparison.OrdinalIgnoreCase)
             );
-        var titleAncestors = SelfAndAncestors(title).ToHashSet();
+        var kept = textParts.Append(title).SelectMany(node => node?.SelfAndAncestors() ?? []).ToHashSet();
         double pageProse = Math.Max(root.ProseLength, 1);
         var cards = new List<PageNode>();
         foreach (var node in root.SelfAndDescendants().Where(node => node.Element is not null && node != root).ToList())
@@ -127,11 +132,11 @@ internal static class ArticleExtractor
             if (node.IsDropped)
                 continue;
             var share = node.ProseLength / pageProse;
-            if (node.ProseLength > 0 && titleAncestors.Contains(node))
+            if (node.ProseLength > 0 && kept.Contains(node))
                 continue;
             if (FindDropReason(node, share, pageProse - node.ProseLength, root) is { } reason)
                 node.Drop(reason);
-            else if (IsCard(node, share))
+            else if (!node.IsInFigure && IsCard(node, share))
                 cards.Add(node);
         }
         var cardProse = cards.Sum(card => card.ProseLength);
@@ -143,17 +148,18 @@ internal static class ArticleExtractor
     private static string? FindDropReason(PageNode node, double share, double proseElsewhere, PageNode root)
     {
         var plainTextElsewhere = root.TextLength - root.LinkedLength - (node.TextLength - node.LinkedLength);
-        if (
-            node.Role.HasFlag(ElementRole.Comments)
-            && (CommentsLimit.Allows(share, proseElsewhere) || plainTextElsewhere > MinPlainTextBesideComments)
-        )
+        if (node.Role.HasFlag(ElementRole.Comments) && CommentsLimit.Allows(share, proseElsewhere))
             return "comments";
         if (node.Role.HasFlag(ElementRole.Hidden) && HiddenLimit.Allows(share, proseElsewhere))
             return "hidden";
+        // Credits have the names of small print. Buttons and advertising are no words of a figure.
+        if (node.IsInFigure && (node.Role.HasFlag(ElementRole.Caption) || !node.Role.HasFlag(ElementRole.Boilerplate)))
+            return null;
         if (
-            node.TagName is "nav" or "footer" or "aside" or "dialog" or "menu"
+            node.TagName is "footer" or "aside"
             && (
                 LayoutTagLimit.Allows(share, proseElsewhere)
+                || node.TagName == "footer" && node.ProseLength < MaxFooterProse
                 || share < MaxLayoutTagShareBesidePlainText && plainTextElsewhere > MinPlainTextBesideLayoutTag
             )
         )
@@ -298,7 +304,10 @@ internal static class ArticleExtractor
             || leads.Sum(lead => lead.TextLength) > MaxLeadShare * body.TextLength + MaxLeadLengthBesideShortBody
         )
             return body;
-        var articleNodes = leads.SelectMany(lead => SelfAndAncestors(lead)).Concat(SelfAndAncestors(body)).ToHashSet();
+        var articleNodes = leads
+            .SelectMany(lead => lead.SelfAndAncestors())
+            .Concat(body.SelfAndAncestors())
+            .ToHashSet();
         DropOthers(top);
         return top;
 
@@ -314,46 +323,13 @@ internal static class ArticleExtractor
         }
     }
 
-    // Some pages go on with the next article, whose title looks as this one's does.
-    private static void DropNextArticle(PageNode article, string headline)
-    {
-        var titles = article.SelfAndDescendants().Where(node => node.TagName is "h1").ToList();
-        var title = titles.FindIndex(heading =>
-            heading
-                .SelfAndDescendants()
-                .Any(run => string.Equals(run.Line, headline, StringComparison.OrdinalIgnoreCase))
-        );
-        if (
-            title < 0
-            || titles[title].Element!.ClassName is not { Length: > 0 } className
-            || titles.Skip(title + 1).FirstOrDefault(heading => heading.Element!.ClassName == className) is not { } next
-            || article
-                .SelfAndDescendants()
-                .TakeWhile(node => node != next)
-                .Where(node => node.Element is null)
-                .Sum(run => run.ProseLength)
-                < MinProseShareBeforeNext * article.ProseLength
-        )
-            return;
-        for (var node = next; node != article; node = node.Parent!)
-            foreach (var sibling in node.Parent!.Children.SkipWhile(sibling => sibling != node).Skip(1))
-                sibling.Drop("next article");
-        next.Drop("next article");
-    }
-
-    private static IEnumerable<PageNode> SelfAndAncestors(PageNode? node)
-    {
-        for (; node is not null; node = node.Parent)
-            yield return node;
-    }
-
     private static bool IsLead(PageNode run, string headline, string? description, bool isBelowTitle)
     {
         if (
             run.Parent!.TagName is "h1" or "figcaption" or "li"
             || run.LinkDensity > MaxLeadLinkDensity
             || string.Equals(run.Line, headline, StringComparison.OrdinalIgnoreCase)
-            || SelfAndAncestors(run).Take(NamedLevels).Any(node => node.Role.HasFlag(ElementRole.Caption))
+            || run.SelfAndAncestors().Take(NamedLevels).Any(node => node.Role.HasFlag(ElementRole.Caption))
         )
             return false;
         if (run.Line.Length > DescriptionPrefixLength && description is not null)
@@ -368,12 +344,12 @@ internal static class ArticleExtractor
         if (
             !isBelowTitle
             || DateParser.FindDate(run.Line) is not null && run.Line.Length < MaxDatelineLength
-            || BoilerplateClassifier.Classify(run.Line) != BoilerplateClassifier.LineKind.None
+            || run.ProseLength == 0 && BoilerplateClassifier.Classify(run.Line) != BoilerplateClassifier.LineKind.None
         )
             return false;
         return run.ProseLength > 0
             || run.TextLength > MinLeadLength
-                && SelfAndAncestors(run).Take(NamedLevels).Any(node => node.Role.HasFlag(ElementRole.Lead));
+                && run.SelfAndAncestors().Take(NamedLevels).Any(node => node.Role.HasFlag(ElementRole.Lead));
     }
 
     // Scores as Mozilla's Readability does: each run of prose counts in full for the block that holds it, by half for

@@ -42,12 +42,14 @@ internal static partial class AuthorElementReader
             : ReadPortrait(element);
     }
 
+    /// <summary>Whether a text only announces a name: "By", "Written by", "Author:".</summary>
+    public static bool IsAuthorLabel(string text) => text.Length <= MaxLength && Label().Replace(text, "").Length == 0;
+
     // An author may only have a picture.
     private static IReadOnlyList<string> ReadPortrait(IElement element) =>
         element.QuerySelector("img[alt]")?.GetAttribute("alt") is { Length: <= MaxNameLength } alt
-        && PortraitLabel().Replace(alt.Trim(), "") is var name
-        && BylineParser.LooksLikePerson(name)
-            ? ParseName(name)
+        && BylineParser.LooksLikePerson(alt)
+            ? ParseName(alt)
             : [];
 
     // Breadcrumbs and employers in the element have names too.
@@ -119,7 +121,7 @@ internal static partial class AuthorElementReader
         {
             var piece = pieces[at];
             // "By", then the name.
-            if (Label().Replace(piece, "").Length == 0)
+            if (IsAuthorLabel(piece))
                 continue;
             // First name and surname are separate.
             if (IsSingleName(piece) && at + 1 < pieces.Count && IsSingleName(pieces[at + 1]))
@@ -132,10 +134,8 @@ internal static partial class AuthorElementReader
 
     private static IReadOnlyList<string> ParseName(string text)
     {
-        if (text.Length > MaxLength || PlainText.ToLine(AccountBehind().Replace(text, "")) is not { } line)
+        if (text.Length > MaxLength || PlainText.ToLine(text) is not { } line)
             return [];
-        if (AboutPerson().Match(line) is { Success: true } about)
-            line = about.Groups["name"].Value;
         var names = BylineParser.ParseLine(line, bare: true) is { Names.Count: > 0 } read
             ? read.Names
             // Accounts have names in lower case.
@@ -149,7 +149,6 @@ internal static partial class AuthorElementReader
         && char.IsLetterOrDigit(name[0])
         && name.Any(char.IsLetter)
         && !name.Contains("://", StringComparison.Ordinal)
-        && !SiteAddress().IsMatch(name)
         && !ShownAuthors.IsLabel(name)
         && DateParser.FindDate(name) is null;
 
@@ -157,36 +156,12 @@ internal static partial class AuthorElementReader
         !text.Contains(' ') && text.Length > 1 && char.IsUpper(text[0]) && text.Skip(1).All(char.IsLower);
 
     [GeneratedRegex(
-        @"^\W*(?:(?:written|posted|published|submitted|created)\sby|(?:geschrieben|veröffentlicht|erstellt|gespeichert"
-            + @"|eingestellt|verfasst|beitrag|artikel)\svon|(?:publié|écrit|posté)\spar|(?:publicado|escrito)\spor"
-            + @"|(?:scritto|pubblicato)\sda|by|von|par|por|di|da|door|av|af|przez|authors?|autor(?:[/*:_]?in|en|es"
-            + @"|as|a|e|i)?"
-            + @"|auteurs?(?:\(s\))?|autrice|escribe|text|автор|от)\s?(?:[:：]\s?|\s|$)",
+        @"^\W*(?:(?:written|posted|published)\sby|(?:geschrieben|veröffentlicht|erstellt|verfasst|beitrag|artikel)\svon"
+            + @"|(?:publié|écrit)\spar|(?:publicado|escrito)\spor|(?:scritto|pubblicato)\sda|geschreven\sdoor"
+            + @"|by|von|par|por|di|da|door|av|af|przez|authors?|autor(?:[/*:_]?in|en|es|as|a|e|i)?|auteurs?(?:\(s\))?"
+            + @"|autrice|text|автор|от|نویسنده|الكاتب|作者)\s?(?:[:：]\s?|\s|$)",
         RegexOptions.IgnoreCase,
         RegexTimeout.Milliseconds
     )]
     private static partial Regex Label();
-
-    [GeneratedRegex(
-        @"^(?:(?:profile\s)?(?:photo|picture|image|avatar|portrait|headshot)(?:\sof|\sfor)?|(?:profil)?(?:bild|foto)"
-            + @"(?:\svon|\sdes\sbenutzers)?|(?:photo|portrait|foto|retrato|avatar)\s(?:de|di))\s",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex PortraitLabel();
-
-    // "Mara Velde @maravelde", "Mara Velde mara@paper.example"
-    [GeneratedRegex(@"(?<=\S)\s+[\w.-]{0,60}@[\w.-]{2,60}\s*$", RegexOptions.None, RegexTimeout.Milliseconds)]
-    private static partial Regex AccountBehind();
-
-    [GeneratedRegex(@"^\S+\.[a-z]{2,4}$", RegexOptions.None, RegexTimeout.Milliseconds)]
-    private static partial Regex SiteAddress();
-
-    /// <summary>A heading such as "About Mara Velde".</summary>
-    [GeneratedRegex(
-        @"^(?i:about|über|à\spropos\sde|sobre|over|om|об?)\s(?<name>\p{Lu}[^\s]+(?:\s[^\s]+){1,3})$",
-        RegexOptions.None,
-        RegexTimeout.Milliseconds
-    )]
-    public static partial Regex AboutPerson();
 }

@@ -28,14 +28,9 @@ internal sealed partial class AuthorElements(BylineCandidates candidates)
     private List<(IElement Element, bool IsExplicit)>? elements;
 
     private readonly NamePattern authorName = new(AuthorName());
-    private readonly NamePattern authorIcon = new(AuthorIcon());
 
     /// <summary>Authors by microdata, RDFa, microformats and links with <c>rel="author"</c>.</summary>
-    public IReadOnlyList<string> FindExplicitAuthors()
-    {
-        var names = ReadElements(isExplicit: true, isBeside: false);
-        return names.Count > 0 ? names : ReadElements(isExplicit: true, isBeside: true);
-    }
+    public IReadOnlyList<string> FindExplicitAuthors() => ReadElements(isExplicit: true, isBeside: false);
 
     /// <summary>Authors in elements with a class name such as "author".</summary>
     public IReadOnlyList<string> FindMarkedAuthors() =>
@@ -105,24 +100,24 @@ internal sealed partial class AuthorElements(BylineCandidates candidates)
             if (element.Attributes.Length == 0)
                 continue;
             var isExplicit = IsExplicitAuthor(element);
-            // An icon of a person stands before the name.
-            if (IsIcon(element) && element.ParentElement is { } parent && candidates.IsInArticle(parent))
-            {
-                count++;
-                yield return (parent, false);
-                continue;
-            }
             if (
                 !isExplicit && !IsNamedAuthor(element)
                 || IsOfOtherArticle(element)
                 || element.LocalName is "body" or "article" or "main" or "meta" or "link" or "form" or "input"
                 || element.Closest(ForeignAuthors) is not null
+                || element.Closest("button, [role='button']") is not null
+                // Microformats are often hidden on purpose. Other hidden elements are menus and prompts.
+                || !isExplicit && element.GetAncestors().OfType<IElement>().Prepend(element).Any(IsHidden)
             )
                 continue;
             count++;
             yield return (element, isExplicit);
         }
     }
+
+    // Some pages are hidden as a whole until their script has run.
+    private bool IsHidden(IElement element) =>
+        ElementRoleClassifier.IsHidden(element) && !candidates.HasHeadline(element);
 
     // In a list of articles, each author stands beside a headline with a link.
     private bool IsOfOtherArticle(IElement element) =>
@@ -135,8 +130,6 @@ internal sealed partial class AuthorElements(BylineCandidates candidates)
     private static bool IsExplicitAuthor(IElement element) =>
         HasWord(element.GetAttribute("itemprop"), "author")
         || HasWord(element.GetAttribute("rel"), "author")
-        || HasWord(element.GetAttribute("rel"), "sioc:has_creator")
-        || HasWord(element.GetAttribute("rel"), "schema:author")
         || HasWord(element.GetAttribute("property"), "author")
         || HasWord(element.GetAttribute("property"), "schema:author")
         || HasWord(element.GetAttribute("property"), "dc:creator")
@@ -147,18 +140,10 @@ internal sealed partial class AuthorElements(BylineCandidates candidates)
                 || HasWord(names, "vcard") && HasWord(names, "author")
             );
 
-    private bool IsIcon(IElement element) =>
-        element.LocalName is "i" or "span" or "svg"
-        && element.ClassName is { Length: <= ElementRoleClassifier.MaxNameLength } names
-        && names.Contains('-', StringComparison.Ordinal)
-        && authorIcon.IsMatch(names)
-        && string.IsNullOrWhiteSpace(element.TextContent);
-
     private bool IsNamedAuthor(IElement element) =>
         IsAuthorName(element.ClassName)
         || IsAuthorName(element.Id)
-        || IsAuthorName(element.GetAttribute("data-testid"))
-        || IsAuthorName(element.GetAttribute("data-hook"));
+        || IsAuthorName(element.GetAttribute("data-testid"));
 
     private bool IsAuthorName(string? names) =>
         names is { Length: > 1 and <= ElementRoleClassifier.MaxNameLength } && authorName.IsMatch(names);
@@ -170,19 +155,10 @@ internal sealed partial class AuthorElements(BylineCandidates candidates)
 
     [GeneratedRegex(
         @"author(?!i[tz])|autor(?!i[tz])|byline|user-?name|verfasser|redakteur|writer|auteur|\bfn\b"
-            + @"|(?<![a-z])(?:created|posted?|uploaded|written)[_-]?by(?![a-z])|(?<![a-z])(?:reporter|journalist"
-            + @"|columnist"
-            + @"|contributor|creator|periodista|yazar|f[oö]rfatt(?:er|are)|skribent|kirjoittaja|szerz[oő]|uploader"
-            + @"|poster-?name)(?![a-z])",
+            + @"|(?<![a-z])(?:(?:created|posted?|written)[_-]?by|reporter|journalist|columnist|contributor|creator"
+            + @"|periodista|yazar|f[oö]rfatt(?:er|are)|skribent|kirjoittaja|szerz[oő])(?![a-z])",
         RegexOptions.IgnoreCase,
         RegexTimeout.Milliseconds
     )]
     private static partial Regex AuthorName();
-
-    [GeneratedRegex(
-        @"(?<![\w-])(?:fa|icon|glyphicon|dashicons|bi|la|ti|ri)-(?:admin-)?(?:users?|person|author)(?![\w])",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex AuthorIcon();
 }

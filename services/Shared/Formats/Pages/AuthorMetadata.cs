@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-using Broadsheet.Contracts;
 using Broadsheet.Formats.Feeds;
 using Broadsheet.Formats.Text;
 
@@ -9,7 +7,7 @@ namespace Broadsheet.Formats.Pages;
 /// Reads the authors of an article from its metadata. JSON-LD comes first, then the names of meta elements that news
 /// systems and their plug-ins use.
 /// </summary>
-internal static partial class AuthorMetadata
+internal static class AuthorMetadata
 {
     // The most common names first.
     private static readonly string[] MetaNames =
@@ -19,30 +17,8 @@ internal static partial class AuthorMetadata
         "dc.creator",
         "dc:creator",
         "dcterms.creator",
-        "dc.creator.aut",
         "parsely-author",
-        "sailthru.author",
         "citation_author",
-        "byl",
-        "authors",
-        "creator",
-        "author_name",
-        "article_author",
-        "article:author_name",
-        "og:author",
-        "og:article:author",
-        "cXenseParse:author",
-        "shareaholic:article_author_name",
-        "vr:author",
-        "rbauthors",
-        "bt:author",
-    ];
-
-    // Previews have up to two pairs of a label and a value.
-    private static readonly (string Label, string Value)[] PreviewNames =
-    [
-        ("twitter:label1", "twitter:data1"),
-        ("twitter:label2", "twitter:data2"),
     ];
 
     /// <summary>
@@ -78,9 +54,10 @@ internal static partial class AuthorMetadata
             yield return place;
         foreach (var name in MetaNames)
             yield return (getMetas(name), false);
-        foreach (var (label, value) in PreviewNames)
-            if (getMetas(label) is [var text, ..] && WrittenBy().IsMatch(text))
-                yield return (getMetas(value), false);
+        // Link previews have up to two pairs of a label and a value.
+        foreach (var pair in "12")
+            if (getMetas($"twitter:label{pair}") is [var label, ..] && AuthorElementReader.IsAuthorLabel(label))
+                yield return (getMetas($"twitter:data{pair}"), false);
     }
 
     private static List<string> CleanNames(IReadOnlyList<string> names, Func<string, bool> isImpersonal) =>
@@ -93,17 +70,24 @@ internal static partial class AuthorMetadata
                 .OfType<string>()
                 // A site called "Jobs & Hire" would become two names.
                 .Where(name => !isImpersonal(name))
-                .SelectMany(BylineParser.ParseNames)
+                .SelectMany(ParseNames)
                 .Where(name => !isImpersonal(name))
                 .Distinct(StringComparer.OrdinalIgnoreCase),
         ];
 
-    // Labels that a common WordPress plug-in adds to previews, in several languages.
-    [GeneratedRegex(
-        @"written\s+by|verfasst\s+von|geschrieben\s+von|écrit\s+par|escrito\s+por|scritto\s+da"
-            + @"|geschreven\s+door|napisane\s+przez|skriven\s+av|skrevet\s+a[fv]|kirjoittanut|yazan|author|автор",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex WrittenBy();
+    private static IReadOnlyList<string> ParseNames(string text)
+    {
+        // Another label than that of an author names somebody else: "Image: Northlight".
+        if (text.Contains(':') && BylineParser.ParseLine(text, bare: false).Names.Count == 0)
+            return [];
+        var names = BylineParser.ParseNames(text);
+        // One word before a preposition begins the name of an institution: "Institute for Tides".
+        return
+            names is [var name]
+            && text.Split(' ') is [var first, [var next, ..], _, ..]
+            && first == name
+            && char.IsLower(next)
+            ? [text]
+            : names;
+    }
 }

@@ -1,8 +1,5 @@
-using System.Text.RegularExpressions;
-using Broadsheet.Contracts;
 using Broadsheet.Formats.SavedText;
 using Broadsheet.Formats.Text;
-using Broadsheet.Text;
 
 namespace Broadsheet.Formats.Pages;
 
@@ -10,7 +7,7 @@ namespace Broadsheet.Formats.Pages;
 /// Drops boilerplate within the article's part of a page: rows of links and buttons, boxes, small print at both ends.
 /// </summary>
 /// <remarks>Lengths are characters without white space, if not said otherwise.</remarks>
-internal static partial class BoilerplateRemover
+internal static class BoilerplateRemover
 {
     // No article has more parts. Beyond them the page is kept as it is, which bounds the time that it takes.
     private const int MaxParts = 6_000;
@@ -28,10 +25,6 @@ internal static partial class BoilerplateRemover
     private const int MaxLinkedHeadlineLength = 150;
     private const double MinSingleLinkDensity = 0.8;
     private const double MinLinkRowDensity = 0.5;
-
-    // Prose longer than this is never one of the phrases that are looked for.
-    private const int MaxPhraseLength = 200;
-    private const int MaxCreditLength = 80;
 
     // A box of related links begins with a short heading and is a small part of the article.
     private const int MaxBoxHeadingLength = 100;
@@ -57,16 +50,19 @@ internal static partial class BoilerplateRemover
     /// <param name="headline">The headline, which the text does not repeat.</param>
     public static void RemoveBoilerplate(PageNode article, string headline)
     {
+        NoticeRemover.RemoveNotices(article);
         var listHeadings = FindListHeadings(article);
+        var linkedParts = article.SelfAndDescendants().Where(node => node.LinkCount > 0).ToHashSet();
         foreach (var node in article.SelfAndDescendants().Where(node => node != article).Take(MaxParts).ToList())
             if (
                 !node.IsDropped
+                && !node.IsInFigure
                 && !listHeadings.Contains(node)
                 && !listHeadings.Contains(node.Parent!)
                 && FindDropReason(node, headline) is { } reason
             )
                 node.Drop(reason);
-        DropLinkBoxes(article);
+        DropLinkBoxes(article, linkedParts);
         DropSmallPrint(article);
         DropTrailingHeadings(article);
     }
@@ -82,28 +78,16 @@ internal static partial class BoilerplateRemover
             return "list of links";
         if (node.TagName is "table" && node.LinkDensity > MinLinkTableDensity)
             return "table of links";
-        if (IsLinkRow(node) || IsEditLink(node))
+        if (IsLinkRow(node) && !node.Role.HasFlag(ElementRole.Caption))
             return "row of links";
-        if (node.Element is null && AccessNotice.IsBox(node.Line))
-            return "paywall or consent";
-        if (node.Element is not null || node.ProseLength > 0 && node.TextLength > MaxPhraseLength)
+        if (node.Element is not null)
             return null;
         if (
             string.Equals(node.Line, headline, StringComparison.OrdinalIgnoreCase)
             && node.Parent!.TagName is "h1" or "h2" or "h3" or "div" or "span" or "a"
         )
             return "headline";
-        if (
-            node.TextLength < MaxCreditLength
-            && node.Parent!.TagName is not ("figcaption" or "li" or "td")
-            && PictureCreditParser.ParseCreditLine(node.Line) is not null
-            && Credit().IsMatch(node.Line)
-        )
-            return "picture credit";
-        var kind = BoilerplateClassifier.Classify(node.Line, inBody: true);
-        return kind is BoilerplateClassifier.LineKind.None or BoilerplateClassifier.LineKind.LinkBoxHeading
-            ? null
-            : kind.ToString();
+        return null;
     }
 
     private static HashSet<PageNode> FindListHeadings(PageNode article)
@@ -121,12 +105,6 @@ internal static partial class BoilerplateRemover
             }
         return headings.Count >= MinListHeadings && prose > MinListProseShare * article.ProseLength ? headings : [];
     }
-
-    // Wikis set "[edit]" beside each heading.
-    private static bool IsEditLink(PageNode node) =>
-        node.Line is ['[', .., ']']
-        && node.LinkDensity > MinLinkRowDensity
-        && node.Parent!.Children.Any(sibling => sibling.IsHeading);
 
     private static bool IsLinkRow(PageNode node) =>
         node.TagName is "div" or "section" or "header" or "p" or "span" or "a" or ['h', >= '1' and <= '6']
@@ -151,11 +129,10 @@ internal static partial class BoilerplateRemover
 
     // Drops a heading of related links with its box: the largest part that begins with the heading and is a small part
     // of the article.
-    private static void DropLinkBoxes(PageNode article)
+    private static void DropLinkBoxes(PageNode article, HashSet<PageNode> linkedParts)
     {
         var shortRuns = article
-            .SelfAndDescendants()
-            .Where(node => node.Element is null && node.TextLength < MaxBoxHeadingLength)
+            .Runs.Where(run => !run.IsInFigure && run.TextLength < MaxBoxHeadingLength)
             .Take(MaxParts)
             .ToList();
         foreach (var run in shortRuns)
@@ -169,12 +146,14 @@ internal static partial class BoilerplateRemover
             while (
                 box.Parent is { } parent
                 && parent != article
-                && parent.SelfAndDescendants().First(node => node.Element is null) == run
+                && parent.Runs.First() == run
                 && parent.ProseLength < MaxBoxProseShare * article.ProseLength
                 && parent.TextLength < MaxBoxTextShare * article.TextLength
             )
                 box = parent;
-            box.Drop("box of links");
+            // Prose without a link is a chapter whose title resembles such a heading.
+            if (box.ProseLength == 0 || linkedParts.Contains(box))
+                box.DropAndReport("the box");
         }
     }
 
@@ -202,39 +181,25 @@ internal static partial class BoilerplateRemover
     private static void DropSmallPrint(PageNode article)
     {
         // A quoted post ends with its author and date.
-        var runs = article
-            .SelfAndDescendants()
-            .Where(node => node.Element is null && !node.Parent!.IsEmbeddedPost)
-            .ToList();
+        var runs = article.Runs.Where(run => !run.IsInFigure && !run.Parent!.IsEmbeddedPost).ToList();
         var firstProse = runs.FindIndex(run => run.ProseLength > 0);
-        foreach (var run in runs.Take(firstProse))
+        foreach (var run in runs.Take(firstProse).Where(run => !BoilerplateClassifier.IsSentenceEnd(run.Line)))
             if (
                 DateParser.FindDate(run.Line) is not null && SavedTextLines.CountWords(run.Line) <= MaxDatelineWords
                 || BylineParser.ParseLine(run.Line, bare: false).HasAny
-                || IsTimeElement(run)
             )
                 run.Drop("small print");
         if (firstProse < 0)
             return;
         var lastProse = runs.FindLastIndex(run => run.ProseLength > 0);
-        foreach (var run in runs.Skip(lastProse + 1))
+        foreach (var run in runs.Skip(lastProse + 1).Where(run => !BoilerplateClassifier.IsSentenceEnd(run.Line)))
             if (
-                run.Parent!.TagName is not ("li" or "td" or "th" or "dt" or "dd" or "pre" or "figcaption")
+                run.Parent!.TagName is not ("li" or "td" or "th" or "dt" or "dd" or "pre")
                     && run.TextLength < MaxTrailingLineLength
                     && (run.Parent!.TagName != "p" || run.LinkDensity > MinTrailingLinkDensity)
-                    && !BoilerplateClassifier.IsSentenceEnd(run.Line)
                 || SavedTextLines.CountWords(run.Line) <= MaxTrailingDateWords
                     && DateParser.FindDate(run.Line) is not null
             )
                 run.Drop("after the text");
     }
-
-    // "25 Nov" is no date that can be read, but the page says that it is one.
-    private static bool IsTimeElement(PageNode run) =>
-        run.Parent!.Element is { ChildElementCount: 1, FirstElementChild: { LocalName: "time" } time }
-        && PlainText.ToLine(time.TextContent) == run.Line;
-
-    // A name alone is no credit here, since a paragraph may be only a name.
-    [GeneratedRegex(@"^\W*(?:©|\(c\)|[\p{L} -]{3,25}\s?[:：])", RegexOptions.IgnoreCase, RegexTimeout.None)]
-    private static partial Regex Credit();
 }

@@ -34,7 +34,7 @@ internal sealed partial class BylineCandidates
         Beside,
     }
 
-    /// <summary>An element whose names say that it has a date or an author.</summary>
+    /// <summary>An element whose names say that it has a date.</summary>
     /// <param name="Names">Its class names, id, <c>itemprop</c> and <c>rel</c>.</param>
     /// <param name="Text">Its text on one line.</param>
     /// <param name="Value">Its value for machines, if it has one.</param>
@@ -140,12 +140,8 @@ internal sealed partial class BylineCandidates
                 .Where(run => run.Parent!.Element!.Closest("figure, figcaption") is null),
         ];
         if (at < 0)
-        {
             // Without a headline, the text above the first paragraph.
             LinesAfter.AddRange(Runs.Take(MaxLinesAfter).Select(run => run.Line));
-            if (Runs.FindIndex(run => run.ProseLength > 0) is var first && first >= MaxLinesAfter)
-                LinesAfter.AddRange(Runs.Skip(first - MaxLinesBefore).Take(MaxLinesBefore + 1).Select(run => run.Line));
-        }
         else
         {
             // Some pages have the date in the heading.
@@ -155,22 +151,14 @@ internal sealed partial class BylineCandidates
                     is { Length: > 5 } small
             )
                 LinesAfter.Add(small);
-            // Longer lines with a link are headlines of other articles.
-            LinesAfter.AddRange(
-                Runs.Skip(at + 1)
-                    .Take(MaxLinesAfter)
-                    .Where(run => run.LinkDensity < 0.5 || SavedTextLines.CountWords(run.Line) <= 6)
-                    .Select(run => run.Line)
-            );
-            LinesBefore.AddRange(
-                Runs.Take(at)
-                    .TakeLast(MaxLinesBefore)
-                    .Where(run => run.LinkDensity < 0.5 || SavedTextLines.CountWords(run.Line) <= 6)
-                    .Select(run => run.Line)
-                    .Reverse()
-            );
+            LinesAfter.AddRange(GetOwnLines(Runs.Skip(at + 1).Take(MaxLinesAfter)));
+            LinesBefore.AddRange(GetOwnLines(Runs.Take(at).TakeLast(MaxLinesBefore)).Reverse());
         }
     }
+
+    // Longer lines with a link are headlines of other articles.
+    private static IEnumerable<string> GetOwnLines(IEnumerable<PageNode> runs) =>
+        runs.Where(run => run.LinkDensity < 0.5 || SavedTextLines.CountWords(run.Line) <= 6).Select(run => run.Line);
 
     private static string GetElementNames(IElement element) =>
         WhiteSpace.TakeStart(
@@ -253,9 +241,8 @@ internal sealed partial class BylineCandidates
 
     [GeneratedRegex(
         @"(?<![a-z])(?:date|datum|published|publish|posted|pubdate|timestamp|time|created|submitted|fecha"
-            + @"|updated|meta|info|stand|author|authors|autor|autoren|byline|username|verfasser|redakteur|writer|fn"
-            + @"|auteur)(?![a-z])|(?:entry|post|article|news|publish|pub|created?)(?:ed)?[_-]?(?:date|time|on"
-            + @"|author)|author[_-]?name",
+            + @"|updated|meta|info|stand)(?![a-z])|(?:entry|post|article|news|publish|pub|created?)(?:ed)?[_-]?(?:date"
+            + @"|time|on)",
         RegexOptions.IgnoreCase,
         RegexTimeout.None
     )]

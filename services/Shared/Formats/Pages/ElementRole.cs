@@ -40,4 +40,10 @@ internal enum ElementRole
 
     /// <summary>Sentences under the headline that open the article.</summary>
     Lead = 512,
+
+    /// <summary>An offer to pay, or the part of the text that paying readers see: templates call both so.</summary>
+    Paywall = 1024,
+
+    /// <summary>Asks for consent to cookies or to content of other sites.</summary>
+    Consent = 2048,
 }

@@ -21,7 +21,7 @@ internal static partial class ElementRoleClassifier
             newsletter newsletters subscribe subscription subscribebox signup optin abo login signin register
             nav navi navigation navbar subnav menu submenu megamenu topnav breadcrumb breadcrumbs crumbs skiplink
             skiplinks pagination pager paging paginator prevnext pagenav
-            sidebar sidebars rail rightrail leftrail sidebox cookie cookies cookiebar gdpr consent
+            sidebar sidebars rail rightrail leftrail sidebox
             banner banners promo promos promotion promobox cta teasers teaserlist
             advert adverts advertisement advertising adslot adbox adunit adcontainer adwrapper anzeige anzeigen
             werbung sponsor sponsored sponsors publicidad publicite
@@ -31,8 +31,9 @@ internal static partial class ElementRoleClassifier
             feedback survey
             authorbox authorbio aboutauthor postauthor authorinfo biography
             tags taglist tagcloud postmetadata keywords imprint impressum copyright copyrights linkbox linklist
-            textwidget widgetcontainer widgetarea xoxo entryutility contactbox kontaktbox pressekontakt presscontact
-            moretopics mostcommented nextpost nextarticle nextstory prevpost previouspost
+            textwidget widgetcontainer widgetarea contactbox presscontact nextpost nextarticle nextstory prevpost
+            previouspost mostviewed readnext alsoread alsolike authorcard authordescription authorprofile imagesource
+            taglinks entryutility leetambien leermas lireaussi voiraussi leggianche mehrzum
             """
         ),
         // Embedded widgets carry their maker's name, the same on each of the many sites that use them: recommendations,
@@ -40,12 +41,11 @@ internal static partial class ElementRoleClassifier
         (
             ElementRole.Boilerplate,
             """
-            yarpp outbrain taboola plista criteo
-            sharedaddy shareaholic sociable addtoany addthis sharethis shariff heateor swp dpsp ssba
-            mailchimp mailpoet
-            adsense dfp abh saboxplugin
+            yarpp outbrain taboola sharedaddy addtoany addthis sharethis shariff sociable mailchimp adsense dfp abh
             """
         ),
+        (ElementRole.Boilerplate | ElementRole.Consent, "cookie cookies cookiebar cookiebanner cookiebot gdpr consent"),
+        (ElementRole.Paywall, "paywall regwall consentwall"),
         (
             ElementRole.LikelyBoilerplate,
             """
@@ -67,10 +67,7 @@ internal static partial class ElementRoleClassifier
         ),
         // Comment systems, likewise embedded by many sites.
         (ElementRole.Comments, "disqus dsq akismet livefyre"),
-        (
-            ElementRole.Hidden,
-            "visuallyhidden srhidden sronly noscreen noprint printonly displaynone dnone nodisplay unsichtbar"
-        ),
+        (ElementRole.Hidden, "visuallyhidden sronly screenreader noprint hideprint printonly displaynone dnone"),
         (
             ElementRole.SmallPrint,
             """
@@ -82,7 +79,7 @@ internal static partial class ElementRoleClassifier
         (
             ElementRole.Caption,
             """
-            caption captions figcaption wpcaption icaption bildunterschrift bilduntertitel bu imagecaption credit
+            caption captions figcaption icaption bildunterschrift bilduntertitel bu imagecaption credit copyright
             imagecredit photocredit imgdescription imagedescription photodescription
             """
         ),
@@ -174,8 +171,6 @@ internal static partial class ElementRoleClassifier
             or "menubar"
             or "toolbar"
             or "tooltip"
-            or "dialog"
-            or "alertdialog"
             or "button"
             or "tablist" => ElementRole.Boilerplate,
             "complementary" or "alert" or "form" => ElementRole.LikelyBoilerplate,
@@ -228,92 +223,23 @@ internal static partial class ElementRoleClassifier
         if (words.Length == 0)
             return ElementRole.None;
         var role = words is ["hidden" or "hide" or "invisible"] ? ElementRole.Hidden : ElementRole.None;
-        foreach (var word in words)
-            role |=
-                RolesByWord.TryGetValue(word, out var wordRole) ? wordRole
-                : BoilerplateCompound().IsMatch(word) ? ElementRole.Boilerplate
-                : ElementRole.None;
-        if (words.Length > 1)
-            role |= RolesByWord.GetValueOrDefault(string.Concat(words));
-        for (var index = 1; index < words.Length; index++)
-            role |=
-                IsHiddenPair(words[index - 1], words[index]) ? ElementRole.Hidden
-                : IsBoilerplatePair(words[index - 1], words[index]) ? ElementRole.Boilerplate
-                : ElementRole.None;
-        if (
-            words[0] is "ad" or "ads"
-            || words.Length <= 2 && words[^1] is "ad" or "ads"
-            || words is ["paywall" or "regwall" or "consentwall"]
-        )
+        // "most-read" and "mostread" are the same name.
+        foreach (var word in words.Concat(words.Zip(words.Skip(1), string.Concat)))
+            role |= RolesByWord.GetValueOrDefault(word);
+        if (words[0] is "ad" or "ads" || words.Length <= 2 && words[^1] is "ad" or "ads")
             role |= ElementRole.Boilerplate;
         var isWhole = !words.Any(PartWords.Contains);
         if (isWhole && IsBody(words))
             role |= ElementRole.Body;
-        if (
-            words
-            is [
-                "article"
-                or "post"
-                or "entry"
-                or "story"
-                or "hentry"
-                or "artikel"
-                or "beitrag"
-                or "text"
-                or "blogpost"
-                or "news",
-            ]
-        )
+        if (words is ["article" or "post" or "entry" or "story" or "hentry" or "artikel" or "text" or "news"])
             role |= ElementRole.Article;
         if (
             words is ["content" or "main" or "maincontent" or "inhalt" or "contenido"]
-            || isWhole
-                && words
-                    is ["main", "content", ..]
-                        or ["content", "main", ..]
-                        or ["page", "content", ..]
-                        or ["main", "column", ..]
-                        or ["primary", ..]
-                        or ["single", ..]
+            || isWhole && words is ["main" or "page", "content", ..] or ["content", "main", ..] or ["primary", ..]
         )
             role |= ElementRole.Main;
         return role;
     }
-
-    private static bool IsHiddenPair(string first, string second) =>
-        first switch
-        {
-            "sr" => second is "only",
-            "visually" => second is "hidden",
-            "screen" => second is "reader",
-            "no" or "hide" => second is "print",
-            "d" => second is "none",
-            _ => false,
-        };
-
-    private static bool IsBoilerplatePair(string first, string second) =>
-        first switch
-        {
-            "most" => second is "read" or "popular" or "viewed",
-            "read" => second is "more" or "also" or "next",
-            "also" => second is "read" or "like",
-            "up" => second is "next",
-            "next" => second is "read" or "post" or "story" or "article",
-            "previous" or "prev" => second is "post" or "story" or "article",
-            "post" => second is "nav",
-            "author" => second is "box" or "bio" or "card" or "info" or "description" or "desc" or "profile" or "about",
-            "about" => second is "author",
-            "news" => second is "letter",
-            "link" => second is "box",
-            "image" => second is "source",
-            "tag" => second is "list" or "cloud" or "links",
-            // "Read also" in Spanish, French, Italian and German.
-            "lee" or "lea" or "vea" or "leer" => second is "tambien" or "mas",
-            "lire" or "voir" => second is "aussi",
-            "leggi" => second is "anche",
-            "mehr" => second is "zum",
-            _ => false,
-        };
 
     private static bool IsBody(string[] words)
     {
@@ -339,7 +265,8 @@ internal static partial class ElementRoleClassifier
         && (GetRole(element, knownNames) & (ElementRole.Hidden | ElementRole.Comments)) != 0
         && element.LocalName is not "img";
 
-    private static bool IsHidden(IElement element) =>
+    /// <summary>Whether an attribute or its own style hides an element.</summary>
+    public static bool IsHidden(IElement element) =>
         element.HasAttribute("hidden")
         || element.GetAttribute("aria-hidden") == "true"
         || element.GetAttribute("style") is { Length: > 0 } style
@@ -364,20 +291,12 @@ internal static partial class ElementRoleClassifier
     private static partial Regex Word();
 
     [GeneratedRegex(
-        @"^(?:article|artikel|story|post|entry|news|blog|beitrag|main|full|body|story)(?:body|text|copy"
+        @"^(?:article|artikel|story|post|entry|news|blog|beitrag|main|full|body)(?:body|text|copy"
             + @"|content|inhalt)$|^(?:text|content)(?:body|article|artikel|post)$",
         RegexOptions.None,
         RegexTimeout.None
     )]
     private static partial Regex BodyCompound();
-
-    [GeneratedRegex(
-        @"^(?:cookie|newsletter|breadcrumb|related|advert|sponsor|outbrain|taboola|disqus)\w+$|\w(?:sidebar"
-            + @"|newsletter|breadcrumb|navigation|linkbox)$",
-        RegexOptions.None,
-        RegexTimeout.None
-    )]
-    private static partial Regex BoilerplateCompound();
 
     // Names that describe the layout of the whole page, on the element that holds all of it: has-sidebar, no-comments,
     // is-hidden-mobile. Page builders (elementor, fusion, et, vc, wpb, sqs) mark every element of their many sites so.

@@ -1,4 +1,8 @@
 using AngleSharp.Dom;
+using Broadsheet.Contracts;
+using Broadsheet.Formats.Text;
+using Broadsheet.Text;
+using Broadsheet.Text.Html;
 
 namespace Broadsheet.Formats.Pages;
 
@@ -14,9 +18,6 @@ internal static class FigureBuilder
     // Length limit of a caption, in characters without white space.
     private const int MaxCaptionLength = 500;
     private const int MaxCaptions = 200;
-
-    // A part with a larger share of the text is not a caption, whatever its name.
-    private const double MaxOrphanShare = 0.1;
 
     // Length limit of other text next to the caption, such as a button to enlarge the picture.
     private const int MaxOtherText = 40;
@@ -37,20 +38,20 @@ internal static class FigureBuilder
                 .Take(MaxCaptions)
                 .ToList()
         )
-            if (caption.Element!.Closest("figure") is not null || caption.Element.Parent is null)
-                continue;
-            else if (FindPictureElement(caption, article) is { } picture)
+            if (caption.Element!.Closest("figure") is null && FindPictureElement(caption, article) is { } picture)
                 Wrap(picture, caption.Element);
-            // The caption of a missing picture is dropped.
-            else if (caption.TextLength < MaxOrphanShare * article.TextLength)
-                caption.Element.Remove();
     }
 
     // The picture may be in the same part as its caption, or directly before it among paragraphs.
     private static IElement? FindPictureElement(PageNode caption, PageNode article)
     {
-        if (caption.Element!.PreviousElementSibling is { } before && IsPictureAlone(before))
+        if (
+            caption.Element!.PreviousElementSibling is { } before
+            && (before.LocalName == "figure" || IsPictureAlone(before))
+        )
             return before;
+        if (caption.Element.QuerySelector("img") is not null)
+            return null;
         var level = 0;
         for (var part = caption.Parent; part is not null && part != article && level < MaxLevels; part = part.Parent)
         {
@@ -63,6 +64,35 @@ internal static class FigureBuilder
         return null;
     }
 
+    /// <summary>
+    /// Removes the lead picture from the text, because it is shown above it. A figure stays where it is if it has words
+    /// or links that the lead picture's caption and credit lack.
+    /// </summary>
+    public static void RemoveLeadPicture(IElement body, Picture lead, Uri? address)
+    {
+        foreach (var image in body.QuerySelectorAll("img").Take(2).ToList())
+        {
+            if (
+                WebAddress.ResolveToText(ImageSource.FindAddress(image), address) is not { } shown
+                || !PageMetadata.IsSamePicture(lead.Address!, shown)
+            )
+                continue;
+            if (image.Closest("figure") is not { } figure || !body.Contains(figure))
+                image.Remove();
+            else if (
+                figure.QuerySelectorAll("img").Length == 1
+                && figure.QuerySelectorAll("a[href]").All(link => string.IsNullOrWhiteSpace(link.TextContent))
+                && PlainText.ToLine(figure.TextContent) is var words
+                && (
+                    words is null
+                    || words.Length < 2 * MaxCaptionLength
+                        && PictureCreditParser.SplitCaption(words) == (lead.Caption, lead.Credit)
+                )
+            )
+                figure.Remove();
+        }
+    }
+
     private static bool IsPictureAlone(IElement element) =>
         (element.LocalName == "img" || element.QuerySelector("img") is not null)
         && element.TextContent.Length < 2_000
@@ -70,12 +100,18 @@ internal static class FigureBuilder
 
     private static void Wrap(IElement picture, IElement caption)
     {
-        var document = picture.Owner!;
-        var (figure, words) = (document.CreateElement("figure"), document.CreateElement("figcaption"));
-        picture.Parent!.InsertBefore(figure, picture);
-        figure.AppendChild(picture);
-        words.TextContent = caption.TextContent;
-        figure.AppendChild(words);
+        // A credit follows the caption that has already made the figure.
+        if (picture.Closest("figure") is not { } figure)
+        {
+            figure = picture.Owner!.CreateElement("figure");
+            picture.Before(figure);
+            figure.Append(picture);
+        }
+        var words = figure.QuerySelector("figcaption")
+            ?? figure.AppendElement(picture.Owner!.CreateElement("figcaption"));
+        if (words.HasChildNodes)
+            words.Append(picture.Owner!.CreateTextNode(" "));
+        words.Append([.. caption.ChildNodes]);
         caption.Remove();
     }
 }

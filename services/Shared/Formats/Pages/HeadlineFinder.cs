@@ -39,7 +39,7 @@ internal static partial class HeadlineFinder
         // A title that ends with its separator only has the site's name.
         var title =
             FeedReader.CleanShortText(page.QuerySelector("title")?.TextContent) is { } given
-            && !BrokenOff().IsMatch(given)
+            && given is not [.., ' ', '|' or '–' or '—' or '-']
                 ? given
                 : null;
         var meta = metas.FirstOrDefault();
@@ -130,17 +130,12 @@ internal static partial class HeadlineFinder
                 )
             )
                 return lesser.Text;
-            // If an element's class name says that it is the headline, the h1 is something else.
+            // If another heading is marked as the headline (hAtom), the h1 is something else.
             if (
                 !names.Contains(KeepLettersAndDigits(best.Text!))
                 && !outline.IsFollowedByProse(best.Element)
-                && others
-                    .FirstOrDefault(head =>
-                        EntryTitle().IsMatch(head.Element.ClassName ?? "")
-                        && outline.GetProseShareBefore(head.Element) < 0.3
-                    )
-                    .Text
-                    is { Length: > 8 } entry
+                && others.Find(head => head.Element.ClassList.Contains("entry-title")) is { Text: { } entry } marked
+                && outline.GetProseShareBefore(marked.Element) < 0.3
             )
                 return entry;
             if (
@@ -259,16 +254,7 @@ internal static partial class HeadlineFinder
                         address.Host.StartsWith("www.", StringComparison.Ordinal) ? address.Host[4..] : address.Host
                     )
                         is var host
-                    && (
-                        host.StartsWith(letters, StringComparison.Ordinal)
-                        || letters == host
-                        || letters.Length > 5
-                            && GetWords(text)
-                                .All(word =>
-                                    word.Length > 2
-                                    && host.Contains(KeepLettersAndDigits(word), StringComparison.Ordinal)
-                                )
-                    )
+                    && host.StartsWith(letters, StringComparison.Ordinal)
             );
     }
 
@@ -278,8 +264,8 @@ internal static partial class HeadlineFinder
         && PlainText.ToLine(link.TextContent) == PlainText.ToLine(head.TextContent)
         && (
             link.GetAttribute("rel") == "home"
-            || WebAddress.Resolve(link.GetAttribute("href"), address) is { AbsolutePath: "/" } target
-                && (address is null || address.AbsolutePath != "/" || target.Host != address.Host)
+            || WebAddress.Resolve(link.GetAttribute("href"), address) is { PathAndQuery: "/" } target
+                && (address is null || address.PathAndQuery != "/" || target.Host != address.Host)
         );
 
     private static string KeepLettersAndDigits(string text) =>
@@ -323,23 +309,13 @@ internal static partial class HeadlineFinder
             )
         )
             return rest;
-        if (names.Contains(KeepLettersAndDigits(whole)))
-            return whole;
-        foreach (var child in head.QuerySelectorAll("*").Take(12))
-        {
-            var inner = CleanLine(child.TextContent);
-            if (inner is null || inner.Length < 3)
-                continue;
-            if (inner.Length > 8 && names.Contains(KeepLettersAndDigits(inner)))
-                return inner;
-            var outer =
-                whole.StartsWith(inner, StringComparison.Ordinal) ? CleanLine(whole[inner.Length..])
-                : whole.EndsWith(inner, StringComparison.Ordinal) ? CleanLine(whole[..^inner.Length])
-                : null;
-            if (outer is { Length: > 8 } && names.Contains(KeepLettersAndDigits(outer)))
-                return outer.TrimStart(':', '|', ' ').TrimEnd();
-        }
-        return whole;
+        // A sub-headline may follow in the same heading.
+        return
+            !names.Contains(KeepLettersAndDigits(whole))
+            && CleanLine(pieces[0].Text) is { Length: > 8 } first
+            && names.Contains(KeepLettersAndDigits(first))
+            ? first
+            : whole;
 
         // A piece is a run of text or the text of an element, in the heading or in its only child.
         void Gather(IElement parent)
@@ -380,8 +356,10 @@ internal static partial class HeadlineFinder
     private static bool IsSkipped(IElement element) =>
         HtmlBlockWriter.SkippedTags.Contains(element.NodeName)
         || element.LocalName is "small"
-        || Label().IsMatch(WhiteSpace.TakeStart(element.ClassName, ElementRoleClassifier.MaxNameLength) ?? "")
-        || ElementRoleClassifier.IsHiddenOrComments(element, []);
+        || (
+            ElementRoleClassifier.GetRole(element, [])
+            & (ElementRole.Hidden | ElementRole.Comments | ElementRole.SmallPrint)
+        ) != 0;
 
     // The other places have "Climate: Drilling until it burns" if a heading shows "Climate" above "Drilling until it
     // burns".
@@ -389,15 +367,12 @@ internal static partial class HeadlineFinder
     {
         var at = title.IndexOf(rest, StringComparison.OrdinalIgnoreCase);
         return at > 0
-            && LabelSign().IsMatch(title[..at])
+            && title[..at].TrimEnd() is [.., ':' or '|' or '–' or '—' or '-']
             && KeepLettersAndDigits(title[..at]) == KeepLettersAndDigits(label);
     }
 
     // Soft hyphens are only visible at the end of a line and do not belong to the word.
-    private static string? CleanLine(string text) =>
-        PlainText.ToLine(text.Replace("\u00AD", "")) is { } line
-            ? DayBefore().Replace(line, "").TrimEnd('¶', ' ')
-            : null;
+    private static string? CleanLine(string text) => PlainText.ToLine(text.Replace("\u00AD", ""))?.TrimEnd('¶', ' ');
 
     [GeneratedRegex(
         @"\s[|–—-]\s|\s?[|»•]\s?|\s::?\s|\s>+\s|(?<=[\p{Lo}！？。])[-_—]+(?=\p{Lo})",
@@ -409,42 +384,13 @@ internal static partial class HeadlineFinder
     [GeneratedRegex(@"[\p{L}\p{M}\p{Nd}]+", RegexOptions.None, RegexTimeout.Milliseconds)]
     private static partial Regex Word();
 
-    [GeneratedRegex(
-        @"(?<![a-z])(?:date|datum|category|subtitle|subheadline|subline|badge|time|sr-only|visually-hidden"
-            + @"|screen-reader-text|byline|author)(?![a-z])",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.None
-    )]
-    private static partial Regex Label();
-
     // Class names for the line above the headline.
     [GeneratedRegex(
         @"kicker|overline|roof-?line|dachzeile|topline|super-?title|pre-?title|eyebrow|spitzmarke|(?:ue"
             + @"|ü)berzeile|oberzeile|volanta|antetit|occhiello|surtitre|(?<![a-z])(?:rubri[ck]|topic|label"
-            + @"|h1-?small)(?![a-z])",
+            + @")(?![a-z])",
         RegexOptions.IgnoreCase,
         RegexTimeout.None
     )]
     private static partial Regex Kicker();
-
-    [GeneratedRegex(@"[:|–—-]\s?$", RegexOptions.None, RegexTimeout.Milliseconds)]
-    private static partial Regex LabelSign();
-
-    [GeneratedRegex(@"\s[|–—-]\s?$", RegexOptions.None, RegexTimeout.Milliseconds)]
-    private static partial Regex BrokenOff();
-
-    [GeneratedRegex(
-        @"(?:entry|post|article)[_-]?(?:title|headline)",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex EntryTitle();
-
-    // "03.05.2026 - Council votes …"
-    [GeneratedRegex(
-        @"^\d{1,2}\.\s?\d{1,2}\.\s?(?:19|20)\d\d\s?[:|–—-]\s(?=\S)",
-        RegexOptions.None,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex DayBefore();
 }

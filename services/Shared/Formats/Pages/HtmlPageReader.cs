@@ -1,13 +1,11 @@
 using System.Text.RegularExpressions;
 using AngleSharp.Dom;
 using AngleSharp.Html;
-using AngleSharp.Html.Dom;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.SavedText;
 using Broadsheet.Formats.Text;
-using Broadsheet.Text;
 using Broadsheet.Text.Html;
 
 namespace Broadsheet.Formats.Pages;
@@ -21,9 +19,9 @@ public static partial class HtmlPageReader
     /// <summary>Largest page that is read, in bytes.</summary>
     public const int MaxBytes = 5 * 1024 * 1024;
 
-    // Shorter templates are buttons or cards.
-    private const int MinTemplateLength = 200;
-    private const int MaxTemplates = 3;
+    private const int MinLengthWithoutSentence = 100;
+    private const int MaxRemovals = 20;
+    private const string NoText = "No article text was found on the page.";
 
     // The text in JSON-LD replaces that of the markup if it is this long, in characters, and so many times longer.
     private const int MinScriptTextLength = 1_000;
@@ -69,6 +67,7 @@ public static partial class HtmlPageReader
         if (!parsed.Ok)
             return parsed.Problem;
         var page = parsed.Value;
+        DialogRemover.RemoveDialogs(page);
         var tree = page.Body is null ? null : PageNode.FromElement(page.Body);
         var outline = new PageOutline(tree);
         var meta = new PageMetadata(page, outline, address);
@@ -91,30 +90,32 @@ public static partial class HtmlPageReader
                 ? shown
                 : [.. meta.Bylines.Where(name => !meta.IsSiteOrAccount(name))]
             : authors.CheckAuthors(meta.Bylines, meta.IsSiteOrAccount);
-        var article = ExtractBody(tree, headline ?? "", meta) ?? ExtractFromTemplates(page, headline ?? "", meta);
+        var lines = tree?.Runs.Select(run => run.Line).ToList() ?? [];
+        var part = tree is null
+            ? null
+            : ArticleExtractor.FindArticle(tree, headline ?? "", meta.Description, pageAddress);
+        var hasText = part is not null && HasText(part);
+        var article = part is null ? null : BuildBody(part, meta, pageAddress);
         var body = article is null ? null : HtmlSerializer.GetInnerHtml(article, HtmlMarkupFormatter.Instance);
         var text = article is null ? null : HtmlCleaner.ExtractText(article, separatesBlocks: true);
         // A script shows the text: the markup only has boxes beside it.
         if (
             meta.ArticleBody is { } scriptText
-            && scriptText.Length > (article is null ? MinTemplateLength : MinScriptTextLength)
+            && (!hasText || scriptText.Length > MinScriptTextLength)
             && scriptText.Length > MinScriptTextRatio * (text?.Length ?? 0)
         )
         {
             body = HtmlCleaner.TextToHtml(scriptText);
             text = HtmlCleaner.ExtractText(body);
+            hasText = true;
         }
-        if (!meta.IsDeclaredArticle && AccessNotice.FindErrorPage(headline, text) is { } error)
-            return error;
         if (headline is null && body is null)
             return new Problem(
                 "No headline was found; it is looked for in JSON-LD, og:title, the first h1 and the title."
             );
         if (body is null && meta.Description is null)
-            return new Problem(
-                "No article text was found on the page; send a page with paragraphs of text, or the article itself to /api/articles."
-            );
-        return new ArticleDraft
+            return new Problem($"{NoText} Send a page with paragraphs of text, or the article to /api/articles.");
+        var draft = new ArticleDraft
         {
             Headline = headline,
             Standfirst = meta.ChooseStandfirst(text),
@@ -134,25 +135,13 @@ public static partial class HtmlPageReader
             Rights = meta.Rights,
             NextPage = address is null ? null : NextPageFinder.Find(page, address, meta.Base ?? address),
         };
+        foreach (var (what, words) in tree?.Removals.Distinct().Take(MaxRemovals) ?? [])
+            draft = draft.AddRemoval(what, words);
+        return draft.AddDoubt(
+            AccessNotice.FindDoubt(meta.IsDeclaredArticle ? null : headline, lines, text)
+                ?? (hasText ? null : NoText + " A script may load it.")
+        );
     }
-
-    // Some pages have their text in a template, which a script shows. It is only used if there is no other text.
-    private static IElement? ExtractFromTemplates(IHtmlDocument page, string headline, PageMetadata meta) =>
-        page.QuerySelectorAll(
-                "template, noscript, script[type*='template'], script[type*='html'], script[type*='tmpl']"
-            )
-            .Select(holder => holder is IHtmlTemplateElement template ? GetTemplateText(template) : holder.TextContent)
-            .Where(markup =>
-                markup.Length > MinTemplateLength && markup.Contains("<p", StringComparison.OrdinalIgnoreCase)
-            )
-            .OrderByDescending(markup => markup.Length)
-            .Take(MaxTemplates)
-            .Select(markup =>
-                HtmlCleaner.Parse(markup) is { Ok: true, Value.Body: { } content }
-                    ? ExtractBody(PageNode.FromElement(content), headline, meta)
-                    : null
-            )
-            .FirstOrDefault(body => body is not null);
 
     [GeneratedRegex(
         @"<(?:html|head|body|title|main|article|section|div|p|h[1-6]|span|br|table|ul|a)\b",
@@ -168,30 +157,21 @@ public static partial class HtmlPageReader
     )]
     private static partial Regex ShadowRoot();
 
-    private static string GetTemplateText(IHtmlTemplateElement template) =>
-        HtmlSerializer.GetInnerHtml(template, HtmlMarkupFormatter.Instance);
+    // A headline, a caption and a few labels are no text. A poem or a table may have no sentence.
+    private static bool HasText(PageNode article) =>
+        article.Runs.Where(run => !run.IsInFigure && run.Parent!.TagName != "h1").ToList() is var runs
+        && (
+            runs.Exists(run => BoilerplateClassifier.IsSentenceEnd(run.Line))
+            || runs.Sum(run => run.TextLength) >= MinLengthWithoutSentence
+        );
 
-    private static IElement? ExtractBody(PageNode? tree, string headline, PageMetadata meta)
+    private static IElement? BuildBody(PageNode article, PageMetadata meta, Uri? address)
     {
-        if (tree is null || ArticleExtractor.FindArticle(tree, headline, meta.Description) is not { } article)
-            return null;
         article.RemoveDroppedElements();
         FigureBuilder.Build(article);
         var body = article.Element!;
-        // The lead picture is shown above the text, so it is removed from the text.
-        if (meta.Pictures is [{ Address: { } lead }, ..])
-            foreach (var image in body.QuerySelectorAll("img").Take(2).ToList())
-                if (
-                    WebAddress.ResolveToText(ImageSource.FindAddress(image), meta.Base ?? meta.Address) is { } shown
-                    && PageMetadata.IsSamePicture(lead, shown)
-                )
-                    (
-                        image.Closest("figure") is { } figure
-                        && body.Contains(figure)
-                        && figure.QuerySelectorAll("img").Length == 1
-                            ? figure
-                            : image
-                    ).Remove();
+        if (meta.Pictures is [var lead, ..])
+            FigureBuilder.RemoveLeadPicture(body, lead, meta.Base ?? address);
         return string.IsNullOrWhiteSpace(body.TextContent) && body.QuerySelector("img") is null ? null : body;
     }
 }

@@ -57,16 +57,7 @@ internal sealed partial class PageMetadata
         SiteName = FeedReader.CleanShortText(
             Meta("og:site_name") ?? json.GetText("publisher") ?? Meta("application-name")
         );
-        var titles = new[]
-        {
-            "og:title",
-            "twitter:title",
-            "dc.title",
-            "dc:title",
-            "dcterms.title",
-            "parsely-title",
-            "title",
-        }
+        var titles = new[] { "og:title", "twitter:title", "dc.title", "title" }
             .Select(name => FeedReader.CleanShortText(Meta(name)))
             .OfType<string>()
             .Distinct()
@@ -100,10 +91,6 @@ internal sealed partial class PageMetadata
             .. PublicationDateFinder.UpdatedNames.Select(Meta),
             FindMicrodata(page, outline, "dateModified"),
         ]);
-        PartialDate = published
-            .Where(date => date is not null && OfMonth().IsMatch(date))
-            .Select(DateParser.Parse)
-            .FirstOrDefault();
         Language = new[]
         {
             json.GetText("inLanguage"),
@@ -160,7 +147,10 @@ internal sealed partial class PageMetadata
 
     /// <summary>Whether a name is that of the site, its publisher or a system account.</summary>
     public bool IsSiteOrAccount(string name) =>
-        IsSiteName(name) || Account().IsMatch(name) || SiteAddress().IsMatch(name) || ShownAuthors.IsLabel(name);
+        IsSiteName(name)
+        || name.ToLowerInvariant() is "redaktion" or "editor" or "staff"
+        || SiteAddress().IsMatch(name)
+        || ShownAuthors.IsLabel(name);
 
     /// <summary>Date of publication, if the page has one.</summary>
     public DateTimeOffset? Published { get; }
@@ -170,9 +160,6 @@ internal sealed partial class PageMetadata
 
     /// <summary>A date with unclear meaning.</summary>
     public DateTimeOffset? UnspecifiedDate { get; }
-
-    /// <summary>Month or year of the article, if there is no exact date.</summary>
-    public DateTimeOffset? PartialDate { get; }
 
     public DateTimeOffset? Updated { get; }
 
@@ -189,7 +176,7 @@ internal sealed partial class PageMetadata
     /// <summary>Whether the page says that it is an article, or one of its kind such as a video's page.</summary>
     public bool IsDeclaredArticle =>
         Meta("og:type")?.ToLowerInvariant() is not (null or "website" or "object" or "blog" or "profile")
-        || PublicationDateFinder.PublishedNames.Prepend("article:published_time").Any(metas.ContainsKey)
+        || PublicationDateFinder.PublishedNames.Any(metas.ContainsKey)
         || json.HasSingleArticle;
 
     /// <summary>Whether the page says that it is a list of other pages.</summary>
@@ -343,9 +330,10 @@ internal sealed partial class PageMetadata
     private static string GetPictureFileName(string address) =>
         Size().Replace(Path.GetFileNameWithoutExtension(new Uri(address).AbsolutePath), "");
 
+    // A year or a month alone is no date of publication.
     private static DateTimeOffset? ParseFirstDate(string?[] dates) =>
         dates
-            .Where(date => date is not null && !OfMonth().IsMatch(date))
+            .Where(date => date?.Trim().Length > "yyyy-MM".Length)
             .Select(DateParser.Parse)
             .FirstOrDefault(date => date is not null);
 
@@ -377,17 +365,7 @@ internal sealed partial class PageMetadata
 
     private List<string> Metas(string name) => metas.TryGetValue(name, out var values) ? values : [];
 
-    [GeneratedRegex(@"^\s*\d{4}(?:[-/]\d{1,2})?\s*$", RegexOptions.None, RegexTimeout.Milliseconds)]
-    private static partial Regex OfMonth();
-
-    [GeneratedRegex(
-        @"^(?:web\s?editor|online-?redaktion|redaktion|editor|staff)$",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.None
-    )]
-    private static partial Regex Account();
-
-    // Words that the site's name may have in addition to its domain: "Die Furche", "Teufel Editorial Team".
+    // Words that the site's name may have in addition to its domain: "The Courier", "Courier Editorial Team".
     [GeneratedRegex(
         @"^(?:.{1,3}|(?:online)?redaktion|(?:editorial|news)?team|staff|editors?|news(?:desk|room)?|desk|blog"
             + @"|magazine?|zeitung|online|archiv)$",

@@ -23,10 +23,13 @@ internal sealed class PageNode
     // A shorter line is not a sentence, even if all letters are wide.
     private const int MinMeasuredLength = 20;
 
+    private const int MaxReportedRuns = 10;
+
     private readonly List<PageNode> children = [];
     private readonly List<INode> run = [];
     private readonly Dictionary<IElement, bool> blockContainers;
     private readonly Dictionary<string, ElementRole> knownNames;
+    private readonly bool isFigure;
     private List<IElement>? hiddenElements;
     private int embeddedPostLength;
 
@@ -34,6 +37,11 @@ internal sealed class PageNode
     {
         blockContainers = parent?.blockContainers ?? [];
         knownNames = parent?.knownNames ?? [];
+        Removals = parent?.Removals ?? [];
+        IsInFigure = parent is not null && (parent.IsInFigure || parent.isFigure);
+        // Some templates set every box in a figure, also that for their newsletter.
+        isFigure =
+            !IsInFigure && element?.LocalName is "figure" or "figcaption" && element.QuerySelector("form") is null;
         Parent = parent;
         Element = element;
         TagName = element?.LocalName ?? "";
@@ -51,6 +59,14 @@ internal sealed class PageNode
     public ElementRole Role { get; }
 
     public IReadOnlyList<PageNode> Children => children;
+
+    /// <summary>Parts of the whole page that were dropped by <see cref="DropAndReport"/>.</summary>
+    public List<(string What, string Text)> Removals { get; }
+
+    public bool IsInFigure { get; }
+
+    /// <summary>The runs of text in this node that were not dropped.</summary>
+    public IEnumerable<PageNode> Runs => SelfAndDescendants().Where(node => node.Element is null);
 
     /// <summary>Text of a run, as one line; empty for a block.</summary>
     public string Line { get; private set; } = "";
@@ -122,6 +138,23 @@ internal sealed class PageNode
         }
     }
 
+    public IEnumerable<PageNode> SelfAndAncestors()
+    {
+        for (var node = this; node is not null; node = node.Parent)
+            yield return node;
+    }
+
+    /// <summary>Whether another node has the same tag and class, as the repeated parts of a template do.</summary>
+    public bool IsLike(PageNode other) => TagName == other.TagName && Element?.ClassName == other.Element?.ClassName;
+
+    /// <summary>Drops a node that might be text of the article, so that the sender is told.</summary>
+    /// <param name="what">Its name in a sentence: "the notice".</param>
+    public void DropAndReport(string what)
+    {
+        Removals.Add((what, string.Join(' ', Runs.Take(MaxReportedRuns).Select(node => node.Line))));
+        Drop(what);
+    }
+
     /// <summary>Drops the node with all below it.</summary>
     /// <param name="reason">Reason, for diagnosis.</param>
     public void Drop(string reason)
@@ -149,7 +182,7 @@ internal sealed class PageNode
             if (child.DropReason is null)
             {
                 child.RemoveDroppedElements();
-                if (child.TagName is ['h', >= '1' and <= '6'] && child.TextLength == 0)
+                if (child.IsHeading && child.TextLength == 0)
                     child.Element!.Remove();
             }
             else if (child.Element is { } element)

@@ -84,9 +84,7 @@ internal sealed partial class PageOutline
 
     private bool IsOutsideByName(IElement element) =>
         element.LocalName is "aside" or "nav" or "footer"
-        || element.HasAttribute("hidden")
-        || WhiteSpace.TakeStart(element.GetAttribute("style"), ElementRoleClassifier.MaxNameLength) is { } style
-            && style.Replace(" ", "").Contains("display:none", StringComparison.OrdinalIgnoreCase)
+        || ElementRoleClassifier.IsHidden(element) && !mainBranch.Contains(element)
         || element.LocalName is not ("body" or "html")
             && OutsideName()
                 .IsMatch(

@@ -19,103 +19,33 @@ internal static partial class PublicationDateFinder
     public static readonly IReadOnlyList<string> PublishedNames =
     [
         "article:published_time",
-        "og:article:published_time",
-        "article:published",
-        "article:published_date",
-        "article:publicationdate",
-        "og:published_time",
-        "og:pubdate",
-        "og:publish_date",
-        "og:article:published",
         "datePublished",
-        "date_published",
-        "rnews:datePublished",
         "dc.date.issued",
         "dcterms.issued",
-        "dc.date.publication",
-        "dcterms.date.issued",
+        "og:article:published_time",
         "parsely-pub-date",
-        "sailthru.date",
-        "cXenseParse:recs:publishtime",
-        "cXenseParse:publishtime",
-        "article.published",
-        "article_date_original",
-        "mediator_published_time",
-        "shareaholic:article_published_time",
-        "bt:pubdate",
-        "rbpubdate",
-        "twt-published-at",
-        "vr:published_time",
-        "originalpublicationdate",
-        "publishedDate",
-        "published_time",
-        "published-date",
-        "published_date",
-        "publish_date",
-        "publish-date",
-        "publishdate",
-        "publish_time",
-        "publication_date",
-        "publication-date",
-        "publicationDate",
-        "prism.publicationDate",
-        "pub_date",
-        "pubdate",
-        "pdate",
-        "ptime",
-        "displaydate",
-        "citation_online_date",
         "citation_publication_date",
-        "citation_date",
-        "dateposted",
-        "release_date",
-        "ob:date",
-        "field-name-post-date",
-        "uploadDate",
+        "publishdate",
+        "pubdate",
     ];
 
     /// <summary>Names of meta elements with a date of unclear meaning.</summary>
     public static readonly IReadOnlyList<string> UnspecifiedNames =
     [
-        "dc.date.created",
         "dcterms.created",
-        "dc.created",
-        "dc:created",
-        "article.created",
-        "datecreated",
-        "date_created",
-        "created",
-        "content_create_date",
         "dc.date",
-        "dc:date",
         "dcterms.date",
         "date",
-        "timestamp",
-        "gentime",
-        "doc_date",
     ];
 
     /// <summary>Names of meta elements with the date of the last change.</summary>
     public static readonly IReadOnlyList<string> UpdatedNames =
     [
         "article:modified_time",
-        "og:article:modified_time",
-        "article:modified",
-        "article:modified_date",
         "og:updated_time",
-        "og:modified_time",
         "dateModified",
-        "updated_time",
-        "modified_time",
-        "dc.date.modified",
         "dcterms.modified",
-        "dc.modified",
-        "bt:moddate",
-        "modificationdate",
-        "revision_date",
-        "lastmod",
         "last-modified",
-        "lastmodified",
     ];
 
     /// <summary>The date, with the time if there is one; null if the page has none.</summary>
@@ -149,12 +79,8 @@ internal static partial class PublicationDateFinder
             ?? Usable(shown.DateNearHeadline)
             ?? Usable(shown.LabelledDate)
             ?? Usable(shown.FirstTimeElementDate)
-            ?? Usable(shown.StandaloneDate)
-            ?? Usable(shown.LabelledDateBeside)
-            ?? Usable(meta.Description is { Length: < 400 } words ? DateParser.FindDate(words) : null)
             ?? Usable(FindScriptDate(page))
-            ?? Usable(meta.Updated)
-            ?? Usable(meta.PartialDate, from: 1600);
+            ?? Usable(meta.Updated);
 
         DateTimeOffset? Usable(DateTimeOffset? date, int from = FirstYear) =>
             date is { } day && day.Year >= from && day <= latest ? day : null;
@@ -228,7 +154,7 @@ internal static partial class PublicationDateFinder
 
     [GeneratedRegex(
         @"\\?""(?:(?:first[_-]?)?publish(?:ed|ing)?[_-]?(?:date|time|at|on)?|(?:date|time)[_-]?published"
-            + @"|pub[_-]?date|publication[_-]?date|cmsPublishingDate|created[_-]?at)\\?""\s*:\s*\\?""(?<date>(?:19"
+            + @"|pub[_-]?date|publication[_-]?date|created[_-]?at)\\?""\s*:\s*\\?""(?<date>(?:19"
             + @"|20)\d\d-\d\d-\d\d[^""\\]{0,25})",
         RegexOptions.IgnoreCase,
         RegexTimeout.Milliseconds

@@ -23,6 +23,9 @@ internal static class SectionFrontDetector
     // Headlines without a link that have a text below. A section's page may have one for its newsletter.
     private const int MinOwnSections = 3;
 
+    // A teaser has one paragraph, or two.
+    private const int MinOwnParagraphs = 3;
+
     /// <summary>Whether a page has many headlines with links and no text but their teasers.</summary>
     /// <param name="page">The page.</param>
     /// <param name="root">Its body, before any part of it was dropped.</param>
@@ -34,9 +37,16 @@ internal static class SectionFrontDetector
             return false;
         var headlines = new HashSet<string>();
         var (textColumns, heading, hasHeading, ownSections) = (0, (PageNode?)null, false, 0);
-        foreach (var run in root.SelfAndDescendants().Where(node => node.Element is null))
+        var paragraphs = new List<PageNode>();
+        foreach (var run in root.Runs)
         {
             var columns = SavedTextLines.CountColumns(run.Line);
+            if (run.LinkDensity >= 0.5 || paragraphs is [var first, ..] && first.Parent != run.Parent!.Parent)
+                paragraphs.Clear();
+            if (run.LinkDensity < 0.5 && IsParagraph(run))
+                paragraphs.Add(run.Parent!);
+            if (paragraphs.Count >= MinOwnParagraphs)
+                return false;
             if (run.LinkDensity >= 0.5)
             {
                 if (columns < MinHeadlineColumns)
@@ -44,17 +54,20 @@ internal static class SectionFrontDetector
                 headlines.Add(run.Line);
                 (textColumns, heading) = (0, null);
             }
-            else if (run.Parent!.IsHeading)
+            else if (run.Parent!.IsHeading || run.Line == meta.Headline)
             {
-                hasHeading = true;
-                heading = columns >= MinHeadlineColumns ? run : heading;
+                if (run.Line == meta.Headline && IsInOwnArticle(run))
+                    return false;
+                hasHeading |= run.Parent.IsHeading;
+                // A sub-headline or byline below the headline does not replace it.
+                if (columns >= MinHeadlineColumns && !IsHeadline(heading, meta))
+                    heading = run;
             }
             else if (run.ProseLength > 0)
             {
                 textColumns += columns;
                 if (heading is not null && !meta.IsDeclaredList)
-                    ownSections +=
-                        heading.Parent!.TagName == "h1" || heading.Line == meta.Headline ? MinOwnSections : 1;
+                    ownSections += IsHeadline(heading, meta) ? MinOwnSections : 1;
                 heading = null;
                 if (textColumns > MaxTeaserColumns || ownSections >= MinOwnSections)
                     return false;
@@ -62,6 +75,20 @@ internal static class SectionFrontDetector
         }
         return headlines.Count >= MinHeadlines && (!hasHeading || LeadsToOwnPages(page, meta.Address ?? address));
     }
+
+    private static bool IsHeadline(PageNode? run, PageMetadata meta) =>
+        run is not null && (run.Parent!.TagName == "h1" || run.Line == meta.Headline);
+
+    // An article element with more than the headline, and with few links.
+    private static bool IsInOwnArticle(PageNode headline) =>
+        headline.SelfAndAncestors().FirstOrDefault(node => node.TagName == "article") is { LinkDensity: < 0.1 } article
+        && article.TextLength > 2 * headline.TextLength;
+
+    private static bool IsParagraph(PageNode run) =>
+        run.Parent!.TagName == "p"
+        && BoilerplateClassifier.IsSentenceEnd(run.Line)
+        && !run.SelfAndAncestors()
+            .Any(node => node.TagName is "footer" or "aside" || node.Role.HasFlag(ElementRole.Boilerplate));
 
     // Articles that list links lead to other sites.
     private static bool LeadsToOwnPages(IHtmlDocument page, Uri? address)

@@ -14,16 +14,11 @@ internal sealed partial class ShownAuthors(BylineCandidates candidates)
     // Most links that are searched for an author.
     private const int MaxLinks = 2_000;
 
-    // Length limits in characters: a name, a label such as "Author", a line with a date and a name, a standfirst.
+    // Length limits in characters: a name, a label such as "Author", a line with a date and a name.
     private const int MaxName = 50;
     private const int MaxLabel = 20;
     private const int MaxDatedLine = 80;
     private const int MaxStandaloneByline = 100;
-    private const int MaxStandfirst = 600;
-    private const int MaxStandfirstLines = 4;
-
-    private const int MaxScripts = 100;
-    private const int MaxScript = 500_000;
 
     // Length limit of a line with a label and a name, in characters.
     private const int MaxLabelledLine = 250;
@@ -49,10 +44,7 @@ internal sealed partial class ShownAuthors(BylineCandidates candidates)
             FindLabelledAuthors,
             FindBylineAtEnd,
             FindSignature,
-            FindAuthorBox,
-            FindBylineInStandfirst,
             elements.FindMarkedAuthorsBeside,
-            FindScriptAuthor,
         };
         // Without a person, the page has "By the editors".
         return places
@@ -163,10 +155,6 @@ internal sealed partial class ShownAuthors(BylineCandidates candidates)
             .Where(line => line.Published is not null && line.Names.Count > 0)
             .Select(line => line.Names)
             .FirstOrDefault(names => names.All(BylineParser.LooksLikePerson))
-        ?? candidates
-            .NearRuns.Where(run => BylineParser.IsNameWithRole(run.Line))
-            .Select(run => BylineParser.ParseNames(run.Line.Split(',', '/', '(')[0]))
-            .FirstOrDefault()
         ?? [];
 
     private IReadOnlyList<string> FindLabelledAuthors() =>
@@ -179,12 +167,12 @@ internal sealed partial class ShownAuthors(BylineCandidates candidates)
         ?? [];
 
     // "Author", and the name on the next line.
-    private IReadOnlyList<string> FindAuthorBelowLabel(IReadOnlyList<PageNode> runs)
+    private static IReadOnlyList<string> FindAuthorBelowLabel(IReadOnlyList<PageNode> runs)
     {
         for (var at = 0; at + 1 < runs.Count; at++)
             if (
                 runs[at].Line.Length < MaxLabel
-                && LabelAlone().IsMatch(runs[at].Line)
+                && AuthorElementReader.IsAuthorLabel(runs[at].Line)
                 && runs[at + 1].Line is { Length: < MaxName } name
                 && BylineParser.ParseNames(name) is { Count: > 0 } names
                 && names.All(part => DateParser.FindDate(part) is null && !IsLabel(part))
@@ -194,15 +182,14 @@ internal sealed partial class ShownAuthors(BylineCandidates candidates)
     }
 
     // "Posted by Mara Velde at 12:05", "Text: Mara Velde", "(Reporting by Mara Velde; editing by Jonas Eick)"
-    private IReadOnlyList<string> FindBylineAtEnd()
-    {
-        var runs = candidates.GetRunsAtEnd();
-        return runs.Where(run => run.Line.Length < MaxLabelledLine)
+    private IReadOnlyList<string> FindBylineAtEnd() =>
+        candidates
+            .GetRunsAtEnd()
+            .Where(run => run.Line.Length < MaxLabelledLine)
             .Select(run => run.Line.Trim('(', ')', '.').Split(';')[0])
             .Select(line => BylineParser.ParseLine(line, bare: false).Names)
             .FirstOrDefault(names => names.Count > 0)
-            ?? FindAuthorBelowLabel(runs);
-    }
+        ?? [];
 
     // Some articles have the author below the last paragraph, after a dash, in bold or italics.
     private IReadOnlyList<string> FindSignature()
@@ -223,61 +210,6 @@ internal sealed partial class ShownAuthors(BylineCandidates candidates)
         return [];
     }
 
-    // "About the author", then the name; or a sentence like "Mara Velde is a reporter".
-    private IReadOnlyList<string> FindAuthorBox()
-    {
-        var isBelowHeading = false;
-        foreach (var text in candidates.GetRunsAtEnd().Select(run => WhiteSpace.TakeStart(run.Line, MaxLabelledLine)!))
-        {
-            if (isBelowHeading && IsPerson(text))
-                return [text];
-            foreach (
-                var form in new[]
-                {
-                    AuthorElementReader.AboutPerson(),
-                    isBelowHeading ? Biography() : BiographyOfWriter(),
-                }
-            )
-                if (form.Match(text) is { Success: true } match && IsPerson(match.Groups["name"].Value))
-                    return [match.Groups["name"].Value];
-            isBelowHeading = AboutTheAuthor().IsMatch(text);
-        }
-        return [];
-
-        static bool IsPerson(string name) => BylineParser.LooksLikePerson(name) && !IsLabel(name);
-    }
-
-    // "The vote was close, and it took three hours. By Mara Velde"
-    private IReadOnlyList<string> FindBylineInStandfirst() =>
-        candidates
-            .LinesAfter.Take(MaxStandfirstLines)
-            .Where(line => line.Length < MaxStandfirst)
-            .Select(line => BylineAfterSentence().Match(line, Math.Max(0, line.Length - MaxName)))
-            .Where(match => match.Success)
-            .Select(match => BylineParser.ParseNames(match.Groups["names"].Value))
-            .FirstOrDefault(names => names.Count > 0 && names.All(BylineParser.LooksLikePerson))
-        ?? [];
-
-    // Data for statistics often has the author. If several are named, they are those of other articles.
-    private IReadOnlyList<string> FindScriptAuthor()
-    {
-        string? author = null;
-        foreach (var script in candidates.Page.Scripts.Take(MaxScripts))
-        {
-            if (script.TextContent is not { Length: < MaxScript } text)
-                continue;
-            ReadingBudget.ThrowIfExceeded();
-            foreach (var match in ScriptAuthor().Matches(text).Take(MaxScripts))
-            {
-                var name = match.Groups["name"].Value;
-                if (!BylineParser.LooksLikePerson(name) || author is not null && author != name)
-                    return [];
-                author = name;
-            }
-        }
-        return author is null ? [] : [author];
-    }
-
     // A name in the text may link to a profile elsewhere.
     private bool IsOnThisSite(IElement link) =>
         !Uri.TryCreate(link.GetAttribute("href"), UriKind.Absolute, out var address)
@@ -291,7 +223,8 @@ internal sealed partial class ShownAuthors(BylineCandidates candidates)
         @"^(?:\w*admin(?:istrator)?|root|user|webmaster|guest|gast|user\s?name|benutzername|log\s?in|sign\s?in"
             + @"|follow(?:ing)?|folgen"
             + @"|(?:publiziert|veröffentlicht|erstellt|posted|published)(?:\s(?:am|on|von|by))?"
-            + @"|super\s?user|unknown|unbekannt|authors?|autor(?:in|en|es|as)?|auteur(?:s|\(s\)?)?|verfasser|publisher"
+            + @"|super\s?user|unbekannt|(?:no\s|unknown\s)?authors?|unknown|none|null|undefined|n/a"
+            + @"|autor(?:in|en|es|as)?|auteur(?:s|\(s\)?)?|verfasser|publisher"
             + @"|sources?|quellen?|fuentes?|fontes?|źródło|источник)$",
         RegexOptions.IgnoreCase,
         RegexTimeout.Milliseconds
@@ -300,7 +233,7 @@ internal sealed partial class ShownAuthors(BylineCandidates candidates)
 
     [GeneratedRegex(
         @"/(?:authors?|autor(?:en|es|in|i|ka)?|auteurs?|autric?es?|reporters?|journalists?|columnists?"
-            + @"|contributors?|writers?|staff|newsteam|redaktion|profile?|experten|people"
+            + @"|contributors?|writers?|staff|redaktion|profile?|people"
             + @"|periodistas?|firmas?|columnistas?|skribent(?:er)?|yazar(?:lar)?|avtor[iy]?|redacteurs?)/[^/?#]{3,}"
             + @"|[?&]author=\w|/@[\w.-]{2,}$",
         RegexOptions.IgnoreCase,
@@ -316,57 +249,4 @@ internal sealed partial class ShownAuthors(BylineCandidates candidates)
         RegexTimeout.None
     )]
     private static partial Regex LabelledAuthor();
-
-    [GeneratedRegex(
-        @"^(?:(?:written\s|posted\s|story\s|words\s)?by|von|par|por|authors?|autor(?:in|en|es|as|a|e|i|ka)?"
-            + @"|auteurs?(?:\(s\))?|autrice|verfasser(?:in)?|автор|نویسنده|الكاتب|作者)\s?[:：]?$",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex LabelAlone();
-
-    [GeneratedRegex(
-        @"^(?:about\sthe\s(?:author|writer|contributor)s?|(?:über\s)?(?:der|den|die)\sautor(?:in|en|innen)?"
-            + @"|(?:à\spropos\sde\s)?l['’]auteure?|(?:sobre|acerca\sde)\s?(?:el|la|l|o|a)?\sautora?"
-            + @"|l['’]autor[ei]|over\sde\sauteur|om\sförfattaren|om\sforfatteren|o\sautor(?:ze|ovi|ovi)"
-            + @"|об\sавторе)\s?:?$",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex AboutTheAuthor();
-
-    [GeneratedRegex(
-        @"^(?<name>\p{Lu}[\p{L}.'’-]+(?:\s[\p{L}.'’-]+){0,2}\s\p{Lu}[\p{L}'’-]+)(?:,|\s(?:is|was|has|writes|works|lives"
-            + @"|ist|war|hat|schreibt|arbeitet|lebt|studiert|est|écrit|es|escribe|é|è|scrive|är|er|jest|pisze))\s",
-        RegexOptions.None,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex Biography();
-
-    [GeneratedRegex(
-        @"^(?<name>\p{Lu}[\p{L}.'’-]+(?:\s[\p{L}.'’-]+){0,2}\s\p{Lu}[\p{L}'’-]+)\s(?:is|ist|est|es|é|è|är|er|jest)\s"
-            + @"(?:[\p{L}-]+\s){0,5}(?i:reporter|journalist(?:in|e|a)?|periodista|jornalista|giornalista|writer"
-            + @"|columnist"
-            + @"|correspondent|editor|redakteur(?:in)?|korrespondent(?:in)?|volontär(?:in)?|kolumnist(?:in)?"
-            + @"|freelancer?|blogger(?:in)?|contributor)\b",
-        RegexOptions.None,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex BiographyOfWriter();
-
-    [GeneratedRegex(
-        @"[.!?…”“""»]\s(?:By|Von|Par|Por|Di|Door|Av|Af|Przez)\s(?<names>\p{Lu}[^.!?:;]{3,50})$",
-        RegexOptions.None,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex BylineAfterSentence();
-
-    [GeneratedRegex(
-        @"['""](?:page|post|article|content|page_?post)?_?author(?:_?name)?['""]?\s?:\s?"
-            + @"(?:\{\s?['""]name['""]\s?:\s?)?['""](?<name>[^'""\\]{4,50})['""]"
-            + @"|\b(?:page|post|article|content)_?author(?:_?name)?\s?[:=]\s?['""](?<name>[^'""\\]{4,50})['""]",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex ScriptAuthor();
 }

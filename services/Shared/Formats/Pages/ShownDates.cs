@@ -16,7 +16,7 @@ internal sealed partial class ShownDates(BylineCandidates candidates)
     /// </summary>
     public DateTimeOffset? DateByHeadline =>
         candidates.LinesAfter.Select(ParseDateLine).FirstOrDefault(day => day is not null)
-        ?? FindMarkedDate(PublishedName())
+        ?? FindMarkedDate(PublishedName().IsMatch)
         ?? FindTimeElementDate(BylineCandidates.Location.Article)
         ?? candidates.LinesBefore.Take(2).Select(ParseDateLine).FirstOrDefault(day => day is not null);
 
@@ -25,49 +25,28 @@ internal sealed partial class ShownDates(BylineCandidates candidates)
     /// </summary>
     public DateTimeOffset? DateAboveHeadline =>
         candidates.LinesBefore.Select(ParseDateLine).FirstOrDefault(day => day is not null)
-        ?? FindMarkedDate(DateName());
+        ?? FindMarkedDate(_ => true);
 
     /// <summary>Another date near the headline.</summary>
     public DateTimeOffset? DateNearHeadline =>
         candidates.LinesAfter.Where(line => line.Length <= 120).Select(FindDay).FirstOrDefault(day => day is not null)
         ?? candidates
             .LinesAfter.Where(line => line.Length > 40)
-            .Select(line =>
-                FindDay(line[..40])
-                ?? (
-                    AtTheEnd().Match(line, Math.Max(0, line.Length - 60)) is { Success: true } end
-                        ? FindDay(end.Value)
-                        : null
-                )
-            )
-            .FirstOrDefault(day => day is not null)
-        ?? candidates
-            .LinesBefore.Where(line => line.Length <= 120)
-            .Select(FindDay)
+            .Select(line => FindDay(line[..40]))
             .FirstOrDefault(day => day is not null);
 
     /// <summary>A date anywhere on the page after a word such as "published".</summary>
-    public DateTimeOffset? LabelledDate => FindLabelledDate(candidates.Runs);
-
-    /// <summary>The same in a box next to the article.</summary>
-    public DateTimeOffset? LabelledDateBeside => FindLabelledDate(candidates.RunsBeside);
+    public DateTimeOffset? LabelledDate => FindLabelledDate(candidates.Runs) ?? FindLabelledDate(candidates.RunsBeside);
 
     /// <summary>The date of the first <c>time</c> element.</summary>
     public DateTimeOffset? FirstTimeElementDate =>
         FindTimeElementDate(BylineCandidates.Location.Page) ?? FindTimeElementDate(BylineCandidates.Location.Beside);
 
-    /// <summary>The first date on the page that is a line of its own.</summary>
-    public DateTimeOffset? StandaloneDate =>
-        candidates
-            .Runs.Where(run => run.LinkDensity < 0.5)
-            .Select(run => ParseDateLine(run.Line))
-            .FirstOrDefault(day => day is not null);
-
     private static DateTimeOffset? FindLabelledDate(List<PageNode> runs)
     {
         foreach (
             var (index, run) in runs.Index()
-                .Where(entry => entry.Item.Line.Length < 200 && Stand().IsMatch(entry.Item.Line))
+                .Where(entry => entry.Item.Line.Length < 200 && DateLabel().IsMatch(entry.Item.Line))
         )
             // "Published" and the date may be on separate lines.
             if (
@@ -91,10 +70,10 @@ internal sealed partial class ShownDates(BylineCandidates candidates)
             .Select(stamp => (DateTimeOffset?)stamp.Day)
             .FirstOrDefault();
 
-    private DateTimeOffset? FindMarkedDate(Regex name) =>
+    private DateTimeOffset? FindMarkedDate(Func<string, bool> isNamed) =>
         candidates
-            .MarkedElements.Where(mark => name.IsMatch(mark.Names))
-            .Select(mark => DateParser.Parse(mark.Value) ?? (Joined().IsMatch(mark.Text) ? null : FindDay(mark.Text)))
+            .MarkedElements.Where(mark => isNamed(mark.Names))
+            .Select(mark => DateParser.Parse(mark.Value) ?? FindDay(mark.Text))
             .FirstOrDefault(day => day is not null);
 
     // A line with a date and a few words, such as "Posted by Mara Velde on 3 May 2026".
@@ -102,8 +81,7 @@ internal sealed partial class ShownDates(BylineCandidates candidates)
         line.Length <= 70
         && SavedTextLines.CountWords(line) <= 12
         && !BoilerplateClassifier.IsSentenceEnd(line.TrimEnd('.', ')'))
-        && !Joined().IsMatch(line)
-        && !Changed().IsMatch(line)
+        && !OtherEvent().IsMatch(line)
             ? FindDay(line)
             : null;
 
@@ -116,21 +94,14 @@ internal sealed partial class ShownDates(BylineCandidates candidates)
         : null;
 
     [GeneratedRegex(
-        @"date|datum|publish|posted|timestamp|time|creat|submitted|fecha|updated|meta|info|stand",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex DateName();
-
-    [GeneratedRegex(
         @"\b(?:stand|erstellt|veröffentlich(?:t|ung|ungsdatum)|erschienen|published|posted|aktualisiert"
             + @"|updated|publié|mise?\sen\sligne|publicado|publicación|pubblicato|pubblicazione|gepubliceerd"
-            + @"|geplaatst|publicerad|opublikowano|publikováno|julkaistu|yayın|data|datum|date|fecha|eintrag|entry"
+            + @"|geplaatst|publicerad|opublikowano|publikováno|julkaistu|yayın|data|datum|date|fecha"
             + @"|опубликовано)\b",
         RegexOptions.IgnoreCase,
         RegexTimeout.Milliseconds
     )]
-    private static partial Regex Stand();
+    private static partial Regex DateLabel();
 
     [GeneratedRegex(
         @"publish|pubdate|posted|(?:entry|post|article|news|story|created?)[_-]?(?:date|datum|time|on"
@@ -140,23 +111,14 @@ internal sealed partial class ShownDates(BylineCandidates candidates)
     )]
     private static partial Regex PublishedName();
 
-    // "Member since" dates in forums are not the article's.
-    [GeneratedRegex(
-        @"\b(?:registr\w*|joined|member\ssince|mitglied\sseit|anmeldedatum|dabei\sseit|inscrit|édition\sdu"
-            + @"|ausgabe\svom)\b",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex Joined();
-
     [GeneratedRegex(
         @"\b(?:updated|modified|edited|aktualisiert|geändert|bearbeitet|mis\sà\sjour|modifié\w*"
             + @"|a[ct]tuali[sz]ad[oa]|modificado|aggiornat[oa]|bijgewerkt|uppdaterad|oppdatert|päivitetty"
-            + @"|güncelle\w*|обновлено)\b",
+            + @"|güncelle\w*|joined|registr\w*|обновлено)\b",
         RegexOptions.IgnoreCase,
         RegexTimeout.Milliseconds
     )]
-    private static partial Regex Changed();
+    private static partial Regex OtherEvent();
 
     [GeneratedRegex(
         @"(?<![\d.])(?:0?[1-9]|[12]\d|3[01])\.\s?(?:0?[1-9]|1[0-2])\.\s?\d\d(?![\d.])",
@@ -164,11 +126,4 @@ internal sealed partial class ShownDates(BylineCandidates candidates)
         RegexTimeout.None
     )]
     private static partial Regex ShortYear();
-
-    [GeneratedRegex(
-        @"(?:\b(?:am|vom|on|le|el|il|op|den|del|stand:?)|[,|·•(–-])\s[^,|()]{6,25}\)?\.?$",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.None
-    )]
-    private static partial Regex AtTheEnd();
 }

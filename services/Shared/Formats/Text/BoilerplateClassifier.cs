@@ -26,216 +26,28 @@ internal static partial class BoilerplateClassifier
     }
 
     // A line that only has these words, in any order, is a row of buttons.
-    private static readonly HashSet<string> Buttons = new(StringComparer.OrdinalIgnoreCase)
-    {
-        "share",
-        "sharing",
-        "tweet",
-        "retweet",
-        "post",
-        "pin",
-        "like",
-        "email",
-        "e-mail",
-        "mail",
-        "print",
-        "copy",
-        "link",
-        "url",
-        "save",
-        "bookmark",
-        "send",
-        "gift",
-        "listen",
-        "comment",
-        "comments",
-        "copied",
-        "facebook",
-        "twitter",
-        "x",
-        "whatsapp",
-        "telegram",
-        "linkedin",
-        "pinterest",
-        "reddit",
-        "messenger",
-        "bluesky",
-        "threads",
-        "mastodon",
-        "instagram",
-        "youtube",
-        "tiktok",
-        "flipboard",
-        "viber",
-        "vk",
-        "line",
-        "wechat",
-        "weibo",
-        "sms",
-        "xing",
-        "tumblr",
-        "snapchat",
-        "rss",
-        "pocket",
-        "this",
-        "article",
-        "story",
-        "page",
-        "on",
-        "via",
-        "to",
-        "with",
-        "by",
-        "in",
-        "your",
-        "a",
-        "an",
-        "the",
-        "and",
-        "or",
-        "friends",
-        "friend",
-        "social",
-        "media",
-        "now",
-        "it",
-        "icon",
-        "button",
-        "more",
-        "options",
-        "open",
-        "close",
-        "us",
-        "clipboard",
-        "for",
-        "later",
-        "opens",
-        "new",
-        "window",
-        "app",
-        "out",
-        "teilen",
-        "artikel",
-        "drucken",
-        "merken",
-        "beitrag",
-        "auf",
-        "per",
-        "diesen",
-        "link",
-        "kopieren",
-        "versenden",
-        "senden",
-        "weiterleiten",
-        "anhören",
-        "partager",
-        "cet",
-        "article",
-        "sur",
-        "imprimer",
-        "envoyer",
-        "par",
-        "copier",
-        "le",
-        "lien",
-        "enregistrer",
-        "offrir",
-        "l'article",
-        "compartir",
-        "compartilhar",
-        "compartilhe",
-        "partilhar",
-        "esta",
-        "este",
-        "noticia",
-        "notícia",
-        "nota",
-        "artículo",
-        "artigo",
-        "en",
-        "no",
-        "imprimir",
-        "enviar",
-        "guardar",
-        "copiar",
-        "enlace",
-        "por",
-        "comentar",
-        "condividi",
-        "articolo",
-        "questo",
-        "stampa",
-        "invia",
-        "su",
-        "copia",
-        "salva",
-        "delen",
-        "deel",
-        "dit",
-        "op",
-        "afdrukken",
-        "udostępnij",
-        "drukuj",
-        "kopiuj",
-        "dela",
-        "del",
-        "skriv",
-        "ut",
-        "artikeln",
-        "artiklen",
-        "artikkelen",
-        "paylaş",
-        "haberi",
-        "bu",
-        "yazdır",
-        "kopyala",
-        "поделиться",
-        "скопировать",
-        "ссылку",
-        "распечатать",
-        "вконтакте",
-        "одноклассники",
-        "телеграм",
-        "поділитися",
-        "شارك",
-        "مشاركة",
-        "المقال",
-        "طباعة",
-        "نسخ",
-        "الرابط",
-        "إرسال",
-        "اشتراک‌گذاری",
-        "اشتراک",
-        "گذاری",
-        "به",
-        "همرسانی",
-        "کپی",
-        "لینک",
-        "چاپ",
-        "ارسال",
-        "תוף",
-        "שתף",
-        "שיתוף",
-        "הדפסה",
-        "שתפו",
-        "分享",
-        "分享到",
-        "打印",
-        "复制链接",
-        "微信",
-        "微博",
-        "共有",
-        "シェア",
-        "ツイート",
-        "공유",
-        "공유하기",
-    };
+    private static readonly HashSet<string> Buttons = new(
+        """
+        share sharing tweet retweet post pin like email e-mail mail print copy link url save bookmark send gift
+        listen comment comments copied facebook twitter x whatsapp telegram linkedin pinterest reddit messenger
+        bluesky threads mastodon instagram youtube tiktok flipboard viber vk line wechat weibo sms xing tumblr
+        snapchat rss pocket this article story page on via to with by in your a an the and or friends friend
+        social media now it icon button more options open close us clipboard for later opens new window app out
+        teilen artikel drucken merken beitrag auf per diesen kopieren versenden senden weiterleiten anhören
+        partager cet sur imprimer envoyer par copier le lien enregistrer offrir l'article compartir compartilhar
+        compartilhe partilhar esta este noticia notícia nota artículo artigo en no imprimir enviar guardar
+        copiar enlace por comentar condividi articolo questo stampa invia su copia salva delen deel dit op
+        afdrukken udostępnij drukuj kopiuj dela del skriv ut artikeln artiklen artikkelen paylaş haberi bu
+        yazdır kopyala поделиться скопировать ссылку распечатать вконтакте одноклассники телеграм поділитися
+        شارك مشاركة المقال طباعة نسخ الرابط إرسال اشتراک‌گذاری اشتراک گذاری به همرسانی کپی لینک چاپ ارسال שתף
+        שיתוף הדפסה שתפו
+        分享 分享到 打印 复制链接 微信 微博 共有 シェア ツイート 공유 공유하기
+        """.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries),
+        StringComparer.OrdinalIgnoreCase
+    );
 
     // Longer lines are none of these, which have forty words at most.
     private const int MaxLength = 600;
-
-    // Length limit of a notice that the article earns money.
-    private const int MaxDisclosureWords = 50;
 
     /// <summary>Kind of a line.</summary>
     public static LineKind Classify(string line, bool inBody = false)
@@ -251,7 +63,8 @@ internal static partial class BoilerplateClassifier
             || (words <= 40 && (Copyright().IsMatch(line) || Cookies().IsMatch(line)))
         )
             return LineKind.EndOfArticle;
-        if (words <= 8 && Box().IsMatch(line))
+        // "Terms were not disclosed." is no heading.
+        if (words <= 8 && line is not [.., not '.', '.'] && Box().IsMatch(line))
             return LineKind.LinkBoxHeading;
         if (words <= 8 && Marks().IsMatch(line) || words <= 6 && ReadingTime().IsMatch(line))
             return LineKind.Ignorable;
@@ -267,12 +80,6 @@ internal static partial class BoilerplateClassifier
         )
             return LineKind.Ignorable;
         if (words <= 20 && Watch().IsMatch(line) && Devices().IsMatch(line))
-            return LineKind.Ignorable;
-        if (
-            inBody
-            && words <= MaxDisclosureWords
-            && (PaidLink().IsMatch(line) && OwnArticle().IsMatch(line) || Sponsored().IsMatch(line))
-        )
             return LineKind.Ignorable;
         if (words <= 12 && ShareThis().IsMatch(line))
             return LineKind.ShareButtons;
@@ -315,9 +122,9 @@ internal static partial class BoilerplateClassifier
             + @"|datenschutz.*|auch\sinteressant|kommentare|(?:ähnliche|verwandte|weitere|passende|neueste"
             + @"|aktuelle|beliebte)\s(?:beiträge|artikel|meldungen|posts|news|themen|nachrichten)\b.*"
             + @"|(?:das\s(?:thema\s)?|diese\s(?:artikel|beiträge)\s)?könnten?\s(?:sie|dich"
-            + @"|euch)\s(?:auch\s)?interessieren.*|schon\sgelesen|lesen\ssie\s(?:hierzu|dazu|mehr)\b.*"
-            + @"|(?:empfehlungen|top\sthemen|tipps?)\s(?:aus\s)?der\sredaktion|mehr\s(?:artikel|beiträge"
-            + @"|von)\b.*|(?:über|zum)\s(?:den|die|das)?\s?autor(?:in|en)?|das\skönnte\s(?:dich|euch|dir).*"
+            + @"|euch)\s(?:auch\s)?interessieren.*|lesen\ssie\s(?:hierzu|dazu|mehr)\b.*"
+            + @"|mehr\s(?:artikel|beiträge|von)\b.*|(?:über|zum)\s(?:den"
+            + @"|die|das)?\s?autor(?:in|en)?|das\skönnte\s(?:dich|euch|dir).*"
             + @"|nächster\sbeitrag|vorheriger\sbeitrag|teilen\smit|gefällt\smir"
             + @"|(?:à|a)\slire\s(?:aussi|également).*|lire\s(?:aussi|également)|sur\sle\smême\s(?:sujet|thème)"
             + @"|les\splus\slus|articles?\s(?:liés|similaires|connexes|associés)|dans\sla\smême\srubrique"
@@ -326,7 +133,7 @@ internal static partial class BoilerplateClassifier
             + @"|(?:noticias?|artículos?|notas?|contenidos?|conteúdos?|notícias?|artigos?)\s(?:relacionad[ao]s?"
             + @"|más\sleíd[ao]s|mais\slid[ao]s).*|lo\smás\s(?:leído|visto)|más\s(?:noticias|sobre|en|leídas).*"
             + @"|(?:te|le)\spuede(?:n)?\sinteresar|(?:lea|lee|vea|ver|puedes\sver)\s(?:también|más|además)"
-            + @"|contexto\sde\sla\snoticia|sobre\s(?:el\sautor|o\sautor)|también\ste\spuede.*|mais\slidas"
+            + @"|sobre\s(?:el\sautor|o\sautor)|también\ste\spuede.*|mais\slidas"
             + @"|leia\s(?:também|mais)|veja\stambém|saiba\smais|comentarios|comentários"
             + @"|lire\sla\ssuite|weiterlesen|mehr\sdazu|leer\smás|ler\smais|leggi\stutto|подробнее|читать\sдалее"
             + @"|المزيد|ادامه\sمطلب|(?:leggi|potrebbe)\sanche.*|articoli\s(?:correlati|più\sletti)|i\spiù\sletti"
@@ -354,7 +161,8 @@ internal static partial class BoilerplateClassifier
     private static partial Regex CommentCount();
 
     [GeneratedRegex(
-        @"^(?:©|\(c\)|copyright\b|ⓒ)|\ball\srights\sreserved\b|alle\srechte\svorbehalten"
+        @"^(?:©|ⓒ|(?:\(c\)|copyright)\s?(?:[©:]|\(c\)|\d{4}))"
+            + @"|\ball\srights\sreserved\b|alle\srechte\svorbehalten"
             + @"|tous\sdroits\sréservés|(?:todos\slos\sderechos|todos\sos\sdireitos)\sreservados"
             + @"|tutti\si\sdiritti\sriservati|alle\srechten\svoorbehouden|wszelkie\sprawa\szastrzeżone"
             + @"|все\sправа\sзащищены|усі\sправа\sзахищені|tüm\shakları|جميع\sالحقوق\sمحفوظة|(?:همه|تمامی"
@@ -467,8 +275,7 @@ internal static partial class BoilerplateClassifier
 
     [GeneratedRegex(
         @"\b(?:roku|apple\s?tv|android\s?tv|google\s?tv|fire\s?tv|chromecast|smart\s?tvs?|samsung\stv|lg\stv"
-            + @"|app\s?store|google\s?play|play\s?store|app\s?gallery|galaxy\sstore|webos|tizen|alexa|cafe\s?bazaar"
-            + @"|bazaar)\b",
+            + @"|app\s?store|google\s?play|play\s?store|app\s?gallery|galaxy\sstore|webos|tizen|alexa)\b",
         RegexOptions.IgnoreCase,
         RegexTimeout.None
     )]
@@ -482,31 +289,6 @@ internal static partial class BoilerplateClassifier
         RegexTimeout.None
     )]
     private static partial Regex Watch();
-
-    // Links by which an article earns money. News may be about them, so a notice also has OwnArticle.
-    [GeneratedRegex(
-        @"\b(?:affiliate[\s-]?(?:links?|partner)|werbelinks?|liens?\saffiliés?|(?:enlaces?|links?)\sde\safiliad"
-            + @"|link\sdi\saffiliazione|amazon\sassociate\b)",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex PaidLink();
-
-    [GeneratedRegex(
-        @"\b(?:this\s(?:post|article|page|site|story)|we|as\san|diese[rs]?|bei\sden|wir|este|esta|cet(?:te)?|questo)\b",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex OwnArticle();
-
-    // Notices that an article is an advertisement.
-    [GeneratedRegex(
-        @"^\W*(?:werbung\W+)?dieser\s(?:beitrag|artikel|post)\s(?:enthält|ist)\s(?:\p{L}+\s){0,3}(?:werbung"
-            + @"|anzeigen?)\b|^\W*this\s(?:post|article|story)\s(?:is|was)\s(?:\p{L}+\s){0,2}sponsored\b",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex Sponsored();
 
     // Closing lines of agencies.
     [GeneratedRegex(

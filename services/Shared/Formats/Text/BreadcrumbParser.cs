@@ -6,91 +6,22 @@ namespace Broadsheet.Formats.Text;
 /// <summary>Reads breadcrumbs, such as <c>Home › News › World</c>. They contain the section path.</summary>
 internal static partial class BreadcrumbParser
 {
-    private static readonly HashSet<string> HomeWords = new(StringComparer.OrdinalIgnoreCase)
-    {
-        "home",
-        "home page",
-        "homepage",
-        "front page",
-        "main",
-        "start",
-        "startseite",
-        "accueil",
-        "à la une",
-        "inicio",
-        "início",
-        "portada",
-        "página inicial",
-        "pagina inicial",
-        "página de inicio",
-        "principal",
-        "capa",
-        "voorpagina",
-        "strona główna",
-        "główna",
-        "anasayfa",
-        "ana sayfa",
-        "главная",
-        "на главную",
-        "главная страница",
-        "головна",
-        "начало",
-        "почетна",
-        "насловна",
-        "naslovna",
-        "početna",
-        "domov",
-        "domů",
-        "úvod",
-        "kezdőlap",
-        "címlap",
-        "acasă",
-        "forside",
-        "forsiden",
-        "hem",
-        "startsida",
-        "etusivu",
-        "avaleht",
-        "sākums",
-        "pradžia",
-        "αρχική",
-        "αρχική σελίδα",
-        "الرئيسية",
-        "الصفحة الرئيسية",
-        "خانه",
-        "صفحه اصلی",
-        "صفحهٔ اصلی",
-        "صفحه‌ی اصلی",
-        "صفحه نخست",
-        "صفحهٔ نخست",
-        "سرورق",
-        "صفحۂ اول",
-        "דף הבית",
-        "ראשי",
-        "בית",
-        "עמוד הבית",
-        "首页",
-        "首頁",
-        "主页",
-        "主頁",
-        "ホーム",
-        "トップ",
-        "トップページ",
-        "홈",
-        "메인",
-        "beranda",
-        "trang chủ",
-        "laman utama",
-        "หน้าแรก",
-        "होम",
-        "मुखपृष्ठ",
-        "হোম",
-        "முகப்பு",
-        "inici",
-        "hasiera",
-        "baile",
-        "cartref",
-    };
+    private const string Separators = @"/\|›»>→▸▶❯⟩‹❮←";
+
+    private static readonly HashSet<string> HomeWords = new(
+        """
+        home, home page, homepage, front page, main, start, startseite, accueil, à la une, inicio, início,
+        portada, página inicial, pagina inicial, página de inicio, principal, capa, voorpagina, strona główna,
+        główna, anasayfa, ana sayfa, главная, на главную, главная страница, головна, начало, почетна, насловна,
+        naslovna, početna, domov, domů, úvod, kezdőlap, címlap, acasă, forside, forsiden, hem, startsida,
+        etusivu, avaleht, sākums, pradžia, αρχική, αρχική σελίδα, beranda, trang chủ, laman utama, inici,
+        hasiera, baile, cartref,
+        الرئيسية, الصفحة الرئيسية, خانه, صفحه اصلی, صفحهٔ اصلی, صفحه‌ی اصلی, صفحه نخست, صفحهٔ نخست, سرورق,
+        صفحۂ اول, דף הבית, ראשי, בית, עמוד הבית,
+        首页, 首頁, 主页, 主頁, ホーム, トップ, トップページ, 홈, 메인, หน้าแรก, होम, मुखपृष्ठ, হোম, முகப்பு,
+        """.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries),
+        StringComparer.OrdinalIgnoreCase
+    );
 
     /// <summary>
     /// The section path on a line, outermost first, without the home page; empty if the line has no breadcrumbs.
@@ -102,7 +33,7 @@ internal static partial class BreadcrumbParser
         title = null;
         if (
             line.Length > 300
-            || !AnySign().IsMatch(line)
+            || !line.AsSpan().ContainsAny(Separators)
             || Other().IsMatch(line)
             || (line.IndexOf('«') is var quote && quote >= 0 && line.LastIndexOf('»') > quote)
         )
@@ -110,7 +41,7 @@ internal static partial class BreadcrumbParser
         line = WhiteSpace.Collapse(line);
         // "You are here: Home > …"
         var text = Label().Replace(line, "");
-        var within = TrimSeparators(text);
+        var within = text.Trim([.. Separators, '«', ' ']);
         var parts = SectionPathParser.Split(within);
         var edged = within.Length < text.Length;
         if (parts.Count < 2 && !edged)
@@ -132,18 +63,6 @@ internal static partial class BreadcrumbParser
         return [.. parts.SkipWhile(IsHomeLabel).Distinct(StringComparer.OrdinalIgnoreCase).Take(5)];
     }
 
-    private static string TrimSeparators(string text)
-    {
-        var (start, end) = (0, text.Length);
-        while (start < end && IsSeparator(text[start]))
-            start++;
-        while (end > start && IsSeparator(text[end - 1]))
-            end--;
-        return text[start..end];
-    }
-
-    private static bool IsSeparator(char letter) => char.IsWhiteSpace(letter) || @"/\|›»>→▸▶❯⟩‹❮←«".Contains(letter);
-
     /// <summary>Whether a text is a word for the home page.</summary>
     public static bool IsHomeLabel(string text) => HomeWords.Contains(text.Trim().TrimStart('⌂', ' '));
 
@@ -158,9 +77,6 @@ internal static partial class BreadcrumbParser
             && DateParser.FindDate(part) is null
             && !Names().IsMatch(part)
         );
-
-    [GeneratedRegex(@"[/\\|›»>→▸▶❯⟩‹❮←]", RegexOptions.None, RegexTimeout.None)]
-    private static partial Regex AnySign();
 
     [GeneratedRegex(@"^[\p{L}\p{M}\u200C ]{2,30}\s?[:：]\s?(?=\S)", RegexOptions.None, RegexTimeout.None)]
     private static partial Regex Label();
