@@ -75,8 +75,8 @@ public static class ArticleFile
             return ArticleRequest
                 .Parse(content, timeZone)
                 .Then<AgencyDocument>(article => new AgencyDocument([article.ToDraft()], []));
-        // Agencies name their files as they like, so the content decides; but only a page is saved under a page's name.
-        return type is null && !DocumentReader.IsSelfDescribing(content)
+        // Senders name their files as they like, so the content decides.
+        return type is null && DocumentDecoder.Decode(content, null).Contains('\0')
             ? DocumentReader.FindForeignFormat(content)
                 ?? new Problem($"Files of this kind are not read; these are: {string.Join(' ', Extensions)}.")
             : DocumentReader.Read(content, type);

@@ -168,11 +168,9 @@ public sealed record AgencyDocument(IReadOnlyList<ArticleDraft> Items, IReadOnly
         if (DigitalwiresReader.FindEntries(root) is { Count: > 0 } entries)
             return ReadAll(root, entries, DigitalwiresReader.Read);
         if (NinjsReader.IsNinjs(root))
-            return ReadAll(
-                root,
-                NinjsReader.FindParts(root) is { Count: > 0 } parts ? parts : [root],
-                NinjsReader.Read
-            );
+            return NinjsReader.FindParts(root) is { Count: > 0 } parts
+                ? ReadAll(root, parts, part => NinjsReader.ReadPart(part, root))
+                : ReadAll(root, [root], NinjsReader.Read);
         if (FindNinjsItems(root).Take(FeedReader.MaxItems).ToList() is { Count: > 0 } items)
             return ReadAll(root, items, NinjsReader.Read);
         return root.Has("items")

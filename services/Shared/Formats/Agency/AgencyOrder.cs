@@ -33,6 +33,10 @@ public static class AgencyOrder
             Updated = DateParser.Parse(time),
         };
 
+    /// <summary>Adds the embargo, doubts and notes of its package, mail or picture, except to an order.</summary>
+    internal static ArticleDraft AddReleaseAround(this ArticleDraft draft, ArticleDraft other) =>
+        draft.Status == ArticleStatus.Withdrawn ? draft : draft.AddReleaseOf(other with { Types = [], Changes = [] });
+
     /// <summary>Adds an expiry; the earliest counts. A date without a time includes that whole day.</summary>
     internal static ArticleDraft AddExpiry(ArticleDraft draft, string field, params IEnumerable<string?> times)
     {

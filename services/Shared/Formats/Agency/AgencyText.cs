@@ -11,6 +11,7 @@ namespace Broadsheet.Formats.Agency;
 internal static partial class AgencyText
 {
     private const int MaxHeadlineLength = 120;
+    private const int MaxDescriptions = 10;
 
     /// <summary>
     /// Makes a headline of the heading above the text, or of the first sentence; null if there is no text.
@@ -74,6 +75,15 @@ internal static partial class AgencyText
             ],
         };
     }
+
+    /// <summary>Lists the descriptions of an item that are neither its standfirst nor in its text.</summary>
+    public static ArticleDraft ListDescriptions(ArticleDraft draft, IEnumerable<string?> descriptions) =>
+        descriptions
+            .Take(MaxDescriptions)
+            .Select(description => HtmlCleaner.ExtractText(description))
+            .Where(text => text is not null && text != draft.Standfirst && text != draft.Headline)
+            .Where(text => draft.Body is null || ChooseStandfirst(draft.Body, text) is not null)
+            .Aggregate(draft, (listed, text) => listed.AddRemoval("the further description", text));
 
     /// <summary>The summary as standfirst; null if the body already contains it.</summary>
     public static string? ChooseStandfirst(string? body, string? summary) =>

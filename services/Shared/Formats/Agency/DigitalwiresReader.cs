@@ -77,7 +77,7 @@ internal static class DigitalwiresReader
             [
                 .. categories
                     .Where(category => category.Text("type") == "dnltype:desk")
-                    .Select(category => category.Text("name"))
+                    .Select(category => ReadDesk(category.Text("name")))
                     .OfType<string>()
                     .Take(1),
             ],
@@ -109,11 +109,24 @@ internal static class DigitalwiresReader
             : new Problem("The entry has neither article_html nor a picture or video; it is not an article.");
     }
 
+    // Most entries give the desk's code as its name.
+    private static string? ReadDesk(string? name) =>
+        name switch
+        {
+            "pl" => "Politik",
+            "wi" => "Wirtschaft",
+            "sp" => "Sport",
+            "ku" => "Kultur",
+            "vm" => "Vermischtes",
+            { Length: <= 3 } when !name.Any(char.IsUpper) => null,
+            _ => name,
+        };
+
     // The notepad is no such note: it has contacts, links and the times of past events.
     private static IEnumerable<string?> ReadNotes(LenientJsonObject entry) =>
         entry
             .Objects("ednotes")
-            .Where(note => note.Text("role")?.Contains("embargo", StringComparison.OrdinalIgnoreCase) == true)
+            .Where(note => note.Text("role")?.Split(':')[^1] is not ("notepad" or "closingline"))
             .Select(note => note.Text("ednote"))
             .Append(entry.Text("embargo_notice"));
 

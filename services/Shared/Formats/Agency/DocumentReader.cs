@@ -89,15 +89,6 @@ public static partial class DocumentReader
         return lines.Skip(lines.FindIndex(line => line == headline) - MaxNoticeLines / 2).Take(MaxNoticeLines);
     }
 
-    /// <summary>Whether the form of a document shows its format: a telegram, an e-mail, XML or JSON.</summary>
-    public static bool IsSelfDescribing(byte[] content)
-    {
-        var text = DocumentDecoder.Decode(content, null);
-        return text.AsSpan().TrimStart('\uFEFF').TrimStart() is ['<' or '{', ..] && !IsHtml(text)
-            || TelegramReader.IsTelegram(text)
-            || EmailReader.IsEmail(text);
-    }
-
     /// <summary>Describes a document in an unsupported format; null for others.</summary>
     public static Problem? FindForeignFormat(byte[] content) =>
         ForeignFormat.FindBinary(content) ?? ForeignFormat.FindText(DocumentDecoder.Decode(content, null));

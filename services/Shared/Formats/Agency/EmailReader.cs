@@ -46,6 +46,7 @@ internal static partial class EmailReader
     /// <summary>Reads the article of a message, or those of a mailbox with several (RFC 4155).</summary>
     public static Result<AgencyDocument> Read(byte[] content)
     {
+        content = TrimStart(content);
         var isMailbox = content.AsSpan().StartsWith("From "u8);
         // Only a line with an address and a date begins a message. Others are text, which some programs mark by ">".
         if (isMailbox)
@@ -72,6 +73,10 @@ internal static partial class EmailReader
         }
     }
 
+    // An empty line would end the header before it has begun.
+    private static byte[] TrimStart(byte[] content) =>
+        content.AsSpan(content.AsSpan().StartsWith("\uFEFF"u8) ? 3 : 0).TrimStart(" \t\r\n"u8).ToArray();
+
     [GeneratedRegex(@"^(?:>+From |From (?!\S+ .{0,60}\d{4}\s*$))", RegexOptions.Multiline, RegexTimeout.Milliseconds)]
     private static partial Regex TextFrom();
 
@@ -90,7 +95,7 @@ internal static partial class EmailReader
         if (documents.Exists(document => document.Ok))
             return AgencyDocument
                 .Join(documents)
-                .Then<AgencyDocument>(attached => attached with { Files = ReadPictures(parts) });
+                .Then<AgencyDocument>(attached => AddCover(attached, message) with { Files = ReadPictures(parts) });
         // A message that is forwarded as a file counts more than the note with it, like any other document.
         var forwarded = message
             .BodyParts.OfType<MessagePart>()
@@ -98,12 +103,28 @@ internal static partial class EmailReader
             .OfType<MimeMessage>()
             .ToList();
         if (forwarded.Count > 0 && depth < MaxForwards)
-            return AgencyDocument.Join([.. forwarded.Take(MaxMessages).Select(inner => Read(inner, depth + 1))]);
-        if (ReadForm(message) is { } form)
-            return new AgencyDocument([form], []);
+            return AgencyDocument
+                .Join([.. forwarded.Take(MaxMessages).Select(inner => Read(inner, depth + 1))])
+                .Then<AgencyDocument>(inner => AddCover(inner, message));
         return message.TextBody is { } text && IsData(text)
-            ? AgencyDocument.Read(text).Then<AgencyDocument>(document => document with { Files = ReadPictures(parts) })
+            ? AgencyDocument
+                .Read(text)
+                .Then<AgencyDocument>(document =>
+                    document with
+                    {
+                        Items = [.. document.Items.Select(item => item.AddOtherTexts([message.Subject ?? ""]))],
+                        Files = ReadPictures(parts),
+                    }
+                )
             : ReadText(message, parts);
+    }
+
+    // The message that comes with a document is a note to editors, and may be the only place of its embargo.
+    private static AgencyDocument AddCover(AgencyDocument document, MimeMessage message)
+    {
+        var cover = ReadBody(message, isForwarded: false);
+        cover = cover.AddEditorNotes(HtmlCleaner.ExtractText(cover.Body)) with { Doubts = [] };
+        return document with { Items = [.. document.Items.Select(item => item.AddReleaseAround(cover))] };
     }
 
     // Old programs name no encoding, neither for the text nor for the subject.
@@ -119,45 +140,49 @@ internal static partial class EmailReader
             message.Subject = DocumentDecoder.Decode(subject, null).Trim();
     }
 
-    // Web forms send what was entered as JSON, each member by the label of its field and with a list of values.
-    private static ArticleDraft? ReadForm(MimeMessage message) =>
-        message.TextBody is { } text
-        && LenientJsonObject.Parse(text) is { Ok: true, Value: var form }
-        && form.Texts("Headline").FirstOrDefault() is { } headline
-        && form.Texts("Body").FirstOrDefault() is { } body
-            ? new ArticleDraft
-            {
-                Guid = GetGuid(message),
-                Headline = headline,
-                Standfirst = form.Texts("Abstract").FirstOrDefault(),
-                Bylines = BylineParser.ParseNames(form.Texts("Byline").FirstOrDefault()),
-                Dateline = form.Texts("Dateline").FirstOrDefault(),
-                Body = AgencyText.ToHtml(body),
-                FirstPublished = message.Headers.Contains(HeaderId.Date) ? message.Date : null,
-            }
-            : null;
+    // Many mails carry both parts; the plain text has no frame of logos and links round it. In some it is only a
+    // teaser, or says that the program should show the HTML.
+    private static ArticleDraft ReadBody(MimeMessage message, bool isForwarded)
+    {
+        var plain = EmailText.ReadPlain(message.TextBody ?? "", isForwarded);
+        var html = EmailText.ReadHtml(message.HtmlBody ?? "", isForwarded);
+        var isPlain =
+            message.HtmlBody is null
+            || !NoHtmlNotice().IsMatch(plain.Body!)
+                && plain.Body!.Length * MaxFrameShare > (HtmlCleaner.ExtractText(html.Body)?.Length ?? 0);
+        return (isPlain ? plain : html).AddOtherTexts([message.Subject ?? "", .. plain.OtherTexts, .. html.OtherTexts]);
+    }
 
-    private static string? GetGuid(MimeMessage message) => message.MessageId is { Length: > 0 } id ? "mid:" + id : null;
+    // The prefixes of mail programs, and the tags of mailing lists and filters.
+    private static (string Prefix, bool IsForwarded) FindPrefix(string subject, bool isFromList)
+    {
+        var (end, isForwarded) = (0, false);
+        for (var count = 0; count < MaxForwards * 2; count++)
+        {
+            var rest = subject[end..];
+            var tag = rest.TrimStart() is ['[', ..] && rest.IndexOf(']') is > 0 and var close ? rest[..close] : null;
+            var label = tag ?? EmailWords.FindLabel(rest);
+            var isForward = EmailWords.Contains("forwards", label);
+            if (
+                !isForward
+                && !EmailWords.Contains(tag is null ? "prefixes" : "tags", label)
+                && !(isFromList && tag is not null)
+            )
+                break;
+            (end, isForwarded) = (end + label!.Length + 1, isForwarded || isForward);
+            isFromList &= tag is null;
+        }
+        return (subject[..end], isForwarded);
+    }
 
     private static Result<AgencyDocument> ReadText(MimeMessage message, List<MimePart> parts)
     {
-        var isForwarded = ForwardPrefix().IsMatch(message.Subject ?? "");
-        var subject = PlainText.ToLine(Prefix().Replace(message.Subject ?? "", ""));
-
-        var text = message.TextBody;
-        var html = message.HtmlBody is { } markup ? InlinePicture().Replace(markup, "") : null;
-        // Many mails carry both; the plain text has no frame of logos and links round it. In some it is only a teaser,
-        // or says that the program should show the HTML.
-        var paragraphs = text is null ? null : ReadParagraphs(text, isForwarded);
-        var body =
-            paragraphs is { Length: > 0 }
-            && (
-                html is null
-                || !NoHtmlNotice().IsMatch(paragraphs)
-                    && paragraphs.Length * MaxFrameShare > (HtmlCleaner.ExtractText(html)?.Length ?? 0)
-            )
-                ? paragraphs
-                : RemoveClosing(RemoveFrame(html));
+        var (prefix, isForwarded) = FindPrefix(message.Subject ?? "", message.Headers.Contains("List-Id"));
+        var subject = PlainText.ToLine(message.Subject?[prefix.Length..]);
+        var draft = ReadBody(message, isForwarded);
+        if (prefix.Length > 0)
+            draft = draft.AddRemoval("from the subject the prefix", prefix);
+        var body = draft.Body;
         if (subject is null)
             return new Problem("The e-mail has no subject, which is the headline; send it with one.");
         if (HtmlCleaner.ExtractText(body) is null)
@@ -184,16 +209,14 @@ internal static partial class EmailReader
         var files = ReadPictures(parts);
         var document = new AgencyDocument(
             [
-                new ArticleDraft
+                draft with
                 {
-                    Guid = GetGuid(message),
+                    Guid = message.MessageId is { Length: > 0 } id ? "mid:" + id : null,
                     Headline = subject,
-                    Body = body,
-
                     FirstPublished = message.Headers.Contains(HeaderId.Date) ? message.Date : null,
                     Language = message.Headers[HeaderId.ContentLanguage]?.Split(',')[0],
                     Pictures = [.. files.Select(file => new Picture { Address = file.Address })],
-                }.AddOtherTexts((text ?? "").Split('\n').Append(message.Subject ?? "")),
+                },
             ],
             [
                 .. attached is null
@@ -210,95 +233,6 @@ internal static partial class EmailReader
         return document;
     }
 
-    // Without quoted messages, the copied header of a forwarded one and the note above it, and the signature.
-    private static string ReadParagraphs(string text, bool isForwarded)
-    {
-        var (kept, hasText) = (new StringBuilder(), false);
-        foreach (var line in text.ReplaceLineEndings("\n").Split('\n'))
-        {
-            if (isForwarded && (Original().IsMatch(line) || CopiedField().IsMatch(line)))
-            {
-                kept.Clear();
-                hasText = false;
-                continue;
-            }
-            if (
-                line is "-- " or "--"
-                || (hasText && (Original().IsMatch(line) || Closing().IsMatch(line) || Unsubscribe().IsMatch(line)))
-            )
-                break;
-            if (
-                !line.StartsWith('>')
-                && !(!hasText && ReleaseLabel().IsMatch(line))
-                && !CopiedField().IsMatch(line)
-                && !Original().IsMatch(line)
-            )
-            {
-                kept.Append(line).Append('\n');
-                hasText |= line.Any(char.IsLetterOrDigit);
-            }
-        }
-        var blocks = EmptyLine().Split(kept.ToString().Trim());
-        return string.Concat(
-            blocks
-                .Select(block => WhiteSpace.Collapse(block.Replace('\n', ' ')).Trim())
-                .Where(block => block.Length > 0)
-                .Select(HtmlCleaner.ToParagraph)
-        );
-    }
-
-    // Newsletters have a hidden preview and a link to the browser above their text, and contacts and terms below it.
-    private static string? RemoveFrame(string? html)
-    {
-        if (html is null || HtmlCleaner.Parse(html) is not { Ok: true, Value.Body: { } body })
-            return html;
-        foreach (var hidden in body.QuerySelectorAll("[style*='display:none'], [style*='display: none']").ToList())
-            hidden.Remove();
-        var (hasText, hasEnded) = (false, false);
-        foreach (var block in body.QuerySelectorAll("p, li, td, div, h1, h2, h3").ToList())
-        {
-            if (
-                block.QuerySelector("p, li, td, div, h1, h2, h3, img") is not null
-                || PlainText.ToLine(block.TextContent) is not { } line
-            )
-                continue;
-            hasEnded |= hasText && (Closing().IsMatch(line) || Unsubscribe().IsMatch(line) || Terms().IsMatch(line));
-            if (hasEnded || BrowserNotice().IsMatch(line))
-                block.Remove();
-            else
-                hasText = true;
-        }
-        return body.InnerHtml;
-    }
-
-    [GeneratedRegex(
-        @"^\W*(?:unsubscribe|abmelden|se\sdésabonner|avregistrera|you(?:['’]re|\sare)\sreceiving\sthis\b.{0,300})\W*$",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex Terms();
-
-    [GeneratedRegex(
-        @"^(?=.{0,120}$).*\b(?:view|open|read|see|ansehen|anzeigen|öffnen|voir|afficher|ver|visualizza)\b.*"
-            + @"\b(?:browser|navigateur|navegador|online|web\sversion)\b",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex BrowserNotice();
-
-    // The greeting at the end, with the sender's name and numbers below it, and the way out of a newsletter.
-    private static string? RemoveClosing(string? html)
-    {
-        if (html is not null && ClosingParagraph().Match(html) is { Success: true, Index: > 0 } closing)
-            html = html[..closing.Index];
-        return
-            html is not null
-            && Unsubscribe().Match(html) is { Success: true } notice
-            && Block().Matches(html[..notice.Index]) is [.., { Index: > 0 } block]
-            ? html[..block.Index]
-            : html;
-    }
-
     private static string? DescribeMachineMail(MimeMessage message)
     {
         var type = message.Body?.ContentType;
@@ -306,27 +240,16 @@ internal static partial class EmailReader
             : type.IsMimeType("multipart", "report") ? "a delivery report"
             : type.IsMimeType("multipart", "encrypted") || type.IsMimeType("application", "pkcs7-mime") ? "encrypted"
             : type.IsMimeType("text", "calendar") ? "an invitation"
-            : message.From.Mailboxes.Any(sender => MailSystem().IsMatch(sender.Address)) ? "a delivery report"
+            : message.From.Mailboxes.Any(sender =>
+                sender.Address.Split('@')[0].ToLowerInvariant() is "mailer-daemon" or "postmaster"
+            )
+                ? "a delivery report"
             : message.Headers["Auto-Submitted"] is { } sent
                 && sent.StartsWith("auto-replied", StringComparison.OrdinalIgnoreCase)
-            || AutomaticReply().IsMatch(message.Subject ?? "")
+            || EmailWords.Contains("automaticReplies", EmailWords.FindLabel(message.Subject ?? ""))
                 ? "an automatic reply"
             : null;
     }
-
-    // RFC 5321, section 4.5.5: reports come from the mail system.
-    [GeneratedRegex("^(?:mailer-daemon|postmaster)@", RegexOptions.IgnoreCase, RegexTimeout.Milliseconds)]
-    private static partial Regex MailSystem();
-
-    // Mail programs write it before the subject that they answer.
-    [GeneratedRegex(
-        @"^(?:automatic\sreply|auto(?:matische)?[\s-]?(?:reply|antwort)|out\sof\s(?:the\s)?office|abwesenheitsnotiz"
-            + @"|réponse\sautomatique|respuesta\sautomática|resposta\sautomática|risposta\sautomatica"
-            + @"|automatisch\santwoord|autosvar|automaattinen\svastaus|автоответ)\s?:",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex AutomaticReply();
 
     /// <summary>
     /// The page in a web archive (MHTML, RFC 2557), and its address; null if the document is another message. Browsers
@@ -336,7 +259,7 @@ internal static partial class EmailReader
     {
         try
         {
-            using var stream = new MemoryStream(content);
+            using var stream = new MemoryStream(TrimStart(content));
             var message = MimeMessage.Load(new ParserOptions { MaxMimeDepth = 20 }, stream);
             return
                 message.To.Count == 0
@@ -393,43 +316,6 @@ internal static partial class EmailReader
     private static partial Regex KnownField();
 
     [GeneratedRegex(
-        @"^(?:\s*(?:(?:re|aw|fwd?|wg|tr|sv|vs|rv|press\srelease|pressemitteilung)\s*:|\[[^\]]{1,40}\]))+",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex Prefix();
-
-    [GeneratedRegex(@"<img\b[^<>]{0,2000}?\bcid:[^<>]{0,2000}>", RegexOptions.IgnoreCase, RegexTimeout.Milliseconds)]
-    private static partial Regex InlinePicture();
-
-    [GeneratedRegex(
-        @"^\W*(?:-+\s?(?:original message|forwarded message|ursprüngliche nachricht|weitergeleitete nachricht"
-            + @"|message d'origine|message transféré)\s?-+|begin forwarded message:)",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex Original();
-
-    [GeneratedRegex(
-        @"^\s*\*?(?:from|to|cc|bcc|sent|subject|date|reply-to|von|an|gesendet|betreff|datum|de|à|envoyé|objet"
-            + @"|para|asunto|enviado)\s?:\*?\s",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex CopiedField();
-
-    [GeneratedRegex(
-        @"\bto\sunsubscribe\b|\bunsubscribe\s(?:here|from\sthis|now|<)|\bnewsletter\s(?:abbestellen|abmelden)\b"
-            + @"|\bse\sdésinscrire\b|\bse\sdésabonner\b|\bdarse\sde\sbaja\b|\bcancelar\s(?:la\s)?suscripción\b",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex Unsubscribe();
-
-    [GeneratedRegex(@"<(?:p|div|td|li)\b", RegexOptions.IgnoreCase, RegexTimeout.Milliseconds)]
-    private static partial Regex Block();
-
-    [GeneratedRegex(
         @"^\s{0,100}(?:\{\s{0,20}""|\[\s{0,20}\{|<(?:\?xml|nitf|newsml|newsitem|newsmessage)\b)",
         RegexOptions.IgnoreCase,
         RegexTimeout.Milliseconds
@@ -443,54 +329,4 @@ internal static partial class EmailReader
         RegexTimeout.Milliseconds
     )]
     private static partial Regex NoHtmlNotice();
-
-    private const string ClosingWords =
-        @"(?:(?:with\s)?(?:kind|best|warm)(?:est)?\s(?:regards|wishes)|regards|sincerely|cheers"
-        + @"|yours\s(?:sincerely|faithfully|truly)"
-        + @"|(?:mit\s)?(?:freundliche|beste|herzliche|viele|liebe)[nm]?\s(?:gr(?:ü|ue)(?:ß|ss)e?n?)"
-        + @"|(?:bien\s)?cordialement|(?:un\s)?(?:cordial\s)?saludos?(?:\scordial(?:es)?)?|atentamente"
-        + @"|atenciosamente|cordiali\ssaluti|distinti\ssaluti|met\svriendelijke\sgroet(?:en)?"
-        + @"|med\s(?:vänlig|vennlig|venlig)\s?hils(?:en|ning)|med\svänliga?\shälsning(?:ar)?"
-        + @"|с\sуважением|saygılarımızla|saygılarımla)[\s,.!]{0,5}";
-
-    // The greeting, or what a press release has below its text: its end, people to ask, a notice of secrecy.
-    [GeneratedRegex(
-        @"^\s*(?:"
-            + ClosingWords
-            + @"$|(?:#\s?){2,5}$|-\s?(?:30|ends?|ende)\s?-$"
-            + @"|(?:(?:media|press|news)\s(?:contacts?|enquiries|inquiries)|for\s(?:more|further)\sinformation"
-            + @"|notes?\sto\seditors?|presse-?kontakt|ansprechpartner(?:in)?|rückfragen"
-            + @"|contacts?\s(?:presse|médias?|stampa)|contacto\sde\sprensa|press?e?kontakt(?:er)?|lisätiedot"
-            + @"|(?:för|for)\s(?:mere?|ytterligare|yderligere)\s(?:information|informasjon|opplysninger)"
-            + @"|pour\s(?:plus\sd['’]informations?|toute\sinformation)|voor\smeer\sinformatie"
-            + @"|para\sm[áa]i?s\sinforma(?:ción|ções)|per\s(?:maggiori|ulteriori)\sinformazioni)\b.{0,80}:"
-            + @"|(?:this|diese|ce|este)\s(?:e-?mail|message|mail|nachricht|mensaje)\b.{0,80}"
-            + @"\b(?:confidential|vertraulich\w*|intended|confidentiel\w*|confidencial))",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex Closing();
-
-    [GeneratedRegex(
-        @"^\W*(?:(?:for\simmediate\s|press\s|news\s|media\s)release|presse-?(?:mitteilung|information)"
-            + @"|communiqué(?:\sde\spresse)?|comunicado\sde\s(?:prensa|imprensa)|comunicato\sstampa|persbericht"
-            + @"|pressmeddelande|pressemeddelelse|pressemelding|lehdistötiedote|tiedote|nota\sde\sprensa"
-            + @"|informacja\sprasowa|tisková\szpráva|basın\sbülteni|пресс-релиз)\W*$",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex ReleaseLabel();
-
-    [GeneratedRegex(@"^\s*(?:fwd?|wg|tr|vs|rv)\s*:", RegexOptions.IgnoreCase, RegexTimeout.Milliseconds)]
-    private static partial Regex ForwardPrefix();
-
-    [GeneratedRegex(
-        @"<(?:p|div)\b[^<>]{0,500}>\s*(?:<(?:span|font|b|strong)\b[^<>]{0,500}>\s*){0,4}" + ClosingWords + "<",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex ClosingParagraph();
-
-    [GeneratedRegex(@"\n[ \t]*\n\s*", RegexOptions.None, RegexTimeout.Milliseconds)]
-    private static partial Regex EmptyLine();
 }

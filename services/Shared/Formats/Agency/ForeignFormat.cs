@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
 
@@ -13,12 +12,32 @@ internal static partial class ForeignFormat
     private const int MaxLines = 60;
     private const int MinLines = 3;
     private const int MaxLineLength = 2_000;
+    private const int MinSentenceWords = 4;
 
     private const string SendText =
         "Send the article's text itself, as plain text with the headline above it, or as HTML.";
 
     private const string SendPicture =
         "Send a picture to /api/media, or lay it beside the article that names it; an article needs a text.";
+
+    private const string Link = "a link to a page";
+    private const string SavePage = "Save the page itself, as HTML, and send that.";
+    private const string Subtitles = "a file of subtitles";
+    private const string Markdown = "a text in Markdown";
+    private const string SendHtml = "Send it as HTML, which programs for Markdown write.";
+
+    private static readonly (string[] Starts, string Name, string Remedy)[] TextStarts =
+    [
+        (["BEGIN:VCALENDAR"], "a calendar (iCalendar)", SendText),
+        (["BEGIN:VCARD"], "an address card (vCard)", SendText),
+        (["WEBVTT"], Subtitles, SendText),
+        (["-----BEGIN "], "a key or certificate", SendText),
+        (["#!/", "<?php", "#include ", "diff --git ", "--- a/"], "source code", SendText),
+        ([@"\document"], "a text in TeX", SendText),
+        (["HTTP/1.0 ", "HTTP/1.1 ", "HTTP/2 200"], "a copied response of a web server", SendText),
+        (["[InternetShortcut]", "[Desktop Entry]"], Link, SavePage),
+        (["# ", "## ", "### "], Markdown, SendHtml),
+    ];
 
     // First bytes of binary files.
     private static readonly (byte[] Start, string Name, string Remedy)[] Signatures =
@@ -79,11 +98,13 @@ internal static partial class ForeignFormat
                     return Create(kind, SendText);
             return Create("an archive (ZIP)", "Unpack it and send the files in it.");
         }
+        // A headline may begin with "RIFF" or "ID3" too, but no text has a zero byte.
+        var hasZero = content[..Math.Min(content.Length, 64)].Contains((byte)0);
         foreach (var (start, name, remedy) in Signatures)
-            if (content.StartsWith(start))
+            if (content.StartsWith(start) && (hasZero || start is not [(byte)'R' or (byte)'I', ..]))
                 return Create(name, remedy);
         // ISO base media format: AVIF, HEIC, MP4 and others.
-        return content.Length > 12 && content[4..8].SequenceEqual("ftyp"u8)
+        return content.Length > 12 && hasZero && content[4..8].SequenceEqual("ftyp"u8)
             ? Create("a picture or film", SendPicture)
             : null;
     }
@@ -99,176 +120,81 @@ internal static partial class ForeignFormat
     {
         var start = text.AsSpan().TrimStart().TrimStart('\uFEFF');
         var head = start[..Math.Min(start.Length, 200_000)].ToString();
-        foreach (var (pattern, name, remedy) in TextStarts)
-            if (pattern.IsMatch(head))
+        foreach (var (starts, name, remedy) in TextStarts)
+            if (starts.Any(first => head.StartsWith(first, StringComparison.Ordinal)))
                 return Create(name, remedy);
         var lines = head.ReplaceLineEndings("\n")
-            .Split('\n')
-            .Where(line => !string.IsNullOrWhiteSpace(line))
+            .Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
             .Take(MaxLines)
             .Select(line => line.Length > MaxLineLength ? line[..MaxLineLength] : line)
             .ToList();
-        if (lines.Count < MinLines)
-            return null;
-        return IsTable(lines)
-                ? Create("a table (CSV)", "Send its articles as JSON lines, one object with headline and body a line.")
-            : IsMostly(lines, LogLine(), 0.6) ? Create("a log file", SendText)
-            : IsMostly(lines, SettingLine(), 0.8) ? Create("a settings file", SendText)
-            : IsMostly(lines, CodeLine(), 0.5) ? Create("source code", SendText)
-            : null;
+        return lines switch
+        {
+            [var link] when !link.Contains(' ') && link.Split("://") is ["http" or "https", _, ..] => Create(
+                Link,
+                SavePage
+            ),
+            [['-', '-', ..], var field, ..] when field.Contains("form-data", StringComparison.Ordinal) => Create(
+                "a web form (multipart/form-data)",
+                "Send the file itself as the body of the request."
+            ),
+            ["1", var times, ..] when times.Contains(" --> ", StringComparison.Ordinal) => Create(Subtitles, SendText),
+            ["---", var field, ..] when SettingLine().IsMatch(field) && lines.LastIndexOf("---") > 0 => Create(
+                Markdown,
+                SendHtml
+            ),
+            [_, ..] when EmailText.MeasureHeader(lines, 0) > 0 => Create(
+                "an e-mail as its program shows it",
+                "Save the message as an .eml file, and send that."
+            ),
+            { Count: < MinLines } => null,
+            _ when IsTable(lines) => Create(
+                "a table (CSV)",
+                "Send its articles as JSON lines, one object with headline and body a line."
+            ),
+            // Sentences make it prose, whatever else its lines resemble.
+            _ when IsMostly(lines, IsSentence, 0.25) => null,
+            _ when IsMostly(lines, LogLine().IsMatch, 0.6) => Create("a log file", SendText),
+            _ when IsMostly(lines, SettingLine().IsMatch, 0.8) => Create("a settings file", SendText),
+            _ when IsMostly(lines, CodeLine().IsMatch, 0.6) => Create("source code", SendText),
+            _ => null,
+        };
     }
-
-    private static readonly (Regex Pattern, string Name, string Remedy)[] TextStarts =
-    [
-        (Calendar(), "a calendar (iCalendar)", SendText),
-        (Contact(), "an address card (vCard)", SendText),
-        (Subtitles(), "a file of subtitles", SendText),
-        (Certificate(), "a key or certificate", SendText),
-        (Patch(), "a patch for source code", SendText),
-        (Script(), "source code", SendText),
-        (Tex(), "a text in TeX", SendText),
-        (HttpAnswer(), "a copied answer of a web server", SendText),
-        (CopiedMail(), "an e-mail as its program shows it", "Save the message as an .eml file, and send that."),
-        (WebForm(), "a web form (multipart/form-data)", "Send the file itself as the body of the request."),
-        (Shortcut(), "a link to a page", "Save the page itself, as HTML, and send that."),
-        (Markdown(), "a text in Markdown", "Send it as HTML, which programs for Markdown write."),
-    ];
 
     private static Problem Create(string name, string remedy) =>
         new($"The document is {name}, which is not read. {remedy}", UnsupportedMediaType);
 
-    private static bool IsMostly(List<string> lines, Regex pattern, double share) =>
-        lines.Count(line => pattern.IsMatch(line)) >= Math.Ceiling(lines.Count * share);
+    private static bool IsMostly(List<string> lines, Func<string, bool> test, double share) =>
+        lines.Count(test) >= Math.Ceiling(lines.Count * share);
 
-    // Each line has as many fields as the first, and the first is a row of short names.
-    private static bool IsTable(List<string> lines)
-    {
-        foreach (var separator in new[] { '\t', ';', ',', '|' })
-        {
-            var fields = SplitFields(lines[0], separator);
-            if (
-                fields.Count < (separator == '\t' ? 2 : 3)
-                || !fields.TrueForAll(field => field.Length is > 0 and <= 40 && !field.TrimEnd('"').EndsWith('.'))
-            )
-                continue;
-            var equal = lines.Count(line => SplitFields(line, separator).Count == fields.Count);
-            // Fields may hold line ends, so that later lines have fewer.
-            var isHeader =
-                fields.TrueForAll(field => ColumnName().IsMatch(field))
-                && SplitFields(lines[1], separator).Count == fields.Count;
-            if (equal >= Math.Ceiling(lines.Count * 0.9) || isHeader)
-                return true;
-        }
-        return false;
-    }
+    private static bool IsSentence(string line) =>
+        line[^1] is '。' || line[^1] is '.' or '!' or '?' or '”' && line.Split(' ').Length >= MinSentenceWords;
 
-    private static List<string> SplitFields(string line, char separator)
-    {
-        var (fields, field, quoted) = (new List<string>(), new StringBuilder(), false);
-        foreach (var letter in line)
-        {
-            quoted ^= letter == '"';
-            if (letter == separator && !quoted)
-            {
-                fields.Add(field.ToString().Trim());
-                field.Clear();
-            }
-            else
-                field.Append(letter);
-        }
-        fields.Add(field.ToString().Trim());
-        return fields;
-    }
-
-    [GeneratedRegex(@"\A""?[a-z][a-z0-9_]{0,30}""?\z", RegexOptions.None, RegexTimeout.Milliseconds)]
-    private static partial Regex ColumnName();
+    // The first line is a row of names, and the second has as many fields. Prose has a space behind its commas.
+    private static bool IsTable(List<string> lines) =>
+        "\t;,|".Any(separator =>
+            lines[0].Split(separator) is var names
+            && names.Length >= (separator == '\t' ? 2 : 3)
+            && names.All(name => name is [not ' ', ..] and { Length: <= 40 })
+            && lines[1].Split(separator).Length >= names.Length
+            && lines[1].Split(separator)[1] is not [' ', ..]
+        );
 
     [GeneratedRegex(
-        @"\A--\S{1,100}\s{1,2}Content-Disposition:\s?form-data",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex WebForm();
-
-    [GeneratedRegex(
-        @"\A(?:\[InternetShortcut\]|\[Desktop Entry\]|https?://\S{1,2000}\s*\z)",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex Shortcut();
-
-    // Mail programs translate the names of the fields. The subject and the sender are among the first.
-    [GeneratedRegex(
-        @"\A(?=(?:.{0,500}\n){0,6}(?:betreff|objet|sujet|asunto|assunto|oggetto|onderwerp|ämne|emne|aihe|temat|konu"
-            + @"|тема|主题|件名|제목|الموضوع|موضوع|נושא)\s?[:：])(?:[\p{L} ]{1,20}[:：].{0,500}\n){0,3}"
-            + @"(?:von|de|da|van|från|fra|lähettäjä|od|kimden|от|发件人|差出人|보낸\s?사람|من|از|מאת)\s?[:：]",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex CopiedMail();
-
-    // A heading, or the metadata that programs for websites put above the text.
-    [GeneratedRegex(
-        @"\A(?:#{1,3}\s\S|---\r?\n[a-z_]{2,30}:\s[\s\S]{1,5000}?\n---\s*\n)",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex Markdown();
-
-    [GeneratedRegex(@"\ABEGIN:VCALENDAR", RegexOptions.IgnoreCase, RegexTimeout.Milliseconds)]
-    private static partial Regex Calendar();
-
-    [GeneratedRegex(@"\ABEGIN:VCARD", RegexOptions.IgnoreCase, RegexTimeout.Milliseconds)]
-    private static partial Regex Contact();
-
-    [GeneratedRegex(@"\A(?:WEBVTT\b|\d{1,4}\s+\d\d:\d\d:\d\d,\d{3} -->)", RegexOptions.None, RegexTimeout.Milliseconds)]
-    private static partial Regex Subtitles();
-
-    [GeneratedRegex(@"\A-----BEGIN [A-Z ]+-----", RegexOptions.None, RegexTimeout.Milliseconds)]
-    private static partial Regex Certificate();
-
-    [GeneratedRegex(@"\A(?:diff --git |--- a/|Index: \S+\n=)", RegexOptions.None, RegexTimeout.Milliseconds)]
-    private static partial Regex Patch();
-
-    [GeneratedRegex(
-        @"\A(?:#!/|<\?php\b|<%@|""use strict""|#include\s*[<""])",
-        RegexOptions.None,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex Script();
-
-    [GeneratedRegex(@"\A\\(?:documentclass|documentstyle|input)\b", RegexOptions.None, RegexTimeout.Milliseconds)]
-    private static partial Regex Tex();
-
-    [GeneratedRegex(@"\AHTTP/\d(?:\.\d)? \d{3}\b", RegexOptions.None, RegexTimeout.Milliseconds)]
-    private static partial Regex HttpAnswer();
-
-    [GeneratedRegex(
-        @"^\s*(?:\[?\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d"
-            + @"|(?:[A-Z][a-z]{2} )?[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d |\d{1,3}(?:\.\d{1,3}){3} - |\[?(?:INFO"
-            + @"|WARN(?:ING)?|ERROR|DEBUG|TRACE|FATAL|info|warn|error|debug)\b[\]:| ]|\[?\d\d:\d\d:\d\d[.,]\d{3}"
-            + @"|(?<=\s)at [\w.$<>]+\()",
+        @"^(?:.{0,50}\d\d:\d\d:\d\d|\[?(?:INFO|WARN|WARNING|ERROR|DEBUG)\b|at [\w.$<>]+\()",
         RegexOptions.None,
         RegexTimeout.Milliseconds
     )]
     private static partial Regex LogLine();
 
     [GeneratedRegex(
-        @"^\s*(?:[{}()\]]+[;,)]*$|(?:import|from|#include|using|package|namespace|def|class|function|func|fn"
-            + @"|const|let|var|public|private|protected|static|return|if|for|while|else|elif|try|except|end|module"
-            + @"|require|struct|enum|interface|SELECT|INSERT INTO|CREATE TABLE|UPDATE|DELETE FROM|DROP"
-            + @"|ALTER)\b.*[;:{(=)]\s*$|.*[;{}]\s*(?://.*)?$|(?://|/\*|\*/|<!--)|(?:import"
-            + @"|from)\s[\w.]+(?:\simport\s[\w.*, ]+)?$|[\w.\[\]""']+\s=\s\S.*$|[\w.]+\([^)]*\);?$)",
-        RegexOptions.None,
+        @"[{}]$|^\P{Lu}.*;$|\w\(.*\)[:;]?$|^(?://|/\*|import [\w.]+$|\S+ = )",
+        RegexOptions.NonBacktracking,
         RegexTimeout.Milliseconds
     )]
     private static partial Regex CodeLine();
 
-    // "name = value", "name: value", "[section]"
-    [GeneratedRegex(
-        @"^\s*(?:[#;].*|\[[\w .:-]+\]|---|-\s+[\w.-]+:?.{0,80}|[\w.""-]{1,60}\s?[=:](?:\s?\S.{0,120})?)$",
-        RegexOptions.None,
-        RegexTimeout.Milliseconds
-    )]
+    // "NAME=value", "name: value", "[section]". A label in prose begins with a capital.
+    [GeneratedRegex(@"^(?:[#;]|\[[\w .:-]+\]$|[\w.-]+ ?=|[a-z][\w.-]*:)", RegexOptions.None, RegexTimeout.Milliseconds)]
     private static partial Regex SettingLine();
 }

@@ -72,12 +72,7 @@ internal static class NewsMl1Reader
 
         var expiries = XmlElements
             .FindChildren(management, "StatusWillChange")
-            .Where(change =>
-                NewsMl1Component.GetFormalName(XmlElements.FindChild(change, "FutureStatus"))?.ToLowerInvariant()
-                    is "canceled"
-                        or "cancelled"
-                        or "withheld"
-            )
+            .Where(change => ReadFutureStatus(change) is "canceled" or "cancelled" or "withheld")
             .Select(change => XmlElements.FindChild(change, "DateAndTime")?.Value);
         var draft = AddRelease(new ArticleDraft { Guid = guid, SourceName = agency }, item, status);
         return ReadComponents(item, AgencyOrder.AddExpiry(draft, "StatusWillChange", expiries));
@@ -124,6 +119,12 @@ internal static class NewsMl1Reader
             .ToList();
         var videos = byKind[NewsMl1Kind.Video].Select(NewsMl1Media.ReadVideo).OfType<Video>().ToList();
         var audio = byKind[NewsMl1Kind.Audio].Select(NewsMl1Media.ReadAudio).OfType<AudioFile>().ToList();
+        foreach (var component in byKind[NewsMl1Kind.Text])
+            if (
+                NewsMl1Component.GetRole(component) is ("note" or "sidebar" or "contact") and var role
+                && HtmlCleaner.ExtractText(NewsMl1Component.ReadText(component).Value?.Body) is { } text
+            )
+                draft = role == "note" ? draft.AddEditorNotes(text) : draft.AddRemoval($"the {role}", text);
         var management = XmlElements.FindChild(item, "NewsManagement");
         var shared = draft with
         {
@@ -227,10 +228,11 @@ internal static class NewsMl1Reader
     // An embargo is the status Embargoed, with the moment at which it changes (StatusWillChange).
     private static ArticleDraft AddRelease(ArticleDraft draft, XElement item, string? status)
     {
-        var change = XmlElements.FindChild(XmlElements.FindChild(item, "NewsManagement"), "StatusWillChange");
-        var future = NewsMl1Component.GetFormalName(XmlElements.FindChild(change, "FutureStatus"))?.ToLowerInvariant();
+        var change = XmlElements
+            .FindChildren(XmlElements.FindChild(item, "NewsManagement"), "StatusWillChange")
+            .FirstOrDefault(change => ReadFutureStatus(change) is null or "usable");
         draft =
-            status == "embargoed" || status is not (null or "usable" or "open") && future == "usable"
+            status == "embargoed" || status is not (null or "usable" or "open") && ReadFutureStatus(change) == "usable"
                 ? draft.AddEmbargo("StatusWillChange", XmlElements.FindChild(change, "DateAndTime")?.Value ?? "")
                 : draft.AddStatus("Status", status, "usable", "open");
         return XmlElements
@@ -247,6 +249,9 @@ internal static class NewsMl1Reader
         static bool IsAdvisoryLine(XElement line) =>
             NewsMl1Component.GetFormalName(XmlElements.FindChild(line, "NewsLineType")) == "AdvisoryLine";
     }
+
+    private static string? ReadFutureStatus(XElement? change) =>
+        NewsMl1Component.GetFormalName(XmlElements.FindChild(change, "FutureStatus"))?.ToLowerInvariant();
 
     // The same item keeps its guid in all revisions, so the revision at the end of a public identifier does not count.
     private static string? ReadGuid(XElement item)

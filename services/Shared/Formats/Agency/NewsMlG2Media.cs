@@ -29,12 +29,12 @@ internal static class NewsMlG2Media
             return [.. items.Select(item => item.Draft)];
         var visuals = items
             .Where(item => NewsMlG2Metadata.IsMedium(item.Element))
-            .Select(item => new Visual(item.Draft.Guid!, new(() => ReadMedium(item.Element))))
+            .Select(item => new Visual(item.Draft, new(() => ReadMedium(item.Element))))
             .ToList();
         if (texts.Count == 1)
             return [AddVisuals(texts[0].Draft, visuals)];
         var groups = FindGroups(root);
-        var drafts = texts.ConvertAll(text => AddVisuals(text.Draft, FindOwnVisuals(text, visuals, groups)));
+        var drafts = texts.ConvertAll(text => AddVisuals(text.Draft, [.. FindOwnVisuals(text, visuals, groups)]));
         var unused = visuals.Where(visual => !visual.Content.IsValueCreated).ToList();
         if (unused.Count > 0)
             reasons.Add(
@@ -200,10 +200,11 @@ internal static class NewsMlG2Media
     private static HashSet<string> ReadReferences(IEnumerable<XElement> elements) =>
         elements.Select(element => XmlElements.GetAttribute(element, "residref")).OfType<string>().ToHashSet();
 
-    private static ArticleDraft AddVisuals(ArticleDraft text, IEnumerable<Visual> visuals)
+    private static ArticleDraft AddVisuals(ArticleDraft text, List<Visual> visuals)
     {
         var contents = visuals.Select(visual => visual.Content.Value).ToList();
-        return text with
+        // The article shows its pictures, so it waits for their embargoes too.
+        return visuals.Aggregate(text, (draft, visual) => draft.AddReleaseAround(visual.Draft)) with
         {
             Pictures = [.. text.Pictures, .. contents.Select(content => content.Picture).OfType<Picture>()],
             Videos = [.. text.Videos, .. contents.Select(content => content.Video).OfType<Video>()],
@@ -212,7 +213,10 @@ internal static class NewsMlG2Media
     }
 
     // Most pictures of a large document belong to no text, so each is read only when a text wants it.
-    private sealed record Visual(string Guid, Lazy<ItemMedium> Content);
+    private sealed record Visual(ArticleDraft Draft, Lazy<ItemMedium> Content)
+    {
+        public string Guid => Draft.Guid!;
+    }
 
     private sealed record ItemMedium(Picture? Picture, Video? Video, AudioFile? Audio);
 }

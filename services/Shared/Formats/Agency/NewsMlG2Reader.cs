@@ -36,6 +36,7 @@ internal static class NewsMlG2Reader
                     ? reasons[0]
                     : $"The document <{PlainText.Truncate(root.Name.LocalName, 40)}> holds no news item."
             );
+        items = elements.Where(element => element.Name.LocalName == "packageItem").Aggregate(items, AddPackage);
         // A picture that is killed, withheld or in doubt must not appear with its text.
         var recalled = items.FindAll(item =>
             (
@@ -46,6 +47,37 @@ internal static class NewsMlG2Reader
         );
         var drafts = NewsMlG2Media.AttachToTexts([.. items.Except(recalled)], root, reasons);
         return new AgencyDocument([.. drafts, .. recalled.Select(item => item.Draft)], reasons);
+    }
+
+    private static string? ReadStatus(XElement? itemMeta) =>
+        NewsMlG2Metadata.ReadCode(XmlElements.FindChild(itemMeta, "pubStatus"))?.ToLowerInvariant();
+
+    private static ArticleDraft AddRelease(ArticleDraft draft, XElement? itemMeta) =>
+        draft
+            .AddEmbargo(
+                "embargoed",
+                XmlElements.FindChild(itemMeta, "embargoed")?.Value ?? IdfReader.FindStart(itemMeta)
+            )
+            .AddStatus("pubStatus", ReadStatus(itemMeta), "usable")
+            .AddEditorNotes(XmlElements.FindChildren(itemMeta, "edNote").Select(XmlElements.GetText));
+
+    // The embargo, status and notes of a package hold for the items that it lists; for all if it names none by its id.
+    private static List<NewsMlG2Item> AddPackage(List<NewsMlG2Item> items, XElement package)
+    {
+        ReadingBudget.ThrowIfExceeded();
+        var release = SourcePlace.Assume(NewsMlG2Metadata.FindAgency(package)?.Place, () =>
+            AddRelease(new ArticleDraft(), XmlElements.FindChild(package, "itemMeta"))
+        );
+        var ids = package.Descendants().Select(link => XmlElements.GetAttribute(link, "residref")).ToHashSet();
+        var isForAll = !items.Exists(item => ids.Contains(item.Draft.Guid));
+        return items.ConvertAll(item =>
+            isForAll || ids.Contains(item.Draft.Guid)
+                ? item with
+                {
+                    Draft = item.Draft.AddReleaseAround(release),
+                }
+                : item
+        );
     }
 
     private static bool IsItem(string name) =>
@@ -64,7 +96,7 @@ internal static class NewsMlG2Reader
         var guid = XmlElements.GetAttribute(item, "guid");
         if (guid is null)
             return new Problem("guid: every newsItem needs one; the same guid is the same article.");
-        var status = NewsMlG2Metadata.ReadCode(XmlElements.FindChild(itemMeta, "pubStatus"))?.ToLowerInvariant();
+        var status = ReadStatus(itemMeta);
         var isCanceled =
             status is "canceled" or "cancelled"
             || XmlElements
@@ -97,18 +129,19 @@ internal static class NewsMlG2Reader
                 ? read
                 : TtTextReader.Read(inlineXml) ?? IdfReader.Read(item) ?? new ArticleDraft();
         var genres = XmlElements.FindChildren(contentMeta, "genre").Concat(XmlElements.FindChildren(itemMeta, "role"));
-        var draft = (NewsMlG2Metadata.Read(item, nitf, language) with { Guid = guid })
-            .AddEmbargo(
-                "embargoed",
-                XmlElements.FindChild(itemMeta, "embargoed")?.Value ?? IdfReader.FindStart(itemMeta)
-            )
-            .AddStatus("pubStatus", status, "usable")
+        // A note is no standfirst.
+        var notes = XmlElements
+            .FindChildren(contentMeta, "description")
+            .Where(description => XmlElements.GetAttribute(description, "role")?.Split(':')[^1] == "note")
+            .ToList();
+        notes.Remove();
+        var draft = AddRelease(NewsMlG2Metadata.Read(item, nitf, language) with { Guid = guid }, itemMeta)
             .AddTypes(
                 genres.SelectMany(genre => new[] { NewsMlG2Metadata.ReadCode(genre), NewsMlG2Metadata.ReadName(genre) })
             )
-            .AddEditorNotes(XmlElements.FindChildren(itemMeta, "edNote").Select(XmlElements.GetText))
+            .AddEditorNotes(notes.Select(XmlElements.GetText))
             .AddEditorNotes(NewsMlG2Text.FindNotes(inlineXml));
-        if (nitfElement is not null && nitf.Body is null)
+        if (nitfElement is not null && nitf is { Body: null, Status: not ArticleStatus.Withdrawn })
             draft = NitfReader.AddRelease(draft, nitfElement);
         draft = AgencyOrder.AddExpiry(
             draft,
@@ -138,7 +171,14 @@ internal static class NewsMlG2Reader
             return new Problem(
                 "The newsItem holds concepts, such as events or people, and no text; send newsItems that hold text."
             );
-        var body = draft.Body ?? NewsMlG2Text.ReadBody(contentSet, draft);
+        draft = draft.Body is null ? NewsMlG2Text.AddBody(draft, contentSet) : draft;
+        var body = draft.Body;
+        draft = AgencyText.ListDescriptions(
+            draft,
+            XmlElements
+                .FindChildren(XmlElements.FindChild(item, "contentMeta"), "description")
+                .Select(XmlElements.GetText)
+        );
         if (body is null && draft.Standfirst is null)
             return new Problem(
                 "The newsItem holds no text: give contentSet an inlineXML or inlineData; "

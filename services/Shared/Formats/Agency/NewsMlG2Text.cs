@@ -22,41 +22,34 @@ internal static class NewsMlG2Text
         "block",
     ];
 
-    // Classes of elements that repeat metadata.
+    // Classes of elements that repeat metadata: time, slug lines, byline and contacts.
     private static readonly HashSet<string> HeaderClasses = new(StringComparer.OrdinalIgnoreCase)
     {
         "slugline",
         "slug",
         "byline",
         "publicationdate",
-        "embargoed",
         "notepad",
         "closingline",
-        "ednote",
-        "editorsnote",
     };
 
-    /// <summary>The text as HTML, without headline and standfirst; null if there is none.</summary>
-    public static string? ReadBody(XElement? contentSet, ArticleDraft draft)
+    /// <summary>Adds the text as HTML, without headline, standfirst and notes. The body is null without one.</summary>
+    public static ArticleDraft AddBody(ArticleDraft draft, XElement? contentSet)
     {
         var inlineXml = XmlElements.FindChild(contentSet, "inlineXML");
         if (FindHtml(inlineXml) is { } html)
-            return html.HasElements ? CleanHtml(html, draft) : ReadPlainText(html);
+            return html.HasElements ? AddHtml(draft, new XElement(html)) : draft with { Body = ReadPlainText(html) };
         // Markup may stand there as character data.
-        if (inlineXml is { HasElements: false } && !string.IsNullOrWhiteSpace(inlineXml.Value))
-            return AgencyText.ToHtml(inlineXml.Value);
-        return XmlElements.FindChild(contentSet, "inlineData") is { } inlineData ? ReadInlineData(inlineData) : null;
+        return draft with
+        {
+            Body = (inlineXml is { HasElements: false } ? ReadPlainText(inlineXml) : null)
+                ?? (XmlElements.FindChild(contentSet, "inlineData") is { } data ? ReadInlineData(data) : null),
+        };
     }
 
     /// <summary>The notes to editors that stand within the text.</summary>
     public static IEnumerable<string?> FindNotes(XElement? inlineXml) =>
-        (inlineXml?.Descendants() ?? [])
-            .Where(element =>
-                (XmlElements.GetAttribute(element, "class") ?? "")
-                    .Split(' ')
-                    .Any(name => name is "ednote" or "editorsnote")
-            )
-            .Select(XmlElements.GetText);
+        (inlineXml?.Descendants() ?? []).Where(IsNote).Select(XmlElements.GetText);
 
     // Other XML than HTML and NITF, such as sports results, holds data instead of a text.
     private static XElement? FindHtml(XElement? inlineXml) =>
@@ -67,17 +60,58 @@ internal static class NewsMlG2Text
                 : null
         );
 
-    private static string? CleanHtml(XElement html, ArticleDraft draft)
+    private static ArticleDraft AddHtml(ArticleDraft draft, XElement html)
     {
-        var copy = new XElement(html);
-        copy.Descendants().Where(IsHeaderBlock).ToList().ForEach(element => element.Remove());
-        XmlElements
-            .FindOutermost(copy, name => name is "h1" or "h2")
-            .Where(heading => heading.Name.LocalName == "h1" || RepeatsHead(heading, draft))
-            .ToList()
-            .ForEach(heading => heading.Remove());
-        var hasPicture = copy.Descendants().Any(element => element.Name.LocalName == "img");
-        return hasPicture || !string.IsNullOrWhiteSpace(copy.Value) ? LenientXmlParser.ToHtml(copy) : null;
+        html.Descendants().Where(IsNote).Remove();
+        var teaser = html.Descendants().FirstOrDefault(element => GetClasses(element).Contains("teaser"));
+        var title = XmlElements.FindDescendant(html, "h1");
+        draft = draft with
+        {
+            Headline = draft.Headline ?? XmlElements.GetText(title),
+            Standfirst = draft.Standfirst ?? XmlElements.GetText(teaser),
+        };
+        var removed = new List<string?>();
+        foreach (var element in html.Descendants().ToList())
+            if ((element == teaser || element.Name.LocalName is "h1" or "h2") && RepeatsHead(element, draft))
+                element.Remove();
+            else if (
+                element == title
+                || element.Name.LocalName == "header"
+                || GetClasses(element).Any(HeaderClasses.Contains)
+            )
+            {
+                if (element.Ancestors().Contains(html))
+                    removed.Add(XmlElements.GetText(element));
+                element.Remove();
+            }
+            else if (element is { Name.LocalName: "p", HasElements: false })
+                SplitLines(element);
+        if (removed.Exists(text => text is not null))
+            draft = draft.AddRemoval(
+                "the blocks that are marked as metadata",
+                string.Join(" | ", removed.OfType<string>())
+            );
+        var hasPicture = XmlElements.FindDescendant(html, "img") is not null;
+        return draft with
+        {
+            Body = hasPicture || !string.IsNullOrWhiteSpace(html.Value) ? LenientXmlParser.ToHtml(html) : null,
+        };
+    }
+
+    // Some agencies put a whole typed story into one paragraph. XML that is indented for the eye differs: all its lines
+    // are indented, also those within a sentence.
+    private static void SplitLines(XElement paragraph)
+    {
+        var lines = paragraph.Value.ReplaceLineEndings("\n").Trim().Split('\n');
+        if (lines.Skip(1).All(line => line is [] or [' ' or '\t', ..]))
+            for (var at = 1; at < lines.Length; at++)
+                if (
+                    lines[at - 1].TrimEnd() is not [.., '.' or '!' or '?' or '"' or '”' or ')']
+                    || paragraph.Value is ['\n', ..]
+                )
+                    lines[at] = lines[at].TrimStart();
+        if (TypedText.Split(lines).ToList() is var blocks and ([_, _, ..] or [{ IsTable: true }]))
+            paragraph.ReplaceWith(blocks.Select(block => new XElement(block.IsTable ? "pre" : "p", block.Text)));
     }
 
     private static bool RepeatsHead(XElement heading, ArticleDraft draft) =>
@@ -97,10 +131,9 @@ internal static class NewsMlG2Text
     private static string? ReadPlainText(XElement element) =>
         string.IsNullOrWhiteSpace(element.Value) ? null : AgencyText.ToHtml(element.Value);
 
-    // Metadata that agencies repeat in the text: time, slug lines, byline, notes and contacts.
-    private static bool IsHeaderBlock(XElement element) =>
-        element.Name.LocalName == "header"
-        || (XmlElements.GetAttribute(element, "class") ?? "")
-            .Split(' ', StringSplitOptions.RemoveEmptyEntries)
-            .Any(HeaderClasses.Contains);
+    private static bool IsNote(XElement element) =>
+        GetClasses(element).Any(name => name is "ednote" or "editorsnote" or "embargoed");
+
+    private static string[] GetClasses(XElement element) =>
+        (XmlElements.GetAttribute(element, "class") ?? "").ToLowerInvariant().Split(' ');
 }

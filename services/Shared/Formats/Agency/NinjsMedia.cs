@@ -14,18 +14,16 @@ internal static class NinjsMedia
     private const string CaptionsName = "captions-";
 
     /// <summary>Adds the pictures, videos and sound recordings of an item and of its associations.</summary>
-    public static ArticleDraft AddTo(ArticleDraft draft, LenientJsonObject item, string? body)
-    {
-        var items = FindAssociations(item, body).Prepend(item).ToList();
-        return draft with
+    public static ArticleDraft AddTo(ArticleDraft draft, List<LenientJsonObject> items) =>
+        draft with
         {
             Pictures = [.. items.Select(ReadPicture).OfType<Picture>()],
             Videos = [.. items.Select(ReadVideo).OfType<Video>()],
             Audio = [.. items.Select(ReadAudio).OfType<AudioFile>()],
         };
-    }
 
-    private static IEnumerable<LenientJsonObject> FindAssociations(LenientJsonObject item, string? body) =>
+    /// <summary>The associations of an item that its text does not show.</summary>
+    public static IEnumerable<LenientJsonObject> FindAssociations(LenientJsonObject item, string? body) =>
         item.Kind("associations") == JsonValueKind.Object
             ? item.Object("associations")!
                 .Element.EnumerateObject()

@@ -17,10 +17,12 @@ internal static class NinjsMembers
         "clarification",
         "update",
         "retraction",
+        "note",
+        "ednote",
     ];
 
     /// <summary>
-    /// Descriptions without those that give a credit, a key point, a correction or an alternative text.
+    /// Descriptions without those that give a credit, a key point, a note, a correction or an alternative text.
     /// </summary>
     public static List<LenientJsonObject> FindDescriptions(LenientJsonObject item) =>
         [
@@ -68,7 +70,6 @@ internal static class NinjsMembers
             .Element.EnumerateObject()
             .Where(member =>
                 member.Name.StartsWith(prefix, StringComparison.Ordinal)
-                && NinjsValidator.IsExtensionName(member.Name)
                 && member.Value.ValueKind == JsonValueKind.String
             )
             .Select(member => member.Value.GetString())

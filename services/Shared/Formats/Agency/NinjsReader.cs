@@ -19,7 +19,7 @@ internal static class NinjsReader
         && (
             root.Has("uri")
             || (
-                root.Has("guid")
+                (root.Has("guid") || root.Has("_id"))
                 && new[]
                 {
                     "pubstatus",
@@ -52,6 +52,15 @@ internal static class NinjsReader
             ReadItem(item).Then<ArticleDraft>(draft => AgencyOrder.AddExpiry(draft, "expires", item.Text("expires")))
         );
 
+    /// <summary>Reads a text of a composite item, whose embargo, status and notes hold for it too.</summary>
+    public static Result<ArticleDraft> ReadPart(LenientJsonObject part, LenientJsonObject composite) =>
+        Read(part)
+            .Then<ArticleDraft>(draft =>
+                draft.AddReleaseAround(
+                    NewsAgency.AssumePlace(ReadSourceName(composite), () => AddRelease(new ArticleDraft(), composite))
+                )
+            );
+
     private static string? ReadSourceName(LenientJsonObject item) =>
         new[] { "infoSources", "infosources", "infosource" }
             .SelectMany(item.Objects)
@@ -62,14 +71,14 @@ internal static class NinjsReader
 
     private static Result<ArticleDraft> ReadItem(LenientJsonObject item)
     {
-        var guid = item.Text("guid") ?? item.Text("uri");
+        var guid = item.Text("guid") ?? item.Text("uri") ?? item.Text("_id");
         var headline = HtmlCleaner.ExtractText(
             item.Text("headline")
                 ?? NinjsMembers.FindValueByRole(item, "headlines", "main")
                 ?? NinjsMembers.FindFirstExtension(item, "headline_")
                 ?? item.Text("title")
         );
-        var status = NinjsMembers.ReadText(item, "pubStatus")?.Trim().ToLowerInvariant();
+        var status = ReadStatus(item);
         if (guid is not null && status is "canceled" or "cancelled" or "withheld")
             return AgencyOrder.Create(
                 guid,
@@ -115,37 +124,47 @@ internal static class NinjsReader
                     .Select(description => HtmlCleaner.ExtractText(description.Text("value")))
                     .OfType<string>(),
             ],
-            FirstPublished = DateParser.Parse(NinjsMembers.ReadText(item, "firstCreated"))
-                ?? DateParser.Parse(NinjsMembers.ReadText(item, "versionCreated")),
+            FirstPublished = DateParser.Parse(
+                NinjsMembers.ReadText(item, "firstCreated") ?? item.Text("firstpublished")
+            ) ?? DateParser.Parse(NinjsMembers.ReadText(item, "versionCreated")),
             Updated = DateParser.Parse(NinjsMembers.ReadText(item, "versionCreated")),
 
             Urgency = (int?)item.Number("urgency"),
             SourceName = ReadSourceName(item),
             Rights = NinjsMembers.ReadText(item, "copyrightNotice") ?? NinjsMembers.ReadText(item, "copyrightHolder"),
         };
-        draft = AddRelease(draft, item, status);
+        draft = AddRelease(draft, item);
         var type = item.Text("type");
         if (type is "event" or "planning" or "component")
-            return CreateProblem(
-                $"The item is of type {type}, which is not an article; send text, pictures, videos or composite items.",
-                item
+            return new Problem(
+                $"The item is of type {type}, which is not an article; send text, pictures, videos or composite items."
             );
         var summary = HtmlCleaner.ExtractText(
             NinjsMembers.FindValueByRole(NinjsMembers.FindDescriptions(item), "summary", "lead", "caption", "text")
                 ?? NinjsMembers.FindFirstExtension(item, "description_")
         );
         var body = ReadBody(item);
-        draft = NinjsMedia.AddTo(draft, item, body);
+        var associations = NinjsMedia
+            .FindAssociations(item, body)
+            .ToLookup(part => ReadStatus(part) is null or "usable");
+        draft = associations[false]
+            .Aggregate(draft, (listed, part) =>
+                listed.AddRemoval("the association that is not usable", part.Text("uri") ?? part.Text("guid"))
+            );
+        // The article shows its pictures, so it waits for their embargoes too.
+        draft = associations[true]
+            .Where(part => part.Has("renditions") || part.Text("type") is "picture" or "graphic")
+            .Aggregate(draft, (dated, part) => dated.AddReleaseAround(AddRelease(new ArticleDraft(), part)));
+        draft = NinjsMedia.AddTo(draft, [item, .. associations[true]]);
         var isMedium =
             type is "picture" or "graphic" or "video" or "audio"
             && (body is null || HtmlCleaner.ExtractText(body) == draft.Headline);
         if (isMedium)
         {
             if (draft.Pictures.Count + draft.Videos.Count + draft.Audio.Count == 0)
-                return CreateProblem(
+                return new Problem(
                     $"The item is of type {type} and names nothing that can be shown or played: "
-                        + "give a rendition with an http(s) href and its contentType.",
-                    item
+                        + "give a rendition with an http(s) href and its contentType."
                 );
             // "A3576/_Mara Velde"
             return AgencyText.WithCaptionAsBody(
@@ -157,8 +176,12 @@ internal static class NinjsReader
             );
         }
         if (body is null && summary is null)
-            return CreateProblem("The item has neither a body nor a description; it is not an article.", item);
-        return draft with
+            return new Problem("The item has neither a body nor a description; it is not an article.");
+        var descriptions = NinjsMembers
+            .GetEntries(item, "descriptions")
+            .Where(description => description.Text("role") is not ("keypoint" or "note" or "ednote"))
+            .Select(description => description.Text("value"));
+        return AgencyText.ListDescriptions(draft with { Body = body, Standfirst = summary }, descriptions) with
         {
             Headline = draft.Headline ?? AgencyText.CreateHeadline(body, summary),
             Body = body ?? (summary is null ? null : HtmlCleaner.TextToHtml(summary)),
@@ -166,7 +189,10 @@ internal static class NinjsReader
         };
     }
 
-    private static ArticleDraft AddRelease(ArticleDraft draft, LenientJsonObject item, string? status)
+    private static string? ReadStatus(LenientJsonObject item) =>
+        NinjsMembers.ReadText(item, "pubStatus")?.Trim().ToLowerInvariant();
+
+    private static ArticleDraft AddRelease(ArticleDraft draft, LenientJsonObject item)
     {
         var isSpiked =
             item.Text("state") == "spiked"
@@ -176,10 +202,15 @@ internal static class NinjsReader
             .SelectMany(genre => new[] { genre.Text("code"), genre.Text("name") });
         return new[] { "embargoedUntil", "embargoeduntil", "embargoed" }
             .Aggregate(draft, (dated, name) => dated.AddEmbargo(name, item))
-            .AddStatus("pubStatus", status, "usable")
+            .AddStatus("pubStatus", ReadStatus(item), "usable")
             .AddDoubt(isSpiked ? "The item is spiked or marked as not for publication." : null)
             .AddTypes([item.Text("type"), item.Text("profile"), .. genres])
-            .AddEditorNotes(HtmlCleaner.ExtractText(NinjsMembers.ReadText(item, "edNote")));
+            .AddEditorNotes(HtmlCleaner.ExtractText(NinjsMembers.ReadText(item, "edNote")))
+            .AddEditorNotes(
+                item.Objects("descriptions")
+                    .Where(description => description.Text("role") is "note" or "ednote")
+                    .Select(description => HtmlCleaner.ExtractText(description.Text("value")))
+            );
     }
 
     // Superdesk sends the desk's section as a service; Broadsheet marks each level among the subjects.
@@ -220,10 +251,6 @@ internal static class NinjsReader
     // A topic without a name, or with one in another language, may have an IPTC code.
     private static string? ReadTopic(LenientJsonObject subject, string? language) =>
         subject.Text("name") ?? MediaTopics.FindName(subject.Text("code") ?? subject.Text("uri") ?? "", language);
-
-    // Adds a minor flaw of the item to the reason, since the flaw may be its cause.
-    private static Problem CreateProblem(string reason, LenientJsonObject item) =>
-        new(NinjsValidator.FindMinorFlaw(item) is { } flaw ? $"{reason} Besides, {flaw}" : reason);
 
     // Prefers HTML, then NITF, then plain text.
     private static string? ReadBody(LenientJsonObject item)

@@ -139,6 +139,7 @@ internal static class NitfReader
         var end = date is null ? null : XmlElements.GetAttribute(date, "norm") ?? date.Value;
         var dated = draft.AddEmbargo("date.release", end ?? (ReadStatus(nitf) == "embargoed" ? "" : null));
         return (release is null ? dated : draft with { Embargo = new[] { release, dated.Embargo }.Max() })
+            .AddStatus("management-status", ReadStatus(nitf), "usable", "embargoed")
             .AddTypes(
                 XmlElements
                     .FindDescendants(nitf, "tobject.property")

@@ -52,9 +52,10 @@ public static partial class TakeMark
             );
             if (whole.Count > 0)
                 joined.Add(
-                    whole[0] with
+                    whole.Skip(1).Aggregate(whole[0], AddPart) with
                     {
                         Body = string.Join('\n', whole.Select(part => part.Body)),
+                        Expires = whole.Min(part => part.Expires),
                         Pictures = [.. whole.SelectMany(part => part.Pictures)],
                         Take = whole[0].Take is null ? null : whole[0].Take! with { Number = 1 },
                     }
@@ -62,6 +63,15 @@ public static partial class TakeMark
         }
         return document with { Items = joined, Dropped = dropped };
     }
+
+    // Any part may carry the embargo, a doubt or a note.
+    private static ArticleDraft AddPart(ArticleDraft story, ArticleDraft part) =>
+        new[] { part.Headline, part.Standfirst }
+            .OfType<string>()
+            .Where(line => line != story.Headline && line != story.Standfirst)
+            .Aggregate(story.AddReleaseOf(part), (draft, line) =>
+                draft.AddOtherTexts([line]).AddRemoval("the heading of a later part", line)
+            );
 
     [GeneratedRegex(
         @"\b(?:(?<number>\d{1,2})(?:st|nd|rd|th)\s(?:take\b|(?<add>add\b))|(?:take|teil|part|parte|partie"

@@ -68,7 +68,7 @@ internal static partial class TelegramReader
         {
             var text = TelegramText.Read(body, parsed.Slug);
 
-            if (text.Headline is null || text.Html.Length == 0)
+            if (text.Headline is null || string.IsNullOrEmpty(text.Body))
                 return new Problem(
                     "The message has a header and no text below it that could be an article; "
                         + "send a headline and at least one paragraph."
@@ -76,24 +76,20 @@ internal static partial class TelegramReader
 
             var sent = ReadSendingTime(trailer);
 
-            return new ArticleDraft
+            return text.AddEditorNotes(parsed.Slug).AddOtherTexts(header.Split('\n').Append(trailer)) with
             {
                 // Numbers begin anew each day, so they name a message only together with its time.
                 Guid =
                     parsed.Number is not null && sent is not null
                         ? string.Create(CultureInfo.InvariantCulture, $"{parsed.Number}:{sent:yyyyMMddHHmm}")
                         : null,
-                Headline = text.Headline,
-                Standfirst = text.Standfirst,
-                Bylines = text.Bylines,
-                Body = text.Html,
                 Agency = agency?.Name ?? "wire",
                 Types = parsed.IsAdvisory ? ["advisory"] : [],
                 Urgency = parsed.Urgency,
                 FirstPublished = sent,
                 SourceName = agency?.Name,
-                Take = TakeMark.Find(parsed.Slug) ?? TakeMark.Find(text.Marks, parsed.Slug),
-            }.AddEditorNotes(text.Marks.Split('\n').Prepend(parsed.Slug));
+                Take = TakeMark.Find(parsed.Slug) ?? TakeMark.Find(string.Join('\n', text.EditorNotes), parsed.Slug),
+            };
         });
     }
 
@@ -128,7 +124,15 @@ internal static partial class TelegramReader
                 : first;
         if (Zczc().IsMatch(text))
             headerEnd += CodeLines().Match(text[headerEnd..]).Length;
-        return (text[..headerEnd], text[headerEnd..], FindTrailer(message));
+        // A code line with "$" and several words is the headline.
+        var headline = text[..headerEnd]
+            .Split('\n')
+            .FirstOrDefault(code => code is ['$', ..] && code.Trim().Contains(' '));
+        return (
+            text[..headerEnd],
+            (headline is null ? "" : $"^{headline[1..]}<") + text[headerEnd..],
+            FindTrailer(message)
+        );
     }
 
     private static string FindTrailer(string message) => message[Math.Max(0, message.Length - 200)..];
@@ -164,9 +168,11 @@ internal static partial class TelegramReader
     [GeneratedRegex(@"^ZCZC\b", RegexOptions.None, RegexTimeout.Milliseconds)]
     private static partial Regex Zczc();
 
-    // "%MNETALL MFI", "$J", "*X", "YY TDR": codes of keywords, category and service below the opening line.
+    // "%MNETALL MFI", "$J", "*X", "YY TDR": codes of keywords, category and service below the opening line. Behind an
+    // empty line, only those without prose count.
     [GeneratedRegex(
-        @"^(?:\n(?:[#%$:&+@~*](?![ \t]\S).{0,80}|[A-Z]{1,3}(?:\s[A-Z]{2,4}){1,3})(?=\n))+",
+        @"^(?:\n(?!\$\d)(?:[#%$:&+@~*](?![ \t]\S).{0,80}|[A-Z]{1,3}(?: [A-Z]{2,4}){1,3}"
+            + @"|\n[%:&+@~*](?! )(?:(?! \p{Ll}).){0,40})(?=\n))+",
         RegexOptions.None,
         RegexTimeout.Milliseconds
     )]

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
+using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Text;
 using Broadsheet.Text.Html;
 
@@ -10,98 +11,107 @@ namespace Broadsheet.Formats.Agency;
 /// Text of a telegram. Headline, bylines and notes stand above the first paragraph, each in a line that ends with
 /// <c>=</c> (IPTC 7901) or <c>&lt;</c> (ANPA 1312); paragraphs are indented or separated by empty lines.
 /// </summary>
-internal sealed partial record TelegramText
+internal static partial class TelegramText
 {
     private const int MaxHeadLines = 15;
     private const int MaxHeadlineLength = 250;
 
-    public string? Headline { get; private init; }
+    // ANPA 1312 begins each row of a table with it.
+    private const char RowMark = '\b';
 
-    public string? Standfirst { get; private init; }
-
-    public IReadOnlyList<string> Bylines { get; private init; } = [];
-
-    public string Html { get; private init; } = "";
-
-    /// <summary>Slug lines and notes above the text, which may say that it is a part of a story.</summary>
-    public string Marks { get; private init; } = "";
-
-    /// <summary>Reads the text between header and trailer.</summary>
-    public static TelegramText Read(string text, string? slug)
+    /// <summary>Reads the text between header and trailer. Slug lines become notes to editors.</summary>
+    public static ArticleDraft Read(string text, string? slug)
     {
         var lines = RemoveControls(text).Split('\n').ToList();
+        var draft = new ArticleDraft();
+        // Everything below it is for editors: contacts, links, plans.
+        if (lines.FindIndex(Notebook().IsMatch) is >= 0 and var end)
+        {
+            draft = draft
+                .AddRemoval("the lines below the text", string.Join(' ', lines[end..]))
+                .AddOtherTexts(lines[end..]);
+            lines = lines[..end];
+        }
         var (head, bodyStart) = SplitHead(lines);
-        var (paragraphs, notes) = (ReadParagraphs(lines.Skip(bodyStart)), new List<string>());
+        var blocks = ReadBlocks(lines[bodyStart..]);
         // Without marks, the headline is a short first paragraph with others below it.
         while (
-            head.Count == 0
-            && paragraphs.Count > 1
-            && paragraphs[0] is { IsTable: false } first
-            && first.Text.Length <= MaxHeadlineLength
-            && !first.Text.EndsWith('.')
-            && !DatelineWithAgency().IsMatch(first.Text)
+            head.TrueForAll(line => IsNote(line, slug))
+            && bodyStart == 0
+            && blocks is [{ Line: { Length: <= MaxHeadlineLength } first }, _, ..]
+            && !first.EndsWith('.')
+            && !DatelineWithAgency().IsMatch(first)
         )
         {
-            paragraphs.RemoveAt(0);
-            if (IsSlug(first.Text) || EditorsNote().IsMatch(first.Text) || EmbargoNotice.Find(first.Text, out _))
-            {
-                notes.Add(first.Text);
-                continue;
-            }
+            blocks.RemoveAt(0);
             // Kyodo marks the end of a headline with a plus.
-            head.Add(first.Text.TrimEnd('+'));
+            head.Add(first.TrimEnd('+'));
         }
-        notes.AddRange(paragraphs.Select(paragraph => paragraph.Text).Where(line => EditorsNote().IsMatch(line)));
-        return
-            ReadHead(head, slug, notes) with { Html = WriteHtml(paragraphs) } is var result && result.Headline is null
-            ? result with
-            {
-                Headline = AgencyText.CreateHeadline(result.Html, null),
-            }
-            : result;
+        // It would stand in the middle of the story once the parts are joined.
+        if (
+            blocks is [_, .., { Line: { } more }]
+            && more.Trim('(', ')', '-', ' ').ToUpperInvariant() is "MORE" or "MEHR"
+        )
+        {
+            draft = draft.AddRemoval("the sign-off", more);
+            blocks.RemoveAt(blocks.Count - 1);
+        }
+        var notes = blocks.ToLookup(block => block.Line is { } line && EditorsNote().IsMatch(line));
+        draft = ReadHead(draft, head, slug).AddEditorNotes(notes[true].Select(block => block.Line));
+        var body = draft.Body + string.Join('\n', notes[false].Select(block => block.Html));
+        return draft with { Body = body, Headline = draft.Headline ?? AgencyText.CreateHeadline(body, null) };
     }
 
-    private static TelegramText ReadHead(List<string> head, string? slug, List<string> marks)
+    private static bool IsNote(string line, string? slug) =>
+        EmbargoNotice.Find(line, out _)
+        || IsSlug(line)
+        || EditorsNote().IsMatch(line)
+        || IsInBrackets(line)
+        || EditionMark().IsMatch(line)
+        || NewsAgency.Find(line) is not null
+        || line.Equals(slug, StringComparison.OrdinalIgnoreCase) && !line.Contains(' ');
+
+    private static bool IsInBrackets(string line) => line is ['(' or '[', .., ')' or ']'];
+
+    private static IReadOnlyList<string> ReadNames(string line) => BylineParser.ParseLine(line, bare: false).Names;
+
+    private static ArticleDraft ReadHead(ArticleDraft draft, List<string> head, string? slug)
     {
-        var (rest, bylines) = (new List<string>(), new List<string>());
-        var hasByline = false;
+        var (rest, hasByline) = (new List<string>(), false);
         foreach (var line in head)
-        {
-            if (
-                EmbargoNotice.Find(line, out _)
-                || IsSlug(line)
-                || EditorsNote().IsMatch(line)
-                || Brackets().IsMatch(line)
-                || EditionMark().IsMatch(line)
-                || NewsAgency.Find(line) is not null
-                || line.Equals(slug, StringComparison.OrdinalIgnoreCase)
-            )
-                marks.Add(line);
-            else if (BylineParser.ParseLine(line, bare: false) is { Names: { Count: > 0 } names })
+            if (IsNote(line, slug))
+                draft = draft.AddEditorNotes(line);
+            else if (ReadNames(line) is { Count: > 0 } names)
             {
-                bylines.AddRange(names.Where(name => !NewsAgency.IsAgencyOrDesk(name) && !JobTitle().IsMatch(name)));
-                hasByline = true;
+                var authors = names.Where(name => !NewsAgency.IsAgencyOrDesk(name) && !JobTitle().IsMatch(name));
+                (draft, hasByline) = (draft with { Bylines = [.. draft.Bylines, .. authors] }, true);
             }
-            else if (!JobTitle().IsMatch(line) && !(hasByline && JobTitleBelowName().IsMatch(line)))
+            else if ((hasByline || line.StartsWith("By ", StringComparison.Ordinal)) && JobTitle().IsMatch(line))
+                draft = draft.AddRemoval("the job title", line);
+            else
                 rest.Add(line);
+        // "Expenses" above "Expenses: Mayor resigns", or the header's slug once more: the name of the story.
+        if (rest is [var name, var next, ..])
+        {
+            var isPrefix = next.StartsWith(name + ":", StringComparison.OrdinalIgnoreCase);
+            if (isPrefix || name.Equals(slug, StringComparison.OrdinalIgnoreCase))
+            {
+                draft = draft.AddRemoval("the slug", name);
+                rest = [isPrefix ? next[(name.Length + 1)..].Trim() : next, .. rest.Skip(2)];
+            }
         }
-        // "Expenses" above "Expenses: Mayor resigns": the first is the name of the story.
-        if (rest.Count > 1 && rest[1].StartsWith(rest[0] + ":", StringComparison.OrdinalIgnoreCase))
-            rest = [rest[1][(rest[0].Length + 1)..].Trim(), .. rest.Skip(2)];
-        return new TelegramText
+        return draft with
         {
             Headline = rest.FirstOrDefault(),
-            Standfirst = rest.Count > 1 ? rest[1] : null,
-            Bylines = bylines,
-
-            Marks = string.Join('\n', marks),
+            Standfirst = rest.ElementAtOrDefault(1),
+            Body = string.Concat(rest.Skip(2).Select(line => HtmlCleaner.ToParagraph(Typeset(line)) + "\n")),
         };
     }
 
     // The lines above the text that end with a mark, joined where they were wrapped; and where the text begins.
     private static (List<string> Lines, int BodyStart) SplitHead(List<string> lines)
     {
-        var last = -1;
+        var (last, previous) = (-1, -1);
         var seen = 0;
         for (var index = 0; index < lines.Count && seen < MaxHeadLines; index++)
         {
@@ -109,10 +119,13 @@ internal sealed partial record TelegramText
             if (string.IsNullOrWhiteSpace(line))
                 continue;
             seen++;
-            if (DatelineWithAgency().IsMatch(line.Trim()))
+            // The marked line right above a table is its title, unless it is the only one.
+            if (line[0] == RowMark && last == index - 1 && previous >= 0 && lines[last].TrimEnd().EndsWith('='))
+                last = previous;
+            if (line is [RowMark, ..] or [' ' or '\t', .., '.'] || DatelineWithAgency().IsMatch(line.Trim()))
                 break;
-            if (HeadMark().IsMatch(line))
-                last = index;
+            if (line[0] == '^' || line.TrimEnd()[^1] is '=' or '<')
+                (previous, last) = (last, index);
         }
         var (head, open) = (new List<string>(), new StringBuilder());
         for (var index = 0; index <= last; index++)
@@ -123,15 +136,16 @@ internal sealed partial record TelegramText
             if (
                 line.Length == 0
                 || line[0] == '^'
-                || JobTitle().IsMatch(text)
-                || BylineParser.ParseLine(text, bare: false).Names.Count > 0
+                || JobTitle().IsMatch(text) && ReadNames(open.ToString()).Count > 0
+                || ReadNames(text).Count > 0
+                || text.StartsWith("By ", StringComparison.Ordinal)
             )
                 Close();
             open.Append(open.Length > 0 ? " " : "").Append(text);
             var isWhole =
                 line.EndsWith('=')
                 || line.EndsWith('<')
-                || Brackets().IsMatch(text)
+                || IsInBrackets(text)
                 || IsSlug(text)
                 || EditionMark().IsMatch(text);
             if (isWhole)
@@ -148,53 +162,47 @@ internal sealed partial record TelegramText
         }
     }
 
-    private sealed record Paragraph(string Text, bool IsTable);
-
-    private static List<Paragraph> ReadParagraphs(IEnumerable<string> lines)
+    // Line is the text of a paragraph, and null for a table.
+    private static List<(string? Line, string Html)> ReadBlocks(List<string> lines)
     {
-        var paragraphs = new List<Paragraph>();
-        var open = new List<string>();
-        foreach (var raw in lines)
+        var blocks = new List<(string? Line, string Html)>();
+        for (var (at, end) = (0, 0); at < lines.Count; at = end)
         {
-            var line = raw.TrimEnd(' ', '<', '\t').Replace("\t", "    ");
-            // Everything below it is for editors: contacts, links, plans.
-            if (Notebook().IsMatch(line))
-                break;
-            var isNew = line.StartsWith("  ", StringComparison.Ordinal) && !Columns().IsMatch(line.Trim());
-            var isBelowSlug = paragraphs.Count == 0 && open.Count == 1 && IsSlug(open[0].Trim());
-            if (line.Trim().Length == 0 || isNew || isBelowSlug || line[0] == '^' || ListItem().IsMatch(line))
-                Close();
-            if (line.Trim(' ', '^').Length > 0)
-                open.Add(line.TrimStart('^').TrimEnd());
+            var isTable = lines[at] is [RowMark, ..];
+            end = lines.FindIndex(at, line => line is [RowMark, ..] != isTable) is >= 0 and var next
+                ? next
+                : lines.Count;
+            if (isTable)
+                blocks.Add((null, $"<table>{string.Concat(lines[at..end].Select(WriteRow))}</table>"));
+            else
+                blocks.AddRange(
+                    from block in TypedText.Split([.. lines[at..end].SelectMany(RemoveMarks)])
+                    where block.Text.Any(char.IsLetterOrDigit)
+                    let line = block.IsTable ? null : Typeset(block.Text)
+                    select (
+                        line,
+                        line is null ? $"<pre>{HtmlCleaner.Escape(block.Text)}</pre>" : HtmlCleaner.ToParagraph(line)
+                    )
+                );
         }
-        Close();
-        while (paragraphs.Count > 0 && Signature().IsMatch(paragraphs[^1].Text))
-            paragraphs.RemoveAt(paragraphs.Count - 1);
-        return paragraphs;
-
-        void Close()
-        {
-            if (open.Count > 1 && open.Count(line => Columns().IsMatch(line.Trim())) * 2 > open.Count)
-                paragraphs.Add(new Paragraph(string.Join('\n', open), IsTable: true));
-            else if (
-                WhiteSpace.Collapse(string.Join(' ', open)).Trim() is { Length: > 0 } text
-                && !Separator().IsMatch(text)
-            )
-                paragraphs.Add(new Paragraph(Typeset(text), IsTable: false));
-            open.Clear();
-        }
+        return blocks;
     }
 
-    private static string WriteHtml(List<Paragraph> paragraphs)
+    // A marked line starts a paragraph, and the line below a slug or a closing mark does too.
+    private static string[] RemoveMarks(string line, int index) =>
+        line.TrimEnd() switch
+        {
+            ['^', .. var text, '=' or '<'] => ["", text, ""],
+            ['^', .. var text] => ["", text],
+            var text => index < 2 && IsSlug(text) ? [text, ""] : [text.TrimEnd('<')],
+        };
+
+    // The typesetter's font has ½ in the place of the brace.
+    private static string WriteRow(string line)
     {
-        var html = new StringBuilder();
-        foreach (var paragraph in paragraphs)
-            if (!EditorsNote().IsMatch(paragraph.Text))
-                html.Append(paragraph.IsTable ? "<pre>" : "<p>")
-                    .Append(HtmlCleaner.Escape(paragraph.Text))
-                    .Append(paragraph.IsTable ? "</pre>" : "</p>")
-                    .Append('\n');
-        return html.ToString().TrimEnd();
+        var tag = line is [_, '^', ..] ? "th" : "td";
+        var cells = line.Trim(RowMark, '^', '<', '=', ' ').Replace('{', '½').Split(';');
+        return $"<tr>{string.Concat(cells.Select(cell => $"<{tag}>{HtmlCleaner.Escape(cell.Trim())}</{tag}>"))}</tr>";
     }
 
     /// <summary>Whether a line is the name under which editors file a story: <c>BC-AL--Fire, 1st Ld</c>.</summary>
@@ -209,7 +217,7 @@ internal sealed partial record TelegramText
     private static partial Regex Slug();
 
     [GeneratedRegex(
-        @"^\W{0,3}(?:eds?|editors)[:,]|^(?:\p{L}{2,10}\s)?(?:photo|graphic)s?\s[a-z]{2,5}\d{2,4}\b",
+        @"^\W{0,3}(?:eds|editors):" + @"|^(?:\p{L}{2,10}\s)?(?:photo|graphic)s?(?:,?\s[a-z]{2,5}[\d-]{2,9})+$",
         RegexOptions.IgnoreCase,
         RegexTimeout.Milliseconds
     )]
@@ -225,11 +233,8 @@ internal sealed partial record TelegramText
     [GeneratedRegex(@"\f[^\v\n]{0,80}\v", RegexOptions.None, RegexTimeout.Milliseconds)]
     private static partial Regex Instructions();
 
-    [GeneratedRegex(@"[\u0000-\u0008\u000B-\u001F\u007F]", RegexOptions.None, RegexTimeout.Milliseconds)]
+    [GeneratedRegex(@"[\u0000-\u0007\u000B-\u001F\u007F]|(?<=.)\u0008", RegexOptions.None, RegexTimeout.Milliseconds)]
     private static partial Regex Controls();
-
-    [GeneratedRegex(@"^\^|[=<]\s*$", RegexOptions.None, RegexTimeout.Milliseconds)]
-    private static partial Regex HeadMark();
 
     [GeneratedRegex(
         @"^\p{Lu}[^.!?]{1,80}?\([^)]{2,40}\)\s?(?:[-–—:_]|\p{Lu})",
@@ -238,24 +243,14 @@ internal sealed partial record TelegramText
     )]
     private static partial Regex DatelineWithAgency();
 
-    [GeneratedRegex(@"^[(\[].*[)\]]$", RegexOptions.None, RegexTimeout.Milliseconds)]
-    private static partial Regex Brackets();
-
+    // "Northlight Writer" below an author.
     [GeneratedRegex(
-        @"^(?:by\s)?(?:(?:the\s)?associated\spress|ap|afp|dpa|reuters|\S+\s(?:staff|national|political|sports"
-            + @"|business))?\s?(?:writers?|correspondents?|reporters?|editors?)$",
+        @"^(?:[\p{L}.-]{1,30}\s){0,4}(?:(?:writer|correspondent|reporter|editor)s?"
+            + @"|redakteur(?:in)?|korrespondent(?:in)?)$",
         RegexOptions.IgnoreCase,
         RegexTimeout.Milliseconds
     )]
     private static partial Regex JobTitle();
-
-    // "Northlight Writer" below an author.
-    [GeneratedRegex(
-        @"^(?:[\p{L}.-]{1,30}\s){1,4}(?:writer|correspondent|reporter|editor|redakteur(?:in)?|korrespondent(?:in)?)$",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex JobTitleBelowName();
 
     // "REFILE", "1ST LEAD", "2. ZUSAMMENFASSUNG"
     [GeneratedRegex(
@@ -267,33 +262,11 @@ internal sealed partial record TelegramText
     )]
     private static partial Regex EditionMark();
 
-    [GeneratedRegex(@"^\s*[-*+•]\s+\S", RegexOptions.None, RegexTimeout.Milliseconds)]
-    private static partial Regex ListItem();
-
-    [GeneratedRegex(@"\S\s{3,}\S+(?:\s{2,}\S|$)", RegexOptions.None, RegexTimeout.Milliseconds)]
-    private static partial Regex Columns();
-
     [GeneratedRegex(
-        @"^[\s_*=.#-]*$|^-?\s?(?:more|mehr|suite|ends?|ende|fin)\s?-?$",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex Separator();
-
-    [GeneratedRegex(
-        @"^\s*(?:#+\s*)?(?:(?:dpa|apa|kna)-)?(?:notizblock|redaktionelle\s?hinweise)\b"
-            + @"|^\s*#+\s*(?:notebook|note\sto\seditors|editorial\scontacts)\b|^\s*\*\s\*\s\*|^==\s?\S{2,20}$",
+        @"^\s*(?:(?:#+\s*)?(?:\w{3}-)?(?:notizblock|redaktionelle\s?hinweise)|#+\s*(?:notebook|note\sto\seditors"
+            + @"|editorial\scontacts)|\*\s\*\s\*\s\*|==\s?\p{L}{2,20}):?\s*$",
         RegexOptions.IgnoreCase,
         RegexTimeout.Milliseconds
     )]
     private static partial Regex Notebook();
-
-    // "dpa mv yyzz n1 ko", "abc/def/bur", "(APA) mv/ko", "AP-WF-05-03-26 1405GMT"
-    [GeneratedRegex(
-        @"^(?:\([A-Z]{2,5}\)\s)?(?:dpa|afp|apa|kna|epd|sda|ats)?(?:[\s/-]?[a-z]{2,4}\d?){1,8}$"
-            + @"|^[a-z]{2,4}(?:[/-][a-z0-9]{1,5}){1,6}$|^[A-Z]{2,4}-[A-Z]{2}(?:-\d\d){3}\s\d{4}(?:[A-Z]{3,4})?$",
-        RegexOptions.None,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex Signature();
 }
