@@ -181,6 +181,17 @@ public abstract class ReviewQueueTests(TestSite site)
         Assert.Equal(400, (await ListAsync("review&after=x")).Status);
     }
 
+    [Fact]
+    public async Task A_cut_is_listed_in_the_response_and_the_receipts_of_its_copy_only()
+    {
+        var fields = new { standfirst = new string('a', 2_500) };
+        Assert.Contains("standfirst: cut", (await story.PostAsync(fields))["changes.0"]);
+        Assert.Contains("standfirst: cut", (await story.ReadAsync())["changes.0"]);
+        Assert.Contains("standfirst: cut", (await story.SendAsync("PATCH", fields))["notice"]);
+        await story.PostAsync();
+        Assert.Null((await story.ReadAsync())["changes"]);
+    }
+
     private Task<TestStory.Reply> ListAsync(string state, string? key = null) =>
         story.SendAsync($"GET /api/articles?text={story.Marker}&state={state}", null, key);
 

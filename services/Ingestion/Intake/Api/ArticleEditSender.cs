@@ -23,9 +23,9 @@ internal sealed class ArticleEditSender(
 
     /// <summary>Changes single fields, now or at a time.</summary>
     public Task<IResult> PatchAsync(string id, HttpRequest request, EditRequest patch) =>
-        SendAsync(id, request, article =>
+        SendAsync(id, request, (article, changes) =>
             ArticlePatch
-                .Apply(article, patch.Patch, site.Value, time.Now())
+                .Apply(article, patch.Patch, site.Value, time.Now(), changes)
                 .Then<ArticleEdit>(edit => edit with { Note = patch.Note, Time = patch.Time })
         );
 
@@ -34,17 +34,17 @@ internal sealed class ArticleEditSender(
         SendAsync(
             id,
             request,
-            article =>
+            (article, changes) =>
                 ArticleNotes.CheckReason(sent.Note)
                 ?? ArticlePatch
-                    .Replace(article, sent, site.Value, time.Now())
+                    .Replace(article, sent, site.Value, time.Now(), changes)
                     .Then<ArticleEdit>(edit => edit with { Note = sent.Note }),
             sent
         );
 
     /// <summary>Adds a note for readers.</summary>
     public Task<IResult> AddNoteAsync(string id, HttpRequest request, NoteRequest note) =>
-        SendAsync(id, request, article => PlainText.ToLine(note.Text) is null
+        SendAsync(id, request, (article, _) => PlainText.ToLine(note.Text) is null
                 ? new Problem("text: say in a sentence what changed.")
                 : new ArticleEdit
                 {
@@ -58,7 +58,7 @@ internal sealed class ArticleEditSender(
     private async Task<IResult> SendAsync(
         string id,
         HttpRequest request,
-        Func<Article, Result<ArticleEdit>> change,
+        Func<Article, List<string>, Result<ArticleEdit>> change,
         ArticleRequest? whole = null
     )
     {
@@ -68,9 +68,10 @@ internal sealed class ArticleEditSender(
         for (var attempt = 1; ; attempt++)
         {
             var current = await storage.FindSettledStateAsync(id, cancellation);
+            var changes = new List<string>();
             var edit = current.Then(state =>
                 EntityVersion.CheckAbsent(request)
-                ?? ReadingBudget.Run(options.Value.ReadingBudget, () => change(state.Article))
+                ?? ReadingBudget.Run(options.Value.ReadingBudget, () => change(state.Article, changes))
             );
             if (!edit.Ok)
                 return edit.Problem.ToHttpResult();
@@ -87,6 +88,7 @@ internal sealed class ArticleEditSender(
             if (edited.Value is { } state)
             {
                 state = ResponseRedactor.RedactState(request, state, edit.Value.Note);
+                state = state with { Notice = ChangeReport.JoinNotices([state.Notice, .. changes]) };
                 request.HttpContext.Response.Headers.ETag = EntityVersion.ToTag(state.Article.Version);
                 return TypedResults.Ok(
                     whole is null
@@ -137,7 +139,7 @@ internal sealed class ArticleEditSender(
             return edited.Then<ArticleState>(state =>
                 state with
                 {
-                    Notice = ChangeReport.JoinNotices(state.Notice, report.Notice, late),
+                    Notice = ChangeReport.JoinNotices([state.Notice, report.Notice, late, .. attached.Changes]),
                 }
             );
         }

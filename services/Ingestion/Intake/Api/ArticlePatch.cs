@@ -36,7 +36,13 @@ internal static class ArticlePatch
     };
 
     /// <summary>The edit that a patch makes, or what is wrong with the patch.</summary>
-    public static Result<ArticleEdit> Apply(Article current, JsonObject patch, SiteOptions site, DateTimeOffset now)
+    public static Result<ArticleEdit> Apply(
+        Article current,
+        JsonObject patch,
+        SiteOptions site,
+        DateTimeOffset now,
+        List<string>? changes = null
+    )
     {
         if (patch.Select(member => member.Key).FirstOrDefault(name => !Members.ContainsKey(name)) is { } unknown)
             return new Problem(
@@ -53,7 +59,8 @@ internal static class ArticlePatch
                     [.. patch.Select(member => member.Key)],
                     ArticleNotes.Clean(sent.Notes, current.Notes, current.Language, now),
                     site,
-                    now
+                    now,
+                    changes
                 )
             );
     }
@@ -66,7 +73,8 @@ internal static class ArticlePatch
         Article current,
         ArticleRequest sent,
         SiteOptions site,
-        DateTimeOffset now
+        DateTimeOffset now,
+        List<string>? changes = null
     )
     {
         // A coming date is an embargo, as in POST. An article that was read and sent back only repeats the date that
@@ -77,7 +85,7 @@ internal static class ArticlePatch
         sent = sent with { FirstPublished = sent.FirstPublished ?? current.FirstPublished, Unknown = null };
         var (before, after) = (ToJson(ArticleDocument.FromArticle(current)), ToJson(sent));
         var fields = Members.Keys.Where(name => !JsonNode.DeepEquals(before[name], after[name])).ToList();
-        return CreateEdit(current, sent, fields, ArticleNotes.Add(current, sent.Notes, now), site, now)
+        return CreateEdit(current, sent, fields, ArticleNotes.Add(current, sent.Notes, now), site, now, changes)
             .Then<ArticleEdit>(edit => edit with { IsWhole = true });
     }
 
@@ -87,7 +95,8 @@ internal static class ArticlePatch
         List<string> fields,
         IReadOnlyList<ArticleNote> notes,
         SiteOptions site,
-        DateTimeOffset now
+        DateTimeOffset now,
+        List<string>? changes
     )
     {
         var isRedated = fields.Contains("firstPublished");
@@ -104,7 +113,7 @@ internal static class ArticlePatch
             Body = current.Body.Length == 0 && !fields.Contains("body") ? "-" : sent.Body,
         };
         return ArticleNormalizer
-            .ToArticle(draft, PendingArticleFactory.GetDefaults(site, draft.SourceName), now)
+            .ToArticle(draft, PendingArticleFactory.GetDefaults(site, draft.SourceName), now, changes)
             .Then<ArticleEdit>(cleaned => new ArticleEdit
             {
                 Version = current.Version,

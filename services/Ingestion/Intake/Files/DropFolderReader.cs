@@ -40,6 +40,8 @@ internal sealed partial class DropFolderReader(
                 or ".webp"
                 or ".gif"
                 or ".avif"
+                or ".heic"
+                or ".heif"
                 or ".tif"
                 or ".tiff";
 
@@ -234,7 +236,7 @@ internal sealed partial class DropFolderReader(
     [GeneratedRegex(
         @"(?<before>\b(?:href|source|url"
             + @"|src)""?\s{0,5}[=:]\s{0,5}[""'](?:\./)?)(?<name>[^""'/\\:?#<>]{1,200}\.(?:jpe?g|png|webp|gif|avif"
-            + @"|tiff?))(?=[""'])",
+            + @"|hei[cf]|tiff?))(?=[""'])",
         RegexOptions.IgnoreCase,
         RegexTimeout.Milliseconds
     )]

@@ -12,7 +12,10 @@ internal sealed record ReviewItem : IDocument
     public const string Released = "released";
     public const string Rejected = "rejected";
 
-    public static readonly DocumentSchema<ReviewItem> Schema = new("reviews", [nameof(State), nameof(Since)]);
+    public static readonly DocumentSchema<ReviewItem> Schema = new(
+        "reviews",
+        [nameof(State), nameof(Since), nameof(ReleaseAt)]
+    );
 
     /// <summary>Id of the article.</summary>
     public required string Id { get; init; }

@@ -15,6 +15,7 @@ internal sealed partial class ReviewRetention(
 {
     private const int BatchSize = 100;
     private const string State = nameof(ReviewItem.State);
+    private const string ReleaseAt = nameof(ReviewItem.ReleaseAt);
     private const string Since = nameof(ReviewItem.Since);
 
     private static readonly DocumentQuery WaitingItems = new((State, Comparison.Equal, ReviewItem.Waiting));
@@ -69,21 +70,20 @@ internal sealed partial class ReviewRetention(
             );
             Log.Expired(logger, item.Id, retention.TotalDays);
         }
+        DocumentQuery Old(string state) =>
+            new((State, Comparison.Equal, state), (Since, Comparison.Less, now - retention));
         foreach (var state in (string[])[ReviewItem.Rejected, ReviewItem.Released])
-        foreach (
-            var item in await reviews.ListAsync(
-                new((State, Comparison.Equal, state), (Since, Comparison.Less, now - retention)) { Limit = BatchSize },
+        {
+            // A release time that is still to come must go on holding against the source's updates.
+            await reviews.RemoveAsync(
+                new DocumentQuery([.. Old(state).Conditions, (ReleaseAt, Comparison.Equal, null)]),
                 cancellation
-            )
-        )
-            if (!(item.ReleaseAt > now))
-                await reviews.RemoveAsync(
-                    new DocumentQuery(
-                        (nameof(item.Id), Comparison.Equal, item.Id),
-                        (Since, Comparison.Equal, item.Since)
-                    ),
-                    cancellation
-                );
+            );
+            await reviews.RemoveAsync(
+                new DocumentQuery([.. Old(state).Conditions, (ReleaseAt, Comparison.AtMost, now)]),
+                cancellation
+            );
+        }
     }
 
     private static partial class Log

@@ -411,6 +411,7 @@ internal sealed class FeedIngestor(
             return draft with
             {
                 Body = page.Body,
+                Changes = [.. draft.Changes, .. page.Changes],
                 BodyBase = page.BodyBase ?? WebAddress.Resolve(item.Article.Source.Address),
                 Standfirst = draft.Standfirst ?? page.Standfirst ?? teaser,
             };

@@ -59,8 +59,8 @@ internal static class ApMediaReader
         var draft = new ArticleDraft
         {
             Guid = guid,
-            Headline = HtmlCleaner.ExtractText(item.Text("headline") ?? item.Text("headline_extended")),
-            Standfirst = HtmlCleaner.ExtractText(item.Text("description_summary") ?? item.Text("headline_extended")),
+            Headline = TitleText.Read(item.Text("headline") ?? item.Text("headline_extended")),
+            Standfirst = TitleText.Read(item.Text("description_summary") ?? item.Text("headline_extended")),
             Language = item.Text("language"),
             Bylines =
             [

@@ -29,7 +29,14 @@ internal static class DigitalwiresReader
         [
             .. root.Objects("entries")
                 .Prepend(root)
-                .Where(entry => entry.Has("urn") && (entry.Has("article_html") || entry.Has("version_created")))
+                .Where(entry =>
+                    entry.Has("urn")
+                    && (
+                        entry.Has("article_html")
+                        || entry.Has("version_created")
+                        || entry.Has("pubstatus") && !NinjsReader.IsNinjs(entry)
+                    )
+                )
                 .Take(FeedReader.MaxItems),
         ];
 
@@ -70,8 +77,8 @@ internal static class DigitalwiresReader
         var draft = new ArticleDraft
         {
             Guid = guid,
-            Headline = HtmlCleaner.ExtractText(entry.Text("headline")),
-            Standfirst = HtmlCleaner.ExtractText(entry.Text("teaser")),
+            Headline = TitleText.Read(entry.Text("headline")),
+            Standfirst = TitleText.Read(entry.Text("teaser")),
             Language = entry.Text("language"),
             Section =
             [

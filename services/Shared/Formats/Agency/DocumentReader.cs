@@ -54,6 +54,14 @@ public static partial class DocumentReader
                 ? Read(page, pageType, pageAddress, now)
                 : EmailReader.Read(content);
         var first = text.AsSpan().TrimStart('\uFEFF').TrimStart() is [var letter, ..] ? letter : '\0';
+        // A headline may begin with a name in angle brackets.
+        if (
+            first == '<'
+            && !IsData(type)
+            && !TitleText.IsMarkup(text)
+            && !text.TrimStart().Split('\n', 2)[0].TrimEnd().EndsWith('>')
+        )
+            first = '\0';
         var mayBeData = IsData(type) && (first == '[' || text.Contains('<'));
         if (first is not ('<' or '{') && !mayBeData && ForeignFormat.FindText(text) is { } foreign)
             return foreign;

@@ -72,7 +72,7 @@ internal static class NinjsReader
     private static Result<ArticleDraft> ReadItem(LenientJsonObject item)
     {
         var guid = item.Text("guid") ?? item.Text("uri") ?? item.Text("_id");
-        var headline = HtmlCleaner.ExtractText(
+        var headline = TitleText.Read(
             item.Text("headline")
                 ?? NinjsMembers.FindValueByRole(item, "headlines", "main")
                 ?? NinjsMembers.FindFirstExtension(item, "headline_")
@@ -139,7 +139,7 @@ internal static class NinjsReader
             return new Problem(
                 $"The item is of type {type}, which is not an article; send text, pictures, videos or composite items."
             );
-        var summary = HtmlCleaner.ExtractText(
+        var summary = TitleText.Read(
             NinjsMembers.FindValueByRole(NinjsMembers.FindDescriptions(item), "summary", "lead", "caption", "text")
                 ?? NinjsMembers.FindFirstExtension(item, "description_")
         );
@@ -205,7 +205,7 @@ internal static class NinjsReader
             .AddStatus("pubStatus", ReadStatus(item), "usable")
             .AddDoubt(isSpiked ? "The item is spiked or marked as not for publication." : null)
             .AddTypes([item.Text("type"), item.Text("profile"), .. genres])
-            .AddEditorNotes(HtmlCleaner.ExtractText(NinjsMembers.ReadText(item, "edNote")))
+            .AddEditorNotes(TitleText.Read(NinjsMembers.ReadText(item, "edNote")))
             .AddEditorNotes(
                 item.Objects("descriptions")
                     .Where(description => description.Text("role") is "note" or "ednote")

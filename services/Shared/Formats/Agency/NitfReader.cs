@@ -59,7 +59,7 @@ internal static class NitfReader
         var isOrder = status is "canceled" or "cancelled" or "killed" or "withheld";
 
         // Some agencies give the headline only in the document's title.
-        var headline = HtmlCleaner.ExtractText(
+        var headline = TitleText.Read(
             XmlElements.GetValue(
                 XmlElements.FindDescendants(head, "hl1").FirstOrDefault(line => XmlElements.GetText(line) is not null)
                     ?? XmlElements.FindDescendant(head, "hedline")

@@ -216,7 +216,7 @@ internal static partial class FeedReader
     public static string? CleanLongText(string? html) =>
         html is null
             ? null
-            : CleanPlainText(HtmlCleaner.ExtractText(RemoveSectionMarks(WhiteSpace.TakeStart(html, MaxLongText)!)));
+            : CleanPlainText(TitleText.Read(RemoveSectionMarks(WhiteSpace.TakeStart(html, MaxLongText)!)));
 
     /// <summary>
     /// Cleans a title or description that is no HTML. References to characters (<c>&amp;#8217;</c>, <c>&amp;amp;</c>)

@@ -263,6 +263,8 @@ internal static partial class ElementRoleClassifier
             || element.HasAttribute("aria-hidden")
         )
         && (GetRole(element, knownNames) & (ElementRole.Hidden | ElementRole.Comments)) != 0
+        // Highlighters give the class "comment" to the comments in code.
+        && (IsHidden(element) || element.Closest("pre, code") is null)
         && element.LocalName is not "img";
 
     /// <summary>Whether an attribute or its own style hides an element.</summary>

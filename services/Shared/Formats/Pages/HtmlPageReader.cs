@@ -119,7 +119,7 @@ public static partial class HtmlPageReader
         {
             Headline = headline,
             Standfirst = meta.ChooseStandfirst(text),
-            Body = body,
+            Body = body is null ? null : GetExportHead(page) + body,
             BodyBase = meta.Base ?? pageAddress,
             Address = pageAddress?.AbsoluteUri,
             Guid = null,
@@ -142,6 +142,14 @@ public static partial class HtmlPageReader
                 ?? (hasText ? null : NoText + " A script may load it.")
         );
     }
+
+    // A word processor's export stands alone. The cleaner needs its generator and styles for changes and emphasis.
+    private static string GetExportHead(IDocument page) =>
+        page.Head is { } head && head.QuerySelector("script, link[rel='stylesheet']") is null
+            ? string.Concat(
+                head.QuerySelectorAll("meta[name='generator' i], style").Take(5).Select(part => part.OuterHtml)
+            )
+            : "";
 
     [GeneratedRegex(
         @"<(?:html|head|body|title|main|article|section|div|p|h[1-6]|span|br|table|ul|a)\b",
