@@ -113,6 +113,10 @@ public sealed class WordProcessorTests
         "1 passage deleted with tracked changes was"
     )]
     [InlineData("<p>Text.<span style='display:none;mso-hide:all'>Secret</span></p>", "1 passage of hidden text was")]
+    [InlineData(
+        "<style>span.Hid{display:none;mso-hide:all}</style><p>Text.<span class=Hid>Secret</span></p>",
+        "1 passage of hidden text was"
+    )]
     public void Comments_and_tracked_deletions_are_counted_and_not_published(string html, string change)
     {
         Assert.Equal("<p>Text.</p>", CleanHtml(html));
@@ -124,6 +128,7 @@ public sealed class WordProcessorTests
     [InlineData("<p class=MsoCommentText><span class=MsoCommentReference>a</span> b</p>", "<p>a b</p>")]
     [InlineData("<p><a href='#cmnt1'>a</a> <span class=comment>b</span><!-- c --></p>", "<p>a b</p>")]
     [InlineData("<p style='mso-hide:all'>a</p>", "<p>a</p>")]
+    [InlineData("<style>span.Hid{display:none;mso-hide:all}</style><p class=Hid>a</p>", "<p>a</p>")]
     [InlineData("<p class=MsoListParagraph>1. FC Kiel won.</p>", "<p>1. FC Kiel won.</p>")]
     [InlineData(
         "<p class=MsoNormal style='mso-list:none'><b>A</b>&nbsp;&nbsp;<i>b</i></p>",

@@ -174,8 +174,9 @@ public static partial class HtmlCleaner
         var forId = needsId ? HtmlBlockWriter.Write(root, page, new Omissions(), isForId: true) : null;
         if (isMarkup)
         {
-            ReviewMarkup.Remove(tree.Value, omissions);
-            StyledEmphasis.ToElements(tree.Value);
+            var styles = new ElementStyles(tree.Value);
+            ReviewMarkup.Remove(tree.Value, styles, omissions);
+            StyledEmphasis.ToElements(tree.Value, styles);
             FlatLists.Nest(root);
         }
         var written = HtmlBlockWriter.Write(root, page, omissions);

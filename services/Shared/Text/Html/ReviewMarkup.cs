@@ -7,7 +7,7 @@ namespace Broadsheet.Text.Html;
 /// Leaves the final text of a word processor's document: removes comments and hidden text, and accepts tracked changes.
 /// Only the markup of these programs counts. Words that an author struck out for readers stay.
 /// </summary>
-internal sealed class ReviewMarkup(Omissions omissions, bool isExport)
+internal sealed class ReviewMarkup(ElementStyles styles, Omissions omissions, bool isExport)
 {
     private const int MaxCommentMark = 40;
 
@@ -16,7 +16,7 @@ internal sealed class ReviewMarkup(Omissions omissions, bool isExport)
     private bool hasCommentMark;
 
     /// <summary>Changes the document, and counts what it removes.</summary>
-    public static void Remove(IHtmlDocument document, Omissions omissions)
+    public static void Remove(IHtmlDocument document, ElementStyles styles, Omissions omissions)
     {
         var generator = document
             .Head?.Children.FirstOrDefault(meta =>
@@ -24,7 +24,7 @@ internal sealed class ReviewMarkup(Omissions omissions, bool isExport)
             )
             ?.GetAttribute("content");
         var isExport = Array.Exists(Generators, name => generator?.StartsWith(name, StringComparison.Ordinal) == true);
-        new ReviewMarkup(omissions, isExport).Visit(document.Body!);
+        new ReviewMarkup(styles, omissions, isExport).Visit(document.Body!);
     }
 
     private void Visit(IElement parent)
@@ -53,7 +53,7 @@ internal sealed class ReviewMarkup(Omissions omissions, bool isExport)
 
     private bool IsPrivate(IElement element)
     {
-        var style = element.GetAttribute("style");
+        var style = styles.Get(element);
         if (IsComment(element, style))
             omissions.Comments++;
         else if (IsDeletion(element))

@@ -7,14 +7,8 @@ namespace Broadsheet.Text.Html;
 /// Turns emphasis that only a style shows into elements, because styles are removed. Google Docs, Word for the web and
 /// Pages write bold and italics in <c>style</c> attributes, or as classes of the document's style sheet.
 /// </summary>
-internal sealed class StyledEmphasis
+internal sealed class StyledEmphasis(ElementStyles styles)
 {
-    private const int MaxRule = 2_000;
-    private const int MaxClasses = 20;
-
-    // Declarations by selector, for the selectors ".name" and "tag.name".
-    private readonly Dictionary<string, string> rules = [];
-
     [Flags]
     private enum Marks
     {
@@ -27,47 +21,13 @@ internal sealed class StyledEmphasis
     }
 
     /// <summary>Changes the document.</summary>
-    public static void ToElements(IHtmlDocument document)
-    {
-        var emphasis = new StyledEmphasis();
-        // A fragment's style sheet is in the body if any text comes before it.
-        foreach (var sheet in (document.Head?.Children.AsEnumerable() ?? []).Concat(document.Body!.Children))
-            if (sheet.LocalName == "style")
-                emphasis.ReadRules(sheet.TextContent);
-        emphasis.Visit(document.Body!, Marks.None);
-    }
-
-    // Rules within others, as in @media, apply only sometimes and are skipped.
-    private void ReadRules(string sheet)
-    {
-        var (depth, start, selectors) = (0, 0, "");
-        for (var at = 0; at < sheet.Length; at++)
-        {
-            if (sheet[at] == '{' && depth++ == 0)
-                (selectors, start) = (sheet[start..at], at + 1);
-            else if (sheet[at] == '}' && depth > 0 && --depth == 0)
-            {
-                if (at - start < MaxRule && selectors.Length < MaxRule && !sheet.AsSpan(start..at).Contains('{'))
-                    AddRule(selectors, sheet[start..at]);
-                start = at + 1;
-            }
-        }
-    }
-
-    private void AddRule(string selectors, string declarations)
-    {
-        ReadingBudget.CountStep();
-        // An @import or a comment may come first.
-        var names = selectors.Replace("<!--", "").Split(';')[^1].Split("*/")[^1];
-        foreach (var selector in names.Split(',', StringSplitOptions.TrimEntries))
-            if (rules.GetValueOrDefault(selector, "") is { Length: < MaxRule } earlier)
-                rules[selector] = earlier + ";" + declarations;
-    }
+    public static void ToElements(IHtmlDocument document, ElementStyles styles) =>
+        new StyledEmphasis(styles).Visit(document.Body!, Marks.None);
 
     // Returns whether the element contains a block.
     private bool Visit(IElement element, Marks open)
     {
-        var style = GetStyle(element);
+        var style = styles.Get(element);
         // Google Docs puts a whole pasted text into a b element that is not bold.
         if (element.LocalName is "b" or "strong" && ReadResets(style).HasFlag(Marks.Strong))
         {
@@ -84,7 +44,7 @@ internal sealed class StyledEmphasis
         // Marks cannot hold blocks. A list item with a paragraph gets none, so the spans in it need their own.
         if (added != Marks.None)
             foreach (var child in element.Children)
-                added &= HtmlStructure.IsBlock(child) ? Marks.None : ~ReadResets(GetStyle(child));
+                added &= HtmlStructure.IsBlock(child) ? Marks.None : ~ReadResets(styles.Get(child));
         var hasBlock = false;
         var nodes = element.ChildNodes;
         for (var at = 0; at < nodes.Length; at++)
@@ -99,19 +59,6 @@ internal sealed class StyledEmphasis
                     ElementMoves.MoveChildren(element, element.Owner!.CreateElement(mark.ToString().ToLowerInvariant()))
                 );
         return hasBlock;
-    }
-
-    private string? GetStyle(IElement element)
-    {
-        var own = element.GetAttribute("style");
-        if (rules.Count == 0 || element.ClassName is null)
-            return own;
-        var inherited = element
-            .ClassList.Take(MaxClasses)
-            .Select(name =>
-                $"{rules.GetValueOrDefault("." + name)};{rules.GetValueOrDefault($"{element.LocalName}.{name}")};"
-            );
-        return string.Concat(inherited) + own;
     }
 
     // The marks that an element has without help. Headings are bold already.
