@@ -56,7 +56,7 @@ public static class NameKey
             // Russian mostly writes ё without its dots, and Greek writes capitals without accents.
             'ё' => "е",
             'ς' => "σ",
-            >= 'ά' and <= 'ώ' or 'ΐ' => rune.ToString().Normalize(NormalizationForm.FormD)[..1],
+            >= 'ά' and <= 'ώ' or 'ΐ' => StreamSafeText.Normalise(rune.ToString(), NormalizationForm.FormD)[..1],
             // Arabic and Persian keyboards have their own yeh and kaf. A hamza on alef or heh is often left out.
             '\u064A' or '\u0649' => "\u06CC",
             '\u0643' => "\u06A9",
