@@ -12,6 +12,8 @@ namespace Broadsheet.Ingestion.Policy;
 /// </summary>
 internal static class PublicationPolicy
 {
+    public const string ReviewAllReason = "The sender's policy is to review everything.";
+
     /// <param name="draft">The item as its parser reported it.</param>
     /// <param name="source">The settings of its source, drop folder or key.</param>
     /// <param name="timeZone">The publication's zone, for notices whose sender has no known one.</param>
@@ -48,9 +50,7 @@ internal static class PublicationPolicy
         );
         return decision with
         {
-            Draft = draft.AddDoubt(
-                source.Policy == SourcePolicy.ReviewAll ? "The sender's policy is to review everything." : null
-            ),
+            Draft = draft.AddDoubt(source.Policy == SourcePolicy.ReviewAll ? ReviewAllReason : null),
         };
     }
 

@@ -97,6 +97,17 @@ public sealed class JsonWireReaderTests
     }
 
     [Fact]
+    public void What_a_web_form_sends_by_mail_is_an_article_without_the_user()
+    {
+        var draft = WireSample.ReadSingle(
+            "From: a@wire.example\nTo: b@wire.example\nSubject: Form\nMessage-ID: <1@wire.example>\n\n"
+                + """{"Headline":["Ferry sails"],"Body":["It sails again."],"Username":["a@wire.example"]}"""
+        );
+        Assert.Equal(("Ferry sails", "<p>It sails again.</p>"), (draft.Headline, draft.Body));
+        Assert.Empty(draft.Bylines);
+    }
+
+    [Fact]
     public void Members_that_are_null_are_as_if_missing()
     {
         var draft = WireSample.ReadSingle(

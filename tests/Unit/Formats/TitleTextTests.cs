@@ -32,12 +32,17 @@ public sealed class TitleTextTests
         Assert.All(documents, document => Assert.Equal(expected, WireSample.ReadSingle(document).Headline));
     }
 
-    [Fact]
-    public void A_saved_text_may_begin_with_an_angle_bracket() =>
+    [Theory]
+    [InlineData("<Oster Mills> buys <Lowmere Quay>")]
+    [InlineData("Mill grinds 1,250,000 sacks")]
+    public void A_saved_text_is_not_taken_for_XML_or_CSV(string headline) =>
         Assert.Equal(
-            "<Oster Mills> buys a quay",
+            headline,
             WireSample
-                .ReadSingle("<Oster Mills> buys a quay\n\nThe firm paid two million for it.", "text/plain")
+                .ReadSingle(
+                    $"{headline}\n\nIt was 2,500,000 in all.\n\nThe firm paid for it.\n\nIt is glad.",
+                    "text/plain"
+                )
                 .Headline
         );
 }

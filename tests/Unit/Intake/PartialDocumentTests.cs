@@ -40,14 +40,17 @@ public sealed class PartialDocumentTests
         {
             await File.WriteAllTextAsync(
                 Path.Combine(folder.FullName, "list.json"),
-                """[{"uri":"urn:p:1","type":"text","headline":"Quay opens","body_html":"<p>Boats sail.</p>"},{"uri":"urn:p:2","type":"text","pubstatus":"draft","headline":"Mill"}]""",
+                """
+                [{"uri":"urn:p:1","type":"text","headline":"Quay opens","body_html":"<p>Boats sail.</p>"},
+                 {"uri":"urn:p:2","type":"text","headline":"Mill"}]
+                """,
                 TestContext.Current.CancellationToken
             );
             await using var service = await IngestionFixture.StartAsync(("Ingestion:DropFolder", folder.FullName));
             var reason = Path.Combine(folder.FullName, "done", "list.json.reason.txt");
             await TestWait.UntilAsync(() => File.Exists(Path.Combine(folder.FullName, "done", "list.json")));
             Assert.Contains(
-                "draft",
+                "neither a body nor a description",
                 await File.ReadAllTextAsync(reason, TestContext.Current.CancellationToken),
                 StringComparison.Ordinal
             );

@@ -138,9 +138,14 @@ internal static class NewsBench
             // Its titles are HTML.
             yield return Create(
                 title.Replace("&lt;b&gt;...&lt;/b&gt;", "...", StringComparison.Ordinal),
-                [text.Replace('\\', ' ')]
+                [ToPlain(text.Replace('\\', ' '))]
             );
     }
+
+    private static string ToPlain(string text) =>
+        text.Contains("&lt;p&gt;", StringComparison.Ordinal)
+            ? HtmlCleaner.ExtractText(WebUtility.HtmlDecode(text))!
+            : text;
 
     private static News Create(string headline, string[] paragraphs) =>
         new(ToLine(headline), [.. paragraphs.Select(ToLine).Where(text => text.Length > 0)]);

@@ -59,7 +59,8 @@ public static partial class DocumentReader
             first == '<'
             && !IsData(type)
             && !TitleText.IsMarkup(text)
-            && !text.TrimStart().Split('\n', 2)[0].TrimEnd().EndsWith('>')
+            && text.Split('\n', 3, StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
+                is [_, [not '<', ..], ..]
         )
             first = '\0';
         var mayBeData = IsData(type) && (first == '[' || text.Contains('<'));

@@ -106,6 +106,8 @@ internal static partial class EmailReader
             return AgencyDocument
                 .Join([.. forwarded.Take(MaxMessages).Select(inner => Read(inner, depth + 1))])
                 .Then<AgencyDocument>(inner => AddCover(inner, message));
+        if (ReadForm(message) is { } form)
+            return new AgencyDocument([form], []);
         return message.TextBody is { } text && IsData(text)
             ? AgencyDocument
                 .Read(text)
@@ -118,6 +120,26 @@ internal static partial class EmailReader
                 )
             : ReadText(message, parts);
     }
+
+    // Web forms send what was entered as JSON, each field by its label and with a list of values.
+    private static ArticleDraft? ReadForm(MimeMessage message) =>
+        message.TextBody is { } text
+        && LenientJsonObject.Parse(text) is { Ok: true, Value: var form }
+        && form.Texts("Headline").FirstOrDefault() is { } headline
+        && form.Texts("Body").FirstOrDefault() is { } body
+            ? new ArticleDraft
+            {
+                Guid = GetGuid(message),
+                Headline = headline,
+                Standfirst = form.Texts("Abstract").FirstOrDefault(),
+                Bylines = BylineParser.ParseNames(form.Texts("Byline").FirstOrDefault()),
+                Dateline = form.Texts("Dateline").FirstOrDefault(),
+                Body = AgencyText.ToHtml(body),
+                FirstPublished = message.Headers.Contains(HeaderId.Date) ? message.Date : null,
+            }.AddOtherFields(form)
+            : null;
+
+    private static string? GetGuid(MimeMessage message) => message.MessageId is { Length: > 0 } id ? "mid:" + id : null;
 
     // The message that comes with a document is a note to editors, and may be the only place of its embargo.
     private static AgencyDocument AddCover(AgencyDocument document, MimeMessage message)
@@ -211,7 +233,7 @@ internal static partial class EmailReader
             [
                 draft with
                 {
-                    Guid = message.MessageId is { Length: > 0 } id ? "mid:" + id : null,
+                    Guid = GetGuid(message),
                     Headline = subject,
                     FirstPublished = message.Headers.Contains(HeaderId.Date) ? message.Date : null,
                     Language = message.Headers[HeaderId.ContentLanguage]?.Split(',')[0],

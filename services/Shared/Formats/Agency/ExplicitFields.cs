@@ -57,6 +57,7 @@ public static partial class ExplicitFields
     {
         var lines = texts
             .Where(text => text.Length <= EmbargoNotice.MaxLength && EmbargoNotice.HasWord(text))
+            .Where(text => !text.Contains("</p>", StringComparison.Ordinal))
             .Select(text => PlainText.ToLine(text))
             .OfType<string>();
         return draft with { OtherTexts = [.. draft.OtherTexts.Union(lines).Take(MaxNotes)] };

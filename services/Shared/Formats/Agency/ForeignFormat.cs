@@ -170,12 +170,13 @@ internal static partial class ForeignFormat
     private static bool IsSentence(string line) =>
         line[^1] is '。' || line[^1] is '.' or '!' or '?' or '”' && line.Split(' ').Length >= MinSentenceWords;
 
-    // The first line is a row of names, and the second has as many fields. Prose has a space behind its commas.
+    // The first line is a row of names, and the second has as many fields.
+    // Prose has a space or a digit behind its commas.
     private static bool IsTable(List<string> lines) =>
         "\t;,|".Any(separator =>
             lines[0].Split(separator) is var names
             && names.Length >= (separator == '\t' ? 2 : 3)
-            && names.All(name => name is [not ' ', ..] and { Length: <= 40 })
+            && names.All(name => name is [not (' ' or >= '0' and <= '9'), ..] and { Length: <= 40 })
             && lines[1].Split(separator).Length >= names.Length
             && lines[1].Split(separator)[1] is not [' ', ..]
         );

@@ -52,7 +52,9 @@ public sealed record EmbargoNotice(DateTimeOffset? End, bool IsAboutText, bool I
                 .Range(0, words.Length)
                 .Any(at =>
                     Notices.IsAt(words, at)
-                    || Terms.IsAt(words, at) && (at == 0 || Openings.IsAt(words, at - 1)) && words[at].Text != "for"
+                    || (Terms.IsAt(words, at) || TermsWithClock.IsAt(words, at))
+                        && (at == 0 || Openings.IsAt(words, at - 1))
+                        && words[at].Text != "for"
                 );
     }
 

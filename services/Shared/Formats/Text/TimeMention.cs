@@ -32,8 +32,27 @@ public static partial class TimeMention
                 last++;
             rest.AsSpan()[words[first].Start..words[last].End].Fill(' ');
         }
-        return HasClock(new string(rest)) || HasDayWord(new string(rest));
+        text = new string(rest);
+        return HasClock(text) || HasDayWord(text) || NamesComingPeriod(Word.Split(text), today);
     }
+
+    // "until January", "before 2027", "March 2027". A month or a year by itself is more often the story's subject.
+    private static bool NamesComingPeriod(Word[] words, DateTime today) =>
+        words
+            .Index()
+            .Any(entry =>
+            {
+                var (at, word) = entry;
+                var isLimit = Until.IsAt(words, at - 1) || Until.Match(words, at - 2) == 2;
+                var month = word.Text.Length > 2 ? DateNames.ParseMonth(word.Text) : null;
+                int? ReadYear(int index) =>
+                    index < words.Length && int.TryParse(words[index].Text, out var year) && year is >= 1900 and <= 2199
+                        ? year
+                        : null;
+                return month is null ? isLimit && ReadYear(at) >= today.Year
+                    : ReadYear(at + 1) is { } year ? IsComing(year, month.Value, 28, today)
+                    : isLimit;
+            });
 
     /// <summary>Whether a text names any day or time.</summary>
     internal static bool NamesTime(string text) =>
