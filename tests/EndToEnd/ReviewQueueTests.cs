@@ -33,6 +33,7 @@ public abstract class ReviewQueueTests(TestSite site)
         Assert.Equal(0, (int)(await site.SearchAsync($"q={story.Marker}&correct=no"))["total"]!);
         Assert.DoesNotContain(story.Marker, (await story.SendAsync("GET /api/export")).Text);
 
+        Assert.Contains("/reject", (await story.SendAsync("DELETE"))["detail"]);
         Assert.Equal(400, (await story.SendAsync("POST /release", new { tiem = "2099-01-01T00:00:00Z" })).Status);
         Assert.Equal(412, (await story.SendAsync("POST /release", new { tag = "other" })).Status);
         Assert.Equal(202, (await story.SendAsync("POST /release", new { tag = waiting["review.tag"] })).Status);
@@ -72,6 +73,42 @@ public abstract class ReviewQueueTests(TestSite site)
         state = await story.ReadAsync();
         Assert.Equal(("published", isScheduled ? "1" : "0"), (state["state"], state["plans"]));
         await story.WaitForPageAsync((isScheduled ? "Wire " : "Second ") + story.Marker);
+    }
+
+    [Theory]
+    [InlineData("POST /release", "Second ")]
+    [InlineData("POST /reject", "Wire ")]
+    public async Task An_article_under_embargo_stays_so_while_its_update_waits(string decision, string headline)
+    {
+        var end = DateTimeOffset.UtcNow.AddDays(1);
+        await story.SendWireAsync(new { embargoed = end });
+        var before = (await story.ReadAsync())["article.embargo"];
+        foreach (var ednote in new[] { "Embargo extended until further notice", Note })
+            await story.SendWireAsync(new { headline = "Second " + story.Marker, ednote });
+        var held = await story.ReadAsync();
+        Assert.Equal(("embargoed", "Wire " + story.Marker), (held["state"], held["article.headline"]));
+        Assert.StartsWith("2200", held["article.embargo"]);
+        Assert.Contains("stays under embargo", held["review.reasons.1"]);
+
+        await story.SendAsync(decision);
+        var decided = await story.ReadAsync();
+        Assert.Equal(headline + story.Marker, decided["article.headline"]);
+        if (decision == "POST /reject")
+            Assert.Equal(("embargoed", before), (decided["state"], decided["article.embargo"]));
+        else
+            await story.WaitForPageAsync(headline);
+    }
+
+    [Fact]
+    public async Task A_later_embargo_field_acts_at_once_even_if_everything_is_reviewed()
+    {
+        var key = await CreateKeyAsync(new { policy = "review-all" });
+        await story.PostAsync(new { embargo = "2090-01-01T00:00:00Z" }, key);
+        await story.SendAsync("POST /release");
+        Assert.Equal("embargoed", (await story.ReadAsync())["state"]);
+        await story.PostAsync(new { embargo = "2091-01-01T00:00:00Z", headline = "Second" }, key);
+        var state = await story.ReadAsync();
+        Assert.Equal(("First " + story.Marker, "2091"), (state["article.headline"], state["article.embargo"]![..4]));
     }
 
     [Fact]

@@ -48,12 +48,15 @@ internal sealed class PollingServices : IDisposable
         var finder = new KilledArticleFinder(network, NullLogger<KilledArticleFinder>.Instance);
         var bus = new BusConnectionMonitor(NullLogger<BusConnectionMonitor>.Instance);
         Reviews = new SqliteDocumentCollection<ReviewItem>(file.Sqlite, ReviewItem.Schema);
+        var outbox = new Outbox(Acceptances, null!, null!, null!, null!, null!, time, NullLogger<Outbox>.Instance);
+        var storage = new StorageClient(network, new PendingWrites(Acceptances, bus, this.options, time));
         var intake = new ArticleIntake(
-            new Outbox(Acceptances, null!, null!, null!, null!, null!, time, NullLogger<Outbox>.Instance),
+            outbox,
             Acceptances,
             Reviews,
             new(new SqliteDocumentCollection<ChangeLog.Entry>(file.Sqlite, ChangeLog.Schema)),
             finder,
+            new(storage, Acceptances, outbox, time),
             time
         );
         Poller = new FeedPoller(
@@ -61,11 +64,7 @@ internal sealed class PollingServices : IDisposable
             Sources,
             new FeedIngestor(
                 intake,
-                new DeliveryNotices(
-                    new(network, new PendingWrites(Acceptances, bus, this.options, time)),
-                    finder,
-                    time
-                ),
+                new DeliveryNotices(storage, finder, Reviews, time),
                 Sources,
                 fetcher,
                 Options.Create(Site),

@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Ingestion.Intake.Review;
+using Broadsheet.Stores.Documents;
 using Broadsheet.Text;
 
 namespace Broadsheet.Ingestion.Intake.Api;
@@ -9,7 +10,12 @@ namespace Broadsheet.Ingestion.Intake.Api;
 /// Tells senders when an accepted item does not do what they expect. It asks Storage after the acceptance, so that it
 /// never delays a kill.
 /// </summary>
-internal sealed class DeliveryNotices(StorageClient storage, KilledArticleFinder candidates, TimeProvider time)
+internal sealed class DeliveryNotices(
+    StorageClient storage,
+    KilledArticleFinder candidates,
+    DocumentCollection<ReviewItem> queue,
+    TimeProvider time
+)
 {
     private const int BatchSize = 20;
 
@@ -31,7 +37,12 @@ internal sealed class DeliveryNotices(StorageClient storage, KilledArticleFinder
             // One time-out is enough for a document with many orders.
             var state = isReachable ? (await storage.FindSettledStateAsync(order.Id, cancellation)).Value : null;
             isReachable = state is not null;
-            if (DescribeOutcome(order, state) is { } outcome)
+            if (
+                state is { WasPublic: false }
+                && await queue.FindAsync(order.Id, cancellation) is { IsSuperseded: true }
+            )
+                notices[order.Id] = Describe(order, "The order took its item out of the review queue.");
+            else if (DescribeOutcome(order, state) is { } outcome)
                 notices[order.Id] = Describe(order, outcome + await ListCandidatesAsync(order, state, cancellation));
         }
         return notices;

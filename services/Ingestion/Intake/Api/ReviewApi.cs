@@ -54,6 +54,25 @@ internal static class ReviewApi
                     : await next(context)
         );
 
+    /// <summary>Tells a client that wants to edit or kill an item in review what it can do instead.</summary>
+    public static void ExplainItemsInReview(this RouteGroupBuilder api) =>
+        api.AddEndpointFilter(
+            async (context, next) =>
+                context.HttpContext is { Request: var request, RequestServices: var services } http
+                && !HttpMethods.IsGet(request.Method)
+                && request.Path.StartsWithSegments("/api/articles", StringComparison.OrdinalIgnoreCase)
+                && http.GetRouteValue("id") is string id
+                && !context.Arguments.OfType<ReviewDesk>().Any()
+                && await services.GetRequiredService<IAcceptanceStore>().FindAsync(id, http.RequestAborted) is null
+                && await services.GetRequiredService<ReviewDesk>().FindAsync(id, http.RequestAborted) is not null
+                    ? new Problem(
+                        "The item is not published: only the review queue has it. Nothing was changed. "
+                            + $"Use POST /api/articles/{id}/reject, or release it and then change the article.",
+                        StatusCodes.Status409Conflict
+                    ).ToHttpResult()
+                    : await next(context)
+        );
+
     /// <summary>Whether a request for the list of articles asks for the review queue.</summary>
     public static bool IsQueueRequest(HttpRequest request) =>
         request.Query["state"].ToString() is ReviewItem.Waiting or ReviewItem.Rejected;

@@ -14,6 +14,7 @@ internal sealed partial class ReviewDesk(
     Outbox outbox,
     ChangeLog changes,
     ArticlePreviewer previewer,
+    EmbargoHold hold,
     TimeProvider time,
     ILogger<ReviewDesk> logger
 )
@@ -165,9 +166,13 @@ internal sealed partial class ReviewDesk(
             known => known with { State = ReviewItem.Rejected, Since = time.Now(), Decision = decision },
             cancellation
         );
-        if (conflict is null)
-            Log.Decided(logger, by, ReviewItem.Rejected, id);
-        return conflict;
+        if (conflict is not null)
+            return conflict;
+        Log.Decided(logger, by, ReviewItem.Rejected, id);
+        // If this fails, the client rejects the item again.
+        return found.Value.PostponedFrom is { } end
+            ? await hold.RestoreAsync(found.Value.Pending!, end, cancellation)
+            : null;
     }
 
     private static Result<ReviewItem> Check(ReviewItem? item, string id, ReviewRequest request, string? sections) =>

@@ -46,6 +46,9 @@ internal sealed record ReviewItem : IDocument
     /// <summary>The time that a person chose for its release.</summary>
     public DateTimeOffset? ReleaseAt { get; init; }
 
+    /// <summary>The end that the stored version's embargo had before this update held it back.</summary>
+    public DateTimeOffset? PostponedFrom { get; init; }
+
     /// <summary>The key or person that decided, and the reason.</summary>
     public string? Decision { get; init; }
 

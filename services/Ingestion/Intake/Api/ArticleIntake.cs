@@ -1,8 +1,9 @@
 using Broadsheet.Contracts;
 using Broadsheet.Ingestion.Intake.Acceptances;
+using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Stores.Documents;
 
-namespace Broadsheet.Ingestion.Intake.Review;
+namespace Broadsheet.Ingestion.Intake.Api;
 
 /// <summary>
 /// The one way in for articles: a doubtful one goes to the review queue, any other to the outbox. No event is sent for
@@ -14,6 +15,7 @@ internal sealed class ArticleIntake(
     DocumentCollection<ReviewItem> reviews,
     ChangeLog changes,
     KilledArticleFinder finder,
+    EmbargoHold hold,
     TimeProvider time
 )
 {
@@ -95,13 +97,21 @@ internal sealed class ArticleIntake(
         // The site has this very text already, perhaps by a release.
         if (receipts?.Fingerprint == pending.Fingerprint)
             return;
+        var earlier = receipts is null ? null : await reviews.FindAsync(id, cancellation);
+        if (
+            earlier is { Pending: not null }
+            && (earlier.Tag == tag || earlier.State == ReviewItem.Waiting && IsOlder(pending, earlier))
+        )
+            return;
+        var (update, end) = receipts is null ? (pending, null) : await hold.PostponeAsync(pending, cancellation);
         var item = new ReviewItem
         {
             Id = id,
             Tag = tag,
             State = ReviewItem.Waiting,
             Since = time.Now(),
-            Pending = pending,
+            Pending = update,
+            PostponedFrom = end == EmbargoHold.UntilDecided ? earlier?.PostponedFrom : end,
             Candidates = await FindCandidatesAsync(pending, receipts, cancellation),
         };
         await reviews.UpsertAsync(
