@@ -126,6 +126,14 @@ public sealed class PageNoticeTests
         Assert.Empty(Read($"<h1>{title}</h1>{Text}", "").Doubts);
     }
 
+    [Theory]
+    [InlineData("<p>Closed until 30 June 2035</p>", true)]
+    [InlineData("<p>30 June 2025</p>", false)]
+    [InlineData("<p>By Mara Velde, 30 June 2025</p>", false)]
+    [InlineData("<p>Posted <time>30 June 2025</time></p>", false)]
+    public void A_first_paragraph_with_a_date_stays_and_a_date_line_goes(string line, bool stays) =>
+        Assert.Equal(stays, Read($"<article>{Title}{line}{Text}</article>").Body!.Contains("30 June"));
+
     [Fact]
     public void The_words_of_a_paywall_below_next_to_no_text_are_doubtful() =>
         Assert.Contains(

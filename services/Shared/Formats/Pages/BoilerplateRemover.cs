@@ -178,6 +178,13 @@ internal static class BoilerplateRemover
             heading.Drop("heading at the end");
     }
 
+    // A template marks up its date line. A bare paragraph beside the text that says more than a date is the author's.
+    private static bool IsOwnParagraph(PageNode run, PageNode firstProse) =>
+        run.Parent!.Element is { LocalName: "p", Attributes.Length: 0, ChildElementCount: 0 }
+        && run.Parent.Parent == firstProse.Parent!.Parent
+        && BylineParser.ParseLine(run.Line, bare: false).Names.Count == 0
+        && SavedTextHead.CountOtherWords(run.Line) > 0;
+
     private static void DropSmallPrint(PageNode article)
     {
         // A quoted post ends with its author and date.
@@ -185,8 +192,11 @@ internal static class BoilerplateRemover
         var firstProse = runs.FindIndex(run => run.ProseLength > 0);
         foreach (var run in runs.Take(firstProse).Where(run => !BoilerplateClassifier.IsSentenceEnd(run.Line)))
             if (
-                DateParser.FindDate(run.Line) is not null && SavedTextLines.CountWords(run.Line) <= MaxDatelineWords
-                || BylineParser.ParseLine(run.Line, bare: false).HasAny
+                !IsOwnParagraph(run, runs[firstProse])
+                && (
+                    DateParser.FindDate(run.Line) is not null && SavedTextLines.CountWords(run.Line) <= MaxDatelineWords
+                    || BylineParser.ParseLine(run.Line, bare: false).HasAny
+                )
             )
                 run.Drop("small print");
         if (firstProse < 0)

@@ -64,8 +64,8 @@ internal sealed record SavedTextHead(ArticleDraft Draft, int BodyStart, IReadOnl
             ? byline
             : null;
 
-    // Words beside a date. "Published" is a label; more of them say something.
-    private static int CountOtherWords(string line) =>
+    /// <summary>Counts the words beside a date. "Published" is a label; more of them say something.</summary>
+    public static int CountOtherWords(string line) =>
         line.Split([' ', ',', ':', '.'])
             .Count(word =>
                 word.Length > (word.Any(char.IsLower) ? 3 : 4)
