@@ -33,14 +33,15 @@ public sealed class TitleTextTests
     }
 
     [Theory]
-    [InlineData("<Oster Mills> buys <Lowmere Quay>")]
-    [InlineData("Mill grinds 1,250,000 sacks")]
-    public void A_saved_text_is_not_taken_for_XML_or_CSV(string headline) =>
+    [InlineData("<Oster Mills> buys <Lowmere Quay>", "It was")]
+    [InlineData("<Oster Mills> buys a quay", "<Oster Mills> paid")]
+    [InlineData("Mill grinds 1,250,000 sacks", "It was")]
+    public void A_saved_text_is_not_taken_for_XML_or_CSV(string headline, string start) =>
         Assert.Equal(
             headline,
             WireSample
                 .ReadSingle(
-                    $"{headline}\n\nIt was 2,500,000 in all.\n\nThe firm paid for it.\n\nIt is glad.",
+                    $"{headline}\n\n{start} 2,500,000 in all.\n\nThe firm paid for it.\n\nIt is glad.",
                     "text/plain"
                 )
                 .Headline

@@ -61,6 +61,7 @@ public static partial class DocumentReader
             && !TitleText.IsMarkup(text)
             && text.Split('\n', 3, StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
                 is [_, [not '<', ..], ..]
+                    or [[.., not '>'], _, ..]
         )
             first = '\0';
         var mayBeData = IsData(type) && (first == '[' || text.Contains('<'));
