@@ -71,8 +71,10 @@ internal static class NewsMlG2Text
             Standfirst = draft.Standfirst ?? XmlElements.GetText(teaser),
         };
         var removed = new List<string?>();
+        // Headings within headings would have their text read once for each level.
+        var headings = XmlElements.FindOutermost(html, name => name is "h1" or "h2").ToHashSet();
         foreach (var element in html.Descendants().ToList())
-            if ((element == teaser || element.Name.LocalName is "h1" or "h2") && RepeatsHead(element, draft))
+            if ((element == teaser || headings.Contains(element)) && RepeatsHead(element, draft))
                 element.Remove();
             else if (
                 element == title
