@@ -46,7 +46,7 @@ public static class JsonInput
     private static string? DescribeOtherForm(ReadOnlySpan<byte> json) =>
         HasFence(json) ? "The JSON is in a Markdown fence. Remove the lines with ``` and all text outside them."
         : json is [(byte)'[', ..]
-            ? "This is a JSON array, but an object in { } is expected. "
+            ? "This is a JSON array, but a JSON object in { } is expected. "
                 + "Send several articles as NDJSON: one object on each line, without [ ] and commas between them."
         : null;
 
