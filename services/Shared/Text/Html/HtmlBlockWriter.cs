@@ -106,6 +106,7 @@ public sealed class HtmlBlockWriter
     private readonly HtmlInlineWriter inline;
     private readonly HtmlStructure structure;
     private readonly bool isForId;
+    private readonly HashSet<IElement> figuresWithoutPictures = [];
     private bool isInAside;
     private bool isInFigure;
 
@@ -431,8 +432,14 @@ public sealed class HtmlBlockWriter
         var isWrapper = structure.IsWrapper(figure);
         if (!isWrapper)
         {
-            foreach (var picture in figure.QuerySelectorAll("img"))
-                inline.WriteImage(picture, pictures);
+            if (!figuresWithoutPictures.Contains(figure))
+            {
+                foreach (var picture in figure.QuerySelectorAll("img"))
+                    inline.WriteImage(picture, pictures);
+                // Otherwise the same unusable pictures would be read again at every level.
+                if (pictures.Length == 0)
+                    figuresWithoutPictures.UnionWith(figure.QuerySelectorAll("figure"));
+            }
             if (pictures.Length == 0)
                 foreach (var hidden in figure.QuerySelectorAll("noscript").Take(5).SelectMany(ImageSource.ReadNoScript))
                     inline.WriteImage(hidden, pictures);
