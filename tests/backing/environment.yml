@@ -6,4 +6,5 @@ dependencies:
   - rabbitmq-server=4.2.5
   - kubernetes-client=1.34.3
   - minio-server=2025.01.20.14.49.07
+  - opensearch=3.5.0
   - actionlint=1.7.12
