@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Diagnostics;
+using System.Globalization;
 using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Tool.Diagnosis;
@@ -32,7 +33,7 @@ internal static class RebuildCommand
                     if (isJson)
                         Output.WriteJson(response);
                     else
-                        Console.WriteLine("The rebuild has begun. The site's log says when all articles were read.");
+                        Console.WriteLine("The rebuild has begun. broadsheet status shows its progress.");
                     return 0;
                 }
                 var request = response.Deserialize<RebuildRequested>(JsonDefaults.Options)!;
@@ -59,19 +60,28 @@ internal static class RebuildCommand
         {
             while (true)
             {
-                var processes = SelectProgress(
-                    await site.GetAsync<List<ServiceState>>("/api/status/processes", cancellation),
-                    request
-                );
-                if (processes.Count > 0 && processes.Values.All(progress => progress is { IsDone: true }))
-                    return processes;
-                var text = processes.Count > 0 ? Describe(processes) : $"No process of {request.Service} reports.";
+                string text;
+                try
+                {
+                    var processes = SelectProgress(
+                        await site.GetAsync<List<ServiceState>>("/api/status/processes", cancellation),
+                        request
+                    );
+                    if (processes.Count > 0 && processes.Values.All(progress => progress is { IsDone: true }))
+                        return processes;
+                    text = processes.Count > 0 ? Describe(processes) : $"No process of {request.Service} reports.";
+                }
+                catch (CommandException exception)
+                {
+                    // The site may be restarting, and then resumes the rebuild.
+                    text = exception.Message;
+                }
                 if (text != shown)
                     (shown, changedAt) = (text, Stopwatch.GetTimestamp());
                 else if (Stopwatch.GetElapsedTime(changedAt) > StallLimit)
                     throw new CommandException(
                         $"The rebuild has made no progress for a minute. {text} "
-                            + "Run broadsheet doctor, then run this command again."
+                            + "Run broadsheet doctor. The rebuild resumes by itself; broadsheet status shows it."
                     );
                 line.Show(text);
                 await Task.Delay(PollInterval, cancellation);
@@ -85,13 +95,15 @@ internal static class RebuildCommand
 
     /// <summary>
     /// The progress of each running process of the service; null if it has not begun. A later request counts, because
-    /// it replaces this one. A process that fell silent in the middle stays in the list, and is never done.
+    /// it replaces this one. A process that fell silent in the middle stays in the list and is never done, until a new
+    /// process resumes its work.
     /// </summary>
     internal static Dictionary<string, RebuildProgress?> SelectProgress(
         IEnumerable<ServiceState> processes,
         RebuildRequested request
-    ) =>
-        processes
+    )
+    {
+        var involved = processes
             .Where(process => process.Name == request.Service || process.Name == "all-in-one")
             .Select(process =>
                 (
@@ -102,15 +114,28 @@ internal static class RebuildCommand
                 )
             )
             .Where(process => process.State.Status != "silent" || process.Progress is not null)
-            .ToDictionary(process => process.State.Process!, process => process.Progress);
+            .ToList();
+        var replaced = involved
+            .Where(process => process is { State.Status: "silent", Progress.IsDone: false })
+            .Take(involved.Count(process => process.Progress?.ResumedAt is not null));
+        return involved.Except(replaced).ToDictionary(process => process.State.Process!, process => process.Progress);
+    }
+
+    /// <summary>The progress of one process in words.</summary>
+    internal static string Describe(RebuildProgress progress) =>
+        Output.Count(progress.Articles, "article")
+        + (
+            !progress.IsDone && progress.Total >= progress.Articles
+                ? string.Create(CultureInfo.InvariantCulture, $" of about {progress.Total:N0}")
+                : ""
+        )
+        + (progress.Error is { } error ? $", retrying ({error})" : "");
 
     private static string Describe(Dictionary<string, RebuildProgress?> processes) =>
         string.Join(
             "; ",
             processes.Select(process =>
-                $"{process.Key}: "
-                + (process.Value is { } progress ? Output.Count(progress.Articles, "article") : "not begun")
-                + (process.Value?.Error is { } error ? $", retrying ({error})" : "")
+                $"{process.Key}: {(process.Value is { } progress ? Describe(progress) : "not begun")}"
             )
         ) + ".";
 }

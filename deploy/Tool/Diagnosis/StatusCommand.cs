@@ -43,6 +43,12 @@ internal static class StatusCommand
             yield break;
         foreach (var process in status.Processes)
             yield return Format(process.Name, $"{Describe(process)} ({process.Process})");
+        foreach (var process in status.Processes.Where(process => process.Status != "silent"))
+        foreach (var rebuild in process.Rebuilds.Where(rebuild => !rebuild.IsDone))
+            yield return Format(
+                "rebuild",
+                $"{rebuild.Request.Service}: {RebuildCommand.Describe(rebuild)} ({process.Process})"
+            );
         // The response at a service's URL adds something if it failed, or if none of its processes reports.
         foreach (var service in status.Services)
             if (

@@ -148,4 +148,10 @@ internal interface IReadModel
 
     /// <summary>Saves the start time of a complete read.</summary>
     Task SaveCheckpointAsync(DateTimeOffset asOf, CancellationToken cancellation);
+
+    /// <summary>The progress of an unfinished read of the whole export; null if there is none.</summary>
+    Task<string?> GetProgressAsync(CancellationToken cancellation);
+
+    /// <summary>Saves the progress of a read of the whole export; null deletes it.</summary>
+    Task SaveProgressAsync(string? progress, CancellationToken cancellation);
 }

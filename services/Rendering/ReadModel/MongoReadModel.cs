@@ -260,6 +260,24 @@ internal sealed class MongoReadModel : IReadModel, IDisposable
             cancellation
         );
 
+    public async Task<string?> GetProgressAsync(CancellationToken cancellation) =>
+        await Progress.Find(ProgressId).SingleOrDefaultAsync(cancellation) is { } row && row["text"] is BsonString text
+            ? text.Value
+            : null;
+
+    public Task SaveProgressAsync(string? progress, CancellationToken cancellation) =>
+        Progress.ReplaceOneAsync(
+            ProgressId,
+            ProgressId.Add("text", progress is null ? BsonNull.Value : progress),
+            new ReplaceOptions { IsUpsert = true },
+            cancellation
+        );
+
+    private static BsonDocument ProgressId => new("_id", "progress");
+
+    private IMongoCollection<BsonDocument> Progress =>
+        checkpoints.Database.GetCollection<BsonDocument>(checkpoints.CollectionNamespace.CollectionName);
+
     public void Dispose()
     {
         listCache.Dispose();

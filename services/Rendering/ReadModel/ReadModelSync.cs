@@ -70,6 +70,12 @@ internal sealed class ReadModelSync : ExportSync<ArticlePublished>
         );
     }
 
+    protected override Task<string?> GetProgressAsync(CancellationToken cancellation) =>
+        model.GetProgressAsync(cancellation);
+
+    protected override Task SaveProgressAsync(string? progress, CancellationToken cancellation) =>
+        model.SaveProgressAsync(progress, cancellation);
+
     protected override async Task SaveCheckpointAsync(DateTimeOffset asOf, CancellationToken cancellation)
     {
         await model.SaveCheckpointAsync(asOf, cancellation);

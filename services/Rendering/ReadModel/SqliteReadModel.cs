@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Stores;
 
 namespace Broadsheet.Rendering.ReadModel;
 
@@ -186,6 +187,20 @@ internal sealed class SqliteReadModel : IReadModel, IDisposable
 
     public Task SaveCheckpointAsync(DateTimeOffset asOf, CancellationToken cancellation) =>
         file.SaveCheckpointAsync(asOf, cancellation);
+
+    public Task<string?> GetProgressAsync(CancellationToken cancellation) =>
+        Task.FromResult(
+            file.Read(connection =>
+                    connection.Query(row => row.GetString(0), "SELECT text FROM progress WHERE text NOT NULL")
+                )
+                .SingleOrDefault()
+        );
+
+    public Task SaveProgressAsync(string? progress, CancellationToken cancellation) =>
+        file.WriteAsync(
+            connection => connection.Execute("INSERT OR REPLACE INTO progress VALUES (1, $text)", ("$text", progress)),
+            cancellation
+        );
 
     public void Dispose()
     {

@@ -24,6 +24,7 @@ internal sealed class SqliteReadModelFile(string path, TimeProvider time, ILogge
             section TEXT NOT NULL) WITHOUT ROWID;
         CREATE INDEX IF NOT EXISTS sections_below ON sections (above, latest DESC);
         CREATE TABLE IF NOT EXISTS checkpoint (only INTEGER PRIMARY KEY CHECK (only = 1), as_of INTEGER NOT NULL);
+        CREATE TABLE IF NOT EXISTS progress (only INTEGER PRIMARY KEY CHECK (only = 1), text TEXT);
         """;
 
     private readonly Lock replaceLock = new();

@@ -21,6 +21,7 @@ namespace Broadsheet.Search.Indexing;
 internal sealed partial class ArticleIndex : IDisposable
 {
     private const string CheckpointKey = "checkpoint";
+    private const string ProgressKey = "progress";
     private const string AnalysisKey = "analysis";
 
     private static readonly ArticleSimilarity Similarity = new();
@@ -137,9 +138,21 @@ internal sealed partial class ArticleIndex : IDisposable
     public void Commit(DateTimeOffset? checkpoint = null)
     {
         if (checkpoint is { } asOf)
-            writer.SetCommitData(CreateCommitData(asOf));
+            writer.SetCommitData(CreateCommitData(asOf, Progress));
         if (writer.HasUncommittedChanges())
             writer.Commit();
+    }
+
+    /// <summary>The progress of an unfinished read of the whole export; null if there is none.</summary>
+    public string? Progress => writer.CommitData.TryGetValue(ProgressKey, out var text) ? text : null;
+
+    /// <summary>Commits all changes together with the progress of a read of the whole export.</summary>
+    public void CommitProgress(string? progress)
+    {
+        // A commit that is under way could otherwise take the new progress without the articles before it.
+        Commit();
+        writer.SetCommitData(CreateCommitData(Checkpoint, progress));
+        Commit();
     }
 
     /// <summary>Runs a query on the visible state of the index.</summary>
@@ -288,11 +301,13 @@ internal sealed partial class ArticleIndex : IDisposable
 
     private static string AnalysisVersion => TextAnalyzer.Version.ToString(CultureInfo.InvariantCulture);
 
-    private static Dictionary<string, string> CreateCommitData(DateTimeOffset? checkpoint)
+    private static Dictionary<string, string> CreateCommitData(DateTimeOffset? checkpoint, string? progress = null)
     {
         var data = new Dictionary<string, string> { [AnalysisKey] = AnalysisVersion };
         if (checkpoint is { } asOf)
             data[CheckpointKey] = asOf.ToString("O", CultureInfo.InvariantCulture);
+        if (progress is not null)
+            data[ProgressKey] = progress;
         return data;
     }
 

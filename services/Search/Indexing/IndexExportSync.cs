@@ -71,6 +71,17 @@ internal sealed partial class IndexExportSync(
         return Task.CompletedTask;
     }
 
+    /// <inheritdoc />
+    protected override Task<string?> GetProgressAsync(CancellationToken cancellation) =>
+        Task.FromResult(index.Value.Progress);
+
+    /// <inheritdoc />
+    protected override Task SaveProgressAsync(string? progress, CancellationToken cancellation)
+    {
+        index.Value.CommitProgress(progress);
+        return Task.CompletedTask;
+    }
+
     // An article that cannot be analysed must not stop the others.
     private bool TryWrite(string articleId, Func<bool> write)
     {

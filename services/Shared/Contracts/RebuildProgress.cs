@@ -10,4 +10,11 @@ public sealed record RebuildProgress(
     int Articles = 0,
     bool IsDone = false,
     string? Error = null
-);
+)
+{
+    /// <summary>Number of Storage's articles, those that were never public included; null if it is unknown.</summary>
+    public int? Total { get; init; }
+
+    /// <summary>Articles that an earlier process had written; null if this one got the request itself.</summary>
+    public int? ResumedAt { get; init; }
+}

@@ -14,7 +14,9 @@ namespace Broadsheet.Storage.Articles;
 /// changes meanwhile is repeated and never skipped. Posts of live blogs follow at the end, with their articles.
 /// Articles that were never public are left out. With <c>redact=true</c>, for clients of the API, a withdrawn article
 /// is only a deletion mark; services need its words and posts to remove it and to show it again. Only
-/// services get the tombstones of erased articles.
+/// services get the tombstones of erased articles. With <c>cursor</c>, empty at first, the export can be resumed: after
+/// each page comes a line with a JSON string, which is the <c>cursor</c> to go on from. The header <c>Total-Count</c>
+/// then has the number of articles.
 /// </summary>
 internal static class ArticleExport
 {
@@ -50,23 +52,44 @@ internal static class ArticleExport
             return;
         }
 
+        var hasCursor = context.Request.Query.TryGetValue("cursor", out var given) && !isRedacted;
+        var start = new ExportCursor(IsInPosts: false, storedAfter, "");
+        if ((hasCursor && given != "" ? ExportCursor.Parse(given.ToString()) : start) is not { } at)
+        {
+            await Results.Problem("Give a cursor that the export has sent.", statusCode: 400).ExecuteAsync(context);
+            return;
+        }
+
         context.Response.ContentType = "application/x-ndjson";
         context.Response.Headers["As-Of"] = time.Now().ToString("O", CultureInfo.InvariantCulture);
-        var (start, lastId) = (storedAfter, "");
-        while (await store.FindStoredAfterAsync(storedAfter, lastId, PageSize, cancellation) is { Count: > 0 } page)
+        if (hasCursor)
+            context.Response.Headers["Total-Count"] = (
+                await store.CountArticlesAsync(time.Now(), cancellation)
+            ).Total.ToString(CultureInfo.InvariantCulture);
+        while (
+            !at.IsInPosts
+            && await store.FindStoredAfterAsync(at.StoredAt, at.Id, PageSize, cancellation) is { Count: > 0 } page
+        )
         {
             foreach (var stored in page)
                 await WriteLineAsync(stored, null);
-            (storedAfter, lastId) = (page[^1].StoredAt, page[^1].Id);
+            await MoveAsync(page[^1].StoredAt, page[^1].Id);
         }
-        (storedAfter, lastId) = (start, "");
-        while (await posts.FindStoredAfterAsync(storedAfter, lastId, PostPageSize, cancellation) is { Count: > 0 } page)
+        at = at.IsInPosts ? at : start with { IsInPosts = true };
+        while (await posts.FindStoredAfterAsync(at.StoredAt, at.Id, PostPageSize, cancellation) is { Count: > 0 } page)
         {
             var postsByArticle = page.ToLookup(stored => stored.Post.ArticleId, stored => stored.ToPublic());
             var articles = await store.FindAllAsync([.. postsByArticle.Select(group => group.Key)], cancellation);
             foreach (var stored in articles)
                 await WriteLineAsync(stored, [.. postsByArticle[stored.Id]]);
-            (storedAfter, lastId) = (page[^1].StoredAt, page[^1].Id);
+            await MoveAsync(page[^1].StoredAt, page[^1].Id);
+        }
+
+        async Task MoveAsync(DateTimeOffset storedAt, string id)
+        {
+            at = at with { StoredAt = storedAt, Id = id };
+            if (hasCursor)
+                await context.Response.WriteAsync(JsonSerializer.Serialize(at.ToString()) + "\n", cancellation);
         }
 
         async Task WriteLineAsync(StoredArticle stored, IReadOnlyList<LivePost>? livePosts)

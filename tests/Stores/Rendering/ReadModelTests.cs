@@ -671,6 +671,17 @@ public abstract class ReadModelTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task The_progress_of_a_read_is_kept_apart_from_the_checkpoint()
+    {
+        Assert.Null(await model.GetProgressAsync(None));
+        await model.SaveProgressAsync("first", None);
+        await model.SaveProgressAsync("second", None);
+        Assert.Equal(("second", null), (await model.GetProgressAsync(None), await model.GetCheckpointAsync(None)));
+        await model.SaveProgressAsync(null, None);
+        Assert.Null(await model.GetProgressAsync(None));
+    }
+
+    [Fact]
     public async Task Concurrent_versions_end_with_the_newest()
     {
         var versions = Enumerable

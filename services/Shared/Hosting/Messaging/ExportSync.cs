@@ -11,7 +11,7 @@ namespace Broadsheet.Hosting.Messaging;
 /// /articles/export?since=</c>, one JSON object a line, Storage's clock in the header <c>As-Of</c>): all of it if the
 /// service has no data yet, else the changes since the last complete run. It runs at the start, when the bus is back,
 /// every ten seconds while the bus is away, and every ten minutes. Events keep coming during a run; versions make the
-/// two safe together.
+/// two safe together. A read of everything saves its progress, and resumes after a failure or a restart.
 /// </summary>
 /// <typeparam name="T">A line of the export.</typeparam>
 public abstract partial class ExportSync<T>(
@@ -21,7 +21,7 @@ public abstract partial class ExportSync<T>(
     ILogger logger
 ) : BackgroundService
 {
-    private const int BatchSize = 200;
+    private static readonly TimeSpan SaveInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan IntervalWhileCutOff = TimeSpan.FromSeconds(10);
 
@@ -32,6 +32,10 @@ public abstract partial class ExportSync<T>(
     private readonly CutOffTimer cutOff = new(time);
     private long syncedAt = time.GetTimestamp();
     private bool hasCheckpoint;
+    private string? progressInMemory;
+
+    // Set when the service has lost its data, so that no progress from before counts.
+    private volatile bool isProgressVoid;
 
     // The latest request of an operator, and the latest that a complete run has answered.
     private volatile RebuildRequested? requested;
@@ -52,6 +56,7 @@ public abstract partial class ExportSync<T>(
     protected void RequestSync(string missing)
     {
         NotReadyReason = missing;
+        isProgressVoid = true;
         Wake();
     }
 
@@ -79,6 +84,30 @@ public abstract partial class ExportSync<T>(
 
     /// <summary>Saves that a run was complete.</summary>
     protected abstract Task SaveCheckpointAsync(DateTimeOffset asOf, CancellationToken cancellation);
+
+    /// <summary>
+    /// Announces a read of everything, before its first batch. An attempt that resumes one has <paramref
+    /// name="isResumed"/>. Changes may be read between two attempts.
+    /// </summary>
+    protected virtual Task BeginFullReadAsync(bool isResumed, CancellationToken cancellation) => Task.CompletedTask;
+
+    /// <summary>Saves that a read of everything was complete.</summary>
+    protected virtual Task CompleteFullReadAsync(DateTimeOffset asOf, CancellationToken cancellation) =>
+        SaveCheckpointAsync(asOf, cancellation);
+
+    /// <summary>Returns the text that <see cref="SaveProgressAsync"/> saved last, or null.</summary>
+    protected virtual Task<string?> GetProgressAsync(CancellationToken cancellation) =>
+        Task.FromResult(progressInMemory);
+
+    /// <summary>
+    /// Saves the progress of a read of everything; null deletes it. It must be stored with the data, so that it is lost
+    /// with them and is never more durable than the batches before it. By default it is kept in memory only.
+    /// </summary>
+    protected virtual Task SaveProgressAsync(string? progress, CancellationToken cancellation)
+    {
+        progressInMemory = progress;
+        return Task.CompletedTask;
+    }
 
     /// <inheritdoc />
     protected override async Task ExecuteAsync(CancellationToken stopping)
@@ -154,57 +183,114 @@ public abstract partial class ExportSync<T>(
         // brought the first articles.
         if (checkpoint is null && NotReadyReason is null)
             NotReadyReason = "rebuilding from Storage's export";
+        var progress = await FindFullReadAsync(stopping);
+        // After a restart, a service with data is ready before it goes on with a rebuild.
+        if (checkpoint is { } since && (progress is null || NotReadyReason is not null))
+        {
+            await ReadChangesAsync(since, stopping);
+            NotReadyReason = null;
+        }
+        if (progress is null)
+            return;
+        var (asOf, done) = await ReadAllAsync(progress, stopping);
+        // Articles may have changed between the attempts, while no events were taken.
+        if (progress.Cursor is not null)
+            await ReadChangesAsync(asOf, stopping);
+        answered = progress.Request ?? answered;
+        Report(progress.Request, rebuild => rebuild with { Articles = done, IsDone = true });
+        Log.Rebuilt(logger, done);
+    }
+
+    // The read of everything that is due, saved so that a restart finds it. Null if none is.
+    private async Task<ExportProgress?> FindFullReadAsync(CancellationToken stopping)
+    {
+        if (isProgressVoid)
+        {
+            await SaveProgressAsync(null, stopping);
+            isProgressVoid = false;
+        }
+        var saved = await GetProgressAsync(stopping) is { } text
+            ? JsonSerializer.Deserialize<ExportProgress>(text, JsonDefaults.Options)
+            : null;
+        // The request went to an earlier process.
+        if (saved?.Request is { } unfinished && Interlocked.CompareExchange(ref requested, unfinished, null) is null)
+            Rebuild = new(unfinished, saved.Articles) { ResumedAt = saved.Articles };
         var request = requested is { } latest && !ReferenceEquals(latest, answered) ? latest : null;
-        var readsAll = checkpoint is null || request is not null;
-        var query =
-            !readsAll && checkpoint is { } since
-                ? $"?since={Uri.EscapeDataString((since - Overlap).ToString("O", CultureInfo.InvariantCulture))}"
-                : "";
-        using var response = await clients
-            .CreateClient("storage")
-            .GetAsync($"/articles/export{query}", HttpCompletionOption.ResponseHeadersRead, stopping);
-        response.EnsureSuccessStatusCode();
-        var asOf = DateTimeOffset.Parse(response.Headers.GetValues("As-Of").Single(), CultureInfo.InvariantCulture);
+        if (request is null && hasCheckpoint)
+            return null;
+        if (saved is not null && saved.Request == request)
+            return saved with { Request = request };
+        await SaveAsync(new(request), stopping);
+        return new(request);
+    }
 
-        var count = 0;
-        var batch = new List<T>(BatchSize);
-        await using var stream = await response.Content.ReadAsStreamAsync(stopping);
-        using var lines = new StreamReader(stream);
-        while (await lines.ReadLineAsync(stopping) is { } line)
+    private async Task ReadChangesAsync(DateTimeOffset since, CancellationToken stopping)
+    {
+        var from = (since - Overlap).ToString("O", CultureInfo.InvariantCulture);
+        using var export = await ExportReader.OpenAsync(clients.CreateClient("storage"), "since", from, stopping);
+        await foreach (var (lines, _) in export.ReadBatchesAsync<T>(stopping))
+            if (lines.Count > 0)
+                await ApplyBatchAsync(lines, rebuilding: false, stopping);
+        await SaveCheckpointAsync(export.AsOf, stopping);
+    }
+
+    private async Task<(DateTimeOffset AsOf, int Articles)> ReadAllAsync(
+        ExportProgress progress,
+        CancellationToken stopping
+    )
+    {
+        var storage = clients.CreateClient("storage");
+        using var export = await ExportReader.OpenAsync(storage, "cursor", progress.Cursor ?? "", stopping);
+        var total = export.Total;
+        if (total is null || progress.Cursor is null)
+            progress = new(progress.Request, export.AsOf);
+        else
+            Log.Resumed(logger, progress.Articles);
+        await BeginFullReadAsync(isResumed: progress.Cursor is not null, stopping);
+        var (count, saved, savedAt) = (progress.Articles, progress, time.GetTimestamp());
+        try
         {
-            batch.Add(
-                JsonSerializer.Deserialize<T>(line, JsonDefaults.Options)
-                    ?? throw new JsonException("Storage's export has an empty line.")
-            );
-            if (batch.Count < BatchSize)
-                continue;
-            await FlushBatchAsync();
-            if (count % 5_000 == 0)
+            await foreach (var (lines, cursor) in export.ReadBatchesAsync<T>(stopping))
+            {
+                if (lines.Count > 0)
+                    await ApplyBatchAsync(lines, rebuilding: true, stopping);
+                if (isProgressVoid)
+                    throw new IOException("The service lost its data during the read.");
+                count += lines.Count;
+                Report(progress.Request, rebuild => rebuild with { Articles = count, Total = total, Error = null });
+                if (NotReadyReason is not null)
+                    NotReadyReason =
+                        $"rebuilding from Storage's export: {count} articles so far"
+                        + (total >= count ? $", of about {total}" : "");
+                if (cursor is not null)
+                    progress = progress with { Cursor = cursor, Articles = count };
+                if (time.GetElapsedTime(savedAt) < SaveInterval)
+                    continue;
+                await SaveAsync(progress, stopping);
+                (saved, savedAt) = (progress, time.GetTimestamp());
                 Log.Progress(logger, count);
+            }
         }
-        await FlushBatchAsync();
-        await SaveCheckpointAsync(asOf, stopping);
-        answered = request ?? answered;
-        ReportProgress(isDone: true);
-        if (readsAll)
-            Log.Rebuilt(logger, count);
-
-        async Task FlushBatchAsync()
+        catch (Exception) when (progress != saved && !isProgressVoid)
         {
-            if (batch.Count > 0)
-                await ApplyBatchAsync(batch, readsAll, stopping);
-            count += batch.Count;
-            batch.Clear();
-            ReportProgress(isDone: false);
-            if (NotReadyReason is not null)
-                NotReadyReason = $"rebuilding from Storage's export: {count} articles so far";
+            // If the service's own store has failed, so does this, and the earlier progress stays.
+            using var limit = new CancellationTokenSource(SaveInterval, time);
+            await SaveAsync(progress, limit.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            throw;
         }
+        await CompleteFullReadAsync(progress.AsOf!.Value, stopping);
+        await SaveProgressAsync(null, stopping);
+        return (progress.AsOf.Value, count);
+    }
 
-        void ReportProgress(bool isDone)
-        {
-            if (request is not null && ReferenceEquals(request, requested))
-                Rebuild = new(request, count, isDone);
-        }
+    private async Task SaveAsync(ExportProgress progress, CancellationToken cancellation) =>
+        await SaveProgressAsync(JsonSerializer.Serialize(progress, JsonDefaults.Options), cancellation);
+
+    // A later request has replaced the progress of an earlier one.
+    private void Report(RebuildRequested? request, Func<RebuildProgress, RebuildProgress> change)
+    {
+        if (request is not null && ReferenceEquals(request, requested))
+            Rebuild = change(Rebuild is { } own && own.Request == request ? own : new(request));
     }
 
     private static partial class Log
@@ -217,6 +303,9 @@ public abstract partial class ExportSync<T>(
 
         [LoggerMessage(Level = LogLevel.Information, Message = "Reading Storage's export: {Count} articles so far")]
         public static partial void Progress(ILogger logger, int count);
+
+        [LoggerMessage(Level = LogLevel.Information, Message = "Resuming Storage's export after {Count} articles")]
+        public static partial void Resumed(ILogger logger, int count);
 
         [LoggerMessage(Level = LogLevel.Information, Message = "Rebuilt from Storage's export: {Count} articles")]
         public static partial void Rebuilt(ILogger logger, int count);

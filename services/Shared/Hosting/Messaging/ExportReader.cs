@@ -1,0 +1,66 @@
+using System.Globalization;
+using System.Runtime.CompilerServices;
+using System.Text.Json;
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Hosting.Messaging;
+
+/// <summary>One response of Storage's export.</summary>
+internal sealed class ExportReader(HttpResponseMessage response) : IDisposable
+{
+    private const int BatchSize = 200;
+
+    /// <summary>Storage's time when the response began.</summary>
+    public DateTimeOffset AsOf =>
+        DateTimeOffset.Parse(response.Headers.GetValues("As-Of").Single(), CultureInfo.InvariantCulture);
+
+    /// <summary>
+    /// Number of Storage's articles. Null if no cursor was asked for, or if Storage is of an earlier release: that one
+    /// ignores the cursor and sends everything.
+    /// </summary>
+    public int? Total =>
+        response.Headers.TryGetValues("Total-Count", out var values)
+            ? int.Parse(values.Single(), CultureInfo.InvariantCulture)
+            : null;
+
+    public static async Task<ExportReader> OpenAsync(
+        HttpClient storage,
+        string parameter,
+        string value,
+        CancellationToken cancellation
+    ) =>
+        new(
+            (
+                await storage.GetAsync(
+                    $"/articles/export?{parameter}={Uri.EscapeDataString(value)}",
+                    HttpCompletionOption.ResponseHeadersRead,
+                    cancellation
+                )
+            ).EnsureSuccessStatusCode()
+        );
+
+    /// <summary>The lines in batches, which may be empty. Each has the cursor that follows it, if any.</summary>
+    public async IAsyncEnumerable<(IReadOnlyList<T> Lines, string? Cursor)> ReadBatchesAsync<T>(
+        [EnumeratorCancellation] CancellationToken cancellation
+    )
+    {
+        var batch = new List<T>();
+        using var lines = new StreamReader(await response.Content.ReadAsStreamAsync(cancellation));
+        while (await lines.ReadLineAsync(cancellation) is { } line)
+        {
+            var cursor = line.StartsWith('"') ? JsonSerializer.Deserialize<string>(line) : null;
+            if (cursor is null)
+                batch.Add(
+                    JsonSerializer.Deserialize<T>(line, JsonDefaults.Options)
+                        ?? throw new JsonException("Storage's export has an empty line.")
+                );
+            if (cursor is null && batch.Count < BatchSize)
+                continue;
+            yield return (batch, cursor);
+            batch = [];
+        }
+        yield return (batch, null);
+    }
+
+    public void Dispose() => response.Dispose();
+}
