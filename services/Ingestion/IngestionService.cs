@@ -43,6 +43,7 @@ public static class IngestionService
     {
         builder.AddValidatedOptions<IngestionOptions>("Ingestion");
         builder.AddStoreFailures();
+        builder.AddSharding("ingestion", "receipts");
         builder.Services.AddSingleton(services => new AccessOptions(
             services.GetRequiredService<IOptions<IngestionOptions>>().Value.ApiKey
         ));

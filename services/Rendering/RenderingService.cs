@@ -27,6 +27,7 @@ public static class RenderingService
     {
         builder.AddValidatedOptions<RenderingOptions>("Rendering");
         builder.AddStoreFailures();
+        builder.AddSharding("rendering", "articles" + IReadModel.Shape, "livePosts" + IReadModel.Shape);
         builder.AddValidatedOptions<SyndicationOptions>("Syndication");
         if (builder.Configuration.GetMongoConnection() is { } connection)
             builder.Services.AddSingleton<IReadModel>(_ => new MongoReadModel(

@@ -61,6 +61,15 @@ public static class StorageService
 
         builder.AddValidatedOptions<StorageOptions>("Storage");
         builder.AddStoreFailures();
+        builder.AddSharding(
+            "storage",
+            "articles",
+            "versions",
+            "claims",
+            "livePosts",
+            "masters.chunks",
+            "renditions.chunks"
+        );
         builder.Services.AddSingleton<ArticleAnnouncer>();
         builder.Services.AddSingleton<ArticleEditor>();
         builder.Services.AddSingleton<ArticleEraser>();

@@ -25,6 +25,29 @@ internal readonly record struct StoreFailure(int Status, string Detail)
     private const int MongoOutOfDiskSpace = 14031;
     private static readonly int[] FullDisk = [28, 122, 69, unchecked((int)0x80070027), unchecked((int)0x80070070)];
 
+    // What a router answers for a shard that it cannot use: HostUnreachable, HostNotFound, WriteConcernFailed,
+    // NetworkTimeout, ShutdownInProgress, FailedToSatisfyReadPreference, PrimarySteppedDown,
+    // NetworkInterfaceExceededTimeLimit, ExceededTimeLimit, SocketException, NotWritablePrimary, InterruptedAtShutdown,
+    // InterruptedDueToReplStateChange, NotPrimaryNoSecondaryOk and NotPrimaryOrSecondary.
+    private static readonly int[] ShardOutages =
+    [
+        6,
+        7,
+        64,
+        89,
+        91,
+        133,
+        189,
+        202,
+        262,
+        9001,
+        10107,
+        11600,
+        11602,
+        13435,
+        13436,
+    ];
+
     private static readonly StoreFailure Full = new(
         StatusCodes.Status507InsufficientStorage,
         "The disk of the site is full, so the request was not stored. Free some space, then send it again."
@@ -62,11 +85,7 @@ internal readonly record struct StoreFailure(int Status, string Detail)
             // Storage's response to Ingestion.
             HttpRequestException { StatusCode: HttpStatusCode.InsufficientStorage } => Full,
             IOException io when FullDisk.Contains(io.HResult) => Full,
-            MongoCommandException { Code: MongoOutOfDiskSpace } => Full,
-            MongoWriteException { WriteError.Code: MongoOutOfDiskSpace } => Full,
-            MongoBulkWriteException bulk
-                when bulk.WriteErrors.Any(error => error.Code == MongoOutOfDiskSpace)
-                    || bulk.WriteConcernError?.Code == MongoOutOfDiskSpace => Full,
+            MongoException mongo when ListCodes(mongo).Contains(MongoOutOfDiskSpace) => Full,
             MongoException
                 when exception.Message.Contains("No space left on device", StringComparison.OrdinalIgnoreCase) => Full,
             MongoConnectionException
@@ -74,6 +93,7 @@ internal readonly record struct StoreFailure(int Status, string Detail)
             or MongoNotPrimaryException
             or MongoNodeIsRecoveringException
             or TimeoutException => Unavailable,
+            MongoException mongo when ListCodes(mongo).Any(ShardOutages.Contains) => Unavailable,
             // The driver can throw this when it loses the primary. It checks our own arguments before an operation.
             ArgumentNullException { Source: "MongoDB.Driver", StackTrace: { } stack }
                 when stack.Contains("MongoDB.Driver.OperationExecutor", StringComparison.Ordinal) => Unavailable,
@@ -81,5 +101,18 @@ internal readonly record struct StoreFailure(int Status, string Detail)
                 .InnerExceptions.Select(FromException)
                 .FirstOrDefault(found => found is not null),
             _ => FromException(exception.InnerException),
+        };
+
+    private static IEnumerable<int> ListCodes(MongoException exception) =>
+        exception switch
+        {
+            MongoCommandException command => [command.Code],
+            MongoWriteException write => [write.WriteError?.Code ?? 0, write.WriteConcernError?.Code ?? 0],
+            MongoBulkWriteException bulk =>
+            [
+                .. bulk.WriteErrors.Select(error => error.Code),
+                bulk.WriteConcernError?.Code ?? 0,
+            ],
+            _ => [],
         };
 }

@@ -5,6 +5,7 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
+using MongoDB.Driver;
 
 namespace Broadsheet.Stores;
 
@@ -30,9 +31,28 @@ public static class StoreRegistration
         if (builder.Services.All(service => !ReferenceEquals(service.ImplementationInstance, Damage)))
         {
             builder.Services.AddSingleton(Damage).AddSingleton(Outage);
+            builder.AddValidatedOptions<DatabaseOptions>("Database");
             if (builder.Configuration.GetMongoConnection() is { } connection)
                 AddMongoMonitor(builder.Services, connection);
         }
+    }
+
+    /// <summary>Names the collections of a service that <see cref="DatabaseOptions.Shard"/> shards.</summary>
+    public static void AddSharding(this IHostApplicationBuilder builder, string service, params string[] collections)
+    {
+        if (builder.Configuration.GetMongoConnection() is not { } connection)
+            return;
+        builder.Services.AddKeyedSingleton(service, (provider, _) =>
+            ActivatorUtilities.CreateInstance<MongoSharder>(
+                provider,
+                new Lazy<IMongoDatabase>(() => MongoDatabase.Open(connection, service)),
+                collections
+            )
+        );
+        builder.Services.AddSingleton<IHostedService>(GetSharder);
+        builder.AddWarning($"{service} shards", provider => GetSharder(provider).Warning);
+
+        MongoSharder GetSharder(IServiceProvider provider) => provider.GetRequiredKeyedService<MongoSharder>(service);
     }
 
     private static void AddMongoMonitor(IServiceCollection services, string connection) =>

@@ -83,11 +83,8 @@ internal sealed class MongoArticleStore : IArticleStore
         articles.WithIndexes(MongoArticleSubsets.CreateIndexes());
         CopyIndex = new MongoCopyIndex(database, articles);
         MediumUses = new MongoMediumUses(database);
-        // Writes to this collection need not wait for the journal. The write to articles that follows does, and the
-        // journal keeps the order.
         versions = database
             .GetCollection<EarlierVersion>("versions")
-            .WithWriteConcern(database.Settings.WriteConcern.With(journal: false))
             .WithIndexes(
                 new CreateIndexModel<EarlierVersion>(
                     Builders<EarlierVersion>

@@ -1,6 +1,4 @@
 using System.Globalization;
-using MongoDB.Bson;
-using MongoDB.Driver;
 using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Shapes;
@@ -12,7 +10,6 @@ namespace Broadsheet.Tests.EndToEnd.Shapes;
 public sealed class DistributedSite : TestSite, IScalableSite
 {
     private const int ClusterSize = 3;
-    private const string ReplicaSet = "broadsheet";
     private readonly int port = TestEnvironment.FindFreePort();
     private static readonly string[] RequiredServices = ["ingestion", "storage", "search", "rendering"];
     private readonly Dictionary<string, Uri> metricsAddresses = [];
@@ -39,6 +36,9 @@ public sealed class DistributedSite : TestSite, IScalableSite
 
     /// <summary>Whether RabbitMQ and MongoDB have three nodes each: <c>rabbitmq1</c> … <c>mongodb3</c>.</summary>
     public bool IsClustered { get; init; }
+
+    /// <summary>Whether MongoDB has two shards, as <see cref="MongoServers.StartShardsAsync"/> starts them.</summary>
+    public bool IsSharded { get; init; }
 
     /// <summary>
     /// Number of Newsroom processes. Several stand behind a load balancer, which alternates by connection.
@@ -190,42 +190,12 @@ public sealed class DistributedSite : TestSite, IScalableSite
         );
     }
 
-    private async Task StartDatabasesAsync()
-    {
-        if (!IsClustered)
-        {
-            var port = TestEnvironment.FindFreePort();
-            Add(ServerProcess.CreateBackingServer("mongodb", port, Folder));
-            await this["mongodb"].StartAsync();
-            MongoConnection = $"mongodb://127.0.0.1:{port}/?directConnection=true";
-            return;
-        }
-        var members = new List<string>();
-        for (var number = 1; number <= ClusterSize; number++)
-        {
-            var port = TestEnvironment.FindFreePort();
-            var server = ServerProcess.CreateBackingServer("mongodb", port, Folder, number, ReplicaSet);
-            Add(server);
-            await server.StartAsync();
-            members.Add($"127.0.0.1:{port}");
-        }
-        using var client = new MongoClient($"mongodb://{members[0]}/?directConnection=true");
-        await client
-            .GetDatabase("admin")
-            .RunCommandAsync<BsonDocument>(
-                new BsonDocument(
-                    "replSetInitiate",
-                    new BsonDocument
-                    {
-                        ["_id"] = ReplicaSet,
-                        ["members"] = new BsonArray(
-                            members.Select((member, index) => new BsonDocument { ["_id"] = index, ["host"] = member })
-                        ),
-                    }
-                )
-            );
-        MongoConnection = $"mongodb://{string.Join(',', members)}/?replicaSet={ReplicaSet}";
-    }
+    private async Task StartDatabasesAsync() =>
+        MongoConnection = await (
+            IsSharded ? MongoServers.StartShardsAsync(Folder, Add)
+            : IsClustered ? MongoServers.StartReplicaSetAsync(Folder, ClusterSize, Add)
+            : MongoServers.StartSingleAsync(Folder, Add)
+        );
 
     /// <summary>
     /// Starts another process of a service or the gateway and waits until it is ready. Then <c>this[name]</c> is the

@@ -23,11 +23,8 @@ internal sealed class MongoAcceptanceStore : IAcceptanceStore
     public MongoAcceptanceStore(IMongoDatabase database)
     {
         this.database = database;
-        // These writes do not wait for the journal. The receipts that follow them do, and the journal is written in
-        // order.
         acceptances = database
             .GetCollection<Acceptance>("acceptances")
-            .WithWriteConcern(database.Settings.WriteConcern.With(journal: false))
             .WithIndexes(
                 new("{ 'article._id': 1 }"),
                 new("{ 'order.articleId': 1 }", new CreateIndexOptions<Acceptance> { Name = "orders", Sparse = true })
