@@ -30,8 +30,9 @@ public static class RenderingService
         builder.AddSharding("rendering", "articles" + IReadModel.Shape, "livePosts" + IReadModel.Shape);
         builder.AddValidatedOptions<SyndicationOptions>("Syndication");
         if (builder.Configuration.GetMongoConnection() is { } connection)
-            builder.Services.AddSingleton<IReadModel>(_ => new MongoReadModel(
-                MongoDatabase.Open(connection, "rendering")
+            builder.Services.AddSingleton<IReadModel>(services => new MongoReadModel(
+                MongoDatabase.Open(connection, "rendering"),
+                services.GetRequiredService<TimeProvider>()
             ));
         else
         {

@@ -15,6 +15,7 @@ internal sealed class ArticleRow
     public IReadOnlyList<string> Lists { get; init; } = [];
     public IReadOnlyList<string> ListsBefore { get; init; } = [];
     public DateTimeOffset FirstPublished { get; init; }
+    public DateTimeOffset? FirstPublishedBefore { get; init; }
     public DateTimeOffset StoredAt { get; init; }
     public DateTimeOffset Updated { get; init; }
     public DateTimeOffset? UpdatedBefore { get; init; }

@@ -21,19 +21,14 @@ internal interface IReadModel
 
     /// <summary>
     /// Stores each version unless the same or a newer one is known. Returns the results in the same order. With
-    /// <paramref name="rewrite"/> the same version is written again, whatever its row contains.
+    /// <paramref name="rewrite"/> the same version is written again, whatever its row contains. All writes are
+    /// on disk when it returns.
     /// </summary>
     Task<IReadOnlyList<StoredVersion>> StoreAsync(
         IReadOnlyList<ArticlePublished> versions,
         CancellationToken cancellation,
         bool rewrite = false
     );
-
-    /// <summary>
-    /// Waits until all stored versions are on disk. Readers may see a version before that, so that they do not wait for
-    /// the disk.
-    /// </summary>
-    Task FlushAsync(CancellationToken cancellation);
 
     /// <summary>The article, withdrawn or not; null if it is unknown.</summary>
     Task<Article?> FindAsync(string id, CancellationToken cancellation);

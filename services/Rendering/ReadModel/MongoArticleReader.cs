@@ -14,6 +14,7 @@ internal sealed class MongoArticleReader : IDisposable
     // Constant documents, because the driver compiles an expression again for each query.
     private static readonly BsonDocument NewestFirst = new() { ["firstPublished"] = -1, ["_id"] = 1 };
     private static readonly BsonDocument LatestNoteFirst = new() { ["notedAt"] = -1, ["_id"] = 1 };
+    private static readonly BsonDocument HasNote = new("notedAt", new BsonDocument("$gte", DateTime.MinValue));
     private static readonly BsonDocument VersionOnly = new("version", 1);
     private static readonly BsonDocument ArticleOnly = new("article", 1);
     private static readonly BsonDocument SummaryOnly = new("summary", 1);
@@ -22,6 +23,7 @@ internal sealed class MongoArticleReader : IDisposable
     private static readonly FindOptions InOneBatch = new() { BatchSize = 1_000 };
 
     private readonly IMongoCollection<ArticleRow> articles;
+    private readonly MongoDayCounts dayCounts;
     private readonly RequestBatcher<
         (string Id, IReadOnlyList<string> Others),
         (string? Article, IReadOnlyList<(string Id, int Version)> Others)
@@ -29,9 +31,9 @@ internal sealed class MongoArticleReader : IDisposable
     private readonly RequestBatcher<(string List, int Take), IReadOnlyList<(string Id, int Version)>> firstRowsBatcher;
     private readonly SummaryCache summaries = new();
 
-    public MongoArticleReader(IMongoCollection<ArticleRow> articles)
+    public MongoArticleReader(IMongoCollection<ArticleRow> articles, MongoDayCounts dayCounts)
     {
-        this.articles = articles;
+        (this.articles, this.dayCounts) = (articles, dayCounts);
         findBatcher = new(FindAsync, runsFirstInline: true);
         firstRowsBatcher = new(ReadFirstRowsAsync, runsFirstInline: true);
     }
@@ -92,7 +94,13 @@ internal sealed class MongoArticleReader : IDisposable
                 await firstRowsBatcher.SubmitAsync((list, take), cancellation),
                 cancellation
             );
-        var page = FindNewest(list, skip, take);
+        var start =
+            skip <= DayCount.MaxWalk
+                ? (DayCount.MaxTime, skip)
+                : DayCount.Locate(await dayCounts.ReadAsync(list, cancellation), skip);
+        if (start is not var (until, rest))
+            return [];
+        var page = FindNewest(list, rest, take, until);
         if (bodies)
             return (await page.Project<BsonDocument>(ArticleOnly).ToListAsync(cancellation)).ConvertAll(row =>
                 ArticleRow.Parse(row["article"].AsString)
@@ -103,8 +111,23 @@ internal sealed class MongoArticleReader : IDisposable
         );
     }
 
-    private IFindFluent<ArticleRow, ArticleRow> FindNewest(string list, int skip, int take) =>
-        articles.Find(new BsonDocument("lists", list)).Sort(NewestFirst).Skip(skip).Limit(take);
+    private IFindFluent<ArticleRow, ArticleRow> FindNewest(
+        string list,
+        int skip,
+        int take,
+        long until = DayCount.MaxTime
+    ) =>
+        articles
+            .Find(
+                new BsonDocument
+                {
+                    ["lists"] = list,
+                    ["firstPublished"] = new BsonDocument("$lte", new BsonDateTime(until)),
+                }
+            )
+            .Sort(NewestFirst)
+            .Skip(skip)
+            .Limit(take);
 
     // One query for all pages that need the same list. A change of one article often makes many pages new, and most of
     // them show the newest articles and breaking news.
@@ -137,7 +160,7 @@ internal sealed class MongoArticleReader : IDisposable
     ) =>
         (
             await articles
-                .Find(new BsonDocument("lists", list))
+                .Find(new BsonDocument("lists", list).AddRange(HasNote))
                 .Sort(LatestNoteFirst)
                 .Skip(skip)
                 .Limit(take)
@@ -253,34 +276,6 @@ internal sealed class MongoArticleReader : IDisposable
     private static (string Id, int Version) VersionOf(BsonDocument row) =>
         (row["_id"].AsString, row["version"].AsInt32);
 
-    /// <summary>Number of articles in a list.</summary>
-    public async Task<int> CountAsync(string list, CancellationToken cancellation) =>
-        (int)await articles.CountDocumentsAsync(new BsonDocument("lists", list), cancellationToken: cancellation);
-
-    /// <summary>The months with published articles, the latest first.</summary>
-    public async Task<IReadOnlyList<MonthSummary>> ListMonthsAsync(CancellationToken cancellation)
-    {
-        // A covered query: the index contains all fields.
-        BsonDocument[] byMonth =
-        [
-            BsonDocument.Parse("""{ "$match": { "status": "Published" } }"""),
-            BsonDocument.Parse(
-                """
-                { "$group": {
-                    "_id": { "year": { "$year": "$firstPublished" }, "month": { "$month": "$firstPublished" } },
-                    "count": { "$sum": 1 }, "changed": { "$max": "$storedAt" } } }
-                """
-            ),
-            BsonDocument.Parse("""{ "$sort": { "_id.year": -1, "_id.month": -1 } }"""),
-        ];
-        var months = await AggregateAsync(byMonth, cancellation);
-        return months.ConvertAll(month => new MonthSummary(
-            new DateTimeOffset(month["_id"]["year"].AsInt32, month["_id"]["month"].AsInt32, 1, 0, 0, 0, TimeSpan.Zero),
-            month["count"].ToInt32(),
-            month["changed"].ToUniversalTime()
-        ));
-    }
-
     /// <summary>Articles that were first published in a time range, without their bodies, the newest first.</summary>
     public async Task<IReadOnlyList<Article>> ListPublishedAsync(
         DateTimeOffset from,
@@ -322,6 +317,13 @@ internal sealed class MongoArticleReader : IDisposable
                     .Descending(row => row.FirstPublished)
                     .Ascending(row => row.Id)
                     .Ascending(row => row.Version)
+            ),
+            cancellationToken: cancellation
+        );
+        await articles.Indexes.CreateOneAsync(
+            new CreateIndexModel<ArticleRow>(
+                new BsonDocument("lists", 1).AddRange(LatestNoteFirst),
+                new CreateIndexOptions<ArticleRow> { Name = "corrected", PartialFilterExpression = HasNote }
             ),
             cancellationToken: cancellation
         );

@@ -10,6 +10,9 @@ internal sealed class MongoArticleWriter(IMongoCollection<ArticleRow> articles)
 {
     private const int DuplicateKey = 11000;
 
+    // Each takes one of the driver's hundred connections, which pages need too.
+    private const int MaxConcurrentWrites = 32;
+
     private static readonly FindOneAndUpdateOptions<ArticleRow> ReplaceOrInsert = new()
     {
         IsUpsert = true,
@@ -17,9 +20,36 @@ internal sealed class MongoArticleWriter(IMongoCollection<ArticleRow> articles)
     };
 
     /// <summary>
+    /// Stores versions and returns the results in their order. Different articles are written at the same time, so that
+    /// they share the wait for the journal.
+    /// </summary>
+    public async Task<IReadOnlyList<(StoredVersion Stored, SectionChange Change, ArticleRow? Before)>> StoreAsync(
+        IReadOnlyList<ArticlePublished> published,
+        bool rewrite,
+        CancellationToken cancellation
+    )
+    {
+        var inserted = published.Count > 1 ? await InsertUnknownAsync(published, cancellation) : [];
+        var results = new (StoredVersion, SectionChange, ArticleRow?)[published.Count];
+        await Parallel.ForEachAsync(
+            published.Index().GroupBy(version => version.Item.Article.Id),
+            new ParallelOptions { MaxDegreeOfParallelism = MaxConcurrentWrites, CancellationToken = cancellation },
+            async (versions, stopping) =>
+            {
+                foreach (var (index, version) in versions)
+                    results[index] =
+                        index == versions.First().Index && inserted.Contains(version)
+                            ? (new StoredVersion(version.Article, []), SectionChange.Describes, null)
+                            : await StoreAsync(version, rewrite, stopping);
+            }
+        );
+        return results;
+    }
+
+    /// <summary>
     /// Inserts all unknown articles in one write and returns them. Floods and rebuilds consist almost only of these.
     /// </summary>
-    public async Task<HashSet<object>> InsertUnknownAsync(
+    private async Task<HashSet<object>> InsertUnknownAsync(
         IReadOnlyList<ArticlePublished> published,
         CancellationToken cancellation
     )
@@ -33,19 +63,30 @@ internal sealed class MongoArticleWriter(IMongoCollection<ArticleRow> articles)
     }
 
     /// <summary>
-    /// Replaces an older version atomically. If nothing was replaced, a process may have crashed between writing the
-    /// article and its sections, so these count as changed. If the sections' data is the same as in the version before,
-    /// that version has updated them, or its event is redelivered.
+    /// Replaces an older version atomically. <c>Before</c> is the row that was there, whether it was replaced or not.
     /// </summary>
-    public async Task<(StoredVersion Stored, SectionChange Change)> StoreAsync(
+    private async Task<(StoredVersion Stored, SectionChange Change, ArticleRow? Before)> StoreAsync(
         ArticlePublished version,
         bool rewrite,
         CancellationToken cancellation
     )
     {
-        var article = version.Article;
         var row = ArticleRow.Create(version);
         var before = await ReplaceOlderAsync(row, rewrite, cancellation);
+        var (stored, change) = Compare(version.Article, row, before, rewrite);
+        return (stored, change, before);
+    }
+
+    // If nothing was replaced, a process may have crashed between writing the article and its sections, so these count
+    // as changed. If the sections' data is the same as in the version before, that version has updated them, or its
+    // event is redelivered.
+    private static (StoredVersion, SectionChange) Compare(
+        Article article,
+        ArticleRow row,
+        ArticleRow? before,
+        bool rewrite
+    )
+    {
         if (before is null)
             return (new StoredVersion(article, []), SectionChange.Describes);
         // The old row may be unreadable.
@@ -77,6 +118,7 @@ internal sealed class MongoArticleWriter(IMongoCollection<ArticleRow> articles)
             {
                 new BsonDocument("$literal", row.ToBsonDocument()),
                 new BsonDocument("updatedBefore", "$updated"),
+                new BsonDocument("firstPublishedBefore", "$firstPublished"),
                 new BsonDocument(
                     "listsBefore",
                     new BsonDocument("$ifNull", new BsonArray { "$lists", new BsonArray() })

@@ -6,7 +6,8 @@ namespace Broadsheet.Rendering.ReadModel;
 
 /// <summary>
 /// The read model in MongoDB. An article with all its lists is one document, replaced atomically if it is older, so no
-/// transaction is needed. A section's document is derived from its newest article.
+/// transaction is needed. A section's document is derived from its newest article. Each write waits for
+/// the journal itself, because shards share none.
 /// </summary>
 internal sealed class MongoReadModel : IReadModel, IDisposable
 {
@@ -19,23 +20,18 @@ internal sealed class MongoReadModel : IReadModel, IDisposable
     private readonly MongoSections sections;
     private readonly IMongoCollection<CheckpointRow> checkpoints;
     private readonly MongoListVersions listVersions;
-    private readonly IMongoCollection<BsonDocument> journal;
+    private readonly MongoDayCounts dayCounts;
     private readonly MongoLivePosts livePosts;
     private readonly ListCache listCache = new(MaxListAge);
 
-    public MongoReadModel(IMongoDatabase database)
+    public MongoReadModel(IMongoDatabase database, TimeProvider? time = null)
     {
-        // These writes do not wait for the journal. FlushAsync does, which covers them all.
-        var unjournaled = database.Settings.WriteConcern.With(journal: false);
-        var rows = database.GetCollection<ArticleRow>("articles" + IReadModel.Shape).WithWriteConcern(unjournaled);
-        (articles, writer) = (new(rows), new(rows));
-        sections = new(
-            database.GetCollection<SectionRow>("sections" + IReadModel.Shape).WithWriteConcern(unjournaled),
-            articles
-        );
-        checkpoints = database.GetCollection<CheckpointRow>("checkpoint" + IReadModel.Shape);
+        var rows = database.GetCollection<ArticleRow>("articles" + IReadModel.Shape);
         var states = database.GetCollection<BsonDocument>("states" + IReadModel.Shape);
-        (listVersions, journal) = (new(states.WithWriteConcern(unjournaled)), states);
+        (listVersions, dayCounts) = (new(states), new(states, rows, time ?? TimeProvider.System));
+        (articles, writer) = (new(rows, dayCounts), new(rows));
+        sections = new(database.GetCollection<SectionRow>("sections" + IReadModel.Shape), articles);
+        checkpoints = database.GetCollection<CheckpointRow>("checkpoint" + IReadModel.Shape);
         livePosts = new(database);
     }
 
@@ -58,15 +54,19 @@ internal sealed class MongoReadModel : IReadModel, IDisposable
             new HashSet<string>(),
             new Dictionary<string, Article>()
         );
-        var inserted = published.Count > 1 ? await writer.InsertUnknownAsync(published, cancellation) : [];
-        foreach (var version in published)
+        var places = new List<(IReadOnlyList<string>, DateTimeOffset)>();
+        foreach (var (current, change, before) in await writer.StoreAsync(published, rewrite, cancellation))
         {
-            var (current, change) = inserted.Remove(version)
-                ? (new StoredVersion(version.Article, []), SectionChange.Describes)
-                : await writer.StoreAsync(version, rewrite, cancellation);
             stored.Add(current);
             articles.AddSummary(current.Article);
             var lists = ListNames.ForArticle(current.Article);
+            places.Add((lists, current.Article.FirstPublished));
+            // The process that wrote the row before may have crashed before it marked the place that the article left.
+            if (before is not null)
+                places.AddRange(
+                    (before.Lists, before.FirstPublished),
+                    (before.ListsBefore, before.FirstPublishedBefore ?? before.FirstPublished)
+                );
             changedLists.UnionWith(lists.Concat(current.ListsBefore));
             if (change == SectionChange.Moved)
                 movedLists.UnionWith(lists.Concat(current.ListsBefore));
@@ -78,12 +78,13 @@ internal sealed class MongoReadModel : IReadModel, IDisposable
                     )
                         newestArticles[section] = current.Article;
         }
-        movedLists.UnionWith(
-            await sections.UpdateFromNewestAsync(
-                [.. newestArticles.Where(section => !movedLists.Contains(section.Key))],
-                cancellation
-            )
+        var overtaken = sections.UpdateFromNewestAsync(
+            [.. newestArticles.Where(section => !movedLists.Contains(section.Key))],
+            cancellation
         );
+        // Not cancellable: a sync does not repeat a version that is stored.
+        await Task.WhenAll(overtaken, dayCounts.MarkChangedAsync(places, CancellationToken.None));
+        movedLists.UnionWith(await overtaken);
         await Task.WhenAll(
             movedLists.Where(ListNames.IsSection).Select(section => sections.RefreshAsync(section, cancellation))
         );
@@ -102,15 +103,6 @@ internal sealed class MongoReadModel : IReadModel, IDisposable
             );
         return stored;
     }
-
-    // The journal has one order, so a write that waits for it covers all writes before.
-    public Task FlushAsync(CancellationToken cancellation) =>
-        journal.UpdateOneAsync(
-            new BsonDocument("_id", "flush"),
-            new BsonDocument("$inc", new BsonDocument("count", 1)),
-            new UpdateOptions { IsUpsert = true },
-            cancellation
-        );
 
     public async Task<Article?> FindAsync(string id, CancellationToken cancellation) =>
         (await articles.FindAsync(id, [], cancellation)).Article;
@@ -139,11 +131,11 @@ internal sealed class MongoReadModel : IReadModel, IDisposable
         CancellationToken cancellation
     ) => articles.ListCorrectedAsync(list, skip, take, cancellation);
 
-    public Task<int> CountArticlesAsync(string list, CancellationToken cancellation) =>
-        articles.CountAsync(list, cancellation);
+    public async Task<int> CountArticlesAsync(string list, CancellationToken cancellation) =>
+        (await dayCounts.ReadAsync(list, cancellation)).Sum(day => day.Count);
 
-    public Task<IReadOnlyList<MonthSummary>> ListMonthsAsync(CancellationToken cancellation) =>
-        articles.ListMonthsAsync(cancellation);
+    public async Task<IReadOnlyList<MonthSummary>> ListMonthsAsync(CancellationToken cancellation) =>
+        DayCount.SumByMonth(await dayCounts.ReadAsync(ListNames.All, cancellation));
 
     public Task<IReadOnlyList<Article>> ListPublishedAsync(
         DateTimeOffset from,

@@ -69,7 +69,7 @@ internal sealed partial class ReadModelUpdater
 
     /// <summary>
     /// Stores versions, then publishes one event to all gateways and, if <paramref name="receipts"/>, receipts to
-    /// Ingestion. The event to the gateways is first, because readers wait for it. The receipts wait for the disk.
+    /// Ingestion. The event to the gateways is first, because readers wait for it.
     /// A batch without receipts is part of a rebuild, and also replaces rows of the same version.
     /// </summary>
     public async Task UpdateBatchAsync(
@@ -158,14 +158,12 @@ internal sealed partial class ReadModelUpdater
         return false;
     }
 
-    // Not before the versions are on disk: a receipt must stay true if the database fails.
     private async Task SendReceiptsAsync(
         IReadOnlyList<StoredVersion> stored,
         DateTimeOffset visibleAt,
         CancellationToken cancellation
     )
     {
-        await model.FlushAsync(cancellation);
         await bus.PublishEventsAsync(
             [
                 .. stored.Select(version => new ArticleVisible

@@ -59,20 +59,32 @@ internal static class SqliteArticleReader
 
     public static int Count(SqliteConnection connection, string list) =>
         connection
-            .Query(row => row.GetInt32(0), "SELECT count(*) FROM listed WHERE list = $list", ("$list", list))
+            .Query(
+                row => row.GetInt32(0),
+                "SELECT coalesce(sum(count), 0) FROM listed_days WHERE list = $list",
+                ("$list", list)
+            )
             .Single();
+
+    /// <summary>The days on which a list has articles, newest first.</summary>
+    public static IReadOnlyList<DayCount> CountByDay(SqliteConnection connection, string list) =>
+        connection.Query(
+            row => new DayCount(row.GetInt32(0), row.GetInt32(1), row.GetInt64(2)),
+            "SELECT day, count, changed FROM listed_days WHERE list = $list ORDER BY day DESC",
+            ("$list", list)
+        );
 
     /// <summary>Summaries of a list of corrections. The article with the latest note is first.</summary>
     public static IReadOnlyList<Article> ListCorrected(SqliteConnection connection, string list, int skip, int take) =>
         connection.Query(
             row => row.GetDocument<Article>(0),
             """
-            SELECT summary FROM listed JOIN articles ON articles.id = listed.id WHERE list = $list
-            ORDER BY (
-                SELECT max(unixepoch(json_extract(value, '$.time'), 'subsec'))
-                FROM json_each(summary, '$.notes')
-            ) DESC, articles.id
-            LIMIT $take OFFSET $skip
+            SELECT summary
+            FROM (
+                SELECT id, noted_at FROM corrected INDEXED BY corrected_by_note WHERE list = $list
+                ORDER BY noted_at DESC, id LIMIT $take OFFSET $skip) AS page
+            JOIN articles ON articles.id = page.id
+            ORDER BY page.noted_at DESC, page.id
             """,
             ("$list", list),
             ("$take", take),
@@ -98,22 +110,6 @@ internal static class SqliteArticleReader
             ("$to", to.ToUnixTimeMilliseconds()),
             ("$take", take),
             ("$skip", skip)
-        );
-
-    public static IReadOnlyList<MonthSummary> ListMonths(SqliteConnection connection) =>
-        connection.Query(
-            row => new MonthSummary(
-                new DateTimeOffset(row.GetInt32(0), row.GetInt32(1), 1, 0, 0, 0, TimeSpan.Zero),
-                row.GetInt32(2),
-                DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(3))
-            ),
-            """
-            SELECT
-                CAST(strftime('%Y', first_published / 1000.0, 'unixepoch') AS INTEGER) AS year,
-                CAST(strftime('%m', first_published / 1000.0, 'unixepoch') AS INTEGER) AS month,
-                count(*), max(stored_at)
-            FROM articles WHERE status = 'Published' GROUP BY year, month ORDER BY year DESC, month DESC
-            """
         );
 
     public static Section? FindSection(SqliteConnection connection, string address) =>
@@ -142,19 +138,26 @@ internal static class SqliteArticleReader
         int take,
         string columns,
         Func<SqliteDataReader, T> read
-    ) =>
-        connection.Query(
+    )
+    {
+        var start =
+            skip <= DayCount.MaxWalk ? (DayCount.MaxTime, skip) : DayCount.Locate(CountByDay(connection, list), skip);
+        if (start is not var (until, rest))
+            return [];
+        return connection.Query(
             read,
             $"""
             SELECT {columns}
             FROM (
-                SELECT id, first_published FROM listed WHERE list = $list
+                SELECT id, first_published FROM listed WHERE list = $list AND first_published <= $until
                 ORDER BY first_published DESC, id LIMIT $take OFFSET $skip) AS page
             JOIN articles ON articles.id = page.id
             ORDER BY page.first_published DESC, page.id
             """,
             ("$list", list),
+            ("$until", until),
             ("$take", take),
-            ("$skip", skip)
+            ("$skip", rest)
         );
+    }
 }

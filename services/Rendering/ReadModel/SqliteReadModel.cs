@@ -65,9 +65,6 @@ internal sealed class SqliteReadModel : IReadModel, IDisposable
         }
     }
 
-    // Each transaction is on disk when it ends.
-    public Task FlushAsync(CancellationToken cancellation) => Task.CompletedTask;
-
     public Task<Article?> FindAsync(string id, CancellationToken cancellation) =>
         Task.FromResult(file.Read(connection => SqliteArticleReader.Find(connection, id)));
 
@@ -147,7 +144,9 @@ internal sealed class SqliteReadModel : IReadModel, IDisposable
         ListSubsectionsAsync(address, take, cancellation);
 
     public Task<IReadOnlyList<MonthSummary>> ListMonthsAsync(CancellationToken cancellation) =>
-        Task.FromResult(file.Read(SqliteArticleReader.ListMonths));
+        Task.FromResult(
+            DayCount.SumByMonth(file.Read(connection => SqliteArticleReader.CountByDay(connection, ListNames.All)))
+        );
 
     public Task<IReadOnlyList<Article>> ListPublishedAsync(
         DateTimeOffset from,

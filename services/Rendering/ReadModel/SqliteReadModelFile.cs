@@ -28,10 +28,8 @@ internal sealed class SqliteReadModelFile(string path, TimeProvider time, ILogge
         """;
 
     private readonly Lock replaceLock = new();
-    private volatile SqliteDatabase file = SqliteDatabase.OpenDerived(
-        path,
-        Schema + SqliteLivePosts.Schema,
-        time,
+    private volatile SqliteDatabase file = SqliteListIndexes.AddTo(
+        SqliteDatabase.OpenDerived(path, Schema + SqliteLivePosts.Schema, time, logger),
         logger
     );
     private bool disposed;
@@ -114,7 +112,7 @@ internal sealed class SqliteReadModelFile(string path, TimeProvider time, ILogge
                 // Closing writes the log back, which may fail because of the same damage.
             }
             SqliteDamage.SetAside(path, reason, time, logger);
-            file = new SqliteDatabase(path, Schema + SqliteLivePosts.Schema);
+            file = SqliteListIndexes.AddTo(new SqliteDatabase(path, Schema + SqliteLivePosts.Schema), logger);
         }
         Emptied?.Invoke();
     }

@@ -15,9 +15,6 @@ public sealed class SqliteReadModelTests : ReadModelTests
     [InlineData(
         "SELECT summary FROM articles WHERE status = 'Published' AND first_published >= 1 AND first_published < 2 ORDER BY first_published DESC, id LIMIT 9 OFFSET 9"
     )]
-    [InlineData(
-        "SELECT strftime('%m', first_published / 1000.0, 'unixepoch') AS month, count(*), max(stored_at) FROM articles WHERE status = 'Published' GROUP BY month"
-    )]
     public void Time_range_queries_use_an_index(string query)
     {
         using var file = new SqliteDatabase(Path.Combine(folder, "rendering.db"), "");
