@@ -76,6 +76,7 @@ public static class StorageService
         builder.Services.AddSingleton<LivePostEditor>();
         builder.Services.AddHostedService<AnnouncementSweep>();
         builder.Services.AddHostedService<LivePostSweep>();
+        builder.Services.AddHostedService<FilterKeyBackfill>();
         builder.Services.AddSingleton<DuplicateResolver>();
         builder.Services.AddSingleton<StoryLinker>();
         builder.Services.AddHostedService<SignatureCleanup>();

@@ -65,6 +65,44 @@ public sealed class ArticleFilter
             || article.Body.Contains(text, StringComparison.OrdinalIgnoreCase)
         );
 
+    /// <summary>
+    /// The terms under which an index must list an article, in any case. They are stored: a change needs a new index.
+    /// </summary>
+    public static IEnumerable<string> GetTerms(Article article, string? by) =>
+        [
+            .. article.Bylines.Select(byline => "author:" + byline.Name),
+            .. article.Topics.Select(name => "topic:" + name),
+            .. GetLevels(SectionLimit.ToPath(article.Section), '/')
+                .Union(article.Path is null ? [] : GetLevels(ArticleAddress.GetSectionPath(article), '/'))
+                .Select(path => "section:" + path),
+            .. GetLevels(article.Language, '-').Select(tag => "language:" + tag),
+            .. article.Kind is null ? [] : new[] { $"kind:{article.Kind}" },
+            "source:" + article.Source.Name,
+            "by:" + by,
+        ];
+
+    /// <summary>
+    /// Terms of which each matching article has at least one, from the filter that is usually the narrowest. Empty if
+    /// no filter has terms.
+    /// </summary>
+    /// <param name="sections">A <see cref="SectionLimit"/> that applies too.</param>
+    public IReadOnlyList<string> ChooseTerms(string? sections) =>
+        author is not null ? ["author:" + author]
+        : topic is not null ? ["topic:" + topic]
+        : maker is not null ? ["by:" + maker]
+        : Kind is not null ? [$"kind:{Kind}"]
+        : section is not null ? ["section:" + section, "section:" + sectionSlugs]
+        : source is not null ? ["source:" + source]
+        : sections is not null ? [.. sections.Split(' ').Select(path => "section:" + path)]
+        : language is not null ? ["language:" + language]
+        : [];
+
+    private static IEnumerable<string> GetLevels(string name, char separator)
+    {
+        var parts = name.Split(separator);
+        return parts.Select((_, index) => string.Join(separator, parts.Take(index + 1)));
+    }
+
     // A path means one edition, and names mean all. An item in review has no path yet.
     private bool IsInSection(Article article, string wanted) =>
         article.Path is not null && IsWithin(ArticleAddress.GetSectionPath(article), wanted, '/')

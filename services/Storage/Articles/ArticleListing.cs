@@ -49,6 +49,8 @@ internal static class ArticleListing
             return TypedResults.Problem("after: give the value of next from the page before.", statusCode: 400);
 
         var (now, sections, found) = (time.Now(), SectionLimit.ReadHeader(request), new List<ListedArticle>());
+        var subsets = ChooseSubsets(state, filter);
+        var keys = subsets is [ArticleSubset.All] ? FilterKey.ForTerms(filter.ChooseTerms(sections)) : [];
         // Most lists are full after the first read.
         for (
             var (scanned, count) = (0, limit + 1);
@@ -56,7 +58,7 @@ internal static class ArticleListing
             (scanned, count) = (scanned + count, MaxLimit)
         )
         {
-            var page = await ReadAsync(store, ChooseSubsets(state, filter), position, count, now, cancellation);
+            var page = await ReadAsync(store, subsets, keys, position, count, now, cancellation);
             foreach (var stored in page)
             {
                 if (filter.IsNewestFirst && stored.StoredAt < start)
@@ -91,15 +93,25 @@ internal static class ArticleListing
     private static async Task<List<StoredArticle>> ReadAsync(
         IArticleStore store,
         ArticleSubset[] subsets,
+        long[] keys,
         ListPosition after,
         int count,
         DateTimeOffset now,
         CancellationToken cancellation
     )
     {
-        var pages = await Task.WhenAll(subsets.Select(set => store.ListAsync(set, after, count, now, cancellation)));
+        // Articles without keys are read first: one that gets its keys meanwhile is then read twice, and not missed.
+        var unindexed = keys is []
+            ? []
+            : await store.FilterIndex.ListAsync(FilterKey.Missing, after, count, cancellation);
+        var pages = await Task.WhenAll(
+            keys is []
+                ? subsets.Select(set => store.ListAsync(set, after, count, now, cancellation))
+                : keys.Select(key => store.FilterIndex.ListAsync(key, after, count, cancellation))
+        );
         var sorted = pages
             .SelectMany(page => page)
+            .Concat(unindexed)
             .DistinctBy(stored => stored.Id)
             .OrderBy(stored => stored.StoredAt)
             .ThenBy(stored => stored.Id, StringComparer.Ordinal);

@@ -11,6 +11,9 @@ internal interface IArticleStore
     /// <summary>The index by which copies and similar articles are found.</summary>
     ICopyIndex CopyIndex { get; }
 
+    /// <summary>The index by which lists find the articles of an author, a section and so on.</summary>
+    IFilterIndex FilterIndex { get; }
+
     /// <summary>The index of the media that articles and their posts use.</summary>
     IMediumUses MediumUses { get; }
 

@@ -32,6 +32,7 @@ internal sealed class MongoArticleStore : IArticleStore
         {
             map.MapIdProperty(article => article.Id);
             map.MapProperty(article => article.Due).SetElementName("due").SetIgnoreIfNull(true);
+            map.MapProperty(article => article.FilterKeys).SetElementName(MongoFilterIndex.Field);
         });
         articles = database
             .GetCollection<StoredArticle>("articles")
@@ -81,6 +82,7 @@ internal sealed class MongoArticleStore : IArticleStore
             new("{ due: 1 }", new CreateIndexOptions<StoredArticle> { Name = "due", Sparse = true })
         );
         articles.WithIndexes(MongoArticleSubsets.CreateIndexes());
+        FilterIndex = new MongoFilterIndex(articles);
         CopyIndex = new MongoCopyIndex(database, articles);
         MediumUses = new MongoMediumUses(database);
         versions = database
@@ -95,6 +97,8 @@ internal sealed class MongoArticleStore : IArticleStore
     }
 
     public ICopyIndex CopyIndex { get; }
+
+    public IFilterIndex FilterIndex { get; }
 
     public IMediumUses MediumUses { get; }
 

@@ -23,12 +23,15 @@ internal sealed class SqliteArticleStore : IArticleStore, IDisposable
             [SqliteArticleSchema.NumberMigration],
             logger
         );
+        FilterIndex = new SqliteFilterIndex(database);
         copyIndex = new SqliteCopyIndex(database);
         Posts = new SqliteLivePostStore(database);
         MediumUses = new SqliteMediumUses(database, logger);
     }
 
     public ICopyIndex CopyIndex => copyIndex;
+
+    public IFilterIndex FilterIndex { get; }
 
     public IMediumUses MediumUses { get; }
 
@@ -130,7 +133,7 @@ internal sealed class SqliteArticleStore : IArticleStore, IDisposable
         );
     }
 
-    // Updates the tables for lookups by copy id and by band, in the same transaction.
+    // Updates the tables for lookups by copy id, by band and by filter, in the same transaction.
     private void UpdateLookupTables(SqliteConnection connection, StoredArticle next, StoredArticle? replaced)
     {
         foreach (var copyId in replaced?.Copies.Where(id => !next.Has(id)) ?? [])
@@ -146,6 +149,7 @@ internal sealed class SqliteArticleStore : IArticleStore, IDisposable
                 ("$article", next.Id)
             );
         copyIndex.UpdateBands(connection, next, replaced);
+        SqliteFilterIndex.Update(connection, next, replaced);
     }
 
     public Task<IReadOnlyList<StoredArticle>> FindDueAsync(
@@ -229,6 +233,7 @@ internal sealed class SqliteArticleStore : IArticleStore, IDisposable
             ("$limit", limit)
         );
 
+    // No row is ever deleted, so the highest number is the total.
     public Task<ArticleCounts> CountArticlesAsync(DateTimeOffset now, CancellationToken cancellation) =>
         Task.FromResult(
             database.Read(connection =>
@@ -243,7 +248,8 @@ internal sealed class SqliteArticleStore : IArticleStore, IDisposable
                             )
                         ),
                         """
-                        SELECT (SELECT count(*) FROM articles), count(*) FILTER (WHERE held), count(*) FILTER (WHERE NOT held),
+                        SELECT (SELECT coalesce(max(number), 0) FROM articles),
+                            count(*) FILTER (WHERE held), count(*) FILTER (WHERE NOT held),
                             min(stored_at) FILTER (WHERE NOT held)
                         FROM (
                             SELECT stored_at, json_extract(json, '$.article.status') != 'Withdrawn'

@@ -100,6 +100,9 @@ internal sealed record StoredArticle
             .Min()
             ?.ToUnixTimeMilliseconds();
 
+    /// <summary>The keys by which lists find the article.</summary>
+    internal long[] FilterKeys => FilterKey.ForArticle(this);
+
     /// <summary>The key, person or source that made this version; null for Storage itself.</summary>
     public string? ChangedBy { get; init; }
 
