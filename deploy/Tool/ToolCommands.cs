@@ -61,6 +61,7 @@ public static class ToolCommands
             ImportCommand.Create(),
             ExportCommand.Create(),
             RebuildCommand.Create(),
+            MediaCommand.Create(),
             SamplesCommand.Create(),
             KeysCommand.Create(),
             PeopleCommand.Create(),

@@ -30,6 +30,12 @@ internal sealed class StorageOptions
     public int RenditionsPerClient { get; set; } = 120;
 
     /// <summary>
+    /// Time after which a rendition that Storage has not served is deleted. It is made again on demand. Zero keeps all.
+    /// </summary>
+    [Range(typeof(TimeSpan), "00:00:00", "3650.00:00:00")]
+    public TimeSpan RenditionLifetime { get; set; } = TimeSpan.FromDays(90);
+
+    /// <summary>
     /// Start with an empty article store, even if the stores of other services show that it once had articles.
     /// </summary>
     public bool StartEmpty { get; set; }

@@ -30,7 +30,7 @@ public static class StorageService
             builder.Services.AddSingleton(database);
             builder.Services.AddSingleton<IArticleStore>(_ => new MongoArticleStore(database.Value));
             builder.Services.AddSingleton<ILivePostStore>(_ => new MongoLivePostStore(database.Value));
-            builder.Services.AddSingleton<IMediaStore>(_ => new MongoMediaStore(database.Value));
+            builder.Services.AddSingleton<ILocalMediaStore>(_ => new MongoMediaStore(database.Value));
             builder.Services.AddHostedService<EmptyDatabaseGuard>();
         }
         else
@@ -43,7 +43,7 @@ public static class StorageService
             builder.Services.AddSingleton<ILivePostStore>(services =>
                 services.GetRequiredService<SqliteArticleStore>().Posts
             );
-            builder.Services.AddSingleton<IMediaStore>(services => new FileMediaStore(
+            builder.Services.AddSingleton<ILocalMediaStore>(services => new FileMediaStore(
                 services.GetRequiredService<DataFolder>().GetFolderPath("media")
             ));
             builder.AddStartCheck(CheckStores);
@@ -81,9 +81,7 @@ public static class StorageService
         builder.Services.AddSingleton<StoryLinker>();
         builder.Services.AddHostedService<SignatureCleanup>();
         builder.Services.AddStorageBackup();
-        builder.Services.AddSingleton<RenditionService>();
-        builder.Services.AddSingleton<RenditionQueue>();
-        builder.Services.AddHostedService(services => services.GetRequiredService<RenditionQueue>());
+        builder.AddMedia();
     }
 
     private static void CheckStores(IServiceProvider services)

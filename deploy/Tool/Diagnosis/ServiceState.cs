@@ -24,6 +24,9 @@ internal sealed record ServiceState
 
     public IReadOnlyDictionary<string, string> Warnings { get; init; } = new Dictionary<string, string>();
 
+    /// <summary>The implementation of each part that has several, such as <c>media</c>.</summary>
+    public IReadOnlyDictionary<string, string> Backends { get; init; } = new Dictionary<string, string>();
+
     /// <summary>Version of its program; null if it did not tell.</summary>
     public string? Version { get; init; }
 

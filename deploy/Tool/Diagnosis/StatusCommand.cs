@@ -61,6 +61,10 @@ internal static class StatusCommand
             $"{(status.Bus == "memory" ? "in memory" : "RabbitMQ")}, {(status.BusConnected ? "connected" : "not connected")}"
         );
         yield return Format("store", status.Database == "sqlite" ? "SQLite" : "MongoDB");
+        foreach (
+            var part in status.Processes.SelectMany(process => process.Backends).Distinct().GroupBy(one => one.Key)
+        )
+            yield return Format(part.Key, string.Join(", ", part.Select(one => one.Value)));
         yield return Format(
             "articles",
             $"{DescribeCount(status.Waiting)} pending, {DescribeCount(status.Unannounced)} overdue"

@@ -26,6 +26,9 @@ public sealed record ProcessStateReported
     /// <summary>The latest rebuild of each of its services since its start.</summary>
     public IReadOnlyList<RebuildProgress> Rebuilds { get; init; } = [];
 
+    /// <summary>The implementation of each part that has several, such as <c>media</c>; null if it has none.</summary>
+    public IReadOnlyDictionary<string, string>? Backends { get; init; }
+
     /// <summary>Whether this is the last report, because the process stops.</summary>
     public bool IsStopping { get; init; }
 }

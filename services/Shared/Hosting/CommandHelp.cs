@@ -14,6 +14,7 @@ public static class CommandHelp
           ASPNETCORE_HTTP_PORTS          port to listen on
           ConnectionStrings__RabbitMQ    amqp://user:password@host; without it events stay in this process
           ConnectionStrings__MongoDB     mongodb://host; without it SQLite files in the data folder
+          ConnectionStrings__S3          s3://bucket/prefix for pictures; without it files or MongoDB
           Data                           the data folder, by default ./data
           OTEL_EXPORTER_OTLP_ENDPOINT    endpoint that receives traces, metrics and logs
           Telemetry__MetricsAddress      URL that serves /metrics to Prometheus, such as http://localhost:9464

@@ -18,6 +18,7 @@ public sealed class ProcessStateReader(string program, IServiceProvider services
     {
         var report = await services.GetRequiredService<ReadinessCache>().GetReportAsync();
         var (missing, warnings) = Health.ListProblems(report, services);
+        var backends = services.GetServices<Backend>().ToDictionary(backend => backend.Part, backend => backend.Name);
         return new ProcessStateReported
         {
             Service = program,
@@ -27,6 +28,7 @@ public sealed class ProcessStateReader(string program, IServiceProvider services
             Missing = missing,
             Warnings = warnings,
             Rebuilds = ListRebuilds(),
+            Backends = backends.Count > 0 ? backends : null,
         };
     }
 }

@@ -35,6 +35,9 @@ internal sealed class SqliteArticleStore : IArticleStore, IDisposable
 
     public IMediumUses MediumUses { get; }
 
+    /// <summary>The file, for the other tables in it.</summary>
+    public SqliteDatabase Database => database;
+
     /// <summary>The posts of live blogs, in the same file.</summary>
     public SqliteLivePostStore Posts { get; }
 
@@ -173,7 +176,10 @@ internal sealed class SqliteArticleStore : IArticleStore, IDisposable
         );
 
     public Task<IReadOnlyList<StoredArticle>> FindByMediumAsync(string mediumId, CancellationToken cancellation) =>
-        QueryArticlesAsync("SELECT json, announced FROM articles WHERE instr(json, $id) > 0", ("$id", mediumId));
+        QueryArticlesAsync(
+            $"SELECT json, announced FROM articles WHERE {SqliteMediumUses.ArticleHasMedium}",
+            ("$id", mediumId)
+        );
 
     public Task<IReadOnlyList<StoredArticle>> FindByStoryAsync(
         string story,

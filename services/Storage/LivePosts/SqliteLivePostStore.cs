@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Broadsheet.Contracts;
+using Broadsheet.Storage.Media;
 using Broadsheet.Stores;
 
 namespace Broadsheet.Storage.LivePosts;
@@ -110,7 +111,7 @@ internal sealed class SqliteLivePostStore(SqliteDatabase database) : ILivePostSt
         QueryAsync("WHERE article = $article AND pinned = 1", ("$article", articleId));
 
     public Task<IReadOnlyList<StoredLivePost>> FindByMediumAsync(string mediumId, CancellationToken cancellation) =>
-        QueryAsync("WHERE instr(json, $id) > 0", ("$id", mediumId));
+        QueryAsync($"WHERE {SqliteMediumUses.PostHasMedium}", ("$id", mediumId));
 
     public Task<IReadOnlyList<StoredLivePost>> FindUnannouncedAsync(
         DateTimeOffset storedBefore,

@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Broadsheet.Contracts;
+using Broadsheet.Site;
 
 namespace Broadsheet.Storage.Media;
 
@@ -9,7 +10,7 @@ namespace Broadsheet.Storage.Media;
 /// name. Files are written under a temporary name and then moved, so that they are always complete. A medium exists
 /// once its <c>medium.json</c> exists.
 /// </summary>
-internal sealed class FileMediaStore(string folder) : IMediaStore
+internal sealed class FileMediaStore(string folder) : ILocalMediaStore
 {
     private const string MasterName = "master";
     private const string MediumName = "medium.json";
@@ -67,14 +68,34 @@ internal sealed class FileMediaStore(string folder) : IMediaStore
         DeleteIfKilled(id);
     }
 
+    public Task<IReadOnlyList<string>> ListRenditionsAsync(string id, CancellationToken cancellation) =>
+        Task.FromResult<IReadOnlyList<string>>([
+            .. ListFiles(id).Where(name => Rendition.FindByName(name) is not null),
+        ]);
+
+    public async Task DeleteRenditionsAsync(string id, IReadOnlySet<string> kept, CancellationToken cancellation) =>
+        DeleteFiles(id, (await ListRenditionsAsync(id, cancellation)).Except(kept));
+
     public Task DeleteAsync(string id, CancellationToken cancellation)
     {
         // The folder stays, because a rendition may be on its way into it. The medium ends with its first file.
-        if (Path.GetDirectoryName(GetPath(id, MediumName)) is { } own && Directory.Exists(own))
-            foreach (
-                var file in Directory.GetFiles(own).Prepend(GetPath(id, MasterName)).Prepend(GetPath(id, MediumName))
-            )
-                File.Delete(file);
+        DeleteFiles(id, [MediumName, MasterName, .. ListFiles(id)]);
+        return Task.CompletedTask;
+    }
+
+    public Task DeleteMovedAsync(string id, CancellationToken cancellation)
+    {
+        // Also the temporary file of a kill stays.
+        var others = ListFiles(id).Where(name => !name.StartsWith(KilledName, StringComparison.Ordinal));
+        DeleteFiles(id, [MasterName, .. others.OrderBy(name => name == MediumName)]);
+        try
+        {
+            Directory.Delete(GetPath(id, ""));
+        }
+        catch (IOException)
+        {
+            // It has the record of a kill, or another move was faster.
+        }
         return Task.CompletedTask;
     }
 
@@ -99,11 +120,33 @@ internal sealed class FileMediaStore(string folder) : IMediaStore
     // Also after each write: the picture may have been killed meanwhile.
     private void DeleteIfKilled(string id)
     {
-        if (!IsKilled(id))
-            return;
-        foreach (var file in Directory.EnumerateFiles(Path.GetDirectoryName(GetPath(id, KilledName))!))
-            if (Path.GetFileName(file) != KilledName)
-                File.Delete(file);
+        if (IsKilled(id))
+            DeleteFiles(id, ListFiles(id).Where(name => name != KilledName));
+    }
+
+    private List<string> ListFiles(string id)
+    {
+        try
+        {
+            return [.. Directory.EnumerateFiles(GetPath(id, "")).Select(path => Path.GetFileName(path))];
+        }
+        catch (DirectoryNotFoundException)
+        {
+            return [];
+        }
+    }
+
+    private void DeleteFiles(string id, IEnumerable<string> names)
+    {
+        try
+        {
+            foreach (var name in names)
+                File.Delete(GetPath(id, name));
+        }
+        catch (DirectoryNotFoundException)
+        {
+            // The picture was never here, or has moved to S3.
+        }
     }
 
     private string GetPath(string id, string name) => Path.Combine(folder, id[..2], id, name);
@@ -123,9 +166,8 @@ internal sealed class FileMediaStore(string folder) : IMediaStore
     private async Task WriteFileAsync(string id, string name, byte[] content, CancellationToken cancellation)
     {
         var path = GetPath(id, name);
-        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
         var temporaryPath = $"{path}.{Guid.NewGuid():N}";
-        await using (var file = new FileStream(temporaryPath, FileMode.CreateNew, FileAccess.Write, FileShare.None))
+        await using (var file = CreateFile(temporaryPath))
         {
             await file.WriteAsync(content, cancellation);
             file.Flush(flushToDisk: true);
@@ -134,10 +176,26 @@ internal sealed class FileMediaStore(string folder) : IMediaStore
         {
             File.Move(temporaryPath, path, overwrite: true);
         }
-        catch (FileNotFoundException)
-            when (IsKilled(id) || (name != MasterName && !File.Exists(GetPath(id, MasterName))))
+        catch (Exception exception)
+            when (exception is FileNotFoundException or DirectoryNotFoundException
+                && (IsKilled(id) || (name != MasterName && !File.Exists(GetPath(id, MasterName))))
+            )
         {
-            // A kill or an erasure deleted the unfinished file too.
+            // A kill, an erasure or a move deleted the unfinished file too.
         }
+    }
+
+    private static FileStream CreateFile(string path)
+    {
+        for (var attempt = 1; ; attempt++)
+            try
+            {
+                Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+                return new FileStream(path, FileMode.CreateNew, FileAccess.Write, FileShare.None);
+            }
+            catch (DirectoryNotFoundException) when (attempt < 3)
+            {
+                // A move removed the empty folder just now.
+            }
     }
 }

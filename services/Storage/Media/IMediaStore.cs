@@ -3,8 +3,8 @@ using Broadsheet.Contracts;
 namespace Broadsheet.Storage.Media;
 
 /// <summary>
-/// Stores pictures: as files for one process, in MongoDB's GridFS for several. Content never changes, so every write
-/// can be repeated.
+/// Stores pictures: as files for one process, in MongoDB's GridFS or in S3 for several. Content never changes, so every
+/// write can be repeated.
 /// </summary>
 internal interface IMediaStore
 {
@@ -25,6 +25,9 @@ internal interface IMediaStore
 
     /// <summary>Stores a rendition. Does nothing if the medium was killed.</summary>
     Task SaveRenditionAsync(string id, string name, byte[] content, CancellationToken cancellation);
+
+    /// <summary>Deletes the renditions of a medium, except those with some names.</summary>
+    Task DeleteRenditionsAsync(string id, IReadOnlySet<string> kept, CancellationToken cancellation);
 
     /// <summary>Deletes a medium with all its files and the record of its kill. It can be stored again.</summary>
     Task DeleteAsync(string id, CancellationToken cancellation);

@@ -27,6 +27,7 @@ internal static class MediaRoutes
         routes.MapGet($"/articles/media/{Id}", GetMediumAsync);
         routes.MapPost($"/articles/media/{Id}/lead", CreateLeadRenditionsAsync);
         routes.MapPost($"/articles/media/{Id}/kill", PictureKill.KillAsync);
+        routes.MapPost("/articles/media/move", MediaMover.HandleAsync);
         routes
             .MapPut($"/articles/media/{Id}", SaveMediumAsync)
             .WithMetadata(new Microsoft.AspNetCore.Mvc.RequestSizeLimitAttribute(MaxMasterBytes));
@@ -52,7 +53,10 @@ internal static class MediaRoutes
         if (await articles.MediumUses.IsWithdrawnAsync(id, cancellation))
             return CreateWithdrawnResult(context.Response);
         if (await store.FindRenditionAsync(id, name, cancellation) is { } existing)
+        {
+            renditions.Uses.Add(id, name);
             return CreateContentResult(id, rendition, existing, context.Response);
+        }
         if (
             await store.FindAsync(id, cancellation) is not { } medium
             || rendition.GetSize(medium.Width, medium.Height) is null

@@ -13,7 +13,7 @@ namespace Broadsheet.Storage.Media;
 /// Bucket <c>renditions</c> can be left out of backups. A file is visible once it is complete. If two processes write
 /// the same file, both copies are equal.
 /// </summary>
-internal sealed class MongoMediaStore(IMongoDatabase database) : IMediaStore
+internal sealed class MongoMediaStore(IMongoDatabase database) : ILocalMediaStore
 {
     private const int PageSize = 500;
 
@@ -89,6 +89,26 @@ internal sealed class MongoMediaStore(IMongoDatabase database) : IMediaStore
         await DeleteIfKilledAsync(id, cancellation);
     }
 
+    public async Task<IReadOnlyList<string>> ListRenditionsAsync(string id, CancellationToken cancellation)
+    {
+        using var files = await renditions.FindAsync(WhereRenditionOf(id), cancellationToken: cancellation);
+        return [.. (await files.ToListAsync(cancellation)).Select(file => file.Filename[(id.Length + 1)..]).Distinct()];
+    }
+
+    public Task DeleteRenditionsAsync(string id, IReadOnlySet<string> kept, CancellationToken cancellation) =>
+        DeleteAsync(
+            renditions,
+            WhereRenditionOf(id)
+                & Builders<GridFSFileInfo>.Filter.Nin(file => file.Filename, kept.Select(name => $"{id}/{name}")),
+            cancellation
+        );
+
+    public async Task DeleteMovedAsync(string id, CancellationToken cancellation)
+    {
+        await DeleteAsync(renditions, WhereRenditionOf(id), cancellation);
+        await DeleteFilesAsync(id, cancellation);
+    }
+
     public async Task DeleteAsync(string id, CancellationToken cancellation)
     {
         await DeleteFilesAsync(id, cancellation);
@@ -132,13 +152,12 @@ internal sealed class MongoMediaStore(IMongoDatabase database) : IMediaStore
     private async Task DeleteFilesAsync(string id, CancellationToken cancellation)
     {
         await DeleteAsync(masters, Builders<GridFSFileInfo>.Filter.Eq(file => file.Filename, id), cancellation);
-        await DeleteAsync(
-            renditions,
-            Builders<GridFSFileInfo>.Filter.Gte(file => file.Filename, id + "/")
-                & Builders<GridFSFileInfo>.Filter.Lt(file => file.Filename, id + "0"),
-            cancellation
-        );
+        await DeleteAsync(renditions, WhereRenditionOf(id), cancellation);
     }
+
+    private static FilterDefinition<GridFSFileInfo> WhereRenditionOf(string id) =>
+        Builders<GridFSFileInfo>.Filter.Gte(file => file.Filename, id + "/")
+        & Builders<GridFSFileInfo>.Filter.Lt(file => file.Filename, id + "0");
 
     private static async Task DeleteAsync(
         GridFSBucket bucket,

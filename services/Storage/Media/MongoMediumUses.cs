@@ -14,7 +14,8 @@ internal sealed class MongoMediumUses(IMongoDatabase database) : IMediumUses
     private readonly UseIndex articles = new(
         database,
         "articles",
-        ["article.pictures.mediaId", "article.videos.still.mediaId"]
+        ["article.pictures.mediaId", "article.videos.still.mediaId"],
+        PendingFields
     );
     private readonly UseIndex versions = new(
         database,
@@ -22,6 +23,15 @@ internal sealed class MongoMediumUses(IMongoDatabase database) : IMediumUses
         ["stored.article.pictures.mediaId", "stored.article.videos.still.mediaId"]
     );
     private readonly UseIndex posts = new(database, "livePosts", ["post.pictures.mediaId"]);
+
+    // A kill also looks into schedules and copies. One field of its query without an index would scan all articles.
+    private static readonly string[] PendingFields =
+    [
+        "plans.to.pictures.mediaId",
+        "plans.to.videos.still.mediaId",
+        "others.article.pictures.mediaId",
+        "others.article.videos.still.mediaId",
+    ];
 
     public async Task<bool> IsUsedAsync(string mediumId, CancellationToken cancellation)
     {
@@ -84,16 +94,18 @@ internal sealed class MongoMediumUses(IMongoDatabase database) : IMediumUses
     {
         private readonly string[] fields;
 
-        public UseIndex(IMongoDatabase database, string name, string[] fields)
+        public UseIndex(IMongoDatabase database, string name, string[] fields, params string[] alsoIndexed)
         {
             this.fields = fields;
             Documents = database
                 .GetCollection<BsonDocument>(name)
                 .WithIndexes([
-                    .. fields.Select(field => new CreateIndexModel<BsonDocument>(
-                        new BsonDocument(field, 1),
-                        new CreateIndexOptions { Sparse = true }
-                    )),
+                    .. fields
+                        .Concat(alsoIndexed)
+                        .Select(field => new CreateIndexModel<BsonDocument>(
+                            new BsonDocument(field, 1),
+                            new CreateIndexOptions { Sparse = true }
+                        )),
                 ]);
         }
 

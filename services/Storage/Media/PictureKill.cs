@@ -1,9 +1,11 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
+using Broadsheet.S3;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Storage.LivePosts;
 using MassTransit;
 using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
 
 namespace Broadsheet.Storage.Media;
 
@@ -25,7 +27,7 @@ internal static class PictureKill
         string id,
         string? by,
         string? reason,
-        IMediaStore media,
+        [FromServices] S3MediaStore media,
         IArticleStore articles,
         ArticleEditor editor,
         ILivePostStore posts,
@@ -35,21 +37,27 @@ internal static class PictureKill
         CancellationToken cancellation
     )
     {
-        if (await media.FindKilledAsync(id, cancellation) is null)
+        var killed = await media.FindKilledAsync(id, cancellation);
+        if (killed is null && await media.FindAsync(id, cancellation) is null)
+            return TypedResults.Problem($"There is no picture {id}.", statusCode: StatusCodes.Status404NotFound);
+        killed ??= new KilledPicture
         {
-            if (await media.FindAsync(id, cancellation) is null)
-                return TypedResults.Problem($"There is no picture {id}.", statusCode: StatusCodes.Status404NotFound);
-            await media.KillAsync(
-                new KilledPicture
-                {
-                    Id = id,
-                    KilledAt = time.Now(),
-                    By = by,
-                    Reason = reason,
-                },
-                cancellation
-            );
-        }
+            Id = id,
+            KilledAt = time.Now(),
+            By = by,
+            Reason = reason,
+        };
+        // From its record on the picture is not served, so the purge can follow at once. Slow steps come after it.
+        await media.RecordKillAsync(killed, cancellation);
+        await bus.PublishCancellableAsync(
+            new PagesChanged
+            {
+                Tags = [GetPageTag(id)],
+                Gone = [GetPageTag(id)],
+                ChangedAt = time.Now(),
+            },
+            cancellation
+        );
         var changed = new List<string>();
         foreach (var article in await articles.FindByMediumAsync(id, cancellation))
         {
@@ -68,10 +76,18 @@ internal static class PictureKill
                 },
                 cancellation
             );
-        await bus.PublishCancellableAsync(
-            new PagesChanged { Tags = [GetPageTag(id)], ChangedAt = time.Now() },
-            cancellation
-        );
+        try
+        {
+            await media.DeleteRemoteAsync(id, cancellation);
+        }
+        catch (S3Exception exception)
+        {
+            return TypedResults.Problem(
+                "The picture is off the site, but S3 may still have its files. Repeat the request. "
+                    + exception.Summary,
+                statusCode: StatusCodes.Status503ServiceUnavailable
+            );
+        }
         return TypedResults.Ok(new PictureKillReport(id, changed));
     }
 }

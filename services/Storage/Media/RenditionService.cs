@@ -46,6 +46,9 @@ internal sealed partial class RenditionService(
         public bool HasStarted { get; set; }
     }
 
+    /// <summary>The renditions that were made or served lately. They do not expire.</summary>
+    public RenditionUseBuffer Uses { get; } = new();
+
     /// <summary>Whether the queue is full.</summary>
     public bool IsFull
     {
@@ -172,15 +175,14 @@ internal sealed partial class RenditionService(
         var started = Stopwatch.GetTimestamp();
         var content = await Task.Run(() => RenditionEncoder.Encode(medium, master, rendition)!);
         await store.SaveRenditionAsync(medium.Id, rendition.Name, content, CancellationToken.None);
-        // The picture may have been erased meanwhile.
-        if (
-            await store.FindMasterAsync(medium.Id, CancellationToken.None) is null
-            && await store.FindKilledAsync(medium.Id, CancellationToken.None) is null
-        )
+        // The picture may have been killed or erased meanwhile.
+        if (await store.FindAsync(medium.Id, CancellationToken.None) is null)
         {
-            await store.DeleteAsync(medium.Id, CancellationToken.None);
+            if (await store.FindKilledAsync(medium.Id, CancellationToken.None) is null)
+                await store.DeleteRenditionsAsync(medium.Id, new HashSet<string>(), CancellationToken.None);
             return null;
         }
+        Uses.Add(medium.Id, rendition.Name);
         Log.Made(
             logger,
             rendition.Name,

@@ -9,16 +9,33 @@ namespace Broadsheet.Storage.Media;
 /// </summary>
 internal sealed partial class SqliteMediumUses : IMediumUses
 {
+    /// <summary>Selects the articles that have the medium <c>$id</c> now, in a schedule or in a copy.</summary>
+    public const string ArticleHasMedium = """
+        id IN (
+            SELECT article FROM medium_uses WHERE medium = $id AND post = '' AND NOT dropped
+            UNION SELECT article FROM pending_medium_uses WHERE medium = $id
+        )
+        """;
+
+    /// <summary>Selects the posts that have the medium <c>$id</c>.</summary>
+    public const string PostHasMedium = "id IN (SELECT post FROM medium_uses WHERE medium = $id)";
+
     private readonly SqliteDatabase database;
 
     public SqliteMediumUses(SqliteDatabase database, ILogger? logger)
     {
         this.database = database;
-        if (Ask("EXISTS (SELECT 1 FROM sqlite_schema WHERE name = 'medium_uses')"))
+        CreateTable("medium_uses", Schema, logger);
+        CreateTable("pending_medium_uses", PendingSchema, logger);
+    }
+
+    private void CreateTable(string name, string schema, ILogger? logger)
+    {
+        if (Ask("EXISTS (SELECT 1 FROM sqlite_schema WHERE name = $name)", ("$name", name)))
             return;
         if (logger is not null && Ask("EXISTS (SELECT 1 FROM articles)"))
             Log.Indexing(logger);
-        database.WriteAsync(connection => connection.Execute(Schema)).GetAwaiter().GetResult();
+        database.WriteAsync(connection => connection.Execute(schema)).GetAwaiter().GetResult();
     }
 
     // "post" is empty for the article's own media. "withdrawn" is the article's status. "dropped" marks a use by an
@@ -54,6 +71,23 @@ internal sealed partial class SqliteMediumUses : IMediumUses
             END;
             """;
 
+    // Media of an article's schedules and of the copies that it does not show. Only a kill asks for them.
+    private static string PendingSchema =>
+        $"""
+            CREATE TABLE pending_medium_uses (
+                article TEXT NOT NULL, medium TEXT NOT NULL, PRIMARY KEY (article, medium)
+            ) STRICT, WITHOUT ROWID;
+            CREATE INDEX pending_medium_uses_by_medium ON pending_medium_uses (medium);
+            {AddPending("true")}
+            CREATE TRIGGER IF NOT EXISTS pending_added AFTER INSERT ON articles BEGIN
+                {AddPending("a.id = new.id")}
+            END;
+            CREATE TRIGGER IF NOT EXISTS pending_changed AFTER UPDATE OF json ON articles BEGIN
+                DELETE FROM pending_medium_uses WHERE article = new.id;
+                {AddPending("a.id = new.id")}
+            END;
+            """;
+
     public Task<bool> IsUsedAsync(string mediumId, CancellationToken cancellation) =>
         Task.FromResult(Ask("EXISTS (SELECT 1 FROM medium_uses WHERE medium = $id)", ("$id", mediumId)));
 
@@ -86,6 +120,13 @@ internal sealed partial class SqliteMediumUses : IMediumUses
                 FROM articles a, json_tree(a.json, '$.article')
                 WHERE {condition} AND key = 'mediaId' AND atom IS NOT NULL
                 ON CONFLICT DO UPDATE SET dropped = 0;
+            """;
+
+    private static string AddPending(string condition) =>
+        $"""
+            INSERT INTO pending_medium_uses
+                SELECT DISTINCT a.id, atom FROM articles a, json_tree(json_extract(a.json, '$.plans', '$.others'))
+                WHERE {condition} AND key = 'mediaId' AND atom IS NOT NULL;
             """;
 
     private static string AddPosts(string condition) =>

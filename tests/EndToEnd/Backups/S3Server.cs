@@ -32,6 +32,8 @@ internal sealed class S3Server : IAsyncDisposable
 
     public string Secret { get; } = Guid.NewGuid().ToString("N");
 
+    public ServerProcess Process => server;
+
     public string Url => $"http://127.0.0.1:{port}";
 
     public AmazonS3Client Client { get; }

@@ -11,7 +11,7 @@ public abstract class MediaStoreTests
 
     internal abstract IMediaStore Store { get; }
 
-    private static Medium Medium(char digit) =>
+    private protected static Medium Medium(char digit) =>
         new()
         {
             Id = new string(digit, 32),
@@ -21,8 +21,19 @@ public abstract class MediaStoreTests
             Colour = "#8a6d3f",
         };
 
-    private static byte[] Bytes(int length, byte first = 1) =>
+    private protected static byte[] Bytes(int length, byte first = 1) =>
         [first, .. Enumerable.Range(0, length - 1).Select(number => (byte)number)];
+
+    private protected static KilledPicture Killed(string id) =>
+        new()
+        {
+            Id = id,
+            KilledAt = DateTimeOffset.UnixEpoch,
+            Reason = "No licence",
+        };
+
+    /// <summary>Checks for files that the store hides but has not deleted.</summary>
+    private protected virtual Task AssertNothingIsLeftAsync() => Task.CompletedTask;
 
     [Fact]
     public async Task A_picture_and_its_master_file_are_read_back_unchanged()
@@ -96,5 +107,61 @@ public abstract class MediaStoreTests
             Assert.Null(await Store.FindRenditionAsync(medium.Id, "320.avif", none));
             Assert.Null(await Store.FindRenditionAsync(medium.Id, "0.avif", none));
         }
+        await AssertNothingIsLeftAsync();
+    }
+
+    [Fact]
+    public async Task A_picture_that_is_killed_while_it_is_saved_is_gone_and_is_never_saved_again()
+    {
+        var media = "0123456789abcdef".Select(Medium).ToList();
+        foreach (var (round, medium) in media.Index())
+        {
+            var save = Task.Run(() => Store.SaveAsync(medium, Bytes(600_000), none));
+            await Task.Delay(round);
+            await Task.WhenAll(save, Store.KillAsync(Killed(medium.Id), none));
+            await Store.SaveAsync(medium, Bytes(10), none);
+            await Store.SaveRenditionAsync(medium.Id, "320.avif", Bytes(10), none);
+            Assert.Null(await Store.FindAsync(medium.Id, none));
+            Assert.Null(await Store.FindMasterAsync(medium.Id, none));
+            Assert.Null(await Store.FindRenditionAsync(medium.Id, "320.avif", none));
+        }
+        Assert.Equal(media.Select(medium => Killed(medium.Id)), await Store.ListKilledAsync(none).ToListAsync(none));
+        Assert.Empty(await Store.ListAsync(none).ToListAsync(none));
+        await AssertNothingIsLeftAsync();
+    }
+
+    [Fact]
+    public async Task A_deleted_picture_leaves_nothing_and_can_be_saved_again()
+    {
+        var id = Medium('a').Id;
+        await Store.SaveAsync(Medium('a'), Bytes(10), none);
+        await Store.SaveRenditionAsync(id, "320.avif", Bytes(10), none);
+        await Store.DeleteAsync(id, none);
+        Assert.Null(await Store.FindAsync(id, none));
+        Assert.Null(await Store.FindRenditionAsync(id, "320.avif", none));
+        await AssertNothingIsLeftAsync();
+        await Store.KillAsync(Killed(id), none);
+        await Store.DeleteAsync(id, none);
+        await Store.SaveAsync(Medium('a'), Bytes(20), none);
+        Assert.Equal(Bytes(20), await Store.FindMasterAsync(id, none));
+    }
+
+    [Fact]
+    public async Task Deleting_renditions_spares_the_kept_ones_the_master_and_other_pictures()
+    {
+        var (id, other) = (Medium('a').Id, Medium('b').Id);
+        foreach (var digit in "ab")
+        {
+            await Store.SaveAsync(Medium(digit), Bytes(10), none);
+            await Store.SaveRenditionAsync(Medium(digit).Id, "320.avif", Bytes(10), none);
+            await Store.SaveRenditionAsync(Medium(digit).Id, "320.webp", Bytes(10), none);
+        }
+        await Store.DeleteRenditionsAsync(id, new HashSet<string> { "320.webp" }, none);
+        await Store.DeleteRenditionsAsync(Medium('c').Id, new HashSet<string>(), none);
+        Assert.Null(await Store.FindRenditionAsync(id, "320.avif", none));
+        Assert.NotNull(await Store.FindRenditionAsync(id, "320.webp", none));
+        Assert.NotNull(await Store.FindRenditionAsync(other, "320.avif", none));
+        Assert.Equal(Medium('a'), await Store.FindAsync(id, none));
+        Assert.Equal(Bytes(10), await Store.FindMasterAsync(id, none));
     }
 }

@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Storage.LivePosts;
+using Broadsheet.Storage.Media;
 using Broadsheet.Stores;
 using Xunit;
 
@@ -29,6 +30,30 @@ public sealed class SqliteWithdrawnPictureTests : WithdrawnPictureTests
         new SqliteDatabase(path, "DROP TABLE IF EXISTS medium_uses", [SqliteArticleSchema.NumberMigration]).Dispose();
         new SqliteArticleStore(path).Dispose();
         Assert.Equal("1234", await ListGoneAsync());
+    }
+
+    [Fact]
+    public async Task A_kill_finds_every_use_of_a_picture_by_index_also_in_a_file_of_an_earlier_release()
+    {
+        await SaveUsesAsync();
+        await AssertKillFindsUsesAsync();
+        await store.Database.WriteAsync(file => file.Execute("DROP TABLE pending_medium_uses"));
+        new SqliteArticleStore(Folder.GetFilePath("storage.db")).Dispose();
+        await AssertKillFindsUsesAsync();
+        foreach (
+            var query in new[]
+            {
+                "articles WHERE " + SqliteMediumUses.ArticleHasMedium,
+                "live_posts WHERE " + SqliteMediumUses.PostHasMedium,
+            }
+        )
+        {
+            var plan = store.Database.Read(file =>
+                file.Query(row => row.GetString(3), "EXPLAIN QUERY PLAN SELECT json FROM " + query, ("$id", "1"))
+            );
+            Assert.Contains(plan, step => step.Contains("(medium=?", StringComparison.Ordinal));
+            Assert.DoesNotContain(plan, step => step.StartsWith("SCAN", StringComparison.Ordinal));
+        }
     }
 
     public override async ValueTask DisposeAsync()

@@ -129,6 +129,39 @@ public abstract class WithdrawnPictureTests : IAsyncLifetime
         Assert.Equal([$"media:{GetMediumId('1')} site"], response.Headers.GetValues("Surrogate-Key"));
     }
 
+    /// <summary>Stores articles and a post that have picture 1 in each possible place, and some that do not.</summary>
+    private protected async Task SaveUsesAsync()
+    {
+        await SaveAsync('a', "1");
+        await SaveAsync('b', "2", stills: "1");
+        await SaveAsync('f', "1");
+        foreach (var name in "cdef")
+            await SaveAsync(name, "2");
+        await AddPostAsync('e', '1');
+        await AddPostAsync('e', '2');
+        var (picture, still) = (await FindAsync('a'), await FindAsync('b'));
+        var (planned, copied) = (await FindAsync('c'), await FindAsync('d'));
+        var plan = new PlannedChange
+        {
+            Id = "plan",
+            Time = Noon.AddDays(1),
+            From = planned.Article,
+            To = picture.Article,
+        };
+        var copy = new SourceCopy(still.Article with { Id = new('9', 16) }, still.Newest, Named: false);
+        Assert.True(await Store.SaveAsync(planned with { Plans = [plan], Revision = 2 }, planned, default));
+        Assert.True(await Store.SaveAsync(copied with { Others = [copy], Revision = 2 }, copied, default));
+
+        async Task<StoredArticle> FindAsync(char name) => (await Store.FindAsync(new string(name, 16), default))!;
+    }
+
+    private protected async Task AssertKillFindsUsesAsync()
+    {
+        var articles = await Store.FindByMediumAsync(GetMediumId('1'), default);
+        Assert.Equal("abcd", string.Concat(articles.Select(article => article.Id[0]).Order()));
+        Assert.Equal(new('1', 16), Assert.Single(await Posts.FindByMediumAsync(GetMediumId('1'), default)).Id);
+    }
+
     private protected static string GetMediumId(char digit) => new(digit, 32);
 
     private static Picture CreatePicture(char digit) => new() { MediaId = GetMediumId(digit) };

@@ -305,6 +305,7 @@ public sealed class EventFormatTests
                 Version = "1.4.0",
                 ReportedAt = Noon,
                 Missing = new Dictionary<string, string> { ["index"] = "waiting for Storage" },
+                Backends = new Dictionary<string, string> { ["media"] = "files" },
                 Warnings = new Dictionary<string, string> { ["disk"] = "The disk is nearly full." },
                 Rebuilds =
                 [

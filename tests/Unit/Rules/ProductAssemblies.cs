@@ -7,6 +7,7 @@ using Broadsheet.Imaging;
 using Broadsheet.Ingestion;
 using Broadsheet.Newsroom;
 using Broadsheet.Rendering;
+using Broadsheet.S3;
 using Broadsheet.Search;
 using Broadsheet.Site;
 using Broadsheet.Storage;
@@ -27,6 +28,7 @@ internal static class ProductAssemblies
         typeof(FeedReader).Assembly,
         typeof(Health).Assembly,
         typeof(VipsSetup).Assembly,
+        typeof(S3Settings).Assembly,
         typeof(SiteOptions).Assembly,
         typeof(SqliteDatabase).Assembly,
         typeof(SafeHtml).Assembly,

@@ -23,6 +23,7 @@ public sealed class ProjectReferenceTests
         ["services/Shared/Text"] = ("Contracts", "AngleSharp HtmlSanitizer"),
         ["services/Shared/Formats"] = ("Contracts Text", "AngleSharp MimeKit UTF.Unknown"),
         ["services/Shared/Imaging"] = ("", "$(NativeVips) NetVips"),
+        ["services/Shared/S3"] = ("Contracts", "AWSSDK.S3 AWSSDK.SecurityToken"),
         ["services/Shared/Hosting"] = (
             "Contracts",
             "MassTransit.RabbitMQ Microsoft.Extensions.Http.Resilience OpenTelemetry.Exporter.OpenTelemetryProtocol "
@@ -37,7 +38,7 @@ public sealed class ProjectReferenceTests
             "Contracts Formats Hosting Imaging Site Stores Text Tool Web",
             "Cronos Microsoft.AspNetCore.OpenApi"
         ),
-        ["services/Storage"] = ("Contracts Hosting Imaging Site Stores", "DiffPlex"),
+        ["services/Storage"] = ("Contracts Hosting Imaging S3 Site Stores", "DiffPlex"),
         ["services/Search"] = ("Contracts Hosting Site", "Lucene.Net Lucene.Net.Analysis.Common"),
         ["services/Rendering"] = ("Contracts Hosting Imaging Site Stores Web", "Markdig System.IO.Hashing"),
         ["services/Newsroom"] = (
@@ -45,7 +46,7 @@ public sealed class ProjectReferenceTests
             "DiffPlex Microsoft.AspNetCore.Authentication.OpenIdConnect QRCoder"
         ),
         ["gateway"] = ("Contracts Hosting Site", "Yarp.ReverseProxy"),
-        ["deploy/Tool"] = ("Contracts Formats", "AWSSDK.S3 AWSSDK.SecurityToken System.CommandLine"),
+        ["deploy/Tool"] = ("Contracts Formats S3", "System.CommandLine"),
         ["deploy/AllInOne"] = (
             "Gateway Ingestion Newsroom Rendering Search Storage",
             "Microsoft.Extensions.Hosting.Systemd"

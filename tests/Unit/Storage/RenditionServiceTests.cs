@@ -313,6 +313,9 @@ public sealed class RenditionServiceTests : IAsyncDisposable
 
         public Task DeleteAsync(string id, CancellationToken cancellation) => throw new NotSupportedException();
 
+        public Task DeleteRenditionsAsync(string id, IReadOnlySet<string> kept, CancellationToken cancellation) =>
+            throw new NotSupportedException();
+
         public Task KillAsync(KilledPicture killed, CancellationToken cancellation) =>
             throw new NotSupportedException();
 

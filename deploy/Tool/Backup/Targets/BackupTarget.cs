@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
+using Broadsheet.S3;
 
 namespace Broadsheet.Tool.Backup.Targets;
 
@@ -19,10 +20,22 @@ internal static partial class BackupTarget
             return null;
         // The message does not repeat the location, because a URL may hold a password.
         return S3Url().Match(location) is { Success: true } url && !location.Contains("/.", StringComparison.Ordinal)
-            ? new S3Settings(url.Groups["bucket"].Value, url.Groups["prefix"].Value.Trim('/'))
+            ? ReadSettings(url.Groups["bucket"].Value, url.Groups["prefix"].Value.Trim('/'))
             : throw new CommandException(
                 "A backup's target must be a folder or s3://bucket/prefix, with letters, digits and . _ - in its names."
             );
+    }
+
+    private static S3Settings ReadSettings(string bucket, string prefix)
+    {
+        try
+        {
+            return new S3Settings(bucket, prefix);
+        }
+        catch (S3Exception exception)
+        {
+            throw new CommandException(exception.Message);
+        }
     }
 
     // A method of its own, so that the AWS SDK is loaded only when it is used.

@@ -64,6 +64,7 @@ internal sealed class ProcessRegistry(TimeProvider time)
             isSilent ? new Dictionary<string, string>() : state.Warnings,
             state.Version,
             state.ReportedAt,
-            state.Rebuilds
+            state.Rebuilds,
+            state.Backends ?? new Dictionary<string, string>()
         );
 }

@@ -13,6 +13,7 @@ namespace Broadsheet.Ingestion.Admin.Status;
 /// <param name="Version">Version of its program.</param>
 /// <param name="ReportedAt">Time of the report.</param>
 /// <param name="Rebuilds">The latest rebuild of each of its services.</param>
+/// <param name="Backends">The implementation of each part that has several, such as <c>media</c>.</param>
 internal sealed record ProcessStatus(
     string Name,
     string Process,
@@ -21,5 +22,6 @@ internal sealed record ProcessStatus(
     IReadOnlyDictionary<string, string> Warnings,
     string Version,
     DateTimeOffset ReportedAt,
-    IReadOnlyList<RebuildProgress> Rebuilds
+    IReadOnlyList<RebuildProgress> Rebuilds,
+    IReadOnlyDictionary<string, string> Backends
 );

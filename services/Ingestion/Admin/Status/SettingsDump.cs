@@ -36,7 +36,7 @@ internal static partial class SettingsDump
     [GeneratedRegex("key|token|secret|password|credential", RegexOptions.IgnoreCase, 100)]
     private static partial Regex SecretName { get; }
 
-    // User and password of an address.
-    [GeneratedRegex("://[^/@]*@", RegexOptions.None, 100)]
+    // User and password of an address. A secret for S3 may contain slashes.
+    [GeneratedRegex("(?<=s3)://.*@|://[^/@]*@", RegexOptions.IgnoreCase, 100)]
     private static partial Regex UserInfo { get; }
 }

@@ -3,6 +3,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Ingestion.Access;
 using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Ingestion.Intake.Pictures;
+using Broadsheet.Site;
 using Broadsheet.Text;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -25,6 +26,12 @@ internal static class MediaApi
             .WithSummary("Kill a picture: delete it, remove it from every article, and block it permanently")
             .Produces<PictureKillReport>()
             .ProducesProblem(404);
+        api.MapPost("/media/move", MoveAsync)
+            .RequireScope(KeyScope.Operate)
+            .WithSummary("Move some pictures to S3; repeat the request with after=NEXT until the response has no next")
+            .Produces<MediaMoveReport>()
+            .ProducesProblem(409)
+            .ProducesProblem(503);
         api.MapPost("/media", PostAsync)
             // Other pictures must reach the handler too, which names their format and says what to do.
             .Accepts<byte[]>("image/jpeg", "image/png", "image/webp", "image/avif", "image/gif", "image/*")
@@ -38,6 +45,14 @@ internal static class MediaApi
             .ProducesProblem(413)
             .ProducesProblem(415)
             .ProducesProblem(503);
+    }
+
+    private static async Task<IResult> MoveAsync(string? after, HttpContext context, StorageClient storage)
+    {
+        if (!string.IsNullOrEmpty(after) && !Rendition.IsMediumId(after))
+            return new Problem("after: give the field next of the previous response, or leave it out.").ToHttpResult();
+        await storage.ForwardAsync(context, HttpMethod.Post, $"/articles/media/move?after={after}");
+        return Results.Empty;
     }
 
     private static async Task<IResult> KillAsync(string id, HttpRequest request, StorageClient storage)

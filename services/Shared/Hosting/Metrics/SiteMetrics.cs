@@ -133,6 +133,10 @@ public static class SiteMetrics
             "Whether the database answers this process."
         );
 
+    /// <summary>Whether Storage can read the pictures that are in S3: 1 or 0. It is 1 on a site without any.</summary>
+    public static Gauge<int> MediaStoreUp { get; } =
+        Meter.CreateGauge<int>("broadsheet.media.store.up", "{store}", "Whether the store of pictures can be used.");
+
     /// <summary>Sources by <c>state</c>: <c>ok</c>, <c>failing</c>, <c>given_up</c>, <c>paused</c>.</summary>
     public static Gauge<long> Sources { get; } =
         Meter.CreateGauge<long>("broadsheet.sources", "{source}", "Sources by how their last polls went.");

@@ -4,7 +4,7 @@ using Amazon.Runtime.SharedInterfaces;
 using Amazon.S3;
 using Amazon.SecurityToken;
 
-namespace Broadsheet.Tool.Backup.Targets;
+namespace Broadsheet.S3;
 
 /// <summary>
 /// Creates the S3 client. Credentials and region are always given, because the SDK's own search for them ends at the

@@ -1,0 +1,14 @@
+namespace Broadsheet.Storage.Media;
+
+/// <summary>The store that a site has without S3: files, or GridFS.</summary>
+internal interface ILocalMediaStore : IMediaStore
+{
+    /// <summary>The names of the finished renditions of a medium.</summary>
+    Task<IReadOnlyList<string>> ListRenditionsAsync(string id, CancellationToken cancellation);
+
+    /// <summary>
+    /// Deletes the files of a medium that is now in S3, and never the record of its kill. The medium is listed until
+    /// its other files are gone, so the next move finishes an interrupted deletion.
+    /// </summary>
+    Task DeleteMovedAsync(string id, CancellationToken cancellation);
+}

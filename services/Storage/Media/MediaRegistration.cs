@@ -1,0 +1,77 @@
+using Broadsheet.Hosting;
+using Broadsheet.S3;
+using Broadsheet.Storage.Articles;
+using Broadsheet.Stores;
+using Broadsheet.Stores.Documents;
+using Microsoft.AspNetCore.Diagnostics;
+using MongoDB.Driver;
+
+namespace Broadsheet.Storage.Media;
+
+/// <summary>
+/// Registers the media store and the services for renditions. New pictures go to S3 if <c>ConnectionStrings:S3</c> is
+/// set, else to the <see cref="ILocalMediaStore"/>.
+/// </summary>
+internal static class MediaRegistration
+{
+    // Ingestion waits ten seconds for Storage, the gateway thirty.
+    private static readonly TimeSpan AnswerLimit = TimeSpan.FromSeconds(5);
+    private const int SlowestBytesPerSecond = 200_000;
+
+    /// <exception cref="StartException">The setting is not valid, or S3 lacks a variable.</exception>
+    public static void AddMedia(this WebApplicationBuilder builder)
+    {
+        var services = builder.Services;
+        var settings = ReadSettings(builder.Configuration);
+        if (settings is not null)
+        {
+            services.AddSingleton(_ => new S3Bucket(settings, AnswerLimit, SlowestBytesPerSecond));
+            services.AddSingleton<MediaMover>();
+        }
+        services.AddSingleton(provider => Open(provider, S3Medium.Schema));
+        services.AddSingleton(provider => new S3MediaStore(
+            provider.GetRequiredService<ILocalMediaStore>(),
+            provider.GetRequiredService<DocumentCollection<S3Medium>>(),
+            provider.GetService<S3Bucket>(),
+            provider.GetRequiredService<ILogger<S3MediaStore>>()
+        ));
+        services.AddSingleton<IMediaStore>(provider => provider.GetRequiredService<S3MediaStore>());
+        services.AddSingleton<MediaStoreMonitor>();
+        services.AddHostedService(provider => provider.GetRequiredService<MediaStoreMonitor>());
+        services.AddSingleton<IExceptionHandler>(provider => provider.GetRequiredService<MediaStoreMonitor>());
+        builder.AddWarning("media", provider => provider.GetRequiredService<MediaStoreMonitor>().Problem);
+        var localName = builder.Configuration.GetMongoConnection() is null ? "files" : "GridFS";
+        services.AddSingleton(new Backend("media", settings?.Location ?? localName));
+
+        services.AddSingleton<RenditionService>();
+        services.AddSingleton<RenditionQueue>();
+        services.AddHostedService(provider => provider.GetRequiredService<RenditionQueue>());
+        services.AddSingleton(provider => Open(provider, RenditionUse.Schema));
+        services.AddHostedService<RenditionExpiry>();
+    }
+
+    private static S3Settings? ReadSettings(ConfigurationManager configuration)
+    {
+        try
+        {
+            return configuration.GetConnectionString("S3") is { } text && !string.IsNullOrWhiteSpace(text)
+                ? S3Settings.ParseConnectionString(text)
+                : null;
+        }
+        catch (S3Exception exception)
+        {
+            throw new StartException(exception.Message);
+        }
+    }
+
+    private static DocumentCollection<T> Open<T>(IServiceProvider provider, DocumentSchema<T> schema)
+        where T : class, IDocument =>
+        provider.GetService<SqliteArticleStore>() is { } sqlite
+            ? new SqliteDocumentCollection<T>(sqlite.Database, schema)
+            : OpenInMongo(provider, schema);
+
+    // A method of its own, so that a process without MongoDB does not load the driver.
+    private static DocumentCollection<T> OpenInMongo<T>(IServiceProvider provider, DocumentSchema<T> schema)
+        where T : class, IDocument =>
+        new MongoDocumentCollection<T>(provider.GetRequiredService<Lazy<IMongoDatabase>>().Value, schema);
+}

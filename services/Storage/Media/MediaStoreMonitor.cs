@@ -1,0 +1,83 @@
+using Broadsheet.Hosting.Metrics;
+using Broadsheet.S3;
+using Microsoft.AspNetCore.Diagnostics;
+
+namespace Broadsheet.Storage.Media;
+
+/// <summary>
+/// Checks S3 for the gauge, the process report and the log, and answers requests that it failed with 503. The process
+/// stays ready, because articles need no S3.
+/// </summary>
+internal sealed partial class MediaStoreMonitor(
+    S3MediaStore store,
+    TimeProvider time,
+    ILogger<MediaStoreMonitor> logger
+) : BackgroundService, IExceptionHandler
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
+
+    private volatile string? problem;
+
+    /// <summary>The reason why pictures cannot be read, or null. Anyone may see it.</summary>
+    public string? Problem => problem;
+
+    public async ValueTask<bool> TryHandleAsync(
+        HttpContext context,
+        Exception exception,
+        CancellationToken cancellation
+    )
+    {
+        if (exception is not S3Exception failure)
+            return false;
+        // The check has logged an outage already. A single lost object is seen only here.
+        if (problem is null)
+            Log.RequestFailed(logger, failure.Message);
+        context.Response.Headers.RetryAfter = "5";
+        context.Response.Headers.CacheControl = "no-store";
+        await TypedResults
+            .Problem(failure.Summary, statusCode: StatusCodes.Status503ServiceUnavailable)
+            .ExecuteAsync(context);
+        return true;
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stopping)
+    {
+        using var timer = new PeriodicTimer(Interval, time);
+        do await CheckAsync(stopping);
+        while (await timer.WaitForNextTickAsync(stopping));
+    }
+
+    private async Task CheckAsync(CancellationToken stopping)
+    {
+        try
+        {
+            await store.CheckAsync(stopping);
+            if (problem is not null)
+                Log.Usable(logger);
+            problem = null;
+        }
+        catch (S3Exception exception)
+        {
+            if (problem != exception.Summary)
+                Log.Unusable(logger, exception.Message);
+            problem = exception.Summary;
+        }
+        catch (Exception) when (!stopping.IsCancellationRequested)
+        {
+            // The database is down, which has a gauge and a log line of its own.
+        }
+        SiteMetrics.MediaStoreUp.Record(problem is null ? 1 : 0);
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(Level = LogLevel.Error, Message = "Requests for pictures in S3 get 503. {Reason}")]
+        public static partial void Unusable(ILogger logger, string reason);
+
+        [LoggerMessage(Level = LogLevel.Warning, Message = "A request for a picture got 503. {Reason}")]
+        public static partial void RequestFailed(ILogger logger, string reason);
+
+        [LoggerMessage(Level = LogLevel.Information, Message = "Pictures in S3 can be read again")]
+        public static partial void Usable(ILogger logger);
+    }
+}

@@ -1,0 +1,26 @@
+using Broadsheet.Storage.Media;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Tests.Stores.Storage;
+
+/// <inheritdoc />
+public sealed class MongoS3MediaStoreTests : S3MediaStoreTests
+{
+    private readonly TemporaryDatabase temporary = new();
+
+    public MongoS3MediaStoreTests()
+    {
+        Local = new MongoMediaStore(temporary.Database);
+        Catalog = new MongoDocumentCollection<S3Medium>(temporary.Database, S3Medium.Schema);
+    }
+
+    internal override ILocalMediaStore Local { get; }
+
+    internal override DocumentCollection<S3Medium> Catalog { get; }
+
+    public override async ValueTask DisposeAsync()
+    {
+        await temporary.DisposeAsync();
+        await base.DisposeAsync();
+    }
+}
