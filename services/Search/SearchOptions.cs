@@ -15,4 +15,19 @@ internal sealed class SearchOptions
     /// </summary>
     [Range(0.1, 60)]
     public double CommitSeconds { get; set; } = 1;
+
+    /// <summary>
+    /// PEM file with the certificate authorities that are trusted for OpenSearch, instead of those of the system.
+    /// </summary>
+    public string? OpenSearchCaFile { get; set; }
+
+    /// <summary>Shards of the index in OpenSearch. A change takes effect with the next rebuild.</summary>
+    [Range(1, 128)]
+    public int OpenSearchShards { get; set; } = 1;
+
+    /// <summary>
+    /// Replicas of each shard in OpenSearch, as far as there are nodes. A change takes effect with the next rebuild.
+    /// </summary>
+    [Range(0, 16)]
+    public int OpenSearchReplicas { get; set; } = 1;
 }

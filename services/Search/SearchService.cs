@@ -2,6 +2,10 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Messaging;
+using Broadsheet.Hosting.Metrics;
+using Broadsheet.Search.Engines;
+using Broadsheet.Search.Engines.Lucene;
+using Broadsheet.Search.Engines.OpenSearch;
 using Broadsheet.Search.Indexing;
 using Broadsheet.Search.Queries;
 using MassTransit;
@@ -9,7 +13,7 @@ using MassTransit;
 namespace Broadsheet.Search;
 
 /// <summary>Full-text search over all articles, by the rules of each article's language.</summary>
-public static class SearchService
+public static partial class SearchService
 {
     /// <summary>Name of the service in receipts.</summary>
     internal const string ServiceName = "search";
@@ -20,44 +24,89 @@ public static class SearchService
     // Three runs of the export while the broker is away.
     private static readonly TimeSpan MaxLag = TimeSpan.FromSeconds(30);
 
-    /// <summary>Registers the services of Search.</summary>
+    /// <summary>
+    /// Registers the services of Search. The engine is OpenSearch if <c>ConnectionStrings:OpenSearch</c> is set, else
+    /// Lucene.
+    /// </summary>
     public static void Add(WebApplicationBuilder builder)
     {
         builder.AddValidatedOptions<SearchOptions>("Search");
-        builder.Services.AddSingleton<ArticleIndex>();
-        // The index is opened in the background. The start check only reports early if another process uses the folder.
-        builder.AddStartCheck(services => services.GetRequiredService<DataFolder>().GetFolderPath("search"));
-        // Opening the index is the slowest part of the start. Services that are created earlier take the lazy index.
-        builder.Services.AddSingleton(services => new Lazy<ArticleIndex>(services.GetRequiredService<ArticleIndex>));
+        if (builder.Configuration.GetConnectionString("OpenSearch") is { Length: > 0 } connection)
+            builder.AddOpenSearch(new OpenSearchAddress(connection));
+        else
+            AddLucene(builder);
         builder.Services.AddSingleton<LivePostIndexer>();
-        builder.Services.AddHostedService<IndexRefresher>();
         builder.AddProcessReport(ServiceName, _ => MaxLag);
-        builder.AddExportSync<IndexExportSync, ArticlePublished>("index");
+        builder.AddMeasurement("search engine", (services, _) =>
+        {
+            SiteMetrics.SearchEngineUp.Record(services.GetRequiredService<IndexExportSync>().Problem is null ? 1 : 0);
+            return Task.CompletedTask;
+        });
     }
 
     /// <summary>Opens the index. A process can call this on another core during its start.</summary>
-    public static void Open(IServiceProvider services) => _ = services.GetRequiredService<Lazy<ArticleIndex>>().Value;
+    public static void Open(IServiceProvider services) => _ = services.GetService<Lazy<ArticleIndex>>()?.Value;
 
-    /// <summary>Adds the consumers of Search to the bus of the process.</summary>
+    /// <summary>Adds the consumers of Search to the bus of the process, after <see cref="Add"/>.</summary>
     public static void Consumers(IBusRegistrationConfigurator bus)
     {
+        bus.AddConsumerPerProcess<RebuildIndex>();
+        if (bus.Any(service => service.ServiceType == typeof(OpenSearchAddress)))
+        {
+            bus.AddOpenSearchConsumers();
+            return;
+        }
         bus.AddConsumerPerProcess<IndexArticle>();
         bus.AddConsumerPerProcess<IndexLivePost>();
-        bus.AddConsumerPerProcess<RebuildIndex>();
     }
 
     /// <summary>Maps the routes.</summary>
     public static void Map(IEndpointRouteBuilder routes) =>
-        SearchApi.Map(routes.MapGroup("").AddEndpointFilter(RejectIfCutOffAsync));
+        SearchApi.Map(routes.MapGroup("").AddEndpointFilter(RejectIfUnavailableAsync));
 
-    private static async ValueTask<object?> RejectIfCutOffAsync(
+    private static void AddLucene(WebApplicationBuilder builder)
+    {
+        builder.Services.AddSingleton<ArticleIndex>();
+        // The index is opened in the background. The start check only reports early if another process uses the folder.
+        builder.AddStartCheck(services => services.GetRequiredService<DataFolder>().GetFolderPath("search"));
+        // Opening the index is the slowest part of the start. Services that are created earlier take the lazy index.
+        builder
+            .Services.AddSingleton(services => new Lazy<ArticleIndex>(services.GetRequiredService<ArticleIndex>))
+            .AddSingleton<ISearchEngine, LuceneEngine>()
+            .AddSingleton(services => new MissedEvents(services.GetRequiredService<TimeProvider>(), isRemote: false))
+            .AddSingleton<IndexExportSync>(services => services.GetRequiredService<LuceneExportSync>())
+            .AddHostedService<IndexRefresher>();
+        builder.AddExportSync<LuceneExportSync, ArticlePublished>("index");
+    }
+
+    private static async ValueTask<object?> RejectIfUnavailableAsync(
         EndpointFilterInvocationContext context,
         EndpointFilterDelegate next
-    ) =>
-        context.HttpContext.RequestServices.GetRequiredService<IndexExportSync>().IsCutOff(MaxLag)
-            ? TypedResults.Problem(
-                "Search cannot check for withdrawn articles at the moment. Try again later.",
-                statusCode: StatusCodes.Status503ServiceUnavailable
-            )
-            : await next(context);
+    )
+    {
+        var services = context.HttpContext.RequestServices;
+        var sync = services.GetRequiredService<IndexExportSync>();
+        if (sync.IsCutOff(MaxLag))
+            return Reject("Search cannot check for withdrawn articles at the moment. Try again later.");
+        try
+        {
+            if (sync.Problem is null)
+                return await next(context);
+        }
+        catch (EngineUnavailableException exception)
+        {
+            var logger = services.GetRequiredService<ILogger<ISearchEngine>>();
+            Log.Failed(logger, exception.Message, exception.Details);
+        }
+        return Reject("Search is unavailable at the moment. Try again later.");
+
+        static IResult Reject(string detail) =>
+            TypedResults.Problem(detail, statusCode: StatusCodes.Status503ServiceUnavailable);
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(Level = LogLevel.Warning, Message = "A search failed: {Reason} {Details}")]
+        public static partial void Failed(ILogger logger, string reason, string? details);
+    }
 }

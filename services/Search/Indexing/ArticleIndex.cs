@@ -2,6 +2,8 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Disk;
+using Broadsheet.Search.Engines;
+using Broadsheet.Search.Engines.Lucene;
 using Broadsheet.Search.Language;
 using Lucene.Net.Index;
 using Lucene.Net.Search;
@@ -154,6 +156,9 @@ internal sealed partial class ArticleIndex : IDisposable
         writer.SetCommitData(CreateCommitData(Checkpoint, progress));
         Commit();
     }
+
+    /// <summary>Opens the visible state of the index for one request.</summary>
+    public IIndexView OpenView() => new LuceneView(searchers);
 
     /// <summary>Runs a query on the visible state of the index.</summary>
     public T UseSearcher<T>(Func<IndexSearcher, T> query)

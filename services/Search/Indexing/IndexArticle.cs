@@ -2,15 +2,16 @@ using System.Runtime.ExceptionServices;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Metrics;
+using Broadsheet.Search.Engines;
 using MassTransit;
 
 namespace Broadsheet.Search.Indexing;
 
 /// <summary>
-/// Indexes each new version in this process. Publishes <see cref="ArticleIndexed"/> once searches find it, also if the
+/// Indexes each new version. Publishes <see cref="ArticleIndexed"/> once searches find it, also if the
 /// index already had that version or a newer one. A batch shares one refresh.
 /// </summary>
-internal sealed class IndexArticle(ArticleIndex index, IBus bus, TimeProvider time)
+internal sealed class IndexArticle(ISearchEngine engine, MissedEvents missed, IBus bus, TimeProvider time)
     : IConsumer<ArticlePublished>,
         IConsumer<ArticleWithdrawn>,
         IConsumer<EventBatch<ArticlePublished>>,
@@ -40,20 +41,20 @@ internal sealed class IndexArticle(ArticleIndex index, IBus bus, TimeProvider ti
         IReadOnlyList<(Article Article, DateTimeOffset StoredAt)> articles
     )
     {
-        var (receipts, failure) = (new List<(string Id, int Version)>(articles.Count), default(Exception));
-        foreach (var (article, _) in articles)
-        {
-            try
+        IReadOnlyList<Article> versions = [.. articles.Select(stored => stored.Article)];
+        IReadOnlyList<WriteResult> results = [];
+        var isIndexed = await missed.TryIndexAsync(
+            async cancellation =>
             {
-                receipts.Add((article.Id, index.Write(article).Version));
-            }
-            catch (Exception exception) when (articles.Count > 1)
-            {
-                // The other articles are indexed anyway. The exception makes the bus retry the whole batch.
-                failure = exception;
-            }
-        }
-        await index.WaitUntilVisibleAsync().WaitAsync(context.CancellationToken);
+                results = await engine.WriteAsync(versions, rewrite: false, cancellation);
+                await engine.WaitUntilVisibleAsync(cancellation);
+            },
+            isRemoval: versions.Any(article => article.Status == ArticleStatus.Withdrawn),
+            context.CancellationToken
+        );
+        if (!isIndexed)
+            return;
+        var indexed = versions.Zip(results).Where(write => write.Second.Error is null).ToList();
         var now = time.Now();
         foreach (var (_, storedAt) in articles)
         {
@@ -62,10 +63,10 @@ internal sealed class IndexArticle(ArticleIndex index, IBus bus, TimeProvider ti
         }
         await bus.PublishEventsAsync(
             [
-                .. receipts.Select(receipt => new ArticleIndexed
+                .. indexed.Select(write => new ArticleIndexed
                 {
-                    ArticleId = receipt.Id,
-                    Version = receipt.Version,
+                    ArticleId = write.First.Id,
+                    Version = write.Second.Version,
                     IndexedAt = now,
                 }),
             ],
@@ -75,11 +76,12 @@ internal sealed class IndexArticle(ArticleIndex index, IBus bus, TimeProvider ti
         await RemovalReceipts.PublishAsync(
             bus,
             SearchService.ServiceName,
-            WithdrawnVersion.Find(articles.Select(indexed => indexed.Article)),
+            WithdrawnVersion.Find(indexed.Select(write => write.First)),
             now,
             context.CancellationToken
         );
-        if (failure is not null)
+        // The other articles are indexed anyway. The exception makes the bus retry the whole batch.
+        if (results.FirstOrDefault(result => result.Error is not null).Error is { } failure)
             ExceptionDispatchInfo.Throw(failure);
     }
 

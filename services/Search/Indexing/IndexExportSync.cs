@@ -1,29 +1,61 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Metrics;
+using Broadsheet.Search.Engines;
 using MassTransit;
 
 namespace Broadsheet.Search.Indexing;
 
-/// <summary>
-/// Synchronises the index with the export of Storage. The checkpoint is part of the commit of the index. So deleting
-/// the folder also resets the checkpoint, and changes that a crash lost are newer than it and are read again.
-/// </summary>
-internal sealed partial class IndexExportSync(
-    Lazy<ArticleIndex> index,
+/// <summary>Synchronises the index with the export of Storage. Each engine has its own place for the checkpoint.</summary>
+internal abstract partial class IndexExportSync(
+    ISearchEngine engine,
     IBus bus,
     IHttpClientFactory clients,
     BusConnectionMonitor connectionMonitor,
     TimeProvider time,
-    ILogger<IndexExportSync> logger
+    ILogger logger
 ) : ExportSync<ArticlePublished>(clients, connectionMonitor, time, logger)
 {
     private readonly TimeProvider time = time;
     private readonly ILogger logger = logger;
 
-    /// <inheritdoc />
-    protected override Task<DateTimeOffset?> GetCheckpointAsync(CancellationToken cancellation) =>
-        Task.FromResult(index.Value.Checkpoint);
+    /// <summary>The reason why the index must not answer searches, or null.</summary>
+    public virtual string? Problem => null;
+
+    /// <summary>Whether versions that the index already has get receipts too, because theirs may be missing.</summary>
+    protected virtual bool ConfirmsAll => false;
+
+    /// <summary>Reads all articles into the index again.</summary>
+    public virtual void BeginRebuild(RebuildRequested request) => RequestRebuild(request);
+
+    /// <summary>Writes lines of the export. An article that cannot be indexed is logged, and stops no other.</summary>
+    public static async Task<List<(Article Article, bool IsNew)>> WriteAsync(
+        IReadOnlyList<ArticlePublished> batch,
+        Func<IReadOnlyList<Article>, Task<IReadOnlyList<WriteResult>>> writeArticles,
+        Func<IReadOnlyList<LivePost>, Task> writePosts,
+        ILogger logger
+    )
+    {
+        var written = new List<(Article, bool)>();
+        foreach (var (line, result) in batch.Zip(await writeArticles([.. batch.Select(line => line.Article)])))
+        {
+            try
+            {
+                if (result.Error is { } error)
+                    Log.Unreadable(logger, line.Article.Id, error);
+                else
+                    written.Add((line.Article, result.IsNew));
+                if (line.Posts is { Count: > 0 } posts)
+                    await writePosts(posts);
+            }
+            catch (Exception exception)
+                when (exception is not (IOException or ObjectDisposedException or EngineUnavailableException or OperationCanceledException))
+            {
+                Log.Unreadable(logger, line.Article.Id, exception);
+            }
+        }
+        return written;
+    }
 
     /// <inheritdoc />
     protected override async Task ApplyBatchAsync(
@@ -32,14 +64,14 @@ internal sealed partial class IndexExportSync(
         CancellationToken cancellation
     )
     {
-        var added = batch
-            .Select(published => published.Article)
-            .Where(article => TryWrite(article.Id, () => index.Value.Write(article, rewrite: rebuilding).New))
-            .ToList();
-        foreach (var published in batch)
-            if (published.Posts is { Count: > 0 } posts)
-                TryWrite(published.Article.Id, () => index.Value.WritePosts(posts));
-        await index.Value.WaitUntilVisibleAsync().WaitAsync(cancellation);
+        var written = await WriteAsync(
+            batch,
+            articles => engine.WriteAsync(articles, rewrite: rebuilding, cancellation),
+            posts => engine.WritePostsAsync(posts, cancellation),
+            logger
+        );
+        var added = written.Where(write => write.IsNew || ConfirmsAll).Select(write => write.Article).ToList();
+        await engine.WaitUntilVisibleAsync(cancellation);
         SiteMetrics.RecordNewest("index", batch.Max(published => published.StoredAt));
         if (rebuilding)
             return;
@@ -62,38 +94,6 @@ internal sealed partial class IndexExportSync(
             time.Now(),
             cancellation
         );
-    }
-
-    /// <inheritdoc />
-    protected override Task SaveCheckpointAsync(DateTimeOffset asOf, CancellationToken cancellation)
-    {
-        index.Value.Commit(asOf);
-        return Task.CompletedTask;
-    }
-
-    /// <inheritdoc />
-    protected override Task<string?> GetProgressAsync(CancellationToken cancellation) =>
-        Task.FromResult(index.Value.Progress);
-
-    /// <inheritdoc />
-    protected override Task SaveProgressAsync(string? progress, CancellationToken cancellation)
-    {
-        index.Value.CommitProgress(progress);
-        return Task.CompletedTask;
-    }
-
-    // An article that cannot be analysed must not stop the others.
-    private bool TryWrite(string articleId, Func<bool> write)
-    {
-        try
-        {
-            return write();
-        }
-        catch (Exception exception) when (exception is not IOException and not ObjectDisposedException)
-        {
-            Log.Unreadable(logger, articleId, exception);
-            return false;
-        }
     }
 
     private static partial class Log

@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Concurrency;
+using Broadsheet.Search.Engines;
 
 namespace Broadsheet.Search.Indexing;
 
@@ -7,23 +8,21 @@ namespace Broadsheet.Search.Indexing;
 /// Writes posts into the index. Each write costs as much as all posts of the live blog, so posts that arrive meanwhile
 /// share the next one.
 /// </summary>
-internal sealed class LivePostIndexer
+internal sealed class LivePostIndexer(ISearchEngine engine, MissedEvents missed)
 {
-    private readonly Lazy<ArticleIndex> index;
-    private readonly RequestBatcher<LivePost> batcher;
+    private readonly RequestBatcher<LivePost> batcher = new(
+        async (posts, cancellation) =>
+        {
+            await engine.WritePostsAsync(posts, cancellation);
+            await engine.WaitUntilVisibleAsync(cancellation);
+        }
+    );
 
-    public LivePostIndexer(Lazy<ArticleIndex> index)
-    {
-        this.index = index;
-        batcher = new RequestBatcher<LivePost>(WriteBatchAsync);
-    }
-
-    /// <summary>Completes once searches find the post, or no longer find it.</summary>
-    public Task IndexAsync(LivePost post, CancellationToken cancellation) => batcher.SubmitAsync(post, cancellation);
-
-    private async Task WriteBatchAsync(IReadOnlyList<LivePost> posts, CancellationToken cancellation)
-    {
-        index.Value.WritePosts(posts);
-        await index.Value.WaitUntilVisibleAsync().WaitAsync(cancellation);
-    }
+    /// <summary>Completes once searches find the post, or no longer find it, or it is left to the export.</summary>
+    public Task IndexAsync(LivePost post, CancellationToken cancellation) =>
+        missed.TryIndexAsync(
+            limit => batcher.SubmitAsync(post, limit),
+            isRemoval: post.Status == ArticleStatus.Withdrawn,
+            cancellation
+        );
 }

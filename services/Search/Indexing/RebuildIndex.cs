@@ -10,7 +10,7 @@ internal sealed class RebuildIndex(IndexExportSync sync) : IConsumer<RebuildRequ
     public Task Consume(ConsumeContext<RebuildRequested> context)
     {
         if (context.Message.Service == "search")
-            sync.RequestRebuild(context.Message);
+            sync.BeginRebuild(context.Message);
         return Task.CompletedTask;
     }
 }

@@ -33,12 +33,16 @@ internal static class LongWord
         "sv",
     ];
 
+    /// <summary>Whether the long words of a language are indexed.</summary>
+    public static bool AppliesTo(string language) =>
+        CompoundingLanguages.Contains(language) || language == TextAnalyzer.OtherLanguage;
+
     /// <summary>The terms for the long words of a folded text; none for languages that need none.</summary>
     public static IEnumerable<string> FindTerms(string language, string text)
     {
-        var writesCompounds = CompoundingLanguages.Contains(language);
-        if (!writesCompounds && language != TextAnalyzer.OtherLanguage)
+        if (!AppliesTo(language))
             return [];
+        var writesCompounds = CompoundingLanguages.Contains(language);
         var words = TextAnalyzer
             .AnalyzeExact(text)
             .Select(token => token.Term)

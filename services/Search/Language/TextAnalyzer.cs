@@ -142,6 +142,10 @@ internal static class TextAnalyzer
         )
     );
 
+    /// <summary>All values of <see cref="LanguageOf"/>, in ordinal order.</summary>
+    public static IReadOnlyList<string> AllLanguages { get; } =
+    [.. ByLanguage.Keys.Append(OtherLanguage).Order(StringComparer.Ordinal)];
+
     /// <summary>
     /// The language whose rules apply to a BCP 47 tag: its primary subtag, or <see cref="OtherLanguage"/>.
     /// </summary>

@@ -1,7 +1,6 @@
+using Broadsheet.Search.Engines;
 using Broadsheet.Search.Indexing;
 using Broadsheet.Search.Language;
-using Lucene.Net.Index;
-using Lucene.Net.Util;
 
 namespace Broadsheet.Search.Queries;
 
@@ -14,15 +13,15 @@ internal sealed class IndexVocabulary
     // Splitting one takes dozens of look-ups.
     private const int MaxSplitWords = 50;
 
-    private readonly IndexReader reader;
+    private readonly ITermDictionary dictionary;
     private readonly CompoundSplitter splitter;
     private readonly Dictionary<(string Language, string Word), List<List<TextToken>>> forms = [];
     private readonly Dictionary<string, bool> stopWords = [];
 
-    public IndexVocabulary(IndexReader reader)
+    public IndexVocabulary(ITermDictionary dictionary)
     {
-        this.reader = reader;
-        Languages = ReadLanguages(reader);
+        this.dictionary = dictionary;
+        Languages = dictionary.Languages;
         splitter = new(this);
     }
 
@@ -30,7 +29,7 @@ internal sealed class IndexVocabulary
     public IReadOnlyList<string> Languages { get; }
 
     /// <summary>The number of articles with an exact word (<see cref="TextAnalyzer.AnalyzeExact(string)"/>).</summary>
-    public int CountExact(string term) => reader.DocFreq(new Term(IndexFields.Exact, term));
+    public int CountExact(string term) => dictionary.CountArticles(IndexFields.Exact, term);
 
     /// <summary>The forms of a word in a language; none if it is a stop word.</summary>
     public List<List<TextToken>> GetForms(string language, string word)
@@ -85,23 +84,8 @@ internal sealed class IndexVocabulary
             : longer.Select(found => found.Word);
     }
 
-    private IEnumerable<(string Word, int Count)> ReadLongWords(string start)
-    {
-        if (
-            MultiFields.GetTerms(reader, IndexFields.LongWords)?.GetEnumerator() is not { } terms
-            || terms.SeekCeil(new BytesRef(start)) == TermsEnum.SeekStatus.END
-        )
-            yield break;
-        for (var read = 0; read < MaxLongWords; read++)
-        {
-            var word = terms.Term.Utf8ToString();
-            if (!word.StartsWith(start, StringComparison.Ordinal))
-                yield break;
-            yield return (word, terms.DocFreq);
-            if (!terms.MoveNext())
-                yield break;
-        }
-    }
+    private IEnumerable<(string Word, int Count)> ReadLongWords(string start) =>
+        Languages.Any(LongWord.AppliesTo) ? dictionary.ReadLongWords(start, MaxLongWords) : [];
 
     private bool DecideStopWord(string word)
     {
@@ -113,17 +97,5 @@ internal sealed class IndexVocabulary
         return languages.Max(language => CountForm(GetForms(language, word)[0][0])) * 2 <= CountExact(exact.Term);
     }
 
-    private int CountForm(TextToken token) => reader.DocFreq(new Term(IndexFields.Text, token.Term));
-
-    private static List<string> ReadLanguages(IndexReader reader)
-    {
-        var languages = new List<string>();
-        if (MultiFields.GetTerms(reader, IndexFields.Language) is { } terms)
-        {
-            var enumerator = terms.GetEnumerator();
-            while (enumerator.MoveNext())
-                languages.Add(enumerator.Term.Utf8ToString());
-        }
-        return languages;
-    }
+    private int CountForm(TextToken token) => dictionary.CountArticles(IndexFields.Text, token.Term);
 }

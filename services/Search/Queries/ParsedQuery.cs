@@ -14,6 +14,7 @@ namespace Broadsheet.Search.Queries;
 internal sealed class ParsedQuery
 {
     private const int MaxWords = 200;
+    private const int MaxCorrectedWords = 12;
 
     // Chosen by measurements on judged collections. Both are small, because they only rank articles that have the same
     // words.
@@ -32,7 +33,7 @@ internal sealed class ParsedQuery
     private readonly List<(TextToken First, TextToken Second)> pairs;
     private readonly Dictionary<string, IReadOnlyList<WordForms>> formsByLanguage = [];
 
-    /// <summary>Parses a query. Words after the 200th are ignored.</summary>
+    /// <summary>Parses a query, with all look-ups of terms that it needs. Words after the 200th are ignored.</summary>
     public ParsedQuery(string query, IndexVocabulary vocabulary)
     {
         this.vocabulary = vocabulary;
@@ -44,6 +45,14 @@ internal sealed class ParsedQuery
         var words = TextAnalyzer.SplitWords(typed).Take(MaxWords).ToList();
         var significantWords = words.FindAll(word => !vocabulary.IsStopWord(word));
         Words = [.. (significantWords.Count > 0 ? significantWords : words).CountBy(word => word)];
+        UnknownWords =
+        [
+            .. Words
+                .Take(MaxCorrectedWords)
+                .Select(word => word.Key)
+                // A number that no article has is not a misspelt one.
+                .Where(word => !word.Any(char.IsDigit) && !vocabulary.IsKnown(word)),
+        ];
         otherSpellings = new OtherSpellings(typed, words, vocabulary);
         Phrases = ParsePhrases(isExcluded: false);
         excludedPhrases = ParsePhrases(isExcluded: true);
@@ -72,6 +81,9 @@ internal sealed class ParsedQuery
     /// no others.
     /// </summary>
     public IReadOnlyList<KeyValuePair<string, int>> Words { get; }
+
+    /// <summary>The words that may be misspelt, because no article has them in any form.</summary>
+    public IReadOnlyList<string> UnknownWords { get; }
 
     /// <summary>Phrases that must match, each as its words.</summary>
     public IReadOnlyList<IReadOnlyList<TextToken>> Phrases { get; }

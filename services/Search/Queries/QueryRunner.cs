@@ -1,3 +1,4 @@
+using Broadsheet.Search.Engines;
 using Broadsheet.Search.Indexing;
 using Broadsheet.Site;
 using Lucene.Net.Index;
@@ -11,143 +12,125 @@ internal static class QueryRunner
     private const int MaxSections = 200;
     private const int RescoredCount = 200;
     private const float MaxRecencyBonus = 0.5f;
-    private static readonly TimeSpan HalfBonusAge = TimeSpan.FromDays(14);
+    private const float HalfBonusDays = 14;
 
-    // Cached per index segment.
-    private static readonly CachingWrapperFilter HasTimeFilter = new(
-        new QueryWrapperFilter(NumericRangeQuery.NewInt64Range(IndexFields.FirstPublished, null, null, true, true))
-    );
-    private static readonly SortField ById = new(IndexFields.Id, SortFieldType.STRING);
-
-    /// <summary>Finds articles in the visible state of the index. Newer ones rank higher, seen from now.</summary>
-    public static SearchResponse Find(this ArticleIndex index, SearchRequest request, DateTimeOffset now) =>
-        index.UseSearcher(searcher => Find(searcher, request, now));
-
-    private static SearchResponse Find(IndexSearcher searcher, SearchRequest request, DateTimeOffset now)
+    /// <summary>Finds articles. Newer ones rank higher, seen from now.</summary>
+    /// <param name="index">The index.</param>
+    /// <param name="request">The request.</param>
+    /// <param name="now">The time from which the age of articles is counted.</param>
+    /// <param name="pageSize">The number of hits; measurements of quality take many pages at once.</param>
+    public static async Task<SearchResponse> FindAsync(
+        this IIndexView index,
+        SearchRequest request,
+        DateTimeOffset now,
+        int pageSize = SearchRequest.PageSize
+    )
     {
-        var vocabulary = new IndexVocabulary(searcher.IndexReader);
-        var parsedQuery = new ParsedQuery(request.Query, vocabulary);
+        var parsedQuery = await ParseAsync(index, request.Query);
         // A query without any word, such as "!", finds nothing. An empty query finds everything.
-        if (searcher.IndexReader.NumDocs == 0 || (parsedQuery.IsEmpty && request.Query.Length > 0))
-            return new SearchResponse(request.Query, 0, request.Page, 0, SearchRequest.PageSize, [], []);
+        if (parsedQuery.IsEmpty && request.Query.Length > 0)
+            return new SearchResponse(request.Query, 0, request.Page, 0, pageSize, [], []);
 
-        var correction = FindCorrection(searcher, request, parsedQuery, vocabulary);
+        var correction = await FindCorrectionAsync(index, request, parsedQuery);
         var isCorrected =
             request.CorrectsSpelling
             && correction is { } corrected
             && (
-                searcher.HasAny(corrected.Query.CreateQuery(all: true))
-                || !searcher.HasAny(parsedQuery.CreateQuery(all: false))
+                await HasAnyAsync(index, new(corrected.Query.CreateQuery(all: true)))
+                || !await HasAnyAsync(index, new(parsedQuery.CreateQuery(all: false)))
             );
         if (isCorrected)
             parsedQuery = correction!.Value.Query;
-        var (query, isPartial) = ChooseQuery(searcher, parsedQuery, request.Order);
-        var sections = new SectionCountCollector();
-        var (hits, total) = Rank(
-            searcher,
-            ApplyFilters(query, request, parsedQuery),
-            parsedQuery,
-            request,
-            now,
-            sections
-        );
+        var (query, isPartial) = await ChooseQueryAsync(index, parsedQuery, request.Order);
+        var found = await RankAsync(index, ApplyFilters(query, request, parsedQuery), parsedQuery, request, now, pageSize);
         return new SearchResponse(
             request.Query,
-            total,
+            found.Total,
             request.Page,
-            Math.Min((total + SearchRequest.PageSize - 1) / SearchRequest.PageSize, SearchRequest.LastPage),
-            SearchRequest.PageSize,
-            [.. hits.Select(hit => CreateHit(IndexedArticle.Find(searcher, hit.Doc)!, parsedQuery))],
-            sections.GetLargest(MaxSections)
+            Math.Min((found.Total + pageSize - 1) / pageSize, SearchRequest.LastPage),
+            pageSize,
+            [.. (await index.LoadAsync(found.Hits)).Select(article => CreateHit(article, parsedQuery))],
+            SectionCount.GetLargest(found.Levels, MaxSections)
         )
         {
             Suggestion = correction?.Text,
             IsCorrected = isCorrected,
             WithAllWords = isPartial
-                ? searcher.CountHits(ApplyFilters(parsedQuery.CreateQuery(all: true), request, parsedQuery))
+                ? await index.CountAsync(ApplyFilters(parsedQuery.CreateQuery(all: true), request, parsedQuery))
                 : null,
         };
     }
 
-    // The hits of the requested page, and the number of all.
-    private static (IEnumerable<ScoreDoc> Hits, int Total) Rank(
-        IndexSearcher searcher,
-        Query query,
+    private static Task<ParsedQuery> ParseAsync(IIndexView index, string query) =>
+        index.ReadTermsAsync(terms => new ParsedQuery(query, new IndexVocabulary(terms)));
+
+    private static async Task<bool> HasAnyAsync(IIndexView index, ArticleQuery query) =>
+        await index.CountAsync(query, enough: 1) > 0;
+
+    // The hits of the requested page, and the counts of all.
+    private static async Task<RankedHits> RankAsync(
+        IIndexView index,
+        ArticleQuery query,
         ParsedQuery parsedQuery,
         SearchRequest request,
         DateTimeOffset now,
-        SectionCountCollector sections
+        int pageSize
     )
     {
         var isRanked = request.Order == SearchOrder.Relevance;
-        var rescoreQuery = isRanked ? parsedQuery.CreateRescoreQuery() : null;
-        var firstHit = (request.Page - 1) * SearchRequest.PageSize;
-        var top = TopFieldCollector.Create(
-            GetSort(request.Order),
-            Math.Min(
-                Math.Max(firstHit + SearchRequest.PageSize, rescoreQuery is null ? 0 : RescoredCount),
-                searcher.IndexReader.MaxDoc
-            ),
-            fillFields: rescoreQuery is not null,
-            trackDocScores: rescoreQuery is not null,
-            trackMaxScore: false,
-            docsScoredInOrder: false
-        );
-        searcher.Search(
+        var firstHit = (request.Page - 1) * pageSize;
+        var rescoreQuery = isRanked && firstHit < RescoredCount ? parsedQuery.CreateRescoreQuery() : null;
+        var found = await index.RankAsync(
             query,
-            MultiCollector.Wrap(isRanked ? new RecencyCollector(top, now, RaiseRecent) : top, sections)
+            new Ranking(
+                Math.Max(firstHit + pageSize, rescoreQuery is null ? 0 : RescoredCount),
+                request.Order,
+                isRanked ? RaiseRecent(now) : null,
+                CountsAll: true
+            )
         );
-        var hits = top.GetTopDocs().ScoreDocs;
-        return (
-            (rescoreQuery is null ? hits : Rescore(searcher, hits, rescoreQuery))
-                .Skip(firstHit)
-                .Take(SearchRequest.PageSize),
-            top.TotalHits
-        );
+        var hits =
+            rescoreQuery is null || found.Hits.Count < 2
+                ? found.Hits
+                : await RescoreAsync(index, found.Hits, rescoreQuery);
+        return found with { Hits = [.. hits.Skip(firstHit).Take(pageSize)] };
     }
 
     // An article of today counts half as much again as an old one with the same words, one of two weeks ago a quarter.
-    private static float RaiseRecent(float score, TimeSpan age) =>
-        score * (1 + MaxRecencyBonus / (float)(1 + age / HalfBonusAge));
+    private static RecencyRule RaiseRecent(DateTimeOffset now) =>
+        new(
+            now,
+            (score, days) => score * (1 + MaxRecencyBonus / (float)(1 + days / HalfBonusDays)),
+            $"_score * (1 + {MaxRecencyBonus} / (1 + days / {HalfBonusDays}))"
+        );
 
     // Reorders the best hits by a second, finer query. Further hits keep their order, so that pages stay consistent.
-    private static IEnumerable<ScoreDoc> Rescore(IndexSearcher searcher, ScoreDoc[] found, Query rescoreQuery)
+    private static async Task<IEnumerable<IndexHit>> RescoreAsync(
+        IIndexView index,
+        IReadOnlyList<IndexHit> found,
+        Query rescoreQuery
+    )
     {
-        var best = found.Take(RescoredCount).Cast<FieldDoc>().ToList();
-        var (weight, segments) = (searcher.CreateNormalizedWeight(rescoreQuery), searcher.IndexReader.Leaves);
-        foreach (var segmentHits in best.OrderBy(hit => hit.Doc).GroupBy(hit => ReaderUtil.SubIndex(hit.Doc, segments)))
-        {
-            var segment = segments[segmentHits.Key];
-            if (weight.GetScorer(segment, segment.AtomicReader.LiveDocs) is not { } scorer)
-                continue;
-            foreach (var hit in segmentHits)
-            {
-                var document = hit.Doc - segment.DocBase;
-                if (scorer.DocID < document)
-                    scorer.Advance(document);
-                if (scorer.DocID == document)
-                    hit.Score += scorer.GetScore();
-            }
-        }
-        return best.OrderByDescending(hit => hit.Score)
-            .ThenByDescending(hit => hit.Fields[1])
-            .ThenBy(hit => hit.Fields[2])
+        var best = found.Take(RescoredCount).ToList();
+        return best.Zip(await index.ScoreAsync(rescoreQuery, best), (hit, more) => hit with { Score = hit.Score + more })
+            .OrderByDescending(hit => hit.Score)
+            .ThenByDescending(hit => hit.Published)
+            .ThenBy(hit => hit.Id, StringComparer.Ordinal)
             .Concat(found.Skip(RescoredCount));
     }
 
     // Null unless the corrected query has results.
-    private static (string Text, ParsedQuery Query)? FindCorrection(
-        IndexSearcher searcher,
+    private static async Task<(string Text, ParsedQuery Query)?> FindCorrectionAsync(
+        IIndexView index,
         SearchRequest request,
-        ParsedQuery parsedQuery,
-        IndexVocabulary vocabulary
+        ParsedQuery parsedQuery
     )
     {
-        if (SpellingSuggester.Suggest(searcher, request.Query, parsedQuery, vocabulary) is not { } text)
+        if (await SpellingSuggester.SuggestAsync(index, request.Query, parsedQuery) is not { } text)
             return null;
-        var corrected = new ParsedQuery(text, vocabulary);
-        var query = ChooseQuery(searcher, corrected, request.Order).Query;
-        return searcher.HasAny(ApplyFilters(query, request, corrected)) ? (text, corrected) : null;
+        var corrected = await ParseAsync(index, text);
+        var (query, _) = await ChooseQueryAsync(index, corrected, request.Order);
+        return await HasAnyAsync(index, ApplyFilters(query, request, corrected)) ? (text, corrected) : null;
     }
 
     /// <summary>
@@ -157,8 +140,8 @@ internal static class QueryRunner
     /// search. Requiring half of the words was worse on judged collections: it cost a third of the precision on
     /// Cranfield.
     /// </summary>
-    private static (Query Query, bool IsPartial) ChooseQuery(
-        IndexSearcher searcher,
+    private static async Task<(Query Query, bool IsPartial)> ChooseQueryAsync(
+        IIndexView index,
         ParsedQuery parsedQuery,
         SearchOrder order
     )
@@ -167,61 +150,21 @@ internal static class QueryRunner
         if (parsedQuery.Words.Count < 2)
             return (allWordsQuery, false);
         // Sorted by time, articles with some of the words would hide those with all.
-        var isEnough =
-            order == SearchOrder.Relevance && parsedQuery.Words.Count > 2
-                ? searcher.CountHits(allWordsQuery) >= SearchRequest.PageSize
-                : searcher.HasAny(allWordsQuery);
-        return isEnough ? (allWordsQuery, false) : (parsedQuery.CreateQuery(all: false), true);
+        var enough = order == SearchOrder.Relevance && parsedQuery.Words.Count > 2 ? SearchRequest.PageSize : 1;
+        return await index.CountAsync(new(allWordsQuery), enough) >= enough
+            ? (allWordsQuery, false)
+            : (parsedQuery.CreateQuery(all: false), true);
     }
 
-    // Applies only the requested filters, each in its cheapest form. A time filter on all articles would dominate the
-    // cost at a million articles.
-    private static Query ApplyFilters(Query query, SearchRequest request, ParsedQuery parsedQuery)
-    {
-        // Withdrawn articles have no words. A query without words excludes them by their missing time.
-        var hasWords = parsedQuery.HasWords;
-        if (!hasWords && request is { From: null, To: null })
-            query = new FilteredQuery(query, HasTimeFilter);
-        else if (request is not { From: null, To: null })
-            query = new FilteredQuery(
-                query,
-                hasWords
-                    ? FieldCacheRangeFilter.NewInt64Range(
-                        IndexFields.FirstPublished,
-                        request.From?.ToUnixTimeMilliseconds(),
-                        request.To?.ToUnixTimeMilliseconds(),
-                        true,
-                        true
-                    )
-                    : new QueryWrapperFilter(
-                        NumericRangeQuery.NewInt64Range(
-                            IndexFields.FirstPublished,
-                            request.From?.ToUnixTimeMilliseconds(),
-                            request.To?.ToUnixTimeMilliseconds(),
-                            true,
-                            true
-                        )
-                    )
-            );
-        // Articles have a term for each parent section, so "news" does not match "newsroom".
-        return request.Section is { } section
-            ? new FilteredQuery(
-                query,
-                new QueryWrapperFilter(new TermQuery(new Term(IndexFields.Section, IndexedArticle.Decoded(section))))
-            )
-            : query;
-    }
-
-    private static Sort GetSort(SearchOrder order)
-    {
-        var newest = new SortField(IndexFields.FirstPublished, SortFieldType.INT64, true);
-        return order switch
-        {
-            SearchOrder.Relevance => new Sort(SortField.FIELD_SCORE, newest, ById),
-            SearchOrder.Newest => new Sort(newest, ById),
-            _ => new Sort(new SortField(IndexFields.FirstPublished, SortFieldType.INT64), ById),
-        };
-    }
+    // Articles have a term for each parent section, so "news" does not match "newsroom".
+    private static ArticleQuery ApplyFilters(Query query, SearchRequest request, ParsedQuery parsedQuery) =>
+        new(
+            query,
+            parsedQuery.HasWords,
+            request.Section is { } section ? new Term(IndexFields.Section, IndexedArticle.Decoded(section)) : null,
+            request.From,
+            request.To
+        );
 
     private static ArticleHit CreateHit(IndexedArticle article, ParsedQuery parsedQuery)
     {

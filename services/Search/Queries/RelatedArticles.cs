@@ -1,8 +1,8 @@
+using Broadsheet.Search.Engines;
 using Broadsheet.Search.Indexing;
 using Broadsheet.Search.Language;
 using Lucene.Net.Index;
 using Lucene.Net.Search;
-using Lucene.Net.Util;
 
 namespace Broadsheet.Search.Queries;
 
@@ -16,7 +16,7 @@ internal static class RelatedArticles
     private const float TopicWeight = 0.6f,
         WordWeight = 0.3f,
         RecencyWeight = 0.1f;
-    private static readonly TimeSpan RecencyHalfLife = TimeSpan.FromDays(14);
+    private const float RecencyHalfLifeDays = 14;
 
     // Different articles have at most about half of their significant words in common. Near copies have more, but they
     // are in the same story.
@@ -39,54 +39,48 @@ internal static class RelatedArticles
     /// Returns the ids of at most <paramref name="count"/> articles, the most related first. Two of them have a picture
     /// if there are such. Empty for an unknown article, or if no other is related.
     /// </summary>
-    public static IReadOnlyList<string> FindRelated(
-        this ArticleIndex index,
+    public static async Task<IReadOnlyList<string>> FindRelatedAsync(
+        this IIndexView index,
         string id,
         int count,
         DateTimeOffset now
-    ) => index.UseSearcher(searcher => FindRelated(searcher, id, count, now));
-
-    private static IReadOnlyList<string> FindRelated(IndexSearcher searcher, string id, int count, DateTimeOffset now)
+    )
     {
         var articleTerm = new Term(IndexFields.Id, id);
-        if (
-            searcher.Search(new TermQuery(articleTerm), 1).ScoreDocs is not [var found]
-            || IndexedArticle.Find(searcher, found.Doc) is not { } article
-        )
+        var own = (await index.RankAsync(new(new TermQuery(articleTerm)), new(1))).Hits;
+        if (await index.LoadAsync(own) is not [var article])
             return [];
+        var counts = CountTerms(article);
+        var (significantTerms, topicQueries) = await index.ReadTermsAsync(terms =>
+            (GetSignificantTerms(terms, counts), CreateTopicQueries(terms, article))
+        );
         var query = new BooleanQuery();
-        if (CreateWordQuery(searcher, article, articleTerm) is { } wordQuery)
+        if (await CreateWordQueryAsync(index, significantTerms, own) is { } wordQuery)
             query.Add(wordQuery, Occur.SHOULD);
-        foreach (var topicQuery in CreateTopicQueries(searcher.IndexReader, article))
+        foreach (var topicQuery in topicQueries)
             query.Add(topicQuery, Occur.SHOULD);
         if (query.Clauses.Count == 0)
             return [];
         query.Add(new TermQuery(articleTerm), Occur.MUST_NOT);
         if (article.Story is { } story)
             query.Add(new TermQuery(new Term(IndexFields.Story, story)), Occur.MUST_NOT);
-        var best = TopScoreDocCollector.Create(MaxCandidates, docsScoredInOrder: false);
-        searcher.Search(
-            query,
-            new QueryWrapperFilter(
-                new TermQuery(new Term(IndexFields.Language, TextAnalyzer.LanguageOf(article.Language)))
-            ),
-            new RecencyCollector(best, now, AddRecency)
+        var best = await index.RankAsync(
+            new(query, Within: new Term(IndexFields.Language, TextAnalyzer.LanguageOf(article.Language))),
+            new Ranking(MaxCandidates, Recency: AddRecency(now), ReadsStories: true)
         );
-        var segments = searcher.IndexReader.Leaves;
-        return Choose(
-            best.GetTopDocs()
-                .ScoreDocs.TakeWhile(hit => hit.Score > 0)
-                .Select(hit => RelatedArticle.Read(segments, hit.Doc))
-                .DistinctBy(candidate => candidate.Story ?? candidate.Id),
-            count
-        );
+        return Choose(best.Hits.TakeWhile(hit => hit.Score > 0).DistinctBy(hit => hit.Story ?? hit.Id), count);
     }
 
-    private static float AddRecency(float relevance, TimeSpan age) =>
-        relevance < MinRelevance ? 0 : relevance + RecencyWeight * MathF.Pow(0.5f, (float)(age / RecencyHalfLife));
+    private static RecencyRule AddRecency(DateTimeOffset now) =>
+        new(
+            now,
+            (score, days) =>
+                score < MinRelevance ? 0 : score + RecencyWeight * MathF.Pow(0.5f, (float)(days / RecencyHalfLifeDays)),
+            $"_score < {MinRelevance} ? 0 : _score + {RecencyWeight} * Math.pow(0.5, days / {RecencyHalfLifeDays})"
+        );
 
     // The first ones, of which the last give way to others with a picture if there are too few.
-    private static IReadOnlyList<string> Choose(IEnumerable<RelatedArticle> candidates, int count)
+    private static IReadOnlyList<string> Choose(IEnumerable<IndexHit> candidates, int count)
     {
         var all = candidates.ToList();
         var chosen = all.Take(count).ToList();
@@ -100,12 +94,12 @@ internal static class RelatedArticles
     }
 
     // A topic counts by how telling it is: 1 if only this article has it, next to nothing if half of all have it.
-    private static IEnumerable<Query> CreateTopicQueries(IndexReader reader, IndexedArticle article)
+    private static IEnumerable<Query> CreateTopicQueries(ITermDictionary terms, IndexedArticle article)
     {
-        var articleCount = Math.Max(1, reader.NumDocs);
+        var articleCount = Math.Max(1, terms.ArticleCount);
         var topics = article
             .Topics.Select(topic => new Term(IndexFields.Topic, topic))
-            .Select(term => (Term: term, Articles: reader.DocFreq(term)))
+            .Select(term => (Term: term, Articles: terms.CountArticles(term.Field, term.Text)))
             .Where(topic => topic.Articles > 1 && !IsCommon(topic.Articles, articleCount))
             .Select(topic =>
                 (topic.Term, Weight: Math.Log(1 + (double)articleCount / topic.Articles) / Math.Log(1 + articleCount))
@@ -121,9 +115,12 @@ internal static class RelatedArticles
     // Words and topics of more than a third of all articles tell nothing.
     private static bool IsCommon(int articles, int articleCount) => articles > Math.Max(3, articleCount / 3);
 
-    private static BooleanQuery? CreateWordQuery(IndexSearcher searcher, IndexedArticle article, Term articleTerm)
+    private static async Task<BooleanQuery?> CreateWordQueryAsync(
+        IIndexView index,
+        List<(string Term, double Weight)> significantTerms,
+        IReadOnlyList<IndexHit> article
+    )
     {
-        var significantTerms = GetSignificantTerms(searcher.IndexReader, article);
         if (significantTerms.Count == 0)
             return null;
         var words = new BooleanQuery
@@ -136,15 +133,13 @@ internal static class RelatedArticles
         foreach (var (term, weight) in significantTerms)
             words.Add(new TermQuery(new Term(IndexFields.Text, term)) { Boost = (float)weight }, Occur.SHOULD);
         // An article matches its own words best. Its score makes those of others comparable.
-        if (searcher.Search(words, new QueryWrapperFilter(new TermQuery(articleTerm)), 1).ScoreDocs is not [var own])
+        if (await index.ScoreAsync(words, article) is not [> 0 and var ownScore])
             return null;
-        words.Boost = WordWeight / (MostCommonWords * own.Score);
+        words.Boost = WordWeight / (MostCommonWords * ownScore);
         return words;
     }
 
-    // Ranks terms by their frequency in the article and their rarity elsewhere. Terms of only this article come last:
-    // on a small site they show that it has little in common with others.
-    private static List<(string Term, double Weight)> GetSignificantTerms(IndexReader reader, IndexedArticle article)
+    private static Dictionary<string, int> CountTerms(IndexedArticle article)
     {
         var language = TextAnalyzer.LanguageOf(article.Language);
         var text = $"{article.Standfirst}\n{article.Text}";
@@ -158,11 +153,25 @@ internal static class RelatedArticles
             )
         )
             counts[token.Term] = counts.GetValueOrDefault(token.Term) + 1;
-        var articleCount = Math.Max(1, reader.NumDocs);
+        return counts;
+    }
+
+    // Ranks terms by their frequency in the article and their rarity elsewhere. Terms of only this article come last:
+    // on a small site they show that it has little in common with others.
+    private static List<(string Term, double Weight)> GetSignificantTerms(
+        ITermDictionary terms,
+        Dictionary<string, int> counts
+    )
+    {
+        var articleCount = Math.Max(1, terms.ArticleCount);
         return
         [
-            .. GetDocumentFrequencies(reader, counts.Keys)
-                .Select(word => (Term: word.Key, Count: counts[word.Key], Articles: word.Value))
+            .. counts
+                // In the order of the index, so that its cursors only move forward.
+                .OrderBy(word => word.Key, StringComparer.Ordinal)
+                .Select(word =>
+                    (Term: word.Key, Count: word.Value, Articles: terms.CountArticles(IndexFields.Text, word.Key))
+                )
                 .Where(word => word.Articles > 0 && !IsCommon(word.Articles, articleCount))
                 .Select(word =>
                     (
@@ -177,45 +186,5 @@ internal static class RelatedArticles
                 .Take(MaxSignificantTerms)
                 .Select(word => (word.Term, word.Weight)),
         ];
-    }
-
-    // The number of articles per word. Words are sorted like the index, so each segment is read once with one cursor.
-    private static Dictionary<string, int> GetDocumentFrequencies(IndexReader reader, IEnumerable<string> words)
-    {
-        var sorted = words.Select(word => (Word: word, Bytes: new BytesRef(word))).OrderBy(word => word.Bytes).ToList();
-        var frequencies = sorted.ToDictionary(word => word.Word, _ => 0);
-        foreach (var segment in reader.Leaves)
-            if (segment.AtomicReader.GetTerms(IndexFields.Text)?.GetEnumerator() is { } terms)
-                foreach (var (word, bytes) in sorted)
-                    if (terms.SeekExact(bytes))
-                        frequencies[word] += terms.DocFreq;
-        return frequencies;
-    }
-
-    // What the choice needs of an article, read from columns: parsing its text would take longer than the search.
-    private readonly record struct RelatedArticle(string Id, string? Story, bool HasPicture)
-    {
-        public static RelatedArticle Read(IList<AtomicReaderContext> segments, int document)
-        {
-            var segment = segments[ReaderUtil.SubIndex(document, segments)];
-            var place = document - segment.DocBase;
-            return new(
-                ReadText(segment.AtomicReader, IndexFields.Id, place)!,
-                ReadText(segment.AtomicReader, IndexFields.Story, place),
-                segment.AtomicReader.GetNumericDocValues(IndexFields.HasPicture)?.Get(place) > 0
-            );
-        }
-
-        private static string? ReadText(AtomicReader reader, string field, int document)
-        {
-            if (
-                reader.GetSortedDocValues(field) is not { } values
-                || values.GetOrd(document) is not (>= 0 and var term)
-            )
-                return null;
-            var text = new BytesRef();
-            values.LookupOrd(term, text);
-            return text.Utf8ToString();
-        }
     }
 }

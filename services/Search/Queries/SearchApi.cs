@@ -1,6 +1,7 @@
 using System.Diagnostics;
+using Broadsheet.Contracts;
 using Broadsheet.Hosting.Metrics;
-using Broadsheet.Search.Indexing;
+using Broadsheet.Search.Engines;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Broadsheet.Search.Queries;
@@ -17,38 +18,49 @@ internal static class SearchApi
     /// <summary>Maps the routes.</summary>
     public static void Map(IEndpointRouteBuilder routes)
     {
-        routes.MapGet("/api/search", Find);
-        routes.MapGet("/api/search/related/{id:length(16)}", (string id, ArticleIndex index, TimeProvider time) =>
-            TypedResults.Ok(index.FindRelated(id, MaxRelated, time.GetUtcNow()))
-        );
+        routes.MapGet("/api/search", FindAsync);
+        routes.MapGet("/api/search/related/{id:length(16)}", FindRelatedAsync);
     }
 
-    private static Results<Ok<SearchResponse>, ProblemHttpResult> Find(
+    private static async Task<Results<Ok<SearchResponse>, ProblemHttpResult>> FindAsync(
         HttpContext context,
-        ArticleIndex index,
+        ISearchEngine engine,
         TimeProvider time
     )
     {
         // Results change with every article.
         context.Response.Headers.CacheControl = "no-store";
         var request = SearchRequest.Parse(context.Request.Query);
-        return request.Ok
-            ? TypedResults.Ok(FindTimed(request.Value, index, time))
-            : TypedResults.Problem(
-                request.Problem.Detail,
-                statusCode: request.Problem.Status,
-                title: "Invalid search parameter"
+        if (!request.Ok)
+            return Reject(request.Problem);
+        try
+        {
+            var start = Stopwatch.GetTimestamp();
+            using var index = engine.OpenView(context.RequestAborted);
+            var response = await index.FindAsync(request.Value, time.GetUtcNow());
+            SiteMetrics.SearchDuration.Record(
+                Stopwatch.GetElapsedTime(start).TotalSeconds,
+                new KeyValuePair<string, object?>("found", response.Total > 0 ? "some" : "none")
             );
+            return TypedResults.Ok(response);
+        }
+        catch (QueryTooLargeException exception)
+        {
+            return Reject(new Problem(exception.Message));
+        }
     }
 
-    private static SearchResponse FindTimed(SearchRequest request, ArticleIndex index, TimeProvider time)
+    private static async Task<Ok<IReadOnlyList<string>>> FindRelatedAsync(
+        string id,
+        ISearchEngine engine,
+        TimeProvider time,
+        CancellationToken cancellation
+    )
     {
-        var start = Stopwatch.GetTimestamp();
-        var response = index.Find(request, time.GetUtcNow());
-        SiteMetrics.SearchDuration.Record(
-            Stopwatch.GetElapsedTime(start).TotalSeconds,
-            new KeyValuePair<string, object?>("found", response.Total > 0 ? "some" : "none")
-        );
-        return response;
+        using var index = engine.OpenView(cancellation);
+        return TypedResults.Ok(await index.FindRelatedAsync(id, MaxRelated, time.GetUtcNow()));
     }
+
+    private static ProblemHttpResult Reject(Problem problem) =>
+        TypedResults.Problem(problem.Detail, statusCode: problem.Status, title: "Invalid search parameter");
 }

@@ -1,3 +1,5 @@
+using Broadsheet.Search.Indexing;
+
 namespace Broadsheet.Search.Queries;
 
 /// <summary>The number of matching articles in a section.</summary>
@@ -6,4 +8,29 @@ namespace Broadsheet.Search.Queries;
 /// <param name="Name">The name of the section.</param>
 /// <param name="Section">The names of the section and its parents, outermost first.</param>
 /// <param name="Count">The number of articles.</param>
-internal sealed record SectionCount(string Address, string Name, IReadOnlyList<string> Section, int Count);
+internal sealed record SectionCount(string Address, string Name, IReadOnlyList<string> Section, int Count)
+{
+    /// <summary>
+    /// The sections with the most articles, from the counts for the values of <see cref="IndexFields.Levels"/>. If
+    /// sources spell a name differently, the most frequent spelling is used.
+    /// </summary>
+    public static List<SectionCount> GetLargest(IReadOnlyDictionary<string, int> levels, int count) =>
+        [
+            .. levels
+                .SelectMany(value => IndexedArticle.LevelsOf(value.Key), (value, level) => (level, value.Value))
+                .AggregateBy(level => level.level, 0, (sum, level) => sum + level.Value)
+                .Select(level => (Level: IndexedArticle.Level(level.Key), Count: level.Value))
+                .GroupBy(level => level.Level.Address)
+                .Select(section =>
+                    (
+                        section.Key,
+                        section.MaxBy(level => level.Count).Level.Names,
+                        Count: section.Sum(level => level.Count)
+                    )
+                )
+                .OrderByDescending(section => section.Count)
+                .ThenBy(section => section.Key, StringComparer.Ordinal)
+                .Take(count)
+                .Select(section => new SectionCount(section.Key, section.Names[^1], section.Names, section.Count)),
+        ];
+}

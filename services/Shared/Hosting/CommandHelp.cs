@@ -12,6 +12,7 @@ public static class CommandHelp
 
         Settings are read from the environment or from --Name=value. docs/settings.md lists them all:
           ASPNETCORE_HTTP_PORTS          port to listen on
+          ConnectionStrings__OpenSearch  https://user:password@host:9200/index; without it Search uses Lucene
           ConnectionStrings__RabbitMQ    amqp://user:password@host; without it events stay in this process
           ConnectionStrings__MongoDB     mongodb://host; without it SQLite files in the data folder
           ConnectionStrings__S3          s3://bucket/prefix for pictures; without it files or MongoDB

@@ -174,7 +174,8 @@ internal sealed class SimulatedSite : IAsyncDisposable
             ? await pages.GetByAddressAsync(PathString.FromUriComponent(path), new QueryCollection(), None)
             : link;
         var feed = await feeds.GetFeedAsync("/topics/" + topic, FeedFormat.Rss, null, None);
-        var found = index.Find(new SearchRequest(headline), Time.Now());
+        using var view = index.OpenView();
+        var found = await view.FindAsync(new SearchRequest(headline), Time.Now());
         return new ReaderView(
             page.Status,
             Encoding.UTF8.GetString(page.Content),

@@ -4,11 +4,15 @@ using Xunit;
 namespace Broadsheet.Tests.Unit.Search;
 
 /// <summary>The newest version of an article is kept, whatever the order and number of its copies.</summary>
-public sealed class ArticleIndexTests : IDisposable
+public abstract class ArticleIndexTests(Engine engine) : IDisposable
 {
-    private readonly TestIndex index = new();
+    private readonly TestIndex index = new(engine);
 
-    public void Dispose() => index.Dispose();
+    public void Dispose()
+    {
+        index.Dispose();
+        GC.SuppressFinalize(this);
+    }
 
     [Theory]
     [InlineData(1, 2, 3)]
@@ -18,8 +22,8 @@ public sealed class ArticleIndexTests : IDisposable
     public void The_newest_version_wins_in_any_order(params int[] order)
     {
         foreach (var version in order)
-            index.Index.Write(TestIndex.Article("a", $"Number{version}", version: version));
-        index.Index.Refresh();
+            index.Write(TestIndex.Article("a", $"Number{version}", version: version));
+        index.Refresh();
         Assert.Equal("Number3", index.Query("q=").Hits.Single().Headline);
         Assert.Equal("", index.FindIdsByText("Number1"));
     }
@@ -27,21 +31,21 @@ public sealed class ArticleIndexTests : IDisposable
     [Fact]
     public void A_write_returns_the_stored_version_and_whether_it_is_new()
     {
-        Assert.Equal((2, true), index.Index.Write(TestIndex.Article("a", version: 2)));
-        Assert.Equal((2, false), index.Index.Write(TestIndex.Article("a", version: 2)));
-        Assert.Equal((2, false), index.Index.Write(TestIndex.Article("a", version: 1)));
-        index.Index.Refresh();
-        Assert.Equal((2, false), index.Index.Write(TestIndex.Article("a", version: 1)));
-        Assert.Equal((3, true), index.Index.Write(TestIndex.Article("a", version: 3)));
+        Assert.Equal((2, true), index.Write(TestIndex.Article("a", version: 2)));
+        Assert.Equal((2, false), index.Write(TestIndex.Article("a", version: 2)));
+        Assert.Equal((2, false), index.Write(TestIndex.Article("a", version: 1)));
+        index.Refresh();
+        Assert.Equal((2, false), index.Write(TestIndex.Article("a", version: 1)));
+        Assert.Equal((3, true), index.Write(TestIndex.Article("a", version: 3)));
     }
 
     [Fact]
     public void A_rewrite_replaces_the_same_version_and_keeps_a_newer_one()
     {
         index.Add(TestIndex.Article("a", "Wrong", version: 2));
-        index.Index.Write(TestIndex.Article("a", "Right", version: 2), rewrite: true);
-        index.Index.Write(TestIndex.Article("a", "Older", version: 1), rewrite: true);
-        index.Index.Refresh();
+        index.Write(TestIndex.Article("a", "Right", version: 2), rewrite: true);
+        index.Write(TestIndex.Article("a", "Older", version: 1), rewrite: true);
+        index.Refresh();
         Assert.Equal("a", index.FindIdsByText("Right"));
         Assert.Equal("", index.FindIdsByText("Wrong") + index.FindIdsByText("Older"));
     }
@@ -83,19 +87,52 @@ public sealed class ArticleIndexTests : IDisposable
     {
         Parallel.For(0, 2_000, number =>
         {
-            index.Index.Write(
+            index.Write(
                 TestIndex.Article($"id{number % 50}", $"Version{number / 50}", version: 1 + number / 50 * 7 % 40)
             );
             if (number % 100 == 0)
-                index.Index.Refresh();
+                index.Refresh();
         });
-        index.Index.Refresh();
+        index.Refresh();
         var response = index.Query("q=");
         Assert.Equal(50, response.Total);
         for (var number = 0; number < 50; number++)
-            Assert.Equal((40, false), index.Index.Write(TestIndex.Article($"id{number}", version: 40)));
+            Assert.Equal((40, false), index.Write(TestIndex.Article($"id{number}", version: 40)));
     }
 
+    [Fact]
+    public async Task An_article_stays_searchable_while_it_is_corrected()
+    {
+        index.Add(TestIndex.Article("followed", headline: "Kestrel"));
+        using var stopping = new CancellationTokenSource();
+        var otherWrites = Task.Run(() =>
+        {
+            for (var number = 0; number < 1_000 && !stopping.IsCancellationRequested; number++)
+                index.Write(
+                    TestIndex.Article("other-" + number % 500, headline: "Heron", version: 1 + number / 500)
+                );
+        });
+        var refreshes = Task.Run(() =>
+        {
+            while (!stopping.IsCancellationRequested)
+                index.Refresh();
+        });
+        var corrections = Task.Run(() =>
+        {
+            for (var version = 2; version < 300; version++)
+                index.Write(TestIndex.Article("followed", headline: "Kestrel", version: version));
+        });
+        var (searchCount, missCount) = (0, 0);
+        for (; searchCount < 30 || !corrections.IsCompleted; searchCount++)
+            if (index.FindIdsByText("kestrel") != "followed")
+                missCount++;
+        await stopping.CancelAsync();
+        await Task.WhenAll(otherWrites, refreshes, corrections);
+        Assert.Equal(0, missCount);
+    }
+
+    public sealed class OnLucene() : ArticleIndexTests(Engine.Lucene)
+    {
     [Fact]
     public async Task Waiting_for_visibility_requests_a_refresh_and_ends_with_it()
     {
@@ -110,35 +147,7 @@ public sealed class ArticleIndexTests : IDisposable
         Assert.True(another.IsCompletedSuccessfully);
         Assert.Equal(1, index.Query("q=").Total);
     }
-
-    [Fact]
-    public async Task An_article_stays_searchable_while_it_is_corrected()
-    {
-        using var index = new TestIndex().Add(TestIndex.Article("followed", headline: "Kestrel"));
-        using var stopping = new CancellationTokenSource();
-        var otherWrites = Task.Run(() =>
-        {
-            for (var number = 0; number < 1_000 && !stopping.IsCancellationRequested; number++)
-                index.Index.Write(
-                    TestIndex.Article("other-" + number % 500, headline: "Heron", version: 1 + number / 500)
-                );
-        });
-        var refreshes = Task.Run(() =>
-        {
-            while (!stopping.IsCancellationRequested)
-                index.Index.Refresh();
-        });
-        var corrections = Task.Run(() =>
-        {
-            for (var version = 2; version < 300; version++)
-                index.Index.Write(TestIndex.Article("followed", headline: "Kestrel", version: version));
-        });
-        var (searchCount, missCount) = (0, 0);
-        for (; searchCount < 30 || !corrections.IsCompleted; searchCount++)
-            if (index.FindIdsByText("kestrel") != "followed")
-                missCount++;
-        await stopping.CancelAsync();
-        await Task.WhenAll(otherWrites, refreshes, corrections);
-        Assert.Equal(0, missCount);
     }
+
+    public sealed class OnOpenSearch() : ArticleIndexTests(Engine.OpenSearch);
 }

@@ -6,14 +6,18 @@ using Xunit;
 namespace Broadsheet.Tests.Unit.Search;
 
 /// <summary>Headlines and extracts of search results.</summary>
-public sealed class ExtractBuilderTests : IDisposable
+public abstract class ExtractBuilderTests(Engine engine) : IDisposable
 {
     private const string Filler =
         "Rain fell over the northern valleys for days. Farmers waited at the edge of their fields. Nobody "
         + "could say when it would end. ";
-    private readonly TestIndex index = new();
+    private readonly TestIndex index = new(engine);
 
-    public void Dispose() => index.Dispose();
+    public void Dispose()
+    {
+        index.Dispose();
+        GC.SuppressFinalize(this);
+    }
 
     private ArticleHit FindSingleHit(Article article, string query) =>
         Assert.Single(index.Add(article).Query("q=" + Uri.EscapeDataString(query)).Hits);
@@ -182,4 +186,8 @@ public sealed class ExtractBuilderTests : IDisposable
     [InlineData("<!-- never closed", "")]
     public void HTML_is_converted_to_the_visible_text(string html, string text) =>
         Assert.Equal(text, HtmlText.ExtractText(html));
+
+    public sealed class OnLucene() : ExtractBuilderTests(Engine.Lucene);
+
+    public sealed class OnOpenSearch() : ExtractBuilderTests(Engine.OpenSearch);
 }

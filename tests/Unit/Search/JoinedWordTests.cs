@@ -5,7 +5,7 @@ namespace Broadsheet.Tests.Unit.Search;
 /// <summary>
 /// Words are found that stand in longer ones, that a sign joins without a space, or that English spells in two ways.
 /// </summary>
-public sealed class JoinedWordTests(JoinedWordTests.Articles articles) : IClassFixture<JoinedWordTests.Articles>
+public abstract class JoinedWordTests(Engine engine, JoinedWordTests.Articles articles) : IClassFixture<JoinedWordTests.Articles>
 {
     [Theory]
     // A sign without a space after it.
@@ -50,7 +50,7 @@ public sealed class JoinedWordTests(JoinedWordTests.Articles articles) : IClassF
     [InlineData("precise", "rising")]
     public void A_search_finds_the_article_with_the_word(string query, string id)
     {
-        var found = articles.Index.Query("q=" + Uri.EscapeDataString(query));
+        var found = articles.GetIndex(engine).Query("q=" + Uri.EscapeDataString(query));
         Assert.Equal((id, false), (string.Join(' ', found.Hits.Select(hit => hit.Id)), found.IsCorrected));
         Assert.Contains("<mark>", found.Hits[0].HeadlineHtml, StringComparison.Ordinal);
     }
@@ -58,7 +58,7 @@ public sealed class JoinedWordTests(JoinedWordTests.Articles articles) : IClassF
     [Fact]
     public void An_article_with_the_word_itself_stands_before_compounds()
     {
-        using var index = new TestIndex().Add(
+        using var index = new TestIndex(engine).Add(
             TestIndex.Article("compound", "Das Hafenkonzert beginnt", language: "de"),
             TestIndex.Article("word", "Ein Hafen für alle, und ein Konzert", language: "de")
         );
@@ -66,10 +66,10 @@ public sealed class JoinedWordTests(JoinedWordTests.Articles articles) : IClassF
     }
 
     /// <summary>An index of articles with such words.</summary>
-    public sealed class Articles : IDisposable
+    public sealed class Articles : IndexFixture
     {
-        internal TestIndex Index { get; } =
-            new TestIndex().Add([
+        private protected override void Fill(TestIndex index) =>
+ index.Add([
                 .. from article in new[]
                 {
                     ("match", "de", "Oster:Lowmere endet unentschieden"),
@@ -92,7 +92,9 @@ public sealed class JoinedWordTests(JoinedWordTests.Articles articles) : IClassF
                 }
                 select TestIndex.Article(article.Item1, article.Item3, language: article.Item2),
             ]);
-
-        public void Dispose() => Index.Dispose();
     }
+
+    public sealed class OnLucene(Articles articles) : JoinedWordTests(Engine.Lucene, articles);
+
+    public sealed class OnOpenSearch(Articles articles) : JoinedWordTests(Engine.OpenSearch, articles);
 }

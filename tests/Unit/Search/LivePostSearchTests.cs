@@ -4,16 +4,20 @@ using Xunit;
 namespace Broadsheet.Tests.Unit.Search;
 
 /// <summary>Searches find a live blog by the words of its posts, whatever the order of the events.</summary>
-public sealed class LivePostSearchTests : IDisposable
+public abstract class LivePostSearchTests(Engine engine) : IDisposable
 {
     private static readonly Article Blog = TestIndex.Article("blog", "The storm as it happens") with
     {
         Kind = ArticleKind.Live,
     };
 
-    private readonly TestIndex index = new();
+    private readonly TestIndex index = new(engine);
 
-    public void Dispose() => index.Dispose();
+    public void Dispose()
+    {
+        index.Dispose();
+        GC.SuppressFinalize(this);
+    }
 
     private static LivePost Post(string id, string body, int revision = 1) =>
         new()
@@ -28,8 +32,8 @@ public sealed class LivePostSearchTests : IDisposable
 
     private void AddPosts(params IReadOnlyList<LivePost> posts)
     {
-        index.Index.WritePosts(posts);
-        index.Index.Refresh();
+        index.WritePosts(posts);
+        index.Refresh();
     }
 
     [Fact]
@@ -97,4 +101,8 @@ public sealed class LivePostSearchTests : IDisposable
         AddPosts(Post("one", "<p>Trams until seven.</p>"));
         Assert.Equal(("", "blog"), (index.FindIdsByText("trams"), index.FindIdsByText("storm")));
     }
+
+    public sealed class OnLucene() : LivePostSearchTests(Engine.Lucene);
+
+    public sealed class OnOpenSearch() : LivePostSearchTests(Engine.OpenSearch);
 }

@@ -5,11 +5,15 @@ using Xunit;
 namespace Broadsheet.Tests.Unit.Search;
 
 /// <summary>Query syntax, matching and ranking.</summary>
-public sealed class QueryRunnerTests : IDisposable
+public abstract class QueryRunnerTests(Engine engine) : IDisposable
 {
-    private readonly TestIndex index = new();
+    private readonly TestIndex index = new(engine);
 
-    public void Dispose() => index.Dispose();
+    public void Dispose()
+    {
+        index.Dispose();
+        GC.SuppressFinalize(this);
+    }
 
     [Fact]
     public void A_phrase_matches_word_for_word_including_stop_words()
@@ -39,14 +43,14 @@ public sealed class QueryRunnerTests : IDisposable
     public void A_unique_word_finds_one_of_two_thousand_similar_articles()
     {
         for (var number = 0; number < 2_000; number++)
-            index.Index.Write(
+            index.Queue(
                 TestIndex.Article(
                     $"a{number}",
                     $"Drop {number} of 1e4f77c0",
                     $"<p>Told apart by the word 1e4f77c0n{number}.</p>"
                 )
             );
-        index.Index.Refresh();
+        index.Refresh();
         Assert.Equal("a7", index.FindIdsByText("\"1e4f77c0n7\""));
         Assert.Equal("a1999", index.FindIdsByText("\"1e4f77c0n1999\""));
     }
@@ -83,7 +87,7 @@ public sealed class QueryRunnerTests : IDisposable
     public void Partial_matches_are_omitted_when_full_matches_fill_a_page()
     {
         for (var number = 0; number < SearchRequest.PageSize; number++)
-            index.Index.Write(TestIndex.Article($"all{number}", "Harbour bridge reopens"));
+            index.Queue(TestIndex.Article($"all{number}", "Harbour bridge reopens"));
         index.Add(
             TestIndex.Article("some", "Harbour bridge burns") with
             {
@@ -279,4 +283,8 @@ public sealed class QueryRunnerTests : IDisposable
             );
         Assert.True(ArticleSimilarity.EncodeLength(int.MaxValue) > ArticleSimilarity.EncodeLength(1_000_000));
     }
+
+    public sealed class OnLucene() : QueryRunnerTests(Engine.Lucene);
+
+    public sealed class OnOpenSearch() : QueryRunnerTests(Engine.OpenSearch);
 }

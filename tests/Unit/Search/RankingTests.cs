@@ -6,7 +6,7 @@ namespace Broadsheet.Tests.Unit.Search;
 /// Ranking by relevance and age. In each language, a new and an old article have the subject in their headline, and a
 /// third mentions it in its text. A fourth shares only stop words with the searches.
 /// </summary>
-public sealed class RankingTests(RankingTests.Articles articles) : IClassFixture<RankingTests.Articles>
+public abstract class RankingTests(Engine engine, RankingTests.Articles articles) : IClassFixture<RankingTests.Articles>
 {
     private static readonly string[] Subject = ["new", "old", "mention"];
 
@@ -53,7 +53,7 @@ public sealed class RankingTests(RankingTests.Articles articles) : IClassFixture
     [InlineData("zh", "\"台风登陆\"", 1)]
     public void The_new_article_is_first_and_the_count_is_right(string language, string query, int count)
     {
-        var response = articles.Index.Query("q=" + Uri.EscapeDataString(query));
+        var response = articles.GetIndex(engine).Query("q=" + Uri.EscapeDataString(query));
         Assert.Equal(
             Subject.Take(count).Select(article => $"{language}-{article}").Order(),
             response.Hits.Select(hit => hit.Id).Order()
@@ -64,10 +64,10 @@ public sealed class RankingTests(RankingTests.Articles articles) : IClassFixture
     }
 
     /// <summary>An index of articles in ten languages.</summary>
-    public sealed class Articles : IDisposable
+    public sealed class Articles : IndexFixture
     {
         /// <summary>Writes the articles.</summary>
-        public Articles()
+        private protected override void Fill(TestIndex index)
         {
             Write(
                 "en",
@@ -127,25 +127,24 @@ public sealed class RankingTests(RankingTests.Articles articles) : IClassFixture
             );
             Write("he", "השביתה בנמל חיפה נמשכת", "השביתה בנמל חיפה הסתיימה", "אחרי השביתה חזרו העובדים.", "הגשם בעיר");
             Write("zh", "台风登陆福建", "台风远离福建", "台风过后学校复课。", "市长出席会议");
-            Index.Index.Refresh();
-        }
+            index.Refresh();
 
-        internal TestIndex Index { get; } = new();
-
-        /// <inheritdoc />
-        public void Dispose() => Index.Dispose();
-
-        private void Write(string language, string current, string old, string mention, string other)
+            void Write(string language, string current, string old, string mention, string other)
         {
-            Index.Index.Write(TestIndex.Article($"{language}-new", current, "", language));
-            Index.Index.Write(
+            index.Queue(TestIndex.Article($"{language}-new", current, "", language));
+            index.Queue(
                 TestIndex.Article($"{language}-old", old, "", language) with
                 {
                     FirstPublished = TestIndex.Now.AddYears(-2),
                 }
             );
-            Index.Index.Write(TestIndex.Article($"{language}-mention", "…", $"<p>{mention}</p>", language));
-            Index.Index.Write(TestIndex.Article($"{language}-other", other, "", language));
+            index.Queue(TestIndex.Article($"{language}-mention", "…", $"<p>{mention}</p>", language));
+            index.Queue(TestIndex.Article($"{language}-other", other, "", language));
+        }
         }
     }
+
+    public sealed class OnLucene(Articles articles) : RankingTests(Engine.Lucene, articles);
+
+    public sealed class OnOpenSearch(Articles articles) : RankingTests(Engine.OpenSearch, articles);
 }

@@ -1,19 +1,22 @@
 using Broadsheet.Contracts;
-using Broadsheet.Search.Queries;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Search;
 
 /// <summary>Related articles, which stand below an article.</summary>
-public sealed class RelatedArticlesTests : IDisposable
+public abstract class RelatedArticlesTests(Engine engine) : IDisposable
 {
     // Without other articles no word and no topic would be rare.
-    private readonly TestIndex index = new TestIndex().Add([
+    private readonly TestIndex index = new TestIndex(engine).Add([
         .. from number in Enumerable.Range(0, 40)
         select TestIndex.Article($"other{number}", $"Headline{number}", $"<p>Text{number}.</p>"),
     ]);
 
-    public void Dispose() => index.Dispose();
+    public void Dispose()
+    {
+        index.Dispose();
+        GC.SuppressFinalize(this);
+    }
 
     [Fact]
     public void Articles_in_the_same_language_are_related_by_distinctive_words()
@@ -84,7 +87,7 @@ public sealed class RelatedArticlesTests : IDisposable
         Assert.Equal("text1 text2 picture6 picture7", FindRelated("source"));
     }
 
-    private string FindRelated(string id) => string.Join(' ', index.Index.FindRelated(id, 4, TestIndex.Now));
+    private string FindRelated(string id) => string.Join(' ', index.FindRelated(id));
 
     private void Add(
         string id,
@@ -104,4 +107,8 @@ public sealed class RelatedArticlesTests : IDisposable
                 Pictures = hasPicture ? [new Picture { MediaId = "master" }] : [],
             }
         );
+
+    public sealed class OnLucene() : RelatedArticlesTests(Engine.Lucene);
+
+    public sealed class OnOpenSearch() : RelatedArticlesTests(Engine.OpenSearch);
 }

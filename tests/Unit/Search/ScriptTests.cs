@@ -5,7 +5,7 @@ namespace Broadsheet.Tests.Unit.Search;
 /// <summary>
 /// Readers find a word in every script and spelling. Each search states all articles that it finds.
 /// </summary>
-public sealed class ScriptTests(ScriptTests.Articles articles) : IClassFixture<ScriptTests.Articles>
+public abstract class ScriptTests(Engine engine, ScriptTests.Articles articles) : IClassFixture<ScriptTests.Articles>
 {
     [Theory]
     // Latin: hyphens, apostrophes, compounds and accents.
@@ -71,7 +71,7 @@ public sealed class ScriptTests(ScriptTests.Articles articles) : IClassFixture<S
     [InlineData("ხიდი", "bridge-ka")]
     public void A_search_finds_and_marks_exactly_the_articles_with_its_words(string query, string ids)
     {
-        var hits = articles.Index.Query("q=" + Uri.EscapeDataString(query)).Hits;
+        var hits = articles.GetIndex(engine).Query("q=" + Uri.EscapeDataString(query)).Hits;
         Assert.Equal(
             string.Join(' ', ids.Split(' ').Order(StringComparer.Ordinal)),
             string.Join(' ', hits.Select(hit => hit.Id).Order(StringComparer.Ordinal))
@@ -80,10 +80,10 @@ public sealed class ScriptTests(ScriptTests.Articles articles) : IClassFixture<S
     }
 
     /// <summary>An index of articles in many scripts.</summary>
-    public sealed class Articles : IDisposable
+    public sealed class Articles : IndexFixture
     {
-        internal TestIndex Index { get; } =
-            new TestIndex().Add([
+        private protected override void Fill(TestIndex index) =>
+ index.Add([
                 .. from article in new[]
                 {
                     ("karabakh", "en", "Talks on Nagorno-Karabakh resume in Geneva"),
@@ -121,8 +121,9 @@ public sealed class ScriptTests(ScriptTests.Articles articles) : IClassFixture<S
                 }
                 select TestIndex.Article(article.Item1, article.Item3, "", article.Item2),
             ]);
-
-        /// <inheritdoc />
-        public void Dispose() => Index.Dispose();
     }
+
+    public sealed class OnLucene(Articles articles) : ScriptTests(Engine.Lucene, articles);
+
+    public sealed class OnOpenSearch(Articles articles) : ScriptTests(Engine.OpenSearch, articles);
 }

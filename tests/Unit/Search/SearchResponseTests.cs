@@ -8,11 +8,15 @@ using Xunit;
 namespace Broadsheet.Tests.Unit.Search;
 
 /// <summary>Filters, order, pages and section counts of a response, and errors for invalid parameters.</summary>
-public sealed class SearchResponseTests : IDisposable
+public abstract class SearchResponseTests(Engine engine) : IDisposable
 {
-    private readonly TestIndex index = new();
+    private readonly TestIndex index = new(engine);
 
-    public void Dispose() => index.Dispose();
+    public void Dispose()
+    {
+        index.Dispose();
+        GC.SuppressFinalize(this);
+    }
 
     private static Article CreateInSection(string id, string path, params string[] section) =>
         TestIndex.Article(id) with
@@ -69,7 +73,7 @@ public sealed class SearchResponseTests : IDisposable
     public void Section_counts_cover_all_matches_and_not_only_the_page()
     {
         for (var number = 0; number < 45; number++)
-            index.Index.Write(
+            index.Queue(
                 CreateInSection($"a{number:00}", number % 3 == 0 ? "sport" : "news", number % 3 == 0 ? "Sport" : "News")
             );
         index.Add(TestIndex.Article("other", "Unlike"));
@@ -124,9 +128,9 @@ public sealed class SearchResponseTests : IDisposable
     {
         for (var number = 99; number >= 0; number--)
         {
-            index.Index.Write(TestIndex.Article($"a{number:00}"));
+            index.Queue(TestIndex.Article($"a{number:00}"));
             if (number % 7 == 0)
-                index.Index.Refresh();
+                index.Refresh();
         }
         foreach (var query in new[] { "q=", "q=headline", "sort=oldest" })
             Assert.Equal(
@@ -145,7 +149,7 @@ public sealed class SearchResponseTests : IDisposable
     {
         // Equal results are sorted by id, which would put the adjacent words last.
         for (var number = 0; number < 300; number++)
-            index.Index.Write(
+            index.Queue(
                 number switch
                 {
                     < 15 => TestIndex.Article(
@@ -165,7 +169,7 @@ public sealed class SearchResponseTests : IDisposable
                     ),
                 }
             );
-        index.Index.Refresh();
+        index.Refresh();
         var pages = Enumerable
             .Range(1, 16)
             .Select(page => index.Query($"q=harbour+bridge&page={page}").Hits.Select(hit => hit.Id).ToList())
@@ -256,4 +260,8 @@ public sealed class SearchResponseTests : IDisposable
             );
         }
     }
+
+    public sealed class OnLucene() : SearchResponseTests(Engine.Lucene);
+
+    public sealed class OnOpenSearch() : SearchResponseTests(Engine.OpenSearch);
 }

@@ -3,9 +3,9 @@ using Xunit;
 namespace Broadsheet.Tests.Unit.Search;
 
 /// <summary>Spelling suggestions.</summary>
-public sealed class SpellingSuggesterTests : IDisposable
+public abstract class SpellingSuggesterTests(Engine engine) : IDisposable
 {
-    private readonly TestIndex index = new TestIndex().Add(
+    private readonly TestIndex index = new TestIndex(engine).Add(
         TestIndex.Article(
             "a",
             "The night ferry sails again",
@@ -16,7 +16,11 @@ public sealed class SpellingSuggesterTests : IDisposable
         TestIndex.Article("d", "کشتی شبانه به راه افتاد", "<p>کشتی به جزیره‌ها رسید.</p>", "fa")
     );
 
-    public void Dispose() => index.Dispose();
+    public void Dispose()
+    {
+        index.Dispose();
+        GC.SuppressFinalize(this);
+    }
 
     [Theory]
     [InlineData("fery", "ferry")]
@@ -33,4 +37,8 @@ public sealed class SpellingSuggesterTests : IDisposable
     [Fact]
     public void A_correction_without_results_in_the_section_is_not_suggested() =>
         Assert.Null(index.Query("q=fery&section=sport").Suggestion);
+
+    public sealed class OnLucene() : SpellingSuggesterTests(Engine.Lucene);
+
+    public sealed class OnOpenSearch() : SpellingSuggesterTests(Engine.OpenSearch);
 }

@@ -4,11 +4,15 @@ using Xunit;
 namespace Broadsheet.Tests.Unit.Search;
 
 /// <summary>Articles are found by the rules of their language, also among articles in other languages.</summary>
-public sealed class TextAnalyzerTests : IDisposable
+public abstract class TextAnalyzerTests(Engine engine) : IDisposable
 {
-    private readonly TestIndex index = new();
+    private readonly TestIndex index = new(engine);
 
-    public void Dispose() => index.Dispose();
+    public void Dispose()
+    {
+        index.Dispose();
+        GC.SuppressFinalize(this);
+    }
 
     /// <summary>Language, text, and a query that must find it.</summary>
     public static TheoryData<string, string, string> Texts =>
@@ -52,8 +56,8 @@ public sealed class TextAnalyzerTests : IDisposable
                 .Select((row, number) => (row.Data, number))
                 .Where(row => row.Data.Item2 != text)
         )
-            index.Index.Write(TestIndex.Article($"other{number}", "…", $"<p>{other.Item2}</p>", other.Item1));
-        index.Index.Refresh();
+            index.Queue(TestIndex.Article($"other{number}", "…", $"<p>{other.Item2}</p>", other.Item1));
+        index.Refresh();
         Assert.StartsWith("wanted", index.FindIdsByText(query));
     }
 
@@ -61,8 +65,8 @@ public sealed class TextAnalyzerTests : IDisposable
     public void Each_word_finds_its_text_without_accents()
     {
         foreach (var (row, number) in Texts.Select((row, number) => (row.Data, number)))
-            index.Index.Write(TestIndex.Article($"text{number}", "…", $"<p>{row.Item2}</p>", row.Item1));
-        index.Index.Refresh();
+            index.Queue(TestIndex.Article($"text{number}", "…", $"<p>{row.Item2}</p>", row.Item1));
+        index.Refresh();
         foreach (var (row, number) in Texts.Select((row, number) => (row.Data, number)))
         foreach (var word in TextAnalyzer.AnalyzeExact(TextFolding.Fold(row.Item2)))
             Assert.True(
@@ -181,7 +185,7 @@ public sealed class TextAnalyzerTests : IDisposable
     public void The_better_match_ranks_first_even_in_a_rarer_language()
     {
         for (var number = 0; number < 50; number++)
-            index.Index.Write(
+            index.Queue(
                 TestIndex.Article(
                     $"en{number}",
                     $"Report {number}",
@@ -257,4 +261,8 @@ public sealed class TextAnalyzerTests : IDisposable
         }
         Assert.Equal(languages.Length, index.Query("q=").Total);
     }
+
+    public sealed class OnLucene() : TextAnalyzerTests(Engine.Lucene);
+
+    public sealed class OnOpenSearch() : TextAnalyzerTests(Engine.OpenSearch);
 }

@@ -8,9 +8,11 @@ const string Help = """
 
       tests/bench/run search [--articles 1000000] [--folder FOLDER] [--queries 2000] [--corpora FOLDER]
                              [--only speed|quality|related] [--collections cacm,cisi,cranfield,vaswani]
+                             [--opensearch http://localhost:9200/bench]
 
       --articles   size of the index; missing articles are added to the folder's index
       --folder     folder of the index, kept between runs (default: broadsheet-bench-search in the temporary folder)
+      --opensearch URL with the name of an index, which is kept too; measures OpenSearch beside Lucene
       --corpora    folder with the public corpora (default: $BROADSHEET_CORPORA)
 
     The articles are copies of the Reuters newswire of 1987. In each copy every fourth word is replaced by a random one
@@ -27,6 +29,7 @@ var options = new Dictionary<string, string>
     ["queries"] = "2000",
     ["corpora"] = Environment.GetEnvironmentVariable("BROADSHEET_CORPORA") ?? "",
     ["only"] = "",
+    ["opensearch"] = "",
     ["collections"] = "cacm,cisi,cranfield,vaswani",
 };
 for (var at = 0; at < args.Length; at += 2)
@@ -43,14 +46,21 @@ if (!Directory.Exists(options["corpora"]))
     Console.WriteLine("Skipped: there are no corpora. Name their folder with --corpora or BROADSHEET_CORPORA.");
     return 0;
 }
+if (options["opensearch"] is { Length: > 0 } text && text.TrimEnd('/').Count(letter => letter == '/') != 3)
+{
+    Console.Error.WriteLine("--opensearch needs a URL with the name of an index, such as http://localhost:9200/bench.");
+    return 2;
+}
+// Null stands for Lucene.
+string?[] engines = options["opensearch"] is { Length: > 0 } url ? [null, url] : [null];
 if (options["only"] is "" or "related")
-    RelatedArticlesBench.Run(options["corpora"]);
+    RelatedArticlesBench.Run(options["corpora"], engines);
 if (options["only"] is "" or "quality")
-    SearchQualityBench.Run(options["corpora"], options["collections"].Split(','));
+    SearchQualityBench.Run(options["corpora"], options["collections"].Split(','), engines);
 if (options["only"] is "" or "speed")
     SearchSpeedBench.Run(
         options["corpora"],
-        options["folder"],
+        [.. engines.Select(engine => engine ?? options["folder"])],
         int.Parse(options["articles"], CultureInfo.InvariantCulture),
         int.Parse(options["queries"], CultureInfo.InvariantCulture)
     );

@@ -16,23 +16,24 @@ internal static class RelatedArticlesBench
     private const int Strangers = 300;
     private static readonly DateTimeOffset Now = new(1987, 10, 20, 0, 0, 0, TimeSpan.Zero);
 
-    public static void Run(string corpora)
+    public static void Run(string corpora, IReadOnlyList<string?> engines)
     {
         Console.WriteLine(
-            $"{"topics in the index", -22}{"found", 7}{"none", 8}{"right", 8}{"strangers with any", 20}{"CPU ms", 8}"
+            $"{"", -12}{"topics in the index", -22}{"found", 7}{"none", 8}{"right", 8}" + $"{"strangers with any", 20}{"CPU ms", 8}"
         );
-        Run(corpora, "none", []);
-        Run(corpora, "countries", ["places"]);
-        Run(corpora, "countries, subjects", ["places", "topics"]);
+        foreach (var engine in engines)
+        {
+            Run(corpora, engine, "none", []);
+            Run(corpora, engine, "countries", ["places"]);
+            Run(corpora, engine, "countries, subjects", ["places", "topics"]);
+        }
     }
 
     // An index without subjects shows what words do alone. With them, the topics that are sought are known.
-    private static void Run(string corpora, string name, IReadOnlyList<string> topicLists)
+    private static void Run(string corpora, string? engine, string name, IReadOnlyList<string> topicLists)
     {
-        using var index = new BenchIndex(
-            Directory.CreateTempSubdirectory("broadsheet-bench-").FullName,
-            temporary: true
-        );
+        using var index = BenchIndex.CreateTemporary(engine);
+        var articles = new List<Article>();
         var subjects = new Dictionary<string, HashSet<string>>();
         foreach (var item in ReadNewswire(corpora))
         {
@@ -45,7 +46,7 @@ internal static class RelatedArticlesBench
                 CultureInfo.InvariantCulture,
                 DateTimeStyles.AssumeUniversal
             );
-            index.Write(
+            articles.Add(
                 CreateArticle(
                     id,
                     item.GetProperty("title").GetString()!,
@@ -59,24 +60,24 @@ internal static class RelatedArticlesBench
         foreach (var (headline, text) in ReadSports(corpora).Take(Strangers))
         {
             strangers.Add(CreateId(1_000_000 + strangers.Count));
-            index.Write(CreateArticle(strangers[^1], headline, text, [], Now));
+            articles.Add(CreateArticle(strangers[^1], headline, text, [], Now));
         }
-        index.Refresh();
+        index.Write(articles);
 
         var questions = subjects.Where(article => article.Value.Count > 0).Select(article => article.Key).ToArray();
         new Random(1).Shuffle(questions);
         // The first ones are for the compiler.
         foreach (var id in questions.TakeLast(200))
             index.FindRelated(id, MostRelated, Now);
-        var start = Environment.CpuUsage.TotalTime;
+        var start = index.ProcessorTime;
         var answers = questions.Take(Questions).Select(id => (Id: id, Related: FindRelated(id))).ToList();
-        var used = (Environment.CpuUsage.TotalTime - start).TotalMilliseconds / answers.Count;
+        var used = (index.ProcessorTime - start).TotalMilliseconds / answers.Count;
         var found = answers.Sum(answer => answer.Related.Count);
         var right = answers.Sum(answer => answer.Related.Count(other => IsRight(answer.Id, other)));
         var none = answers.Count(answer => answer.Related.Count == 0);
         var wrong = strangers.Count(id => FindRelated(id).Any(subjects.ContainsKey));
         Console.WriteLine(
-            $"{name, -22}{(double)found / answers.Count, 7:0.00}{(double)none / answers.Count, 8:0.0%}"
+            $"{index.Name, -12}{name, -22}" + $"{(double)found / answers.Count, 7:0.00}{(double)none / answers.Count, 8:0.0%}"
                 + $"{(double)right / found, 8:0.0%}{(double)wrong / strangers.Count, 20:0.0%}{used, 8:0.00}"
         );
 

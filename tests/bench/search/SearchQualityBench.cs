@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Net;
 using System.Text.Json;
 using Broadsheet.Contracts;
-using Broadsheet.Search.Queries;
 
 namespace Broadsheet.Bench.Search;
 
@@ -23,19 +22,16 @@ internal static class SearchQualityBench
         ("vaswani", 0.285, 0.432),
     ];
 
-    public static void Run(string corpora, IReadOnlyCollection<string> collections)
+    public static void Run(string corpora, IReadOnlyCollection<string> collections, IReadOnlyList<string?> engines)
     {
-        Console.WriteLine($"{"", -12}{"documents", 10}{"questions", 10}{"MAP", 8}{"BM25", 8}{"nDCG@10", 9}{"BM25", 8}");
+        Console.WriteLine($"{"", -24}{"documents", 10}{"questions", 10}{"MAP", 8}{"BM25", 8}" + $"{"nDCG@10", 9}{"BM25", 8}");
         foreach (var (name, map, ndcg) in Collections.Where(one => collections.Contains(one.Name)))
+        foreach (var engine in engines)
         {
             var folder = Path.Combine(corpora, "search", name);
-            using var index = new BenchIndex(
-                Directory.CreateTempSubdirectory("broadsheet-bench-").FullName,
-                temporary: true
-            );
+            using var index = BenchIndex.CreateTemporary(engine);
             var documents = Lines(folder, "corpus.jsonl");
-            foreach (var document in documents)
-                index.Write(
+            index.Write(documents.Select(document =>
                     new Article
                     {
                         Id = document.GetProperty("_id").GetString()!,
@@ -49,8 +45,7 @@ internal static class SearchQualityBench
                         Source = new Source { Name = name },
                         Path = "/news/1970/01/01/x",
                     }
-                );
-            index.Refresh();
+                ));
             var judged = File.ReadLines(Path.Combine(folder, "qrels.txt"))
                 .Select(line => line.Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries))
                 .Where(parts => parts.Length >= 4)
@@ -73,7 +68,7 @@ internal static class SearchQualityBench
                 .Where(score => !double.IsNaN(score.Map))
                 .ToList();
             Console.WriteLine(
-                $"{name, -12}{documents.Count, 10:N0}{scores.Count, 10}{scores.Average(score => score.Map), 8:0.000}"
+                $"{name, -12}{index.Name, -12}{documents.Count, 10:N0}{scores.Count, 10}" + $"{scores.Average(score => score.Map), 8:0.000}"
                     + $"{map, 8:0.000}{scores.Average(score => score.Ndcg), 9:0.000}{ndcg, 8:0.000}"
             );
         }
@@ -84,17 +79,9 @@ internal static class SearchQualityBench
         var relevant = judged.Values.Count(grade => grade > 0);
         if (relevant == 0)
             return (double.NaN, 0);
-        var ranked = new List<string>();
-        for (
-            var page = 1;
-            ranked.Count < Hits
-                && index.Find(new SearchRequest(query, Order: SearchOrder.Relevance, Page: page))
-                    is { Hits.Count: > 0 } answer;
-            page++
-        )
-            ranked.AddRange(answer.Hits.Select(hit => hit.Id));
+        var ranked = index.Find(query, Hits).Hits.Select(hit => hit.Id);
         var (found, precision, gain) = (0, 0.0, 0.0);
-        foreach (var (place, id) in ranked.Take(Hits).Index())
+        foreach (var (place, id) in ranked.Index())
         {
             if (judged.GetValueOrDefault(id) is var grade && grade <= 0)
                 continue;

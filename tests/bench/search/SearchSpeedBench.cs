@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Broadsheet.Search.Queries;
 
 namespace Broadsheet.Bench.Search;
 
@@ -8,73 +7,69 @@ internal static class SearchSpeedBench
 {
     private const int Warm = 1_500;
 
-    public static void Run(string corpora, string folder, int articles, int queries)
+    // The engines take turns after this many queries, so that a busy machine slows both alike.
+    private const int Turn = 100;
+
+    public static void Run(string corpora, IReadOnlyList<string> places, int articles, int queries)
     {
         var reuters = new ReutersArticles(corpora);
-        Directory.CreateDirectory(folder);
-        using var index = new BenchIndex(folder);
-        Build(index, reuters, articles);
+        var engines = places.Select(place => (Index: new BenchIndex(place), Times: new List<double>(), Processor: new List<double>())).ToList();
+        foreach (var engine in engines)
+            Build(engine.Index, reuters, articles);
 
-        var random = new Random(1);
-        var asked = Enumerable.Range(0, Warm + queries).Select(_ => reuters.Query(random)).ToList();
-        var (times, processor, totals) = (new List<double>(), new List<double>(), new List<int>());
-        var process = Process.GetCurrentProcess();
-        foreach (var (at, query) in asked.Index())
+        var (random, totals) = (new Random(1), new List<int>());
+        foreach (var (turn, asked) in Enumerable.Range(0, Warm + queries).Select(_ => reuters.Query(random)).Chunk(Turn).Index())
+        foreach (var (index, times, processor) in engines)
         {
-            var (began, used) = (Stopwatch.GetTimestamp(), process.TotalProcessorTime);
-            var answer = index.Find(new SearchRequest(query, Order: SearchOrder.Relevance));
-            var took = Stopwatch.GetElapsedTime(began);
-            process.Refresh();
-            if (at < Warm)
+            var used = index.ProcessorTime;
+            var answers = asked.Select(query => (Began: Stopwatch.GetTimestamp(), index.Find(query).Total))
+                .Select(answer => (answer.Total, Took: Stopwatch.GetElapsedTime(answer.Began).TotalMilliseconds))
+                .ToList();
+            if (turn < Warm / Turn)
                 continue;
-            times.Add(took.TotalMilliseconds);
-            processor.Add((process.TotalProcessorTime - used).TotalMilliseconds);
-            totals.Add(answer.Total);
+            processor.Add((index.ProcessorTime - used).TotalMilliseconds);
+            times.AddRange(answers.Select(answer => answer.Took));
+            totals.AddRange(answers.Select(answer => answer.Total));
         }
         Console.WriteLine(
-            $"{queries:N0} two-word queries over {index.Count:N0} articles in {index.SegmentCount} parts; "
-                + $"matching articles: median {GetQuantile(totals, 0.5):N0}, p99 {GetQuantile(totals, 0.99):N0}"
+            $"{queries:N0} two-word queries; matching articles: median {GetQuantile(totals, 0.5):N0}, "
+                + $"p99 {GetQuantile(totals, 0.99):N0}"
         );
-        Console.WriteLine($"{"", -24}{"mean", 8}{"p50", 8}{"p90", 8}{"p99", 8}{"most", 8}");
-        Print("milliseconds", times);
-        // In steps of some milliseconds each, so only the mean says much.
-        Console.WriteLine($"{"milliseconds of CPU", -24}{processor.Average(), 8:0.00}");
+        Console.WriteLine($"{"milliseconds", -12}{"articles", 11}{"mean", 8}{"p50", 8}{"p90", 8}{"p99", 8}{"most", 8}{"CPU", 8}  index");
+        foreach (var (index, times, processor) in engines)
+        {
+            Console.WriteLine(
+                $"{index.Name, -12}{index.Count, 11:N0}{times.Average(), 8:0.0}{GetQuantile(times, 0.5), 8:0.0}"
+                    + $"{GetQuantile(times, 0.9), 8:0.0}{GetQuantile(times, 0.99), 8:0.0}{times.Max(), 8:0.0}"
+                    + $"{processor.Sum() / times.Count, 8:0.0}  {index.DescribeSize()}"
+            );
+        }
         Console.WriteLine(
-            $"index {index.Size / 1e9:0.00} GB; managed memory {GC.GetTotalMemory(true) / 1e6:0} MB, resident "
-                + $"{Environment.WorkingSet / 1e6:0} MB"
+            $"this process: managed memory {GC.GetTotalMemory(true) / 1e6:0} MB, resident {Environment.WorkingSet / 1e6:0} MB"
         );
+        engines.ForEach(engine => engine.Index.Dispose());
     }
 
-    // By two writers, as Search has several consumers; found and durable from time to time, as in the service.
     private static void Build(BenchIndex index, ReutersArticles reuters, int articles)
     {
-        var (there, began) = (index.Count, Stopwatch.GetTimestamp());
-        for (var from = there; from < articles; from += 10_000)
+        const int Step = 10_000;
+        var (there, began, used) = (index.Count, Stopwatch.GetTimestamp(), index.ProcessorTime);
+        if (there >= articles)
+            return;
+        // An interrupted step has gaps, so it is repeated.
+        for (var from = there / Step * Step; from < articles; from += Step)
         {
-            Parallel.For(
-                from,
-                Math.Min(from + 10_000, articles),
-                new ParallelOptions { MaxDegreeOfParallelism = 2 },
-                number => index.Write(reuters.Article(number))
-            );
-            index.Refresh();
-            index.Commit();
-            if ((from - there) % 50_000 == 0)
+            index.Write(Enumerable.Range(from, Math.Min(Step, articles - from)).Select(reuters.Article));
+            if (from % 50_000 == 0)
                 Console.Error.WriteLine(
-                    $"{index.Count:N0} articles after {Stopwatch.GetElapsedTime(began).TotalSeconds:0} s"
+                    $"{index.Name}: {index.Count:N0} articles after {Stopwatch.GetElapsedTime(began).TotalSeconds:0} s"
                 );
         }
-        if (there < articles)
-            Console.WriteLine(
-                $"{articles - there:N0} articles added in {Stopwatch.GetElapsedTime(began).TotalSeconds:0} s"
-            );
-    }
-
-    private static void Print(string name, List<double> values) =>
         Console.WriteLine(
-            $"{name, -24}{values.Average(), 8:0.00}{GetQuantile(values, 0.5), 8:0.00}{GetQuantile(values, 0.9), 8:0.00}"
-                + $"{GetQuantile(values, 0.99), 8:0.00}{values.Max(), 8:0.00}"
+            $"{index.Name}: {articles - there:N0} articles added in {Stopwatch.GetElapsedTime(began).TotalSeconds:0} s, "
+                + $"{(index.ProcessorTime - used).TotalSeconds:0} s of CPU"
         );
+    }
 
     private static T GetQuantile<T>(List<T> values, double share) =>
         values.Order().ElementAt((int)((values.Count - 1) * share));

@@ -3,4 +3,4 @@ using Broadsheet.Contracts;
 namespace Broadsheet.Hosting.Messaging;
 
 /// <summary>Gives <see cref="ProcessStateReader"/> the latest rebuild of a service, or null.</summary>
-internal sealed record RebuildSource(Func<RebuildProgress?> GetProgress);
+public sealed record RebuildSource(Func<RebuildProgress?> GetProgress);

@@ -125,6 +125,10 @@ public static class SiteMetrics
             "Whether the process is connected to the broker."
         );
 
+    /// <summary>Whether Search can answer from its engine: 1 or 0.</summary>
+    public static Gauge<int> SearchEngineUp { get; } =
+        Meter.CreateGauge<int>("broadsheet.search.engine.up", "{engine}", "Whether the search engine can be used.");
+
     /// <summary>Whether the database answers: 1 or 0.</summary>
     public static Gauge<int> StoreAvailable { get; } =
         Meter.CreateGauge<int>(

@@ -2,16 +2,14 @@ using Broadsheet.Search.Indexing;
 using Lucene.Net.Index;
 using Lucene.Net.Search;
 
-namespace Broadsheet.Search.Queries;
+namespace Broadsheet.Search.Engines.Lucene;
 
 /// <summary>Changes the scores of articles by their age before another collector ranks them.</summary>
 /// <param name="ranking">The collector that ranks the articles.</param>
-/// <param name="now">The time from which the age is counted.</param>
-/// <param name="getScore">The new score, from the old one and the age.</param>
-internal sealed class RecencyCollector(ICollector ranking, DateTimeOffset now, Func<float, TimeSpan, float> getScore)
-    : ICollector
+/// <param name="rule">The change of the scores.</param>
+internal sealed class RecencyCollector(ICollector ranking, RecencyRule rule) : ICollector
 {
-    private readonly long now = now.ToUnixTimeMilliseconds();
+    private readonly long now = rule.Now.ToUnixTimeMilliseconds();
     private NumericDocValues? times;
 
     /// <inheritdoc />
@@ -31,7 +29,7 @@ internal sealed class RecencyCollector(ICollector ranking, DateTimeOffset now, F
     }
 
     private float GetScore(float score, int doc) =>
-        getScore(score, new TimeSpan(Math.Max(0, now - times!.Get(doc)) * TimeSpan.TicksPerMillisecond));
+        rule.GetScore(score, Math.Max(0, now - times!.Get(doc)) / (double)TimeSpan.MillisecondsPerDay);
 
     // Without a weight, as the scorer of Lucene for queries with several optional words has none.
     private sealed class RecencyScorer(Scorer scorer, RecencyCollector recency) : Scorer(null)

@@ -3,7 +3,7 @@ using Lucene.Net.Index;
 using Lucene.Net.Search;
 using Lucene.Net.Util;
 
-namespace Broadsheet.Search.Queries;
+namespace Broadsheet.Search.Engines.Lucene;
 
 /// <summary>Counts the matching articles per section during a search.</summary>
 internal sealed class SectionCountCollector : ICollector
@@ -34,30 +34,11 @@ internal sealed class SectionCountCollector : ICollector
             segmentCounts[ordinal]++;
     }
 
-    /// <summary>
-    /// The sections with the most articles. If sources spell a name differently, the most frequent spelling is used.
-    /// </summary>
-    public List<SectionCount> GetLargest(int count)
+    /// <summary>Ends the count, and returns it for each value of <see cref="IndexFields.Levels"/>.</summary>
+    public Dictionary<string, int> Finish()
     {
         AddSegmentCounts();
-        levels = null;
-        return
-        [
-            .. counts
-                .Select(level => (Level: IndexedArticle.Level(level.Key), Count: level.Value))
-                .GroupBy(level => level.Level.Address)
-                .Select(section =>
-                    (
-                        section.Key,
-                        section.MaxBy(level => level.Count).Level.Names,
-                        Count: section.Sum(level => level.Count)
-                    )
-                )
-                .OrderByDescending(section => section.Count)
-                .ThenBy(section => section.Key, StringComparer.Ordinal)
-                .Take(count)
-                .Select(section => new SectionCount(section.Key, section.Names[^1], section.Names, section.Count)),
-        ];
+        return counts;
     }
 
     // Ordinals are valid in one segment only, names of levels in all.
@@ -69,8 +50,8 @@ internal sealed class SectionCountCollector : ICollector
             if (segmentCounts[ordinal] == 0)
                 continue;
             levels!.LookupOrd(ordinal, name);
-            foreach (var level in IndexedArticle.LevelsOf(name.Utf8ToString()))
-                counts[level] = counts.GetValueOrDefault(level) + segmentCounts[ordinal];
+            var value = name.Utf8ToString();
+            counts[value] = counts.GetValueOrDefault(value) + segmentCounts[ordinal];
         }
         segmentCounts = [];
     }

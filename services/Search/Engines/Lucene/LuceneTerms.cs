@@ -1,0 +1,50 @@
+using Broadsheet.Search.Indexing;
+using Lucene.Net.Index;
+using Lucene.Net.Util;
+
+namespace Broadsheet.Search.Engines.Lucene;
+
+/// <summary>The terms of a Lucene index, for one thread.</summary>
+internal sealed class LuceneTerms(IndexReader reader) : ITermDictionary
+{
+    // One per field and segment. Creating a cursor takes far longer than using it.
+    private readonly Dictionary<string, TermsEnum[]> cursors = [];
+
+    /// <inheritdoc />
+    public IReadOnlyList<string> Languages =>
+        field ??= [.. ReadTerms(IndexFields.Language, "").Select(term => term.Word)];
+
+    /// <inheritdoc />
+    public int ArticleCount => reader.NumDocs;
+
+    /// <inheritdoc />
+    public int CountArticles(string field, string term)
+    {
+        if (!cursors.TryGetValue(field, out var segments))
+            cursors[field] = segments = [
+                .. reader.Leaves.Select(leaf => leaf.AtomicReader.GetTerms(field)?.GetEnumerator()).OfType<TermsEnum>(),
+            ];
+        var bytes = new BytesRef(term);
+        return segments.Sum(cursor => cursor.SeekExact(bytes) ? cursor.DocFreq : 0);
+    }
+
+    /// <inheritdoc />
+    public IEnumerable<(string Word, int Count)> ReadLongWords(string start, int count) =>
+        ReadTerms(IndexFields.LongWords, start).Take(count);
+
+    private IEnumerable<(string Word, int Count)> ReadTerms(string field, string start)
+    {
+        if (
+            MultiFields.GetTerms(reader, field)?.GetEnumerator() is not { } terms
+            || terms.SeekCeil(new BytesRef(start)) == TermsEnum.SeekStatus.END
+        )
+            yield break;
+        do
+        {
+            var word = terms.Term.Utf8ToString();
+            if (!word.StartsWith(start, StringComparison.Ordinal))
+                yield break;
+            yield return (word, terms.DocFreq);
+        } while (terms.MoveNext());
+    }
+}
