@@ -86,7 +86,7 @@ internal static class ArticleListing
             (_, "proposals") => [ArticleSubset.WithProposals],
             _ when filter.Kind == ArticleKind.Live => [ArticleSubset.Live],
             ("killed", _) => [ArticleSubset.Killed, ArticleSubset.Unmigrated],
-            ("withdrawn", _) => [ArticleSubset.Withdrawn],
+            ("withdrawn", _) => [ArticleSubset.WithdrawnUnkilled],
             _ => [ArticleSubset.All],
         };
 

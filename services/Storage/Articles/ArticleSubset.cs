@@ -12,6 +12,9 @@ internal enum ArticleSubset
     Withdrawn,
     Killed,
 
+    /// <summary>Articles that are stored as withdrawn, without the killed ones.</summary>
+    WithdrawnUnkilled,
+
     /// <summary>Withdrawn articles of an earlier release, which <see cref="ArticleUpgrade"/> may kill.</summary>
     Unmigrated,
     WithProposals,

@@ -21,6 +21,7 @@ internal static class MongoArticleSubsets
         ),
         [ArticleSubset.Withdrawn] = ("withdrawn", ByTime, Withdrawn),
         [ArticleSubset.Killed] = ("killed", ByTime, "{ 'article.kill': { $exists: true } }"),
+        [ArticleSubset.WithdrawnUnkilled] = ("unkilled", "{ 'article.kill.kind': 1, storedAt: 1, _id: 1 }", Withdrawn),
         [ArticleSubset.Unmigrated] = ("unmigrated", "{ firstPublicVersion: 1, storedAt: 1, _id: 1 }", Withdrawn),
         [ArticleSubset.WithProposals] = ("withProposals", ByTime, "{ 'others.isProposal': true }"),
         [ArticleSubset.WithPlans] = ("withPlans", ByTime, "{ 'plans.time': { $exists: true } }"),
@@ -43,6 +44,7 @@ internal static class MongoArticleSubsets
             ArticleSubset.All => [],
             ArticleSubset.Pinned => Compare("article.pin", "$gt", 0),
             ArticleSubset.Embargoed => Compare("article.embargo", "$gt", now.UtcDateTime),
+            ArticleSubset.WithdrawnUnkilled => BsonDocument.Parse(Withdrawn).Add("article.kill.kind", BsonNull.Value),
             ArticleSubset.Unmigrated => BsonDocument.Parse(Withdrawn).Add("firstPublicVersion", BsonNull.Value),
             _ => BsonDocument.Parse(Indexes[subset].Condition),
         };

@@ -15,6 +15,11 @@ internal static class SqliteArticleSubsets
         [ArticleSubset.Embargoed] = ("articles_embargoed", Embargo, $"{Embargo} IS NOT NULL"),
         [ArticleSubset.Withdrawn] = ("articles_withdrawn", ByTime, Withdrawn),
         [ArticleSubset.Killed] = ("articles_killed", ByTime, "json_extract(json, '$.article.kill') IS NOT NULL"),
+        [ArticleSubset.WithdrawnUnkilled] = (
+            "articles_unkilled",
+            ByTime,
+            $"{Withdrawn} AND json_extract(json, '$.article.kill') IS NULL"
+        ),
         [ArticleSubset.Unmigrated] = (
             "articles_unmigrated",
             ByTime,

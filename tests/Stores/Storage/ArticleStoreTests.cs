@@ -398,6 +398,7 @@ public abstract class ArticleStoreTests
                 (ArticleSubset.All, "abcdefghijk"),
                 (ArticleSubset.Embargoed, "b"),
                 (ArticleSubset.Withdrawn, "def"),
+                (ArticleSubset.WithdrawnUnkilled, "df"),
                 (ArticleSubset.Killed, "e"),
                 (ArticleSubset.Unmigrated, "f"),
                 (ArticleSubset.WithProposals, "g"),

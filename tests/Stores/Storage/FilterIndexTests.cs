@@ -132,6 +132,11 @@ public abstract class FilterIndexTests
     {
         await SeedAsync();
         await Store.SaveAsync(CreateRare(Count / 2), CreateCommon(Count / 2), default);
+        foreach (var stored in Enumerable.Range(100, 100).Select(CreateCommon))
+        {
+            var killed = stored.Article with { Status = ArticleStatus.Withdrawn, Kill = new() };
+            await Store.SaveAsync(stored with { Article = killed, Revision = 2 }, stored, default);
+        }
         await WaitForIndexesAsync();
         string[] others =
         [
