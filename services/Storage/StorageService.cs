@@ -7,6 +7,7 @@ using Broadsheet.Storage.Copies;
 using Broadsheet.Storage.LivePosts;
 using Broadsheet.Storage.Media;
 using Broadsheet.Stores;
+using Broadsheet.Stores.Backup;
 using MassTransit;
 using Microsoft.Extensions.Options;
 
@@ -31,6 +32,11 @@ public static class StorageService
             builder.Services.AddSingleton<IArticleStore>(_ => new MongoArticleStore(database.Value));
             builder.Services.AddSingleton<ILivePostStore>(_ => new MongoLivePostStore(database.Value));
             builder.Services.AddSingleton<ILocalMediaStore>(_ => new MongoMediaStore(database.Value));
+            builder.Services.AddSingleton<WriteJournal>(_ => new MongoWriteJournal(
+                database.Value,
+                ("articles", "articles"),
+                ("live-posts", "livePosts")
+            ));
             builder.Services.AddHostedService<EmptyDatabaseGuard>();
         }
         else
@@ -46,6 +52,7 @@ public static class StorageService
             builder.Services.AddSingleton<ILocalMediaStore>(services => new FileMediaStore(
                 services.GetRequiredService<DataFolder>().GetFolderPath("media")
             ));
+            builder.Services.AddSingleton(services => services.GetRequiredService<SqliteArticleStore>().Journal);
             builder.AddStartCheck(CheckStores);
         }
         builder.AddReadiness("store", (services, cancellation) =>

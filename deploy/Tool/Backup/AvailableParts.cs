@@ -8,6 +8,9 @@ namespace Broadsheet.Tool.Backup;
 /// <param name="Removable">The parts whose records can be removed; null if the site's release cannot do that.</param>
 internal sealed record AvailableParts(bool Empty, IReadOnlyList<string> Parts, IReadOnlyList<string>? Removable)
 {
+    /// <summary>Whether the site is in the middle of an upgrade, and may not know all its changes.</summary>
+    public bool HasMixedReleases { get; init; }
+
     /// <summary>Whether a backup has people or drafts, and the site has no newsroom for them.</summary>
     public bool LacksNewsroomOf(BackupManifest manifest) =>
         !Parts.Any(BackupPartNames.IsNewsroom)

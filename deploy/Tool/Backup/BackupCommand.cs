@@ -34,15 +34,20 @@ internal static class BackupCommand
             HelpName = "COUNT",
             DefaultValueFactory = _ => SiteBackup.DefaultKeep,
         };
+        var full = new Option<bool>("--full")
+        {
+            Description = "Read everything and check the target's files, instead of reading only the changes",
+        };
         return new Command("backup", "Back up a running site; the backup contains secrets of the site")
         {
             target,
             keep,
+            full,
             verify,
             list,
         }.WithAction(
             async (site, parsed, cancellation) =>
-                await BackUpAsync(site, parsed.GetValue(target)!, parsed.GetValue(keep), parsed, cancellation)
+                await BackUpAsync(site, parsed.GetValue(target)!, parsed.GetValue(keep), parsed.GetValue(full), parsed, cancellation)
         );
     }
 
@@ -82,6 +87,7 @@ internal static class BackupCommand
         SiteClient site,
         string path,
         int keep,
+        bool isFull,
         ParseResult parsed,
         CancellationToken cancellation
     )
@@ -94,7 +100,10 @@ internal static class BackupCommand
         {
             progress.Clear();
             Console.Error.WriteLine(warning);
-        });
+        })
+        {
+            IsFull = isFull,
+        };
         BackupManifest manifest;
         try
         {
@@ -110,23 +119,24 @@ internal static class BackupCommand
             parsed,
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"The backup is complete after {seconds:0.0} s; {run.WrittenBytes / 1e6:0.0} MB were new"
-            ),
-            new JsonObject { ["seconds"] = seconds, ["writtenBytes"] = run.WrittenBytes }
+                $"The backup is complete after {seconds:0.0} s; {run.WrittenBytes / 1e6:0.0} MB were new "
+            ) + (run.IsFull ? "(full)" : "(incremental)"),
+            new JsonObject { ["seconds"] = seconds, ["writtenBytes"] = run.WrittenBytes, ["full"] = run.IsFull }
         );
         return 0;
     }
 
-    /// <summary>The site's records of a part, as lines.</summary>
+    /// <summary>The site's records of a part, as lines. With a mark, a header may come first.</summary>
     public static async IAsyncEnumerable<byte[]> ReadLinesAsync(
         SiteClient site,
         string part,
-        [EnumeratorCancellation] CancellationToken cancellation
+        [EnumeratorCancellation] CancellationToken cancellation,
+        string? since = null
     )
     {
         using var response = await site.SendAsync(
             HttpMethod.Get,
-            $"/api/backup/{Uri.EscapeDataString(part)}",
+            $"/api/backup/{Uri.EscapeDataString(part)}" + (since is null ? "" : $"?since={Uri.EscapeDataString(since)}"),
             null,
             cancellation
         );

@@ -13,7 +13,11 @@ namespace Broadsheet.Tool.Backup;
 internal sealed class BackupFolder(IBackupTarget target)
 {
     /// <summary>The part that lists the pictures.</summary>
-    public const string PicturesPart = "pictures";
+    public const string PicturesPart = BackupPartNames.Pictures;
+
+    // A routine run checks so many segments of each part, and so many pictures.
+    private const int SampledSegments = 3;
+    private const int SampledPictures = 32;
 
     private static readonly string[] ContentFolders = ["records", "pictures"];
 
@@ -37,14 +41,19 @@ internal sealed class BackupFolder(IBackupTarget target)
     public Task<IAsyncDisposable> LockAsync(CancellationToken cancellation) => target.LockAsync(cancellation);
 
     /// <summary>Finds the files that a run can reuse. Call it with the lock.</summary>
-    public async Task BeginWritingAsync(BackupManifest? previous, CancellationToken cancellation)
+    /// <param name="previous">The newest generation.</param>
+    /// <param name="listsFiles">Whether to list the target, instead of trusting that it has the generation's segments.</param>
+    /// <param name="cancellation">Ends the listing.</param>
+    public async Task BeginWritingAsync(BackupManifest? previous, bool listsFiles, CancellationToken cancellation)
     {
-        found = await ListContentAsync(cancellation);
+        found = listsFiles
+            ? await ListContentAsync(cancellation)
+            : ListSegments([previous!]).ToDictionary(GetSegmentName, _ => 0L);
         // Files of format 1 were readable for everyone.
         if (previous is null or { Format: 1 } && target is FolderTarget local)
             local.RestrictAccess(
                 previous is null ? [] : [.. found.Keys],
-                [BackupGenerations.NewestName, BackupGenerations.Folder, .. ContentFolders]
+                [BackupGenerations.NewestName, BackupGenerations.Folder, BackupMarks.FileName, .. ContentFolders]
             );
     }
 
@@ -55,6 +64,45 @@ internal sealed class BackupFolder(IBackupTarget target)
     /// <summary>Adds a generation and makes it the newest.</summary>
     public async Task WriteManifestAsync(BackupManifest manifest, CancellationToken cancellation) =>
         Interlocked.Add(ref writtenBytes, await Generations.AddAsync(manifest, cancellation));
+
+    /// <summary>The marks of the last run; null if they are missing or unreadable.</summary>
+    public async Task<BackupMarks?> ReadMarksAsync(CancellationToken cancellation)
+    {
+        try
+        {
+            return await target.ReadAsync(BackupMarks.FileName, cancellation) is { } json
+                ? JsonSerializer.Deserialize<BackupMarks>(json, JsonDefaults.Options)
+                : null;
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+
+    public Task WriteMarksAsync(BackupMarks marks, CancellationToken cancellation) =>
+        WriteFileAsync(BackupMarks.FileName, JsonSerializer.SerializeToUtf8Bytes(marks, JsonDefaults.Options), cancellation);
+
+    /// <summary>Whether some files of these parts, chosen at random, are intact. A remote target is trusted.</summary>
+    public async Task<bool> CheckSampleAsync(
+        BackupManifest manifest,
+        IEnumerable<string> parts,
+        CancellationToken cancellation
+    )
+    {
+        foreach (var part in target.IsRemote ? [] : parts)
+        {
+            var damaged = new List<string>();
+            var lines = ReadLinesAsync(ListSegments([manifest], part).Shuffle().Take(SampledSegments), damaged, cancellation);
+            var pictures = await lines.Where(_ => part == PicturesPart).ToListAsync(cancellation);
+            if (damaged.Count > 0)
+                return false;
+            foreach (var line in pictures.Shuffle().Take(SampledPictures))
+                if (await FindPictureAsync(ParsePicture(line), cancellation) is null)
+                    return false;
+        }
+        return true;
+    }
 
     /// <summary>Writes a segment unless it is there and intact, and returns its name.</summary>
     public async Task<string> WriteSegmentAsync(byte[] content, CancellationToken cancellation)
@@ -122,8 +170,10 @@ internal sealed class BackupFolder(IBackupTarget target)
         List<string>? damaged,
         CancellationToken cancellation
     ) =>
-        ReadLinesAsync(ListSegments(generations, PicturesPart), damaged, cancellation)
-            .Select(line => JsonSerializer.Deserialize<PictureRecord>(line, JsonDefaults.Options)!);
+        ReadLinesAsync(ListSegments(generations, PicturesPart), damaged, cancellation).Select(ParsePicture);
+
+    private static PictureRecord ParsePicture(byte[] line) =>
+        JsonSerializer.Deserialize<PictureRecord>(line, JsonDefaults.Options)!;
 
     /// <summary>Writes a picture and returns its checksum.</summary>
     public async Task<string> WritePictureAsync(string id, byte[] content, CancellationToken cancellation)
@@ -179,22 +229,34 @@ internal sealed class BackupFolder(IBackupTarget target)
     }
 
     /// <summary>Deletes all but the newest generations, and then the files that no generation needs.</summary>
-    public async Task PruneAsync(int keep, Action<string> showProgress, CancellationToken cancellation)
+    /// <param name="keep">Number of generations to keep.</param>
+    /// <param name="listsFiles">Whether to look at all files, and so also find those of interrupted runs.</param>
+    /// <param name="showProgress">Gets the progress.</param>
+    /// <param name="cancellation">Ends the work.</param>
+    public async Task PruneAsync(int keep, bool listsFiles, Action<string> showProgress, CancellationToken cancellation)
     {
         var all = await Generations.ListAsync(cancellation);
-        var kept = all.Take(keep).ToList();
-        var unused = (await ListContentAsync(cancellation)).Keys.ToHashSet();
+        var (kept, expired) = (all.Take(keep).ToList(), all.Skip(keep).ToList());
+        var unused = listsFiles ? (await ListContentAsync(cancellation)).Keys.ToHashSet() : [];
+        var lists = ListSegments(kept, PicturesPart).ToList();
+        var oldLists = ListSegments(expired, PicturesPart).ToList();
+        await foreach (var line in ReadLinesAsync(oldLists.Except(lists), [], cancellation))
+            unused.Add(GetPictureName(ParsePicture(line).Medium.Id));
+        unused.UnionWith(ListSegments(expired).Select(GetSegmentName));
         unused.ExceptWith(ListSegments(kept).Select(GetSegmentName));
-        var damaged = new List<string>();
-        await foreach (var picture in ReadPicturesAsync(kept, damaged, cancellation))
+        // The pictures of an expired list are usually all in the lists that replaced it, so those are read first.
+        var (damaged, pictures) = (new List<string>(), unused.Count(name => !Path.HasExtension(name)));
+        var replacements = ListSegments([kept[^1]], PicturesPart).Except(oldLists);
+        await foreach (var line in ReadLinesAsync(pictures > 0 ? replacements.Union(lists) : [], damaged, cancellation))
         {
-            unused.Remove(GetPictureName(picture.Medium.Id));
+            if (unused.Remove(GetPictureName(ParsePicture(line).Medium.Id)) && --pictures == 0)
+                break;
             showProgress("Looking for expired files");
         }
         // A damaged list may name any picture.
         if (damaged.Count > 0)
             unused.RemoveWhere(name => !Path.HasExtension(name));
-        foreach (var old in all.Skip(keep))
+        foreach (var old in expired)
             await Generations.RemoveAsync(old, cancellation);
         foreach (var (index, name) in unused.Index())
         {

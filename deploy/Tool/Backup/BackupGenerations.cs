@@ -98,7 +98,7 @@ internal sealed class BackupGenerations(IBackupTarget target)
         }
         if (manifest is null || manifest.Checksum != ComputeChecksum(manifest))
             throw new CommandException($"{file} is damaged. Remove it to use the other generations, or use a copy.");
-        return manifest.Format <= BackupManifest.CurrentFormat
+        return manifest.Format <= BackupManifest.LatestFormat
             ? manifest
             : throw new CommandException(
                 $"{file} has format {manifest.Format}. Use the release that wrote it, or a later one."

@@ -12,6 +12,11 @@ internal sealed record BackupManifest
     /// </summary>
     public const int CurrentFormat = 2;
 
+    /// <summary>
+    /// The format of a generation that may have several states of one draft. Earlier releases would restore any of them.
+    /// </summary>
+    public const int LatestFormat = 3;
+
     public int Format { get; init; } = CurrentFormat;
 
     /// <summary>Start of the backup. Every article that was accepted before is in it.</summary>

@@ -1,18 +1,23 @@
 using System.Globalization;
 using System.Net.Http.Json;
-using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
 
 namespace Broadsheet.Tool.Backup;
 
-/// <summary>One backup: adds a generation, writes only data that the target lacks, and tells the site.</summary>
+/// <summary>
+/// One backup: adds a generation and tells the site. Of the parts that grow with the archive it reads only the changes,
+/// unless the site or the target needs a full run.
+/// </summary>
 internal sealed class BackupRun(SiteClient site, string location, Action<string> showProgress, Action<string> warn)
 {
-    private const int PicturesAtOnce = 8;
-
     private readonly BackupFolder folder = new(location);
+
+    private readonly Dictionary<string, BackupPartHeader> headers = [];
+
+    /// <summary>Whether the run reads every record and checks every file. Set it to ask for that.</summary>
+    public bool IsFull { get; set; }
 
     /// <summary>Number of bytes written to the target.</summary>
     public long WrittenBytes => folder.WrittenBytes;
@@ -32,39 +37,137 @@ internal sealed class BackupRun(SiteClient site, string location, Action<string>
                 "The backup has the newsroom's people and drafts, but the site has no newsroom. The backup is "
                     + "unchanged. Set Services__Newsroom for ingestion, or back up this site into a new folder."
             );
-        await folder.BeginWritingAsync(previous, cancellation);
-        var known = new Dictionary<string, PictureRecord>();
-        await foreach (var picture in folder.ReadPicturesAsync(previous is null ? [] : [previous], [], cancellation))
-            known[picture.Medium.Id] = picture;
+        var marks = await FindMarksAsync(previous, contents, createdAt, cancellation);
+        IsFull = marks is null;
+        await folder.BeginWritingAsync(previous, IsFull, cancellation);
 
-        var parts = new List<PartManifest>();
+        var parts = new OrderedDictionary<string, PartManifest>();
         foreach (var name in contents.Parts)
-        {
-            var segments = new SegmentWriter(folder);
-            var lines = BackupCommand.ReadLinesAsync(site, name, cancellation);
-            if (name == BackupFolder.PicturesPart)
-                lines = SavePicturesAsync(lines, known, cancellation);
-            var articles = name == ArticleInventory.PartName && previous is not null ? new ArticleInventory() : null;
-            await foreach (var line in lines)
-            {
-                articles?.Add(line);
-                await segments.AddAsync(line, cancellation);
-                showProgress($"{name}: {segments.Count.ToString("N0", CultureInfo.InvariantCulture)}");
-            }
-            parts.Add(await segments.CompleteAsync(name, cancellation));
-            if (articles is not null)
-                await RequireSameSiteAsync(articles, parts[^1], previous!, contents, cancellation);
-        }
+            parts[name] =
+                await CopyPartAsync(name, previous, marks?.Parts.GetValueOrDefault(name), contents, cancellation)
+                ?? (await CopyPartAsync(name, previous, null, contents, cancellation))!;
+        await CompletePartsAsync(parts, previous, cancellation);
         var manifest = new BackupManifest
         {
+            Format = parts.Values.Any(part =>
+                IsPartial(part.Name) && part.Segments.Count > 1 && contents.Removable!.Contains(part.Name)
+            )
+                ? BackupManifest.LatestFormat
+                : BackupManifest.CurrentFormat,
             CreatedAt = createdAt,
             Site = siteUrl,
-            Parts = parts,
+            Parts = [.. parts.Values],
         };
         await folder.WriteManifestAsync(manifest, cancellation);
-        await folder.PruneAsync(keep, showProgress, cancellation);
+        if (!contents.HasMixedReleases)
+            await folder.WriteMarksAsync(new(manifest.Generation, headers.Keys.Any(IsPartial) ? marks!.FullAt : createdAt, headers), cancellation);
+        await folder.PruneAsync(keep, IsFull, showProgress, cancellation);
         await ReportAsync(cancellation);
         return manifest;
+    }
+
+    // Null for a full run.
+    private async Task<BackupMarks?> FindMarksAsync(
+        BackupManifest? previous,
+        AvailableParts contents,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
+    {
+        if (IsFull || previous is null || contents.HasMixedReleases)
+            return null;
+        if (await folder.ReadMarksAsync(cancellation) is not { Parts.Count: > 0 } marks || !marks.IsValidFor(previous, now))
+            return null;
+        if (await folder.CheckSampleAsync(previous, marks.Parts.Keys, cancellation))
+            return marks;
+        warn("A file of the last backup is missing or damaged, so this is a full backup. Check the disk.");
+        return null;
+    }
+
+    private bool IsPartial(string part) => headers.GetValueOrDefault(part) is { IsPartial: true };
+
+    // Null if the changes cannot be added to the last generation, so that the part must be read whole.
+    private async Task<PartManifest?> CopyPartAsync(
+        string name,
+        BackupManifest? previous,
+        BackupPartHeader? since,
+        AvailableParts contents,
+        CancellationToken cancellation
+    )
+    {
+        await using var response = BackupCommand
+            .ReadLinesAsync(site, name, cancellation, since?.BackupMark ?? "")
+            .GetAsyncEnumerator(cancellation);
+        var hasLine = await response.MoveNextAsync();
+        headers.Remove(name);
+        if (hasLine && response.Current.AsSpan().StartsWith(BackupPartHeader.Prefix))
+        {
+            headers[name] = JsonSerializer.Deserialize<BackupPartHeader>(response.Current, JsonDefaults.Options)!;
+            hasLine = await response.MoveNextAsync();
+        }
+        var isPartial = IsPartial(name);
+        // The site does not know the mark, or has erased something. Pictures that the target has are not fetched again.
+        if (!isPartial && !IsFull && (name is ArticleInventory.PartName or BackupPartNames.Pictures))
+        {
+            IsFull = true;
+            await folder.BeginWritingAsync(previous, IsFull, cancellation);
+        }
+        var lines = ReadRestAsync();
+        if (name == BackupPartNames.Pictures)
+            lines = new PictureCopier(site, folder).CopyAsync(lines, isPartial ? null : previous, cancellation);
+        if (isPartial)
+            // A site with fewer articles than before has lost some, which only a comparison of all can tell.
+            return headers[name].Total < since!.Total
+                ? null
+                : await new PartEditor(folder, showProgress).AppendAsync(
+                    previous!.Parts.Single(part => part.Name == name),
+                    lines,
+                    cancellation
+                );
+
+        var segments = new SegmentWriter(folder);
+        var articles = name == ArticleInventory.PartName && previous is not null ? new ArticleInventory() : null;
+        await foreach (var line in lines)
+        {
+            articles?.Add(line);
+            await segments.AddAsync(line, cancellation);
+            showProgress($"{name}: {segments.Count.ToString("N0", CultureInfo.InvariantCulture)}");
+        }
+        var whole = await segments.CompleteAsync(name, cancellation);
+        if (articles is not null)
+            await RequireSameSiteAsync(articles, whole, previous!, contents, cancellation);
+        return whole;
+
+        async IAsyncEnumerable<byte[]> ReadRestAsync()
+        {
+            for (; hasLine; hasLine = await response.MoveNextAsync())
+                yield return response.Current;
+        }
+    }
+
+    // Corrects the parts that depend on one which is read after them.
+    private async Task CompletePartsAsync(
+        OrderedDictionary<string, PartManifest> parts,
+        BackupManifest? previous,
+        CancellationToken cancellation
+    )
+    {
+        const string Articles = ArticleInventory.PartName;
+        if (IsPartial(Articles))
+            parts[Articles] = parts[Articles] with
+            {
+                Count = headers[Articles].Total!.Value - parts[BackupPartNames.Erased].Count,
+            };
+        // A picture that was killed between the two parts is in both, also after a full run.
+        if (
+            parts.TryGetValue(BackupPartNames.KilledPictures, out var killed)
+            && !killed.Segments.SequenceEqual(BackupFolder.ListSegments(previous is null ? [] : [previous], killed.Name))
+        )
+            parts[BackupPartNames.Pictures] = await new PartEditor(folder, showProgress).RemoveKilledAsync(
+                parts[BackupPartNames.Pictures],
+                killed,
+                cancellation
+            );
     }
 
     // Otherwise a nightly job would push the good generations out after the site has lost its data.
@@ -101,7 +204,7 @@ internal sealed class BackupRun(SiteClient site, string location, Action<string>
         }
         if (lost == 0)
             return;
-        await folder.PruneAsync(int.MaxValue, showProgress, cancellation);
+        await folder.PruneAsync(int.MaxValue, listsFiles: true, showProgress, cancellation);
         throw new CommandException(
             $"The site lacks {Output.Count(lost, "article")} of the backup of {Output.FormatTime(previous.CreatedAt)}: "
                 + "it is another site, or it has lost data. The backup is unchanged. "
@@ -121,44 +224,5 @@ internal sealed class BackupRun(SiteClient site, string location, Action<string>
             // A site of an earlier release has no such endpoint, and the backup is good all the same.
             warn($"The site has not recorded this backup, so its alert may fire: {exception.Message}");
         }
-    }
-
-    // Fetches pictures that the folder does not have intact, some at a time, and keeps their order.
-    private async IAsyncEnumerable<byte[]> SavePicturesAsync(
-        IAsyncEnumerable<byte[]> media,
-        Dictionary<string, PictureRecord> known,
-        [EnumeratorCancellation] CancellationToken cancellation
-    )
-    {
-        var pending = new Queue<Task<PictureRecord>>();
-        await foreach (var line in media)
-        {
-            pending.Enqueue(SaveAsync(JsonSerializer.Deserialize<Medium>(line, JsonDefaults.Options)!));
-            if (pending.Count >= PicturesAtOnce)
-                yield return Serialize(await pending.Dequeue());
-        }
-        while (pending.TryDequeue(out var picture))
-            yield return Serialize(await picture);
-
-        async Task<PictureRecord> SaveAsync(Medium medium)
-        {
-            if (known.TryGetValue(medium.Id, out var there) && await folder.HasPictureAsync(there, cancellation))
-                return there with { Medium = medium };
-            using var response = await site.SendAsync(
-                HttpMethod.Get,
-                $"/api/backup/pictures/{medium.Id}",
-                null,
-                cancellation
-            );
-            var content = await response.Content.ReadAsByteArrayAsync(cancellation);
-            return new PictureRecord(
-                medium,
-                content.Length,
-                await folder.WritePictureAsync(medium.Id, content, cancellation)
-            );
-        }
-
-        static byte[] Serialize(PictureRecord picture) =>
-            JsonSerializer.SerializeToUtf8Bytes(picture, JsonDefaults.Options);
     }
 }

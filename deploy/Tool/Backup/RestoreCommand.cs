@@ -91,7 +91,10 @@ internal static class RestoreCommand
                     site,
                     folder,
                     part,
-                    part.Name == ArticleInventory.PartName ? articles.OutdatedLines : [],
+                    part.Name == ArticleInventory.PartName ? articles.OutdatedLines
+                        : contents.Removable?.Contains(part.Name) == true
+                            ? await RecordId.FindOutdatedAsync(part.Name, folder.ReadLinesAsync(part, cancellation))
+                        : [],
                     progress,
                     cancellation
                 );
@@ -246,7 +249,7 @@ internal static class RestoreCommand
     {
         var done = 0;
         await Parallel.ForEachAsync(
-            folder.ReadPicturesAsync([manifest], null, cancellation),
+            folder.ReadPicturesAsync([manifest], null, cancellation).DistinctBy(picture => picture.Medium.Id),
             new ParallelOptions { MaxDegreeOfParallelism = RequestsAtOnce, CancellationToken = cancellation },
             async (picture, stopping) =>
             {
@@ -273,7 +276,7 @@ internal static class RestoreCommand
     )
     {
         var articles = manifest.Parts.Single(part => part.Name == ArticleInventory.PartName);
-        string? last = null;
+        var last = (Id: (string?)null, StoredAt: DateTimeOffset.MinValue);
         await foreach (
             var line in folder.ReadLinesAsync(
                 articles with
@@ -284,11 +287,12 @@ internal static class RestoreCommand
             )
         )
         {
-            var article = JsonNode.Parse(line)!["versions"]!.AsArray()[^1]!["article"]!;
-            if (article["embargo"] is null)
-                last = article["id"]!.GetValue<string>();
+            var stored = JsonNode.Parse(line)!["versions"]!.AsArray()[^1]!;
+            var (article, storedAt) = (stored["article"]!, (DateTimeOffset)stored["storedAt"]!);
+            if (article["embargo"] is null && storedAt >= last.StoredAt)
+                last = ((string)article["id"]!, storedAt);
         }
-        return last;
+        return last.Id;
     }
 
     private static async Task WaitUntilVisibleAsync(

@@ -1,7 +1,6 @@
 using System.Net.Http.Json;
 using System.Security.Cryptography;
 using System.Text;
-using System.Text.Json.Nodes;
 
 namespace Broadsheet.Tool.Backup;
 
@@ -115,7 +114,7 @@ internal sealed class RestoreLog(SiteClient site)
         CancellationToken cancellation
     ) =>
         lines
-            .Select(line => JsonNode.Parse(line)![part == KeysPart ? "hash" : "id"]!.GetValue<string>())
+            .Select(line => RecordId.Read(part, line))
             .ToHashSetAsync(cancellationToken: cancellation);
 
     private sealed record LogDocument

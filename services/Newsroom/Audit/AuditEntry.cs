@@ -22,6 +22,7 @@ public sealed record AuditEntry(
 {
     internal static readonly DocumentSchema<AuditEntry> Schema = new("audit", [nameof(ActorId), nameof(Id)])
     {
+        IsJournaled = true,
         Merge = (known, _) => known,
     };
 }

@@ -17,7 +17,10 @@ public sealed record Draft : IDocument
         [nameof(OwnerId), nameof(Changed)],
         [nameof(WaitsFor), nameof(Changed)],
         [nameof(ArticleId)]
-    );
+    )
+    {
+        IsJournaled = true,
+    };
 
     public required string Id { get; init; }
 

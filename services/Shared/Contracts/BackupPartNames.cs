@@ -9,6 +9,12 @@ public static class BackupPartNames
     /// <summary>The part with the ids of erased articles.</summary>
     public const string Erased = "erased-articles";
 
+    /// <summary>The part that lists the pictures.</summary>
+    public const string Pictures = "pictures";
+
+    /// <summary>The part with the records of killed pictures.</summary>
+    public const string KilledPictures = "killed-pictures";
+
     /// <summary>Whether Newsroom stores the part.</summary>
     public static bool IsNewsroom(string part) => part.StartsWith(NewsroomPrefix, StringComparison.Ordinal);
 }

@@ -2,6 +2,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Storage.LivePosts;
 using Broadsheet.Storage.Media;
+using Broadsheet.Stores.Backup;
 using MassTransit;
 
 namespace Broadsheet.Storage.Articles;
@@ -15,10 +16,14 @@ internal sealed class ArticleEraser(
     ILivePostStore posts,
     IMediaStore media,
     ArticleEditor editor,
+    WriteJournal journal,
     IBus bus,
     TimeProvider time
 )
 {
+    // The next backup reads these parts whole, so that it keeps no earlier record of the article.
+    private static readonly string[] ErasedParts = ["articles", BackupPartNames.Erased, "live-posts", BackupPartNames.Pictures];
+
     /// <summary>Erases an article. An unknown id gets a tombstone too, as a restore needs it.</summary>
     /// <param name="id">Id of the article itself, not of a copy.</param>
     /// <param name="version">The expected version; null for any.</param>
@@ -47,6 +52,8 @@ internal sealed class ArticleEraser(
             await posts.DeleteAllAsync(id, cancellation);
             await store.DeleteHistoryAsync(id, cancellation);
             await DeleteUnusedAsync([.. mediumIds.Except(keptMedia)], cancellation);
+            foreach (var part in ErasedParts)
+                await journal.NoteRemovalAsync(part, cancellation);
             // Read again, because the announcement may have changed the revision.
             tombstone = (await store.FindAsync(id, cancellation))!;
             var finished = tombstone with { MediaToErase = null, Revision = tombstone.Revision + 1 };

@@ -4,6 +4,7 @@ using Broadsheet.Hosting.Metrics;
 using Broadsheet.Storage.Copies;
 using Broadsheet.Storage.Media;
 using Broadsheet.Stores;
+using Broadsheet.Stores.Backup;
 using MongoDB.Bson;
 using MongoDB.Driver;
 
@@ -31,6 +32,7 @@ internal sealed class MongoArticleStore : IArticleStore
         MongoDatabase.MapClass<StoredArticle>(map =>
         {
             map.MapIdProperty(article => article.Id);
+            map.MapProperty(article => article.Written).SetElementName(MongoWriteJournal.Field);
             map.MapProperty(article => article.Due).SetElementName("due").SetIgnoreIfNull(true);
             map.MapProperty(article => article.FilterKeys).SetElementName(MongoFilterIndex.Field);
         });
@@ -239,7 +241,7 @@ internal sealed class MongoArticleStore : IArticleStore
                 {
                     ["$set"] = new BsonDocument("announced", true),
                     ["$inc"] = new BsonDocument("revision", 1),
-                },
+                }.Add(MongoWriteJournal.Stamp),
                 cancellationToken: cancellation
             );
     }

@@ -5,6 +5,7 @@ using Broadsheet.Storage.Copies;
 using Broadsheet.Storage.LivePosts;
 using Broadsheet.Storage.Media;
 using Broadsheet.Stores;
+using Broadsheet.Stores.Backup;
 using Microsoft.Data.Sqlite;
 
 namespace Broadsheet.Storage.Articles;
@@ -25,6 +26,7 @@ internal sealed class SqliteArticleStore : IArticleStore, IDisposable
         );
         FilterIndex = new SqliteFilterIndex(database);
         copyIndex = new SqliteCopyIndex(database);
+        Journal = new SqliteWriteJournal(database, ("articles", "articles"), ("live-posts", "live_posts"));
         Posts = new SqliteLivePostStore(database);
         MediumUses = new SqliteMediumUses(database, logger);
     }
@@ -37,6 +39,9 @@ internal sealed class SqliteArticleStore : IArticleStore, IDisposable
 
     /// <summary>The file, for the other tables in it.</summary>
     public SqliteDatabase Database => database;
+
+    /// <summary>The writes of articles and posts, for backups.</summary>
+    public WriteJournal Journal { get; }
 
     /// <summary>The posts of live blogs, in the same file.</summary>
     public SqliteLivePostStore Posts { get; }

@@ -1,5 +1,8 @@
+using System.Diagnostics.CodeAnalysis;
 using Broadsheet.Contracts;
 using Broadsheet.Storage.Copies;
+using Broadsheet.Stores.Backup;
+using MongoDB.Bson;
 
 namespace Broadsheet.Storage.Articles;
 
@@ -114,6 +117,10 @@ internal sealed record StoredArticle
 
     /// <summary>Whether this version's event was handed to the bus.</summary>
     public bool Announced { get; init; }
+
+    /// <summary>Only written, and only to MongoDB, which stamps it with its own time for backups.</summary>
+    [SuppressMessage("Performance", "CA1822", Justification = "The driver maps no static property.")]
+    internal BsonTimestamp Written => MongoWriteJournal.Unstamped;
 
     /// <summary>Whether readers ever got a version. No other service is told of the article before.</summary>
     internal bool WasPublic => FirstPublicVersion != 0;

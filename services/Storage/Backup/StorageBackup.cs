@@ -25,7 +25,17 @@ internal static class StorageBackup
             Service,
             "articles",
             ReadArticlesAsync,
-            (store, record, cancellation) => ArticleRestore.RestoreVersionsAsync(store, record.Versions, cancellation)
+            (store, record, cancellation) => ArticleRestore.RestoreVersionsAsync(store, record.Versions, cancellation),
+            changes: (store, provider) =>
+                new(
+                    GetJournal(provider),
+                    (ids, cancellation) =>
+                        ReadVersionsAsync(store, () => store.FindAllAsync(ids, cancellation), cancellation),
+                    async cancellation =>
+                        (
+                            await store.CountArticlesAsync(provider.GetRequiredService<TimeProvider>().Now(), cancellation)
+                        ).Total
+                )
         );
         // After the articles, so that one that is erased meanwhile is in one of the two.
         services.AddBackupPart<IServiceProvider, ErasedRecord>(
@@ -38,7 +48,9 @@ internal static class StorageBackup
                     .Where(stored => stored.Article.IsErased())
                     .Select(stored => new ErasedRecord(stored.Id)),
             (provider, erased, cancellation) =>
-                provider.GetRequiredService<ArticleEraser>().EraseAsync(erased.Id, null, [], cancellation)
+                provider.GetRequiredService<ArticleEraser>().EraseAsync(erased.Id, null, [], cancellation),
+            // Each erasure has the part read whole.
+            changes: (_, provider) => new(GetJournal(provider), (_, _) => AsyncEnumerable.Empty<ErasedRecord>())
         );
         services.AddBackupPart<IArticleStore, StoredClaim>(
             Service,
@@ -78,22 +90,35 @@ internal static class StorageBackup
                         saved,
                         cancellation
                     );
-            }
+            },
+            changes: (_, provider) => FindEach(provider, provider.GetRequiredService<ILivePostStore>().FindAsync)
         );
         services.AddBackupPart<IMediaStore, Medium>(
             Service,
-            "pictures",
+            BackupPartNames.Pictures,
             (store, cancellation) => store.ListAsync(cancellation),
             // The tool sends each picture with its facts, see SavePictureAsync.
-            (_, _, _) => Task.CompletedTask
+            (_, _, _) => Task.CompletedTask,
+            changes: (store, provider) => FindEach(provider, store.FindAsync)
         );
-        services.AddBackupPart<IMediaStore, KilledPicture>(
+        services.AddBackupPart<IServiceProvider, KilledPicture>(
             Service,
-            "killed-pictures",
-            (store, cancellation) => store.ListKilledAsync(cancellation),
-            (store, picture, cancellation) => store.KillAsync(picture, cancellation)
+            BackupPartNames.KilledPictures,
+            (provider, cancellation) => provider.GetRequiredService<IMediaStore>().ListKilledAsync(cancellation),
+            (provider, picture, cancellation) =>
+                GetJournal(provider).KillAsync(provider.GetRequiredService<IMediaStore>(), picture, cancellation),
+            changes: (_, provider) => FindEach(provider, provider.GetRequiredService<IMediaStore>().FindKilledAsync)
         );
     }
+
+    private static WriteJournal GetJournal(IServiceProvider provider) => provider.GetRequiredService<WriteJournal>();
+
+    private static BackupChanges<T> FindEach<T>(
+        IServiceProvider provider,
+        Func<string, CancellationToken, Task<T?>> find
+    )
+        where T : class =>
+        new(GetJournal(provider), (ids, _) => ids.ToAsyncEnumerable().Select(async (string id, CancellationToken cancellation) => await find(id, cancellation)).OfType<T>());
 
     public static void MapStorageBackup(this IEndpointRouteBuilder routes)
     {
@@ -117,6 +142,7 @@ internal static class StorageBackup
         string medium,
         HttpRequest request,
         IMediaStore store,
+        WriteJournal journal,
         CancellationToken cancellation
     )
     {
@@ -125,30 +151,47 @@ internal static class StorageBackup
             return Results.BadRequest();
         using var master = new MemoryStream();
         await request.Body.CopyToAsync(master, cancellation);
-        await store.SaveAsync(facts, master.ToArray(), cancellation);
+        await journal.SaveAsync(store, facts, master.ToArray(), cancellation);
         return Results.NoContent();
     }
 
-    private static async IAsyncEnumerable<ArticleRecord> ReadArticlesAsync(
+    // An article that changes meanwhile moves to the end and is read again there.
+    private static IAsyncEnumerable<ArticleRecord> ReadArticlesAsync(
         IArticleStore store,
+        CancellationToken cancellation
+    ) =>
+        BackupPaging
+            .ReadPagesAsync<StoredArticle>(
+                last =>
+                    store.FindStoredAfterAsync(
+                        last?.StoredAt ?? DateTimeOffset.UnixEpoch,
+                        last?.Id ?? "",
+                        PageSize,
+                        cancellation
+                    ),
+                cancellation
+            )
+            .Chunk(PageSize)
+            .SelectMany(page =>
+                ReadVersionsAsync(store, () => Task.FromResult<IReadOnlyList<StoredArticle>>(page), cancellation)
+            );
+
+    private static async IAsyncEnumerable<ArticleRecord> ReadVersionsAsync(
+        IArticleStore store,
+        Func<Task<IReadOnlyList<StoredArticle>>> findPage,
         [EnumeratorCancellation] CancellationToken cancellation
     )
     {
-        var (after, lastId) = (DateTimeOffset.UnixEpoch, "");
-        while (await store.FindStoredAfterAsync(after, lastId, PageSize, cancellation) is { Count: > 0 } page)
-        {
-            // An article that changes meanwhile moves to the end and is read again there.
-            var records = page.Select(async stored =>
-                    stored.Article.Version > 1
-                        ? new ArticleRecord(await store.FindVersionsAsync(stored.Id, cancellation))
-                        : new ArticleRecord([stored])
+        var records = (await findPage())
+            .Select(async stored =>
+                new ArticleRecord(
+                    stored.Article.Version > 1 ? await store.FindVersionsAsync(stored.Id, cancellation) : [stored]
                 )
-                .ToList();
-            foreach (var record in records)
-                if (!(await record).Versions[^1].Article.IsErased())
-                    yield return await record;
-            (after, lastId) = (page[^1].StoredAt, page[^1].Id);
-        }
+            )
+            .ToList();
+        foreach (var record in records)
+            if (!(await record).Versions[^1].Article.IsErased())
+                yield return await record;
     }
 
     /// <summary>An article in a backup.</summary>

@@ -1,4 +1,5 @@
 using Broadsheet.Stores;
+using Broadsheet.Stores.Backup;
 using MongoDB.Bson;
 using MongoDB.Driver;
 
@@ -11,7 +12,11 @@ internal sealed class MongoLivePostStore : ILivePostStore
 
     public MongoLivePostStore(IMongoDatabase database)
     {
-        MongoDatabase.MapClass<StoredLivePost>(map => map.MapIdProperty(post => post.Id));
+        MongoDatabase.MapClass<StoredLivePost>(map =>
+        {
+            map.MapIdProperty(post => post.Id);
+            map.MapProperty(post => post.Written).SetElementName(MongoWriteJournal.Field);
+        });
         posts = database
             .GetCollection<StoredLivePost>("livePosts")
             .WithIndexes(
@@ -48,7 +53,7 @@ internal sealed class MongoLivePostStore : ILivePostStore
     public Task MarkAnnouncedAsync(string id, int revision, CancellationToken cancellation) =>
         posts.UpdateOneAsync(
             new BsonDocument { ["_id"] = id, ["post.revision"] = revision },
-            new BsonDocument("$set", new BsonDocument("announced", true)),
+            new BsonDocument("$set", new BsonDocument("announced", true)).Add(MongoWriteJournal.Stamp),
             cancellationToken: cancellation
         );
 

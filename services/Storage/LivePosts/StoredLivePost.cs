@@ -1,4 +1,7 @@
+using System.Diagnostics.CodeAnalysis;
 using Broadsheet.Contracts;
+using Broadsheet.Stores.Backup;
+using MongoDB.Bson;
 
 namespace Broadsheet.Storage.LivePosts;
 
@@ -18,6 +21,10 @@ internal sealed record StoredLivePost
 
     /// <summary>The key or person that made this revision.</summary>
     public string? ChangedBy { get; init; }
+
+    /// <summary>Only written, and only to MongoDB, which stamps it with its own time for backups.</summary>
+    [SuppressMessage("Performance", "CA1822", Justification = "The driver maps no static property.")]
+    internal BsonTimestamp Written => MongoWriteJournal.Unstamped;
 
     /// <summary>The post as other services get it: a withdrawn one without its words.</summary>
     internal LivePost ToPublic() =>

@@ -2,7 +2,10 @@ using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Site;
 using Broadsheet.Storage.Articles;
+using Broadsheet.Storage.Backup;
+using Broadsheet.Stores.Backup;
 using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
 using Microsoft.Net.Http.Headers;
 
 namespace Broadsheet.Storage.Media;
@@ -152,6 +155,7 @@ internal static class MediaRoutes
         string medium,
         HttpRequest request,
         IMediaStore store,
+        [FromServices] WriteJournal journal,
         RenditionQueue renditionQueue,
         CancellationToken cancellation
     )
@@ -170,7 +174,7 @@ internal static class MediaRoutes
             );
         if (await store.FindKilledAsync(id, cancellation) is not null)
             return PictureKill.Gone;
-        await store.SaveAsync(facts, master.ToArray(), cancellation);
+        await journal.SaveAsync(store, facts, master.ToArray(), cancellation);
         renditionQueue.Add(facts);
         return TypedResults.NoContent();
     }

@@ -3,6 +3,7 @@ using Broadsheet.Hosting.Messaging;
 using Broadsheet.S3;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Storage.LivePosts;
+using Broadsheet.Stores.Backup;
 using MassTransit;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
@@ -28,6 +29,7 @@ internal static class PictureKill
         string? by,
         string? reason,
         [FromServices] S3MediaStore media,
+        [FromServices] WriteJournal journal,
         IArticleStore articles,
         ArticleEditor editor,
         ILivePostStore posts,
@@ -48,7 +50,7 @@ internal static class PictureKill
             Reason = reason,
         };
         // From its record on the picture is not served, so the purge can follow at once. Slow steps come after it.
-        await media.RecordKillAsync(killed, cancellation);
+        await journal.NoteAroundAsync(BackupPartNames.KilledPictures, id, () => media.RecordKillAsync(killed, cancellation), cancellation);
         await bus.PublishCancellableAsync(
             new PagesChanged
             {

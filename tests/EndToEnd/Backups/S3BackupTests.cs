@@ -127,9 +127,8 @@ public sealed class S3BackupTests
         Assert.DoesNotContain(requests, request => request.Contains("/pictures/"));
         requests.Clear();
         await RunAsync(site, variables, 0, "backup", Target);
-        // An unchanged site needs only the list of its pictures.
-        Assert.Single(requests.Distinct(), request => request.StartsWith("GET") && request.Contains("/records/"));
-        Assert.DoesNotContain(requests, request => request.StartsWith("PUT") && request.Contains("/records/"));
+        Assert.NotEmpty(requests);
+        Assert.DoesNotContain(requests, request => request.Contains("/records/"));
     }
 
     private static async Task AssertErrorsAreClearAsync(TestSite site, S3Server s3)

@@ -1,4 +1,7 @@
 using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Broadsheet.Contracts;
 using Broadsheet.Stores.Backup;
 using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.DependencyInjection;
@@ -157,6 +160,49 @@ public abstract class DocumentCollectionTests
         Assert.Null(part.Remove);
         Assert.Null(Open(Schema with { IsBackedUp = false }).Part);
     }
+
+    [Fact]
+    public async Task A_journaled_part_sends_what_was_written_after_its_mark_until_a_record_is_removed()
+    {
+        var (notes, part) = Open(Schema with { IsJournaled = true });
+        await notes.SetAsync(new("changed"), none);
+        await notes.SetAsync(new("unchanged"), none);
+        var (first, all) = await ReadAsync("");
+        Assert.Equal((false, "changed unchanged"), (first.IsPartial, string.Join(' ', all)));
+        Assert.False((await ReadAsync("of another site")).Header.IsPartial);
+        await AgeWritesAsync();
+
+        // More than a page, and one write without any new time in the record.
+        string[] added = [.. Enumerable.Range(100, 600).Select(number => $"new{number}")];
+        await Task.WhenAll(added.Select(id => notes.SetAsync(new(id), none)));
+        await notes.ChangeAsync("changed", note => note with { Count = 1 }, none);
+        // A mark serves again after an interrupted run.
+        for (var run = 0; run < 2; run++)
+        {
+            var (header, ids) = await ReadAsync(first.BackupMark);
+            Assert.True(header.IsPartial);
+            Assert.Equal(["changed", .. added], ids);
+        }
+
+        await notes.RemoveAsync("changed", none);
+        var (afterRemoval, rest) = await ReadAsync(first.BackupMark);
+        Assert.False(afterRemoval.IsPartial);
+        Assert.Equal([.. added, "unchanged"], rest);
+
+        async Task<(BackupPartHeader Header, List<string> Ids)> ReadAsync(string since)
+        {
+            using var output = new MemoryStream();
+            await part!.WriteLinesAsync(output, none, since);
+            var lines = Encoding.UTF8.GetString(output.ToArray()).TrimEnd().Split('\n');
+            return (
+                JsonSerializer.Deserialize<BackupPartHeader>(lines[0], JsonDefaults.Options)!,
+                [.. lines.Skip(1).Select(line => (string)JsonNode.Parse(line)!["id"]!).Order(StringComparer.Ordinal)]
+            );
+        }
+    }
+
+    /// <summary>Moves all writes so far out of the time that a backup reads twice, if the store has such a time.</summary>
+    protected virtual Task AgeWritesAsync() => Task.CompletedTask;
 
     private (DocumentCollection<Note> Notes, BackupPart? Part) Open(DocumentSchema<Note> schema)
     {

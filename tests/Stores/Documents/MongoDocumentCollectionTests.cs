@@ -15,6 +15,11 @@ public sealed class MongoDocumentCollectionTests : DocumentCollectionTests, IAsy
     protected override void AddDatabase(IServiceCollection services) =>
         services.AddKeyedSingleton(Service, temporary.Database);
 
+    protected override Task AgeWritesAsync() =>
+        temporary
+            .Database.GetCollection<BsonDocument>("notes")
+            .UpdateManyAsync(new BsonDocument(), Builders<BsonDocument>.Update.Set("written", new BsonTimestamp(1, 1)));
+
     [Fact]
     public async Task A_document_of_an_earlier_release_keeps_its_fields_and_counts_its_revision_on()
     {

@@ -54,6 +54,7 @@ public sealed class RenditionServiceTests : IAsyncDisposable
         builder
             .Services.AddSingleton<IMediaStore>(store)
             .AddSingleton<IArticleStore>(_ => new SqliteArticleStore(Path.Combine(folder, "storage.db")))
+            .AddSingleton(services => ((SqliteArticleStore)services.GetRequiredService<IArticleStore>()).Journal)
             .AddSingleton(TimeProvider.System)
             .AddSingleton<RenditionService>()
             .AddSingleton<RenditionQueue>()

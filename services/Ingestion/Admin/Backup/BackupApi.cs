@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
+using Broadsheet.Ingestion.Admin.Status;
 using Broadsheet.Ingestion.Intake.Pictures;
 using Broadsheet.Stores.Backup;
 
@@ -52,6 +53,7 @@ internal static class BackupApi
         IEnumerable<BackupPart> parts,
         IHttpClientFactory clients,
         IConfiguration configuration,
+        ProcessRegistry processes,
         CancellationToken cancellation
     )
     {
@@ -77,6 +79,7 @@ internal static class BackupApi
             {
                 Parts = [.. AddPrefix(newsroom?.Parts), .. own.Parts, .. storage.Parts],
                 Removable = [.. AddPrefix(newsroom?.Removable), .. own.Removable!],
+                HasMixedReleases = processes.List().Any(process => process.Version != ProductVersion.Current),
             }
         );
 

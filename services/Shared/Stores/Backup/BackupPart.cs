@@ -21,8 +21,11 @@ public abstract class BackupPart(string service, string name)
     /// <summary>Removes the record with an id, if it is there. Null if a site never removes such records.</summary>
     public Func<string, CancellationToken, Task>? Remove { get; init; }
 
-    /// <summary>Writes all records as JSON lines.</summary>
-    public abstract Task WriteLinesAsync(Stream output, CancellationToken cancellation);
+    /// <summary>Writes the records as JSON lines.</summary>
+    /// <param name="output">Gets the lines.</param>
+    /// <param name="cancellation">Ends the writing.</param>
+    /// <param name="since">A mark, which may be empty, if the reader knows <see cref="BackupPartHeader"/>.</param>
+    public abstract Task WriteLinesAsync(Stream output, CancellationToken cancellation, string? since = null);
 
     /// <summary>
     /// Restores records from JSON lines and returns how many. A restore can be repeated.
@@ -47,12 +50,28 @@ public sealed class BackupPart<T>(
     // Stores write concurrent changes in one transaction, so this many together are fast.
     private const int MaxConcurrency = 64;
 
+    /// <summary>Null if the part is always read whole.</summary>
+    public BackupChanges<T>? Changes { get; init; }
+
     /// <inheritdoc />
-    public override async Task WriteLinesAsync(Stream output, CancellationToken cancellation)
+    public override async Task WriteLinesAsync(Stream output, CancellationToken cancellation, string? since = null)
     {
-        await foreach (var record in read(cancellation).WithCancellation(cancellation))
+        IAsyncEnumerable<T>? changed = null;
+        if (since is not null && Changes is var (journal, readSome, count))
         {
-            await JsonSerializer.SerializeAsync(output, record, JsonDefaults.Options, cancellation);
+            // The new mark is first, so that the next backup has whatever is written from now on.
+            var mark = await journal.CreateMarkAsync(cancellation);
+            var pages = await journal.FindChangesAsync(Name, since, cancellation);
+            changed = pages?.SelectMany(ids => readSome(ids, cancellation));
+            var total = count is null ? (long?)null : await count(cancellation);
+            await WriteLineAsync(new BackupPartHeader(mark, IsPartial: changed is not null, total));
+        }
+        await foreach (var record in (changed ?? read(cancellation)).WithCancellation(cancellation))
+            await WriteLineAsync(record);
+
+        async Task WriteLineAsync<TLine>(TLine line)
+        {
+            await JsonSerializer.SerializeAsync(output, line, JsonDefaults.Options, cancellation);
             await output.WriteAsync("\n"u8.ToArray(), cancellation);
         }
     }

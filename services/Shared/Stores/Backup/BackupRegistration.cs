@@ -12,13 +12,15 @@ public static class BackupRegistration
     /// <param name="read">Reads all records.</param>
     /// <param name="restore">Writes a record back, in place of an earlier state.</param>
     /// <param name="remove">Removes a record by its id, see <see cref="BackupPart.Remove"/>.</param>
+    /// <param name="changes">For a part that grows with the archive.</param>
     public static void AddBackupPart<TStore, T>(
         this IServiceCollection services,
         string service,
         string name,
         Func<TStore, CancellationToken, IAsyncEnumerable<T>> read,
         Func<TStore, T, CancellationToken, Task> restore,
-        Func<TStore, string, CancellationToken, Task>? remove = null
+        Func<TStore, string, CancellationToken, Task>? remove = null,
+        Func<TStore, IServiceProvider, BackupChanges<T>>? changes = null
     )
         where TStore : notnull
         where T : class =>
@@ -33,6 +35,7 @@ public static class BackupRegistration
             )
             {
                 Remove = remove is null ? null : (id, cancellation) => remove(store, id, cancellation),
+                Changes = changes?.Invoke(store, provider),
             };
         });
 }

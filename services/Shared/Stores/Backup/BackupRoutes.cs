@@ -44,7 +44,7 @@ public static class BackupRoutes
         parts.FirstOrDefault(part => part.Service == service && part.Name == name);
 
     /// <summary>
-    /// Writes all records for GET, restores those in the body for POST, removes <c>?id=</c> for DELETE.
+    /// Writes the records for GET, restores those in the body for POST, removes <c>?id=</c> for DELETE.
     /// </summary>
     public static async Task HandleRequestAsync(this BackupPart part, HttpContext context)
     {
@@ -52,7 +52,7 @@ public static class BackupRoutes
         if (HttpMethods.IsGet(request.Method))
         {
             context.Response.ContentType = "application/x-ndjson";
-            await part.WriteLinesAsync(context.Response.Body, cancellation);
+            await part.WriteLinesAsync(context.Response.Body, cancellation, request.Query["since"]);
         }
         else if (HttpMethods.IsPost(request.Method))
             await Results.Ok(await part.RestoreLinesAsync(request.Body, cancellation)).ExecuteAsync(context);

@@ -1,3 +1,5 @@
+using Broadsheet.Stores.Backup;
+
 namespace Broadsheet.Stores.Documents;
 
 /// <summary>
@@ -6,6 +8,9 @@ namespace Broadsheet.Stores.Documents;
 public abstract class DocumentCollection<T>
     where T : class, IDocument
 {
+    /// <summary>The journal of its writes; null unless <see cref="DocumentSchema{T}.IsJournaled"/>.</summary>
+    public WriteJournal? Journal { get; protected init; }
+
     public abstract Task<IReadOnlyList<T>> ListAsync(DocumentQuery query, CancellationToken cancellation);
 
     public abstract Task<long> CountAsync(DocumentQuery query, CancellationToken cancellation);

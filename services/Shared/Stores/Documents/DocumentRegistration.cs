@@ -27,8 +27,16 @@ public static class DocumentRegistration
             (records, cancellation) =>
                 BackupPaging.ReadPagesAsync<T>(last => records.ListAsync(After(last), cancellation), cancellation),
             (records, record, cancellation) => records.UpsertAsync(record.Id, Restore(record), cancellation),
-            schema.Merge is null ? (records, id, cancellation) => records.RemoveAsync(id, cancellation) : null
+            schema.Merge is null ? (records, id, cancellation) => records.RemoveAsync(id, cancellation) : null,
+            schema.IsJournaled ? (records, _) => ReadChanges(records) : null
         );
+
+        static BackupChanges<T> ReadChanges(DocumentCollection<T> records) =>
+            new(records.Journal!, (ids, cancellation) =>
+                BackupPaging.ReadListAsync(() =>
+                    records.ListAsync(new((nameof(IDocument.Id), Comparison.In, ids)), cancellation)
+                )
+            );
 
         static DocumentQuery After(T? last) =>
             new((nameof(last.Id), Comparison.Greater, last?.Id ?? "")) { Limit = 500 };

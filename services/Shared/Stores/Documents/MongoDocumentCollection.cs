@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Broadsheet.Stores.Backup;
 using MongoDB.Bson;
 using MongoDB.Bson.Serialization;
 using MongoDB.Driver;
@@ -17,6 +18,7 @@ public sealed class MongoDocumentCollection<T> : DocumentCollection<T>
     public MongoDocumentCollection(IMongoDatabase database, DocumentSchema<T> schema)
     {
         documents = database.GetCollection<BsonDocument>(schema.Name);
+        Journal = schema.IsJournaled ? new MongoWriteJournal(database, (schema.Name, schema.Name)) : null;
         // Later fields descend, as in the indexes that earlier releases created.
         foreach (var index in schema.Indexes)
             documents.WithIndexes(new CreateIndexModel<BsonDocument>(new BsonDocument(index.Select(ToKey))));
@@ -46,11 +48,16 @@ public sealed class MongoDocumentCollection<T> : DocumentCollection<T>
         }
     }
 
-    public override Task RemoveAsync(DocumentQuery query, CancellationToken cancellation) =>
-        documents.DeleteManyAsync(ToFilter(query), cancellation);
+    public override async Task RemoveAsync(DocumentQuery query, CancellationToken cancellation)
+    {
+        if ((await documents.DeleteManyAsync(ToFilter(query), cancellation)).DeletedCount > 0 && Journal is not null)
+            await Journal.NoteRemovalAsync(documents.CollectionNamespace.CollectionName, CancellationToken.None);
+    }
 
     private async Task<bool> TryWriteAsync(BsonDocument? stored, BsonDocument next, CancellationToken cancellation)
     {
+        if (Journal is not null)
+            next[MongoWriteJournal.Field] = MongoWriteJournal.Unstamped;
         // Revisions start at random, so that a change of a removed record cannot hit a new one with the same id.
         if (stored is null)
             return await documents.TryInsertAsync(next.Merge(new(Revision, (long)Random.Shared.Next())), cancellation);

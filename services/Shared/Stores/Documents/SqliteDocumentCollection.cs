@@ -1,6 +1,7 @@
 using System.Reflection;
 using System.Text.Json;
 using Broadsheet.Contracts;
+using Broadsheet.Stores.Backup;
 
 namespace Broadsheet.Stores.Documents;
 
@@ -23,6 +24,7 @@ public sealed class SqliteDocumentCollection<T> : DocumentCollection<T>
             $"CREATE TABLE IF NOT EXISTS {table} ({string.Join(", ", definitions)}, json TEXT NOT NULL, "
                 + "PRIMARY KEY (id)) STRICT, WITHOUT ROWID"
         );
+        Journal = schema.IsJournaled ? new SqliteWriteJournal(sqlite, (table, table)) : null;
         // An index is named after its first column, and numbered if another one begins there too.
         foreach (var (at, index) in schema.Indexes.GroupBy(index => index[0]).SelectMany(same => same.Index()))
             sqlite.Define(
