@@ -15,6 +15,7 @@ namespace Broadsheet.Tool.Backup;
 internal static class RestoreCommand
 {
     private const string PublicationPart = "publication";
+    private const string ReceiptsPart = "receipts";
     private const int RequestsAtOnce = 4;
     private const int MaxRequestBytes = 2 * 1024 * 1024;
     private static readonly TimeSpan VisibleLimit = TimeSpan.FromMinutes(30);
@@ -92,7 +93,7 @@ internal static class RestoreCommand
                     folder,
                     part,
                     part.Name == ArticleInventory.PartName ? articles.OutdatedLines
-                        : contents.Removable?.Contains(part.Name) == true
+                        : part.Name == ReceiptsPart || contents.Removable?.Contains(part.Name) == true
                             ? await RecordId.FindOutdatedAsync(part.Name, folder.ReadLinesAsync(part, cancellation))
                         : [],
                     progress,

@@ -98,6 +98,12 @@ internal sealed class IngestionOptions : IValidatableObject
     [Range(typeof(TimeSpan), "01:00:00", "3650.00:00:00")]
     public TimeSpan ReviewRetention { get; set; } = TimeSpan.FromDays(30);
 
+    /// <summary>
+    /// Time after an article's last change at which its receipt is cut down to what recognises a repeated copy.
+    /// </summary>
+    [Range(typeof(TimeSpan), "01:00:00", "36500.00:00:00")]
+    public TimeSpan ReceiptRetention { get; set; } = TimeSpan.FromDays(90);
+
     /// <summary>Subscriptions to hubs, which push the changes of feeds.</summary>
     public WebSubOptions WebSub { get; set; } = new();
 

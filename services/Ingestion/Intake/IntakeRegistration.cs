@@ -41,6 +41,7 @@ internal static class IntakeRegistration
         builder.AddMeasurement("review queue", (services, cancellation) =>
             services.GetRequiredService<ReviewRetention>().RecordMetricsAsync(cancellation)
         );
+        builder.Services.AddHostedService<ReceiptRetention>();
         builder.Services.AddHostedService<SampleLoader>();
         builder.Services.AddHostedService<IntakeWarmUp>();
         builder.Services.AddHostedService<DropFolderWatcher>();

@@ -305,4 +305,74 @@ public abstract class AcceptanceStoreTests
 
     [Fact]
     public async Task The_acceptance_store_is_ready() => Assert.Null(await Store.GetMissingAsync(none));
+
+    private async Task CompleteAsync(Acceptance acceptance, int version)
+    {
+        await Store.AddAsync([acceptance], none);
+        await Store.RecordAsync(Stored(acceptance, version), none);
+        await Store.RecordAsync(Indexed(version, 10 * version) with { ArticleId = acceptance.ArticleId }, none);
+        await Store.RecordAsync(Visible(version, 10 * version + 1) with { ArticleId = acceptance.ArticleId }, none);
+    }
+
+    private async Task<IEnumerable<string>> ExpireAsync(DateTimeOffset before)
+    {
+        var ids = await Store.ListExpiredAsync(before, 100, none);
+        await Store.ExpireAsync(ids, before, none);
+        Assert.Empty(await Store.ListExpiredAsync(before, 100, none));
+        return ids.Order(StringComparer.Ordinal);
+    }
+
+    [Fact]
+    public async Task Only_old_and_complete_receipts_expire_and_acceptances_stay()
+    {
+        var (late, waiting, copy) = (Acceptance("late"), Acceptance("waiting"), Acceptance("copy"));
+        await CompleteAsync(Acceptance("old"), 1);
+        await CompleteAsync(Acceptance("resent", second: 7_200), 1);
+        await CompleteAsync(Acceptance("edited"), 120);
+        await Store.AddAsync([late, waiting, copy], none);
+        await Store.RecordAsync(Stored(late, 1), none);
+        await Store.RecordAsync(Stored(copy, 1) with { ArticleId = "old", ReceivedAs = "copy" }, none);
+
+        Assert.Equal(["copy", "old", "waiting"], await ExpireAsync(Noon.AddHours(1)));
+        Assert.Equal(waiting.Id, Assert.Single(await Store.ListWaitingAsync(Guid.Empty, 10, none)).Id);
+        Assert.Equal("f0", (await Store.FindAsync("waiting", none))!.Fingerprint);
+        var ofCopy = (await Store.FindAsync("copy", none))!;
+        Assert.Equal(("old", 1, "f0"), (ofCopy.PartOf, ofCopy.Version, ofCopy.Fingerprint));
+        // A receipt that was listed may have changed since.
+        await Store.ExpireAsync(["resent"], Noon.AddHours(1), none);
+        Assert.NotNull((await Store.FindAsync("resent", none))!.Received);
+    }
+
+    [Fact]
+    public async Task An_expired_receipt_stays_complete_through_a_repeated_copy_and_follows_a_new_version()
+    {
+        const string Id = "aaaaaaaaaaaaaaaa";
+        await CompleteAsync(Acceptance(), 1);
+        await ExpireAsync(Noon.AddHours(1));
+        var done = new ReceiptStep(1, Noon.AddMinutes(11));
+        var expected = new ReceiptState
+        {
+            Id = Id,
+            Fingerprint = "f0",
+            Version = 1,
+            Stored = done.At,
+            Path = "/articles/" + Id,
+            Indexed = done,
+            Visible = done,
+        };
+        Assert.Equal(expected, await Store.FindAsync(Id, none));
+        Assert.Equal([expected], await Store.ListReceiptsAsync([Id, "unknown"], none));
+        Assert.False(await Store.IsEmptyAsync(none));
+
+        var repeated = Acceptance(second: 5);
+        await Store.AddAsync([repeated], none);
+        await Store.RecordAsync(Stored(repeated, 1), none);
+        Assert.Equal(done, (await Store.FindAsync(Id, none))!.Visible);
+        Assert.Equal([Id], await ExpireAsync(Noon.AddHours(1)));
+
+        await Store.RecordAsync(Stored(repeated, 2, "/news/y"), none);
+        var changed = (await Store.FindAsync(Id, none))!;
+        Assert.Equal((2, "/news/y", true), (changed.Version, changed.Path, changed.Visible.Version < 2));
+        Assert.Empty(await ExpireAsync(Noon.AddHours(1)));
+    }
 }

@@ -1,5 +1,6 @@
 using Broadsheet.Ingestion.Intake.Acceptances;
 using MongoDB.Bson;
+using MongoDB.Driver;
 using Xunit;
 
 namespace Broadsheet.Tests.Stores.Ingestion;
@@ -42,6 +43,24 @@ public sealed class MongoAcceptanceStoreTests : AcceptanceStoreTests, IAsyncLife
             (3, "/news/y", before.Indexed, new ReceiptStep(2, Noon.AddMinutes(9))),
             (after.Version, after.Path, after.Indexed, after.Visible)
         );
+    }
+
+    [Fact]
+    public async Task The_search_for_expired_receipts_reads_no_newer_ones()
+    {
+        await Store.AddAsync([.. Enumerable.Range(0, 50).Select(second => Acceptance($"a{second}", second))], none);
+        var find = new BsonDocument
+        {
+            ["find"] = "receipts",
+            ["filter"] = MongoReceiptExpiry.SelectExpired(Noon.AddSeconds(3)),
+        };
+        // The indexes are made in the background.
+        using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+        var receipts = temporary.Database.GetCollection<BsonDocument>("receipts");
+        while ((await (await receipts.Indexes.ListAsync(limit.Token)).ToListAsync(limit.Token)).Count < 3)
+            await Task.Delay(50, limit.Token);
+        var plan = await temporary.Database.RunCommandAsync<BsonDocument>(new BsonDocument("explain", find));
+        Assert.Equal(3, plan["executionStats"]["totalDocsExamined"].ToInt32());
     }
 
     public ValueTask InitializeAsync() => ValueTask.CompletedTask;

@@ -21,6 +21,9 @@ internal static class IngestionBackup
     /// <summary>Name of the service in <see cref="BackupPart.Service"/>.</summary>
     public const string Service = "ingestion";
 
+    /// <summary>Name of the part with the receipts.</summary>
+    public const string ReceiptsPart = "receipts";
+
     private const int PageSize = 500;
 
     /// <summary>Adds the record of backups and, if a target is set, the schedule.</summary>
@@ -66,7 +69,7 @@ internal static class IngestionBackup
         );
         services.AddBackupPart<IAcceptanceStore, ReceiptState>(
             Service,
-            "receipts",
+            ReceiptsPart,
             (store, cancellation) =>
                 BackupPaging
                     .ReadPagesAsync<ReceiptState>(
@@ -77,9 +80,15 @@ internal static class IngestionBackup
             async (store, receipt, cancellation) =>
             {
                 var known = await store.FindAsync(receipt.Id, cancellation);
-                if (known is null || known.Version <= receipt.Version || known.Received < receipt.Received)
+                if (known is null || known.Version <= receipt.Version || (known.Version != Erasure.Version && known.Received < receipt.Received))
                     await store.RestoreReceiptAsync(receipt, cancellation);
-            }
+            },
+            changes: (store, _) =>
+                new(store.Journal, (ids, cancellation) =>
+                    BackupPaging
+                        .ReadListAsync(() => store.ListReceiptsAsync(ids, cancellation))
+                        .Where(receipt => receipt.Version != Erasure.Version)
+                )
         );
         services.AddBackupPart<ISourceStore, FeedSource>(
             Service,

@@ -1,11 +1,15 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Metrics;
+using Broadsheet.Stores.Backup;
 
 namespace Broadsheet.Ingestion.Intake.Acceptances;
 
 /// <summary>Stores accepted articles and their receipts: SQLite in one process, MongoDB for many.</summary>
 internal interface IAcceptanceStore
 {
+    /// <summary>The writes of receipts, for backups.</summary>
+    WriteJournal Journal { get; }
+
     /// <summary>Stores acceptances. When this returns, they survive the end of the process.</summary>
     Task AddAsync(IReadOnlyList<Acceptance> acceptances, CancellationToken cancellation);
 
@@ -42,6 +46,18 @@ internal interface IAcceptanceStore
     /// article is a copy of another one.
     /// </summary>
     Task<IReadOnlyList<ReceiptState>> ListReceiptsAsync(string after, int limit, CancellationToken cancellation);
+
+    /// <summary>The existing receipts among these ids, as for backups.</summary>
+    Task<IReadOnlyList<ReceiptState>> ListReceiptsAsync(IReadOnlyList<string> ids, CancellationToken cancellation);
+
+    /// <summary>
+    /// Ids of some receipts that can expire: their article was last received and stored before a time, and search and
+    /// pages have its version. Reads no newer receipts and no expired ones.
+    /// </summary>
+    Task<IReadOnlyList<string>> ListExpiredAsync(DateTimeOffset before, int limit, CancellationToken cancellation);
+
+    /// <summary>Cuts down those of the receipts that can still expire, see <see cref="ReceiptRetention"/>.</summary>
+    Task ExpireAsync(IReadOnlyList<string> ids, DateTimeOffset before, CancellationToken cancellation);
 
     /// <summary>Restores a receipt from a backup, in place of the one that the article has.</summary>
     Task RestoreReceiptAsync(ReceiptState receipt, CancellationToken cancellation);

@@ -2,6 +2,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting.Concurrency;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.Stores;
+using Broadsheet.Stores.Backup;
 using MongoDB.Bson;
 using MongoDB.Driver;
 
@@ -15,6 +16,7 @@ internal sealed class MongoAcceptanceStore : IAcceptanceStore
     private readonly IMongoDatabase database;
     private readonly IMongoCollection<Acceptance> acceptances;
     private readonly IMongoCollection<Row> receipts;
+    private readonly Lazy<WriteJournal> journal;
     private readonly RequestBatcher<IReadOnlyList<Acceptance>> adds;
     private readonly RequestBatcher<string, ReceiptState?> finds;
     private readonly RequestBatcher<ArticleStored> stored;
@@ -29,14 +31,24 @@ internal sealed class MongoAcceptanceStore : IAcceptanceStore
                 new("{ 'article._id': 1 }"),
                 new("{ 'order.articleId': 1 }", new CreateIndexOptions<Acceptance> { Name = "orders", Sparse = true })
             );
-        receipts = database.GetCollection<Row>("receipts");
+        receipts = database
+            .GetCollection<Row>("receipts")
+            .WithIndexes(
+                new("{ received: 1 }", new CreateIndexOptions<Row> { Sparse = true }),
+                new("{ 'storedAs.at': 1 }", new CreateIndexOptions<Row> { Sparse = true })
+            );
+        journal = new(() => new MongoWriteJournal(database, ("receipts", "receipts")));
         adds = new(AddAsync, maxBatchSize: 16);
         finds = new(FindAsync);
         stored = new(RecordAsync);
         raisings = new(RaiseAsync);
     }
 
-    // A stored receipt. Earlier releases wrote Version, Stored and Path instead of StoredAs.
+    // Opened on demand, so that a site without backups does not keep up its index.
+    public WriteJournal Journal => journal.Value;
+
+    // A stored receipt. Earlier releases wrote Version, Stored and Path instead of StoredAs. An expired one has Version
+    // and Stored without Path.
     private sealed record Row
     {
         public required string Id { get; init; }
@@ -49,6 +61,7 @@ internal sealed class MongoAcceptanceStore : IAcceptanceStore
         public string? Path { get; init; }
         public ReceiptStep? Indexed { get; init; }
         public ReceiptStep? Visible { get; init; }
+        public BsonTimestamp? Written { get; init; }
 
         public ReceiptState ToReceipts()
         {
@@ -56,7 +69,7 @@ internal sealed class MongoAcceptanceStore : IAcceptanceStore
                 StoredAs is { } now && now.Version >= Version
                     ? (now.Version, now.At, now.Path)
                     : (Version, At: Stored, Path);
-            return new()
+            var receipt = new ReceiptState
             {
                 Id = Id,
                 PartOf = PartOf,
@@ -68,6 +81,7 @@ internal sealed class MongoAcceptanceStore : IAcceptanceStore
                 Indexed = Indexed ?? ReceiptStep.None,
                 Visible = Visible ?? ReceiptStep.None,
             };
+            return Version > 0 && Path is null ? receipt.FillExpired(new(Version, Stored)) : receipt;
         }
     }
 
@@ -76,7 +90,7 @@ internal sealed class MongoAcceptanceStore : IAcceptanceStore
     private sealed record StepUpdate(string Id, string Step, int Version, DateTimeOffset At);
 
     private static UpdateOneModel<Row> Update(string id, BsonDocument change) =>
-        new(new BsonDocument("_id", id), change) { IsUpsert = true };
+        new(new BsonDocument("_id", id), change.Add(MongoWriteJournal.Stamp)) { IsUpsert = true };
 
     // MongoDB's $max keeps the greater of two steps. A step begins with the version, so the newer version wins; for the
     // same version, the earlier answer wins. A filter on the version would take three times as long.
@@ -127,6 +141,7 @@ internal sealed class MongoAcceptanceStore : IAcceptanceStore
                 Id = acceptance.ArticleId,
                 Received = acceptance.ReceivedAt,
                 Fingerprint = acceptance.Fingerprint,
+                Written = MongoWriteJournal.Unstamped,
             }),
             cancellation
         );
@@ -179,13 +194,17 @@ internal sealed class MongoAcceptanceStore : IAcceptanceStore
     private static IEnumerable<UpdateOneModel<Row>> ToUpdates(ArticleStored receipt)
     {
         var raised = ToMaxUpdate("storedAs", receipt.Version, receipt.StoredAt, receipt.Path);
+        var unset = new BsonDocument("partOf", "");
+        // The field of earlier releases would keep the headline.
+        if (receipt.Version == Erasure.Version)
+            unset.Add("path", "");
         return receipt.ReceivedAs is { } part
             ?
             [
                 Update(receipt.ArticleId, raised),
                 Update(part, new BsonDocument("$set", new BsonDocument("partOf", receipt.ArticleId))),
             ]
-            : [Update(receipt.ArticleId, raised.Add("$unset", new BsonDocument("partOf", "")))];
+            : [Update(receipt.ArticleId, raised.Add("$unset", unset))];
     }
 
     public Task RecordAsync(ArticleIndexed indexed, CancellationToken cancellation) =>
@@ -201,7 +220,7 @@ internal sealed class MongoAcceptanceStore : IAcceptanceStore
         var result = await receipts.BulkWriteAsync(
             alike.Select(same => new UpdateManyModel<Row>(
                 new BsonDocument("_id", new BsonDocument("$in", new BsonArray(same))),
-                ToMaxUpdate(same.Key.Step, same.Key.Version, same.Key.At)
+                ToMaxUpdate(same.Key.Step, same.Key.Version, same.Key.At).Add(MongoWriteJournal.Stamp)
             )),
             new BulkWriteOptions { IsOrdered = false },
             cancellation
@@ -228,6 +247,20 @@ internal sealed class MongoAcceptanceStore : IAcceptanceStore
                     .ToListAsync(cancellation)
             ).Select(row => row.ToReceipts()),
         ];
+
+    public async Task<IReadOnlyList<ReceiptState>> ListReceiptsAsync(
+        IReadOnlyList<string> ids,
+        CancellationToken cancellation
+    ) =>
+        (await receipts.Find(Builders<Row>.Filter.In(row => row.Id, ids)).ToListAsync(cancellation)).ConvertAll(row =>
+            row.ToReceipts()
+        );
+
+    public Task<IReadOnlyList<string>> ListExpiredAsync(DateTimeOffset before, int limit, CancellationToken cancellation) =>
+        MongoReceiptExpiry.ListAsync(receipts, before, limit, cancellation);
+
+    public Task ExpireAsync(IReadOnlyList<string> ids, DateTimeOffset before, CancellationToken cancellation) =>
+        MongoReceiptExpiry.ExpireAsync(receipts, ids, before, cancellation);
 
     public Task RestoreReceiptAsync(ReceiptState receipt, CancellationToken cancellation)
     {

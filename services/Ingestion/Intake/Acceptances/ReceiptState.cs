@@ -31,4 +31,16 @@ internal sealed record ReceiptState
 
     /// <summary>The newest version that the pages show, and the time at which they first did.</summary>
     public ReceiptStep Visible { get; init; } = ReceiptStep.None;
+
+    /// <summary>
+    /// Completes a receipt that has expired. Its version was found and shown by the one time that it keeps, and its
+    /// permanent link leads to the page.
+    /// </summary>
+    public ReceiptState FillExpired(ReceiptStep expired) =>
+        this with
+        {
+            Path = Path ?? "/articles/" + Id,
+            Indexed = Indexed.Version >= expired.Version ? Indexed : expired,
+            Visible = Visible.Version >= expired.Version ? Visible : expired,
+        };
 }

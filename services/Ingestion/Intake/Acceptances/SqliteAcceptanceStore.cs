@@ -4,6 +4,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.Stores;
+using Broadsheet.Stores.Backup;
 using Microsoft.Data.Sqlite;
 
 namespace Broadsheet.Ingestion.Intake.Acceptances;
@@ -13,7 +14,7 @@ internal sealed class SqliteAcceptanceStore(SqliteDatabase sqlite, DiskSpaceMoni
 {
     // Receipts are stored in the order of arrival. Articles that arrive together then share pages of the file, and
     // updating their steps writes less. (Files of earlier releases are sorted by id.)
-    public const string Schema = """
+    public const string Schema = $"""
         CREATE TABLE IF NOT EXISTS acceptances (id TEXT PRIMARY KEY, article TEXT NOT NULL, json TEXT NOT NULL) STRICT;
         CREATE INDEX IF NOT EXISTS acceptances_by_article ON acceptances (article);
         CREATE TABLE IF NOT EXISTS receipts (
@@ -21,7 +22,16 @@ internal sealed class SqliteAcceptanceStore(SqliteDatabase sqlite, DiskSpaceMoni
             indexed_version INTEGER NOT NULL DEFAULT 0, indexed INTEGER, visible_version INTEGER NOT NULL DEFAULT 0, visible INTEGER
         ) STRICT;
         CREATE TABLE IF NOT EXISTS parts (id TEXT PRIMARY KEY, article TEXT NOT NULL) STRICT, WITHOUT ROWID;
+        CREATE INDEX IF NOT EXISTS receipts_expiring ON receipts ({LastChange}) WHERE {CanExpire};
         """;
+
+    private const string LastChange = "max(coalesce(received, 0), coalesce(stored, 0))";
+
+    // An expired receipt has a version and no path. It counts as complete, so that a repeated copy does not keep it.
+    private const string CanExpire =
+        "(received NOT NULL OR path NOT NULL) AND (path IS NULL OR min(indexed_version, visible_version) >= version)";
+
+    public WriteJournal Journal { get; } = new SqliteWriteJournal(sqlite, ("receipts", "receipts"), ("receipts", "parts"));
 
     public Task AddAsync(IReadOnlyList<Acceptance> acceptances, CancellationToken cancellation)
     {
@@ -165,25 +175,59 @@ internal sealed class SqliteAcceptanceStore(SqliteDatabase sqlite, DiskSpaceMoni
         string after,
         int limit,
         CancellationToken cancellation
-    ) =>
-        Task.FromResult<IReadOnlyList<ReceiptState>>(
+    ) => QueryReceiptsAsync("> $after ORDER BY receipts.id LIMIT $limit", ("$after", after), ("$limit", limit));
+
+    public Task<IReadOnlyList<ReceiptState>> ListReceiptsAsync(IReadOnlyList<string> ids, CancellationToken cancellation) =>
+        QueryReceiptsAsync("IN (SELECT value FROM json_each($ids))", ("$ids", JsonSerializer.Serialize(ids)));
+
+    public Task<IReadOnlyList<string>> ListExpiredAsync(DateTimeOffset before, int limit, CancellationToken cancellation) =>
+        Task.FromResult<IReadOnlyList<string>>(
             sqlite.Read(connection =>
                 connection.Query(
-                    row => ReadReceipt(row, row.GetString(10)),
-                    """
-                    SELECT received, fingerprint, version, stored, path, indexed_version, indexed, visible_version,
-                        visible, parts.article, receipts.id
-                    FROM receipts LEFT JOIN parts ON parts.id = receipts.id
-                    WHERE receipts.id > $after ORDER BY receipts.id LIMIT $limit
-                    """,
-                    ("$after", after),
+                    row => row.GetString(0),
+                    $"SELECT id FROM receipts INDEXED BY receipts_expiring WHERE {CanExpire} AND {LastChange} < $before "
+                        + "LIMIT $limit",
+                    ("$before", before.ToUnixTimeMilliseconds()),
                     ("$limit", limit)
                 )
             )
         );
 
-    private static ReceiptState ReadReceipt(SqliteDataReader row, string id) =>
-        new ReceiptState
+    public Task ExpireAsync(IReadOnlyList<string> ids, DateTimeOffset before, CancellationToken cancellation) =>
+        sqlite.WriteAsync(
+            connection =>
+                connection.Execute(
+                    $"""
+                    UPDATE receipts SET stored = max(stored, coalesce(indexed, 0), coalesce(visible, 0)),
+                        received = NULL, path = NULL,
+                        indexed_version = 0, indexed = NULL, visible_version = 0, visible = NULL
+                    WHERE id IN (SELECT value FROM json_each($ids)) AND {CanExpire} AND +{LastChange} < $before
+                    """,
+                    ("$ids", JsonSerializer.Serialize(ids)),
+                    ("$before", before.ToUnixTimeMilliseconds())
+                ),
+            cancellation
+        );
+
+    private Task<IReadOnlyList<ReceiptState>> QueryReceiptsAsync(string ofId, params (string, object?)[] parameters) =>
+        Task.FromResult<IReadOnlyList<ReceiptState>>(
+            sqlite.Read(connection =>
+                connection.Query(
+                    row => ReadReceipt(row, row.GetString(10)),
+                    $"""
+                    SELECT received, fingerprint, version, stored, path, indexed_version, indexed, visible_version,
+                        visible, parts.article, receipts.id
+                    FROM receipts LEFT JOIN parts ON parts.id = receipts.id
+                    WHERE receipts.id {ofId}
+                    """,
+                    parameters
+                )
+            )
+        );
+
+    private static ReceiptState ReadReceipt(SqliteDataReader row, string id)
+    {
+        var receipt = new ReceiptState
         {
             Id = id,
             Received = Time(row, 0),
@@ -195,6 +239,10 @@ internal sealed class SqliteAcceptanceStore(SqliteDatabase sqlite, DiskSpaceMoni
             Visible = new ReceiptStep(row.GetInt32(7), Time(row, 8)),
             PartOf = row.IsDBNull(9) ? null : row.GetString(9),
         };
+        return receipt is { Version: > 0, Path: null }
+            ? receipt.FillExpired(new(receipt.Version, receipt.Stored))
+            : receipt;
+    }
 
     public Task RestoreReceiptAsync(ReceiptState receipt, CancellationToken cancellation) =>
         sqlite.WriteAsync(
