@@ -62,6 +62,7 @@ public static class ToolCommands
             ExportCommand.Create(),
             RebuildCommand.Create(),
             MediaCommand.Create(),
+            EraseCommand.Create(),
             SamplesCommand.Create(),
             KeysCommand.Create(),
             PeopleCommand.Create(),

@@ -64,7 +64,7 @@ public static class IngestionService
         builder.AddSources();
         builder.AddSubscribers();
         builder.Services.AddSingleton<PurgeQueue>();
-        builder.Services.AddSingleton<KillReportReader>();
+        builder.Services.AddSingleton<KillReportReader>().AddSingleton<KilledArticleEraser>();
         builder.Services.AddSingleton<ErasureCleanup>().AddSingleton<SamplePublication>().AddSingleton<SampleRemover>();
         builder.Services.AddSingleton<FailedMessageService>();
         builder.Services.AddHostedService(services => services.GetRequiredService<FailedMessageService>());
@@ -174,6 +174,7 @@ public static class IngestionService
         operators.MapBackup();
         operators.MapStatus();
         operators.MapSamples();
+        operators.MapErasure();
         routes.MapMirrorsForServices();
         routes
             .MapPost(PurgePoll.Path, (PurgePoll poll, PurgeQueue queue, CancellationToken cancellation) =>

@@ -47,7 +47,14 @@ internal static class BackupCommand
             list,
         }.WithAction(
             async (site, parsed, cancellation) =>
-                await BackUpAsync(site, parsed.GetValue(target)!, parsed.GetValue(keep), parsed.GetValue(full), parsed, cancellation)
+                await BackUpAsync(
+                    site,
+                    parsed.GetValue(target)!,
+                    parsed.GetValue(keep),
+                    parsed.GetValue(full),
+                    parsed,
+                    cancellation
+                )
         );
     }
 
@@ -100,10 +107,7 @@ internal static class BackupCommand
         {
             progress.Clear();
             Console.Error.WriteLine(warning);
-        })
-        {
-            IsFull = isFull,
-        };
+        }) { IsFull = isFull };
         BackupManifest manifest;
         try
         {
@@ -121,7 +125,12 @@ internal static class BackupCommand
                 CultureInfo.InvariantCulture,
                 $"The backup is complete after {seconds:0.0} s; {run.WrittenBytes / 1e6:0.0} MB were new "
             ) + (run.IsFull ? "(full)" : "(incremental)"),
-            new JsonObject { ["seconds"] = seconds, ["writtenBytes"] = run.WrittenBytes, ["full"] = run.IsFull }
+            new JsonObject
+            {
+                ["seconds"] = seconds,
+                ["writtenBytes"] = run.WrittenBytes,
+                ["full"] = run.IsFull,
+            }
         );
         return 0;
     }
@@ -136,7 +145,8 @@ internal static class BackupCommand
     {
         using var response = await site.SendAsync(
             HttpMethod.Get,
-            $"/api/backup/{Uri.EscapeDataString(part)}" + (since is null ? "" : $"?since={Uri.EscapeDataString(since)}"),
+            $"/api/backup/{Uri.EscapeDataString(part)}"
+                + (since is null ? "" : $"?since={Uri.EscapeDataString(since)}"),
             null,
             cancellation
         );

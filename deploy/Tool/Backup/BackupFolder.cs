@@ -42,7 +42,7 @@ internal sealed class BackupFolder(IBackupTarget target)
 
     /// <summary>Finds the files that a run can reuse. Call it with the lock.</summary>
     /// <param name="previous">The newest generation.</param>
-    /// <param name="listsFiles">Whether to list the target, instead of trusting that it has the generation's segments.</param>
+    /// <param name="listsFiles">Whether to list the target, or else to trust that it has those segments.</param>
     /// <param name="cancellation">Ends the listing.</param>
     public async Task BeginWritingAsync(BackupManifest? previous, bool listsFiles, CancellationToken cancellation)
     {
@@ -81,7 +81,11 @@ internal sealed class BackupFolder(IBackupTarget target)
     }
 
     public Task WriteMarksAsync(BackupMarks marks, CancellationToken cancellation) =>
-        WriteFileAsync(BackupMarks.FileName, JsonSerializer.SerializeToUtf8Bytes(marks, JsonDefaults.Options), cancellation);
+        WriteFileAsync(
+            BackupMarks.FileName,
+            JsonSerializer.SerializeToUtf8Bytes(marks, JsonDefaults.Options),
+            cancellation
+        );
 
     /// <summary>Whether some files of these parts, chosen at random, are intact. A remote target is trusted.</summary>
     public async Task<bool> CheckSampleAsync(
@@ -93,7 +97,11 @@ internal sealed class BackupFolder(IBackupTarget target)
         foreach (var part in target.IsRemote ? [] : parts)
         {
             var damaged = new List<string>();
-            var lines = ReadLinesAsync(ListSegments([manifest], part).Shuffle().Take(SampledSegments), damaged, cancellation);
+            var lines = ReadLinesAsync(
+                ListSegments([manifest], part).Shuffle().Take(SampledSegments),
+                damaged,
+                cancellation
+            );
             var pictures = await lines.Where(_ => part == PicturesPart).ToListAsync(cancellation);
             if (damaged.Count > 0)
                 return false;
@@ -169,8 +177,7 @@ internal sealed class BackupFolder(IBackupTarget target)
         IReadOnlyList<BackupManifest> generations,
         List<string>? damaged,
         CancellationToken cancellation
-    ) =>
-        ReadLinesAsync(ListSegments(generations, PicturesPart), damaged, cancellation).Select(ParsePicture);
+    ) => ReadLinesAsync(ListSegments(generations, PicturesPart), damaged, cancellation).Select(ParsePicture);
 
     private static PictureRecord ParsePicture(byte[] line) =>
         JsonSerializer.Deserialize<PictureRecord>(line, JsonDefaults.Options)!;

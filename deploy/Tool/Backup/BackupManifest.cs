@@ -13,7 +13,7 @@ internal sealed record BackupManifest
     public const int CurrentFormat = 2;
 
     /// <summary>
-    /// The format of a generation that may have several states of one draft. Earlier releases would restore any of them.
+    /// The format of a generation that may have several states of one draft. Earlier releases would restore any one.
     /// </summary>
     public const int LatestFormat = 3;
 

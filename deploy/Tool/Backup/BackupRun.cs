@@ -43,9 +43,13 @@ internal sealed class BackupRun(SiteClient site, string location, Action<string>
 
         var parts = new OrderedDictionary<string, PartManifest>();
         foreach (var name in contents.Parts)
-            parts[name] =
-                await CopyPartAsync(name, previous, marks?.Parts.GetValueOrDefault(name), contents, cancellation)
-                ?? (await CopyPartAsync(name, previous, null, contents, cancellation))!;
+            parts[name] = await CopyPartAsync(
+                name,
+                previous,
+                marks?.Parts.GetValueOrDefault(name),
+                contents,
+                cancellation
+            ) ?? (await CopyPartAsync(name, previous, null, contents, cancellation))!;
         await CompletePartsAsync(parts, previous, cancellation);
         var manifest = new BackupManifest
         {
@@ -60,7 +64,10 @@ internal sealed class BackupRun(SiteClient site, string location, Action<string>
         };
         await folder.WriteManifestAsync(manifest, cancellation);
         if (!contents.HasMixedReleases)
-            await folder.WriteMarksAsync(new(manifest.Generation, headers.Keys.Any(IsPartial) ? marks!.FullAt : createdAt, headers), cancellation);
+            await folder.WriteMarksAsync(
+                new(manifest.Generation, headers.Keys.Any(IsPartial) ? marks!.FullAt : createdAt, headers),
+                cancellation
+            );
         await folder.PruneAsync(keep, IsFull, showProgress, cancellation);
         await ReportAsync(cancellation);
         return manifest;
@@ -76,7 +83,10 @@ internal sealed class BackupRun(SiteClient site, string location, Action<string>
     {
         if (IsFull || previous is null || contents.HasMixedReleases)
             return null;
-        if (await folder.ReadMarksAsync(cancellation) is not { Parts.Count: > 0 } marks || !marks.IsValidFor(previous, now))
+        if (
+            await folder.ReadMarksAsync(cancellation) is not { Parts.Count: > 0 } marks
+            || !marks.IsValidFor(previous, now)
+        )
             return null;
         if (await folder.CheckSampleAsync(previous, marks.Parts.Keys, cancellation))
             return marks;
@@ -161,7 +171,9 @@ internal sealed class BackupRun(SiteClient site, string location, Action<string>
         // A picture that was killed between the two parts is in both, also after a full run.
         if (
             parts.TryGetValue(BackupPartNames.KilledPictures, out var killed)
-            && !killed.Segments.SequenceEqual(BackupFolder.ListSegments(previous is null ? [] : [previous], killed.Name))
+            && !killed.Segments.SequenceEqual(
+                BackupFolder.ListSegments(previous is null ? [] : [previous], killed.Name)
+            )
         )
             parts[BackupPartNames.Pictures] = await new PartEditor(folder, showProgress).RemoveKilledAsync(
                 parts[BackupPartNames.Pictures],

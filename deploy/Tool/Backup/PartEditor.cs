@@ -27,7 +27,9 @@ internal sealed class PartEditor(BackupFolder folder, Action<string> showProgres
             return part;
 
         var damaged = new List<string>();
-        var tail = await folder.ReadLinesAsync(part.Segments.TakeLast(1), damaged, cancellation).ToListAsync(cancellation);
+        var tail = await folder
+            .ReadLinesAsync(part.Segments.TakeLast(1), damaged, cancellation)
+            .ToListAsync(cancellation);
         if (damaged.Count > 0)
             return null;
         var records = new OrderedDictionary<string, byte[]>();
@@ -65,7 +67,9 @@ internal sealed class PartEditor(BackupFolder folder, Action<string> showProgres
             if (lines.RemoveAll(line => ids.Contains(RecordId.Read(BackupPartNames.Pictures, line))) == 0)
                 names.Add(segment);
             else if (lines.Count > 0)
-                names.Add(await folder.WriteSegmentAsync([.. lines.SelectMany(line => line.Append((byte)'\n'))], cancellation));
+                names.Add(
+                    await folder.WriteSegmentAsync([.. lines.SelectMany(line => line.Append((byte)'\n'))], cancellation)
+                );
             count += lines.Count;
             showProgress($"{Output.Count(count, "picture")} compared with the kills");
         }

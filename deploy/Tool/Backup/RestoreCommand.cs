@@ -79,6 +79,9 @@ internal static class RestoreCommand
         );
         var log = new RestoreLog(site);
         await log.BeginAsync(folder, manifest, articles, onSite, contents, cancellation);
+        var knowsErasures = contents.Parts.Contains(BackupPartNames.Erased);
+        if (knowsErasures && parsed.GetValue(Generation) is not null)
+            await RestoredErasures.SendNewestAsync(site, folder, cancellation);
         // In reverse order, so that acceptances come last: the site delivers them at once.
         var parts = manifest.Parts.Where(part => part.Name != PublicationPart).Reverse().ToList();
         // Removals come first, so that a removed webhook hears of no restored article.
@@ -99,6 +102,8 @@ internal static class RestoreCommand
                     progress,
                     cancellation
                 );
+        if (knowsErasures)
+            await RestoredErasures.RepeatAsync(site, progress, cancellation);
         foreach (var target in new[] { "pages", "search" })
             await site.PostAsync($"/api/rebuild/{target}", null, cancellation);
         var (isComplete, advice) = await RestorePublicationAsync(site, folder, manifest, log, local, cancellation);

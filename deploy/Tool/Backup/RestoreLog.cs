@@ -112,10 +112,7 @@ internal sealed class RestoreLog(SiteClient site)
         string part,
         IAsyncEnumerable<byte[]> lines,
         CancellationToken cancellation
-    ) =>
-        lines
-            .Select(line => RecordId.Read(part, line))
-            .ToHashSetAsync(cancellationToken: cancellation);
+    ) => lines.Select(line => RecordId.Read(part, line)).ToHashSetAsync(cancellationToken: cancellation);
 
     private sealed record LogDocument
     {

@@ -25,6 +25,8 @@ internal interface ISourceStore
     /// </summary>
     Task<bool> AddNoteAsync(SourceNote note, CancellationToken cancellation);
 
+    Task RemoveNoteAsync(SourceNote note, CancellationToken cancellation);
+
     /// <summary>The notes on a source, or on all of them, the newest first.</summary>
     Task<IReadOnlyList<SourceNote>> ListNotesAsync(string? sourceId, CancellationToken cancellation);
 

@@ -58,9 +58,12 @@ internal sealed class MongoSourceStore(IMongoDatabase database) : ISourceStore
         if (!await notes.TryInsertAsync(new NoteRow($"{note.SourceId}/{note.Key}", note), cancellation))
             return false;
         foreach (var old in (await ListNotesAsync(note.SourceId, cancellation)).Skip(SourceNote.Most))
-            await notes.DeleteOneAsync(row => row.Id == old.SourceId + "/" + old.Key, cancellation);
+            await RemoveNoteAsync(old, cancellation);
         return true;
     }
+
+    public Task RemoveNoteAsync(SourceNote note, CancellationToken cancellation) =>
+        notes.DeleteOneAsync(row => row.Id == note.SourceId + "/" + note.Key, cancellation);
 
     public async Task<IReadOnlyList<SourceNote>> ListNotesAsync(string? sourceId, CancellationToken cancellation) =>
         (

@@ -78,6 +78,17 @@ internal sealed class SqliteSourceStore(SqliteDatabase sqlite) : ISourceStore
             cancellation
         );
 
+    public Task RemoveNoteAsync(SourceNote note, CancellationToken cancellation) =>
+        sqlite.WriteAsync(
+            connection =>
+                connection.Execute(
+                    "DELETE FROM source_notes WHERE source = $source AND key = $key",
+                    ("$source", note.SourceId),
+                    ("$key", note.Key)
+                ),
+            cancellation
+        );
+
     public Task<IReadOnlyList<SourceNote>> ListNotesAsync(string? sourceId, CancellationToken cancellation) =>
         Task.FromResult<IReadOnlyList<SourceNote>>(
             sqlite.Read(connection =>
@@ -134,7 +145,11 @@ internal sealed class SqliteSourceStore(SqliteDatabase sqlite) : ISourceStore
 
     private static int SetState(SqliteConnection connection, string id, SourceState state) =>
         connection.Execute(
-            "UPDATE sources SET next_poll = $next, state = $state WHERE id = $id",
+            // The settings were written with the state of that time, whose headlines must not outlive an erasure.
+            """
+            UPDATE sources SET next_poll = $next, state = $state, json = json_remove(json, '$.state.latest')
+            WHERE id = $id
+            """,
             ("$id", id),
             ("$next", state.NextPoll.ToUnixTimeMilliseconds()),
             ("$state", JsonSerializer.Serialize(state, JsonDefaults.Options))

@@ -23,6 +23,7 @@ public sealed record AuditEntry(
     internal static readonly DocumentSchema<AuditEntry> Schema = new("audit", [nameof(ActorId), nameof(Id)])
     {
         IsJournaled = true,
-        Merge = (known, _) => known,
+        // An erasure on either site holds.
+        Merge = (known, restored) => restored.Subject is null ? restored : known,
     };
 }

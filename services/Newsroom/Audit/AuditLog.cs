@@ -4,9 +4,19 @@ using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Newsroom.Audit;
 
-/// <summary>Appends to the audit log. Entries are never changed or removed.</summary>
+/// <summary>Appends to the audit log. Entries are never removed, and only an erasure changes one.</summary>
 internal sealed class AuditLog(DocumentCollection<AuditEntry> entries, TimeProvider time)
 {
+    /// <summary>Takes the headlines out of the entries about some pages. Actor, act and time stay.</summary>
+    public async Task EraseSubjectsAsync(IReadOnlyList<string> urls, CancellationToken cancellation)
+    {
+        var found = await entries.ListAsync(new((nameof(AuditEntry.Url), Comparison.In, urls)), cancellation);
+        foreach (var entry in found.Where(entry => entry.Subject is not null))
+            await entries.SetAsync(entry with { Subject = null }, cancellation);
+        if (found.Count > 0)
+            await entries.Journal!.NoteRemovalAsync(AuditEntry.Schema.Name, cancellation);
+    }
+
     /// <summary>Records an act that was done, also if its request is cancelled meanwhile.</summary>
     public Task RecordAsync(Actor actor, string action, string? subject = null, string? url = null)
     {

@@ -77,6 +77,19 @@ internal sealed class HistoryPages(
         return await WithArticleAsync(id, changed => RenderArticleAsync(changed, warning, StatusCodes.Status200OK));
     }
 
+    /// <summary>
+    /// Erases a killed article. It does not read it first, so that a failed erasure can be sent again.
+    /// </summary>
+    public async Task<IResult> EraseAsync(string id, IFormCollection form)
+    {
+        var erased = form.ContainsKey("confirm")
+            ? await stored.EraseAsync(id)
+            : new Problem(text["erase.needsConfirmation"]);
+        return erased.Ok
+            ? PageResults.Render<ErasedPage>(new { Report = erased.Value })
+            : await RejectAsync((await stored.FindAsync(id)).Value, "erase", form, erased.Problem);
+    }
+
     private async Task<IResult> RejectAsync(
         ArticleOverview? current,
         string name,

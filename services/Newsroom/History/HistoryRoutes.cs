@@ -34,6 +34,9 @@ internal static class HistoryRoutes
             MapAction(name, Permissions.Publish);
         MapAction("kill", Permissions.Kill);
         MapAction("revive", Permissions.Kill);
+        article
+            .MapPost("erase", (string id, IFormCollection form, HistoryPages history) => history.EraseAsync(id, form))
+            .Require(Permissions.Administer);
 
         void MapAction(string name, Permissions needs) =>
             article

@@ -15,10 +15,7 @@ internal sealed class StoredArticles(ArticleClient articles, Actor actor, AuditL
 
     public async Task<Result<ArticleOverview>> FindAsync(string id)
     {
-        var found =
-            id.Length == IdLength && id.All(char.IsAsciiLetterOrDigit)
-                ? await articles.GetAsync<ArticleDetails>($"/api/articles/{id}")
-                : NotFound;
+        var found = IsId(id) ? await articles.GetAsync<ArticleDetails>($"/api/articles/{id}") : NotFound;
         if (found.Value is not { } details)
             return Translate(found.Problem!);
         // An item that only the review queue has is not stored.
@@ -75,6 +72,25 @@ internal sealed class StoredArticles(ArticleClient articles, Actor actor, AuditL
             ChangeReport.JoinNotices(isStillHeld ? text["history.stillHeld"] : null, notice)
         );
     }
+
+    /// <summary>Erases a killed article. The audit log gets its id in place of its headline.</summary>
+    public async Task<Result<ErasureReport>> EraseAsync(string id)
+    {
+        var erased = IsId(id)
+            ? await articles.SendAsync<ErasureReport>(HttpMethod.Post, $"/api/articles/{id}/erase")
+            : NotFound;
+        if (!erased.Ok)
+            return erased.Problem.Status == StatusCodes.Status409Conflict
+                ? erased.Problem with
+                {
+                    Detail = text["erase.notKilled"],
+                }
+                : Translate(erased.Problem);
+        await audit.RecordAsync(actor, "article.erased", erased.Value.Id);
+        return erased;
+    }
+
+    private static bool IsId(string id) => id.Length == IdLength && id.All(char.IsAsciiLetterOrDigit);
 
     private Problem NotFound => new(text["error.notFound"], StatusCodes.Status404NotFound);
 

@@ -32,7 +32,7 @@ internal sealed class ArticlePages(
         if (
             ArticleUrls.FindArticleId(address) is not { } id
             || await FindWithRelatedAsync(id, cancellation) is not ({ } article, var cachedRelated)
-            || article.IsErased()
+            || article.IsForgotten()
         )
             return null;
         return ArticleUrls.Resolve(address, article) switch
@@ -59,7 +59,7 @@ internal sealed class ArticlePages(
                     ? await messages.GoneAsync(original, cancellation)
                     : PageResponse.Redirect(original.Path!, permanent: false)
                 : await messages.NotFoundAsync(publication.First, cancellation),
-            { Version: Erasure.Version } => await messages.NotFoundAsync(publication.First, cancellation),
+            { Version: Erasure.Version, Kill: null } => await messages.NotFoundAsync(publication.First, cancellation),
             { Status: ArticleStatus.Withdrawn } article => await messages.GoneAsync(article, cancellation),
             var article => PageResponse.Redirect(article.Path!, permanent: false) with { Article = article },
         };

@@ -115,7 +115,7 @@ internal interface IReadModel
     /// </summary>
     Task StorePostsAsync(IReadOnlyList<LivePost> posts, CancellationToken cancellation, bool rewrite = false);
 
-    /// <summary>Deletes the posts of an erased article.</summary>
+    /// <summary>Deletes the posts of an erased article, and the names of the topics and authors that it had.</summary>
     Task DeletePostsAsync(string articleId, CancellationToken cancellation);
 
     /// <summary>The post, withdrawn or not; null if it is unknown.</summary>

@@ -29,9 +29,11 @@ internal static class ListNames
     /// </summary>
     public static IReadOnlyList<string> ForArticle(Article article)
     {
-        if (article.IsErased())
+        if (article.IsForgotten())
             return [];
         var edition = SectionAddresses.EditionOf(article);
+        if (article.IsErased())
+            return [Withdrawn(Edition(edition)), .. article.AlsoAs.Select(MergedCopy)];
         var lists = new List<string> { Edition(edition) };
         lists.AddRange(SectionAddresses.LevelsInEdition(article));
         foreach (var kind in new[] { TopicPrefix, AuthorPrefix })

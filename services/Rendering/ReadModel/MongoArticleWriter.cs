@@ -46,6 +46,14 @@ internal sealed class MongoArticleWriter(IMongoCollection<ArticleRow> articles)
         return results;
     }
 
+    /// <summary>Forgets the lists that an article was in before its current version.</summary>
+    public Task ClearListsBeforeAsync(string id, CancellationToken cancellation) =>
+        articles.UpdateOneAsync(
+            new BsonDocument("_id", id),
+            new BsonDocument("$set", new BsonDocument("listsBefore", new BsonArray())),
+            cancellationToken: cancellation
+        );
+
     /// <summary>
     /// Inserts all unknown articles in one write and returns them. Floods and rebuilds consist almost only of these.
     /// </summary>

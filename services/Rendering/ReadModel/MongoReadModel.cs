@@ -222,7 +222,10 @@ internal sealed class MongoReadModel : IReadModel, IDisposable
     }
 
     public Task DeletePostsAsync(string articleId, CancellationToken cancellation) =>
-        livePosts.DeleteAllAsync(articleId, cancellation);
+        Task.WhenAll(
+            livePosts.DeleteAllAsync(articleId, cancellation),
+            writer.ClearListsBeforeAsync(articleId, cancellation)
+        );
 
     public Task<LivePost?> FindPostAsync(string id, CancellationToken cancellation) =>
         livePosts.FindAsync(id, cancellation);

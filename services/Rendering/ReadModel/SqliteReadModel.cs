@@ -167,8 +167,18 @@ internal sealed class SqliteReadModel : IReadModel, IDisposable
             cancellation
         );
 
-    public Task DeletePostsAsync(string articleId, CancellationToken cancellation) =>
-        file.WriteAsync(connection => SqliteLivePosts.DeleteAll(connection, articleId), cancellation);
+    public async Task DeletePostsAsync(string articleId, CancellationToken cancellation)
+    {
+        await file.WriteAsync(
+            connection =>
+            {
+                connection.Execute("UPDATE articles SET lists_before = '[]' WHERE id = $id", ("$id", articleId));
+                return SqliteLivePosts.DeleteAll(connection, articleId);
+            },
+            cancellation
+        );
+        file.EmptyLog();
+    }
 
     public Task<LivePost?> FindPostAsync(string id, CancellationToken cancellation) =>
         Task.FromResult(file.Read(connection => SqliteLivePosts.Find(connection, id)));

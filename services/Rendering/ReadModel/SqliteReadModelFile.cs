@@ -66,6 +66,9 @@ internal sealed class SqliteReadModelFile(string path, TimeProvider time, ILogge
         }
     }
 
+    /// <inheritdoc cref="SqliteDatabase.EmptyLog" />
+    public void EmptyLog() => file.EmptyLog();
+
     /// <summary>Start time of the last complete read of Storage's export; null if there is none.</summary>
     public DateTimeOffset? ReadCheckpoint() =>
         Read(connection =>

@@ -20,7 +20,7 @@ internal sealed class ArticleFiles(
         if (
             ArticleUrls.FindArticleId(page) is not { } id
             || await model.FindAsync(id, cancellation) is not { } article
-            || article.IsErased()
+            || article.IsForgotten()
         )
             return await messages.NotFoundAsync(cancellation);
         var feed = await FeedPosts.AddAsync(CreateFeed(article), model, cancellation);

@@ -3,7 +3,8 @@ namespace Broadsheet.Contracts;
 /// <summary>
 /// An erased article is a withdrawn one with the highest possible version, and with nothing of its own but the id. This
 /// tombstone travels as every version does, so it replaces the article in each store and no late event can undo that.
-/// No page or response shows it.
+/// No page or response shows it. The tombstone of a killed article stays killed, so that its URLs are gone and not
+/// unknown.
 /// </summary>
 public static class Erasure
 {
@@ -12,6 +13,9 @@ public static class Erasure
 
     /// <summary>Whether the article is a tombstone.</summary>
     public static bool IsErased(this Article article) => article.Version == Version;
+
+    /// <summary>Whether the article is the tombstone of a sample, of which nothing shall tell.</summary>
+    public static bool IsForgotten(this Article article) => article.IsErased() && article.Kill is null;
 
     /// <summary>The tombstone of an article. Its fields are those that consumers of events require.</summary>
     public static Article CreateTombstone(string id, DateTimeOffset now) =>

@@ -122,6 +122,8 @@ public sealed partial class SqliteDatabase : IDisposable
             "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA fullfsync = ON; "
                 + "PRAGMA cache_size = -48000; PRAGMA wal_autocheckpoint = 4000;"
         );
+        // An erased article must leave no words in free pages, those of its earlier writes included.
+        Execute(writer, "PRAGMA secure_delete = ON");
         // Limit of the page cache for all files and connections of the process. A flood writes to random places of the
         // indexes of ids, claims and lists. With 16 MB an article took a fifth more processor time.
         Execute(writer, "PRAGMA soft_heap_limit = 48000000");
@@ -201,7 +203,8 @@ public sealed partial class SqliteDatabase : IDisposable
             // Runs each again with a savepoint. Savepoints cost as much as the work, so the first attempt has none.
             Commit(() => failures = [.. works.Select(Attempt)]);
         }
-        TruncateLog();
+        if (new FileInfo(log) is { Exists: true, Length: > MaxLogBytes })
+            TruncateLog();
         return failures;
 
         void Commit(Action all)
@@ -231,12 +234,17 @@ public sealed partial class SqliteDatabase : IDisposable
         }
     }
 
+    /// <summary>Writes the log back and empties it, so that it keeps nothing of deleted data.</summary>
+    public void EmptyLog()
+    {
+        lock (writeLock)
+            TruncateLog();
+    }
+
     // SQLite restarts the log only when nobody reads from it. In a flood somebody always does, so the log would grow
     // and slow down every read. So reads are held up for a moment from time to time.
     private void TruncateLog()
     {
-        if (new FileInfo(log) is not { Exists: true, Length: > MaxLogBytes })
-            return;
         // Does most of the work while others still read.
         Execute(writer, "PRAGMA wal_checkpoint(PASSIVE)");
         truncationLock.EnterWriteLock();

@@ -49,5 +49,15 @@ internal abstract record ArticleCommand
     public sealed record Upgrade(IReadOnlyList<StoredArticle> Versions) : ArticleCommand;
 
     /// <summary>Replaces the article with its tombstone, see <see cref="ArticleEraser"/>.</summary>
-    public sealed record Erase(string Id, IReadOnlyList<string> Media) : ArticleCommand;
+    public sealed record Erase(string Id, IReadOnlyList<string> Media) : ArticleCommand
+    {
+        /// <summary>Whether the article must be killed, and stays so.</summary>
+        public bool KeepsKill { get; init; }
+
+        /// <summary>The key or person that has ordered it.</summary>
+        public string? By { get; init; }
+
+        /// <summary>The tombstone of a killed article in a backup, which holds whatever state the site has.</summary>
+        public StoredArticle? Restored { get; init; }
+    }
 }

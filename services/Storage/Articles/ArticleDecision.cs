@@ -46,7 +46,7 @@ internal static class ArticleDecision
                     site,
                     now
                 ),
-                Erase(var id, var media) => CreateTombstone(id, 1, media, now),
+                Erase unknown => Tombstones.Create(null, unknown, now),
                 _ => new Problem("There is no such article. GET /api/articles lists them.", 404),
             };
         if (command is Upgrade(var versions))
@@ -54,7 +54,7 @@ internal static class ArticleDecision
         if (command.ExpectedVersion is { } expected && !current.HasContentOf(expected))
             return DescribeOutdated(current, expected);
         if (command is Erase erase)
-            return CreateTombstone(current.Id, current.Revision + 1, erase.Media, now);
+            return Tombstones.Create(current, erase, now);
         if (command is Edit or TakeProposal && current.Article.Kill is not null)
             return DescribeKilled(current);
 
@@ -86,22 +86,6 @@ internal static class ArticleDecision
     /// <summary>The refusal of a text for an erased article.</summary>
     public static Problem DescribeErased(StoredArticle erased) =>
         new($"The id {erased.Id} belongs to an article that was removed for good. Use another guid.", 409);
-
-    private static StoredArticle CreateTombstone(
-        string id,
-        int revision,
-        IReadOnlyList<string> media,
-        DateTimeOffset now
-    ) =>
-        new()
-        {
-            Article = Erasure.CreateTombstone(id, now),
-            StoredAt = now,
-            Newest = new(now, now),
-            FirstPublicVersion = 1,
-            MediaToErase = media,
-            Revision = revision,
-        };
 
     private static Result<StoredArticle> ApplyRule(
         StoredArticle stored,

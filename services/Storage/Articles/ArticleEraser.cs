@@ -22,36 +22,72 @@ internal sealed class ArticleEraser(
 )
 {
     // The next backup reads these parts whole, so that it keeps no earlier record of the article.
-    private static readonly string[] ErasedParts = ["articles", BackupPartNames.Erased, "live-posts", BackupPartNames.Pictures];
+    private static readonly string[] ErasedParts =
+    [
+        "articles",
+        BackupPartNames.Erased,
+        "live-posts",
+        BackupPartNames.Pictures,
+    ];
 
-    /// <summary>Erases an article. An unknown id gets a tombstone too, as a restore needs it.</summary>
-    /// <param name="id">Id of the article itself, not of a copy.</param>
-    /// <param name="version">The expected version; null for any.</param>
-    /// <param name="keptMedia">Media that stay, besides those that other articles use or have used.</param>
-    /// <param name="cancellation">Interrupts the erasure.</param>
+    /// <summary>
+    /// Erases an article. Status 409: the id is a copy's, or the order needs a kill and there is none.
+    /// </summary>
     public async Task<Result<StoredArticle>> EraseAsync(
         string id,
-        int? version,
+        ErasureOrder order,
+        CancellationToken cancellation
+    ) =>
+        await EraseAsync(
+            new(id, await ListMediaAsync(id, cancellation))
+            {
+                ExpectedVersion = order.Version,
+                KeepsKill = order.KeepsKill,
+                By = order.By,
+            },
+            order.KeptMedia,
+            cancellation
+        );
+
+    /// <summary>Erases an article that a backup lists as erased. An unknown id gets a tombstone too.</summary>
+    /// <param name="id">Id of the article.</param>
+    /// <param name="killed">Its tombstone, if it was killed. Its media then stay, because articles that are not
+    /// restored yet may use them. The tool repeats the erasure at its end.</param>
+    /// <param name="cancellation">Interrupts the erasure.</param>
+    public async Task RestoreAsync(string id, StoredArticle? killed, CancellationToken cancellation)
+    {
+        var used = await ListMediaAsync(id, cancellation);
+        await EraseAsync(
+            new(id, used)
+            {
+                KeepsKill = killed is not null,
+                By = killed?.ChangedBy,
+                Restored = killed,
+            },
+            killed is null ? [] : [.. used, .. killed.ErasedMedia ?? []],
+            cancellation
+        );
+    }
+
+    private async Task<Result<StoredArticle>> EraseAsync(
+        ArticleCommand.Erase command,
         IReadOnlyList<string> keptMedia,
         CancellationToken cancellation
     )
     {
-        var current = await store.FindAsync(id, cancellation);
-        if (current is not null && current.Id != id)
+        var id = command.Id;
+        if (await store.FindAsync(id, cancellation) is { } current && current.Id != id)
             return new Problem($"{id} is a copy of article {current.Id}.", StatusCodes.Status409Conflict);
-        var command = new ArticleCommand.Erase(id, await ListMediaAsync(id, cancellation))
-        {
-            ExpectedVersion = version,
-        };
         var executed = await editor.ExecuteAsync(id, command, cancellation);
         if (!executed.Ok)
             return executed.Problem;
         var tombstone = executed.Value.After;
+        tombstone = tombstone with { MediaToErase = tombstone.MediaToErase ?? tombstone.ErasedMedia };
         while (tombstone.MediaToErase is { } mediumIds)
         {
             await posts.DeleteAllAsync(id, cancellation);
-            await store.DeleteHistoryAsync(id, cancellation);
-            await DeleteUnusedAsync([.. mediumIds.Except(keptMedia)], cancellation);
+            await store.DeleteHistoryAsync(id, keepsClaims: tombstone.Article.Kill is not null, cancellation);
+            await DeleteUnusedAsync([.. mediumIds.Except(keptMedia)], tombstone.Article.Kill is not null, cancellation);
             foreach (var part in ErasedParts)
                 await journal.NoteRemovalAsync(part, cancellation);
             // Read again, because the announcement may have changed the revision.
@@ -76,7 +112,7 @@ internal sealed class ArticleEraser(
                 ),
         ];
 
-    private async Task DeleteUnusedAsync(IReadOnlyList<string> ids, CancellationToken cancellation)
+    private async Task DeleteUnusedAsync(IReadOnlyList<string> ids, bool keepsKills, CancellationToken cancellation)
     {
         if (ids.Count == 0)
             return;
@@ -86,7 +122,10 @@ internal sealed class ArticleEraser(
         await foreach (var stored in store.ReadSubsetAsync(subset, time.Now(), cancellation))
             pending.UnionWith(ListMedia(stored).Intersect(ids));
         foreach (var id in ids.Except(pending))
-            if (!await store.MediumUses.IsUsedAsync(id, cancellation))
+            if (
+                !await store.MediumUses.IsUsedAsync(id, cancellation)
+                && !(keepsKills && await media.FindKilledAsync(id, cancellation) is not null)
+            )
             {
                 await media.DeleteAsync(id, cancellation);
                 tags.Add(PictureKill.GetPageTag(id));
@@ -111,5 +150,6 @@ internal sealed class ArticleEraser(
             .SelectMany(article => article.Pictures.Concat(article.Videos.Select(video => video.Still)))
             .Select(picture => picture?.MediaId)
             .OfType<string>()
-            .Concat(stored.MediaToErase ?? []);
+            .Concat(stored.MediaToErase ?? [])
+            .Concat(stored.ErasedMedia ?? []);
 }

@@ -14,7 +14,7 @@ namespace Broadsheet.Storage.Articles;
 /// changes meanwhile is repeated and never skipped. Posts of live blogs follow at the end, with their articles.
 /// Articles that were never public are left out. With <c>redact=true</c>, for clients of the API, a withdrawn article
 /// is only a deletion mark; services need its words and posts to remove it and to show it again. Only
-/// services get the tombstones of erased articles. With <c>cursor</c>, empty at first, the export can be resumed: after
+/// services get the tombstones of samples. With <c>cursor</c>, empty at first, the export can be resumed: after
 /// each page comes a line with a JSON string, which is the <c>cursor</c> to go on from. The header <c>Total-Count</c>
 /// then has the number of articles.
 /// </summary>
@@ -99,7 +99,7 @@ internal static class ArticleExport
             // An article under embargo is stored again when the embargo ends, and appears then.
             if (
                 !stored.WasPublic
-                || (isMark && (livePosts is not null || stored.Article.IsErased()))
+                || (isMark && (livePosts is not null || stored.Article.IsForgotten()))
                 || !SectionLimit.Includes(sections, stored.Article)
             )
                 return;

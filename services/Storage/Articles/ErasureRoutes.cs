@@ -9,6 +9,7 @@ internal static class ErasureRoutes
     public static void MapErasure(this IEndpointRouteBuilder routes)
     {
         routes.MapPost("/articles/samples", ListSamplesAsync);
+        routes.MapGet("/articles/{id:length(16)}/erasure", GetScopeAsync);
         routes.MapPost("/articles/{id:length(16)}/erasure", EraseAsync);
     }
 
@@ -26,6 +27,28 @@ internal static class ErasureRoutes
             }
         );
 
+    // Also of an article that is erased already, so that an erasure can be repeated.
+    private static async Task<IResult> GetScopeAsync(
+        string id,
+        ArticleEditor editor,
+        ArticleEraser eraser,
+        CancellationToken cancellation
+    ) =>
+        await editor.FindAsync(id, cancellation) switch
+        {
+            null => ArticleHistory.NotFound(id),
+            var sample when sample.Article.IsForgotten() => ArticleHistory.NotFound(id),
+            { Article.Kill: null } => DeskRoutes.ToResult(Tombstones.DescribeNotKilled(id)),
+            var killed => TypedResults.Ok(
+                new ErasureScope(
+                    killed.Id,
+                    killed.Article.Version,
+                    [.. killed.Copies],
+                    await eraser.ListMediaAsync(killed.Id, cancellation)
+                )
+            ),
+        };
+
     private static async Task<IResult> EraseAsync(
         string id,
         ErasureOrder order,
@@ -34,7 +57,7 @@ internal static class ErasureRoutes
         CancellationToken cancellation
     )
     {
-        var erased = await eraser.EraseAsync(id, order.Version, order.KeptMedia, cancellation);
+        var erased = await eraser.EraseAsync(id, order, cancellation);
         return erased.Ok
             ? TypedResults.Ok(DeskRoutes.ToState(erased.Value, time.Now()))
             : DeskRoutes.ToResult(erased.Problem);

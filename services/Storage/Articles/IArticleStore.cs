@@ -33,8 +33,10 @@ internal interface IArticleStore
     /// </summary>
     Task<bool> SaveAsync(StoredArticle next, StoredArticle? replaced, CancellationToken cancellation);
 
-    /// <summary>Deletes the earlier versions of an erased article, its claims and its uses of media.</summary>
-    Task DeleteHistoryAsync(string id, CancellationToken cancellation);
+    /// <summary>
+    /// Deletes the earlier versions of an erased article, its uses of media and, if wanted, its claims.
+    /// </summary>
+    Task DeleteHistoryAsync(string id, bool keepsClaims, CancellationToken cancellation);
 
     /// <summary>Marks a version as announced. Does nothing if a newer version exists.</summary>
     Task MarkAnnouncedAsync(string id, int version, CancellationToken cancellation);

@@ -217,12 +217,13 @@ internal sealed class MongoArticleStore : IArticleStore
         CancellationToken cancellation
     ) => await articles.Find(article => article.Article.Story == story).Limit(limit).ToListAsync(cancellation);
 
-    public async Task DeleteHistoryAsync(string id, CancellationToken cancellation)
+    public async Task DeleteHistoryAsync(string id, bool keepsClaims, CancellationToken cancellation)
     {
         await versions.DeleteManyAsync(version => version.Stored.Article.Id == id, cancellation);
-        await database
-            .GetCollection<BsonDocument>("claims")
-            .DeleteManyAsync(new BsonDocument("holder", id), cancellation);
+        if (!keepsClaims)
+            await database
+                .GetCollection<BsonDocument>("claims")
+                .DeleteManyAsync(new BsonDocument("holder", id), cancellation);
     }
 
     public Task MarkAnnouncedAsync(string id, int version, CancellationToken cancellation) =>

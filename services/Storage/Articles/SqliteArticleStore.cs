@@ -197,19 +197,23 @@ internal sealed class SqliteArticleStore : IArticleStore, IDisposable
             ("$limit", limit)
         );
 
-    public Task DeleteHistoryAsync(string id, CancellationToken cancellation) =>
-        database.WriteAsync(
+    public async Task DeleteHistoryAsync(string id, bool keepsClaims, CancellationToken cancellation)
+    {
+        await database.WriteAsync(
             connection =>
                 connection.Execute(
                     """
                     DELETE FROM versions WHERE id = $id;
-                    DELETE FROM claims WHERE holder = $id;
+                    DELETE FROM claims WHERE NOT $keepsClaims AND holder = $id;
                     DELETE FROM medium_uses WHERE article = $id
                     """,
-                    ("$id", id)
+                    ("$id", id),
+                    ("$keepsClaims", keepsClaims)
                 ),
             cancellation
         );
+        database.EmptyLog();
+    }
 
     public Task MarkAnnouncedAsync(string id, int version, CancellationToken cancellation) =>
         database.WriteAsync(

@@ -115,6 +115,9 @@ internal sealed record StoredArticle
     /// <summary>Media that an unfinished erasure has yet to look at; null before and after it.</summary>
     public IReadOnlyList<string>? MediaToErase { get; init; }
 
+    /// <summary>Media that an erased killed article had, because a restore may bring them back.</summary>
+    public IReadOnlyList<string>? ErasedMedia { get; init; }
+
     /// <summary>Whether this version's event was handed to the bus.</summary>
     public bool Announced { get; init; }
 

@@ -33,7 +33,10 @@ internal static class StorageBackup
                         ReadVersionsAsync(store, () => store.FindAllAsync(ids, cancellation), cancellation),
                     async cancellation =>
                         (
-                            await store.CountArticlesAsync(provider.GetRequiredService<TimeProvider>().Now(), cancellation)
+                            await store.CountArticlesAsync(
+                                provider.GetRequiredService<TimeProvider>().Now(),
+                                cancellation
+                            )
                         ).Total
                 )
         );
@@ -46,9 +49,9 @@ internal static class StorageBackup
                     .GetRequiredService<IArticleStore>()
                     .ReadSubsetAsync(ArticleSubset.Withdrawn, DateTimeOffset.UnixEpoch, cancellation)
                     .Where(stored => stored.Article.IsErased())
-                    .Select(stored => new ErasedRecord(stored.Id)),
+                    .Select(stored => new ErasedRecord(stored.Id, stored.Article.Kill is null ? null : stored)),
             (provider, erased, cancellation) =>
-                provider.GetRequiredService<ArticleEraser>().EraseAsync(erased.Id, null, [], cancellation),
+                provider.GetRequiredService<ArticleEraser>().RestoreAsync(erased.Id, erased.Killed, cancellation),
             // Each erasure has the part read whole.
             changes: (_, provider) => new(GetJournal(provider), (_, _) => AsyncEnumerable.Empty<ErasedRecord>())
         );
@@ -118,7 +121,11 @@ internal static class StorageBackup
         Func<string, CancellationToken, Task<T?>> find
     )
         where T : class =>
-        new(GetJournal(provider), (ids, _) => ids.ToAsyncEnumerable().Select(async (string id, CancellationToken cancellation) => await find(id, cancellation)).OfType<T>());
+        new(GetJournal(provider), (ids, _) =>
+            ids.ToAsyncEnumerable()
+                .Select(async (string id, CancellationToken cancellation) => await find(id, cancellation))
+                .OfType<T>()
+        );
 
     public static void MapStorageBackup(this IEndpointRouteBuilder routes)
     {
@@ -183,11 +190,9 @@ internal static class StorageBackup
     )
     {
         var records = (await findPage())
-            .Select(async stored =>
-                new ArticleRecord(
-                    stored.Article.Version > 1 ? await store.FindVersionsAsync(stored.Id, cancellation) : [stored]
-                )
-            )
+            .Select(async stored => new ArticleRecord(
+                stored.Article.Version > 1 ? await store.FindVersionsAsync(stored.Id, cancellation) : [stored]
+            ))
             .ToList();
         foreach (var record in records)
             if (!(await record).Versions[^1].Article.IsErased())
@@ -201,5 +206,7 @@ internal static class StorageBackup
     /// <summary>
     /// The id of an erased article. It explains why earlier backups have an article that the site lacks.
     /// </summary>
-    internal sealed record ErasedRecord(string Id);
+    /// <param name="Id">Id of the article.</param>
+    /// <param name="Killed">Its tombstone if it was killed; null for a sample.</param>
+    internal sealed record ErasedRecord(string Id, StoredArticle? Killed);
 }

@@ -21,7 +21,10 @@ internal static class CopyRules
     public static bool CanJoin(StoredArticle current, Article received, DateTimeOffset now) =>
         SharesName(current, received.Names) is var sharesName && current.Article.Kill is not null
             // A killed article takes in every copy of itself, so that none of them becomes an article of its own.
-            ? sharesName || CopySimilarity.IsSimilar(current.Article, received, sharesName)
+            // An erased one has no text to compare, but is found only by the hashes of its names and text.
+            ? sharesName
+                || current.Article.IsErased()
+                || CopySimilarity.IsSimilar(current.Article, received, sharesName)
             : IsEligible(current, received, now) && CopySimilarity.IsSimilar(current.Article, received, sharesName);
 
     /// <summary>Whether a copy may belong to an article, apart from its text.</summary>

@@ -50,7 +50,12 @@ internal static class PictureKill
             Reason = reason,
         };
         // From its record on the picture is not served, so the purge can follow at once. Slow steps come after it.
-        await journal.NoteAroundAsync(BackupPartNames.KilledPictures, id, () => media.RecordKillAsync(killed, cancellation), cancellation);
+        await journal.NoteAroundAsync(
+            BackupPartNames.KilledPictures,
+            id,
+            () => media.RecordKillAsync(killed, cancellation),
+            cancellation
+        );
         await bus.PublishCancellableAsync(
             new PagesChanged
             {

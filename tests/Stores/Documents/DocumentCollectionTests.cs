@@ -201,7 +201,9 @@ public abstract class DocumentCollectionTests
         }
     }
 
-    /// <summary>Moves all writes so far out of the time that a backup reads twice, if the store has such a time.</summary>
+    /// <summary>
+    /// Moves all writes so far out of the time that a backup reads twice, if the store has such a time.
+    /// </summary>
     protected virtual Task AgeWritesAsync() => Task.CompletedTask;
 
     private (DocumentCollection<Note> Notes, BackupPart? Part) Open(DocumentSchema<Note> schema)

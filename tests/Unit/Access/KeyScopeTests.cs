@@ -41,6 +41,7 @@ public sealed class KeyScopeTests
         ("POST", "/api/articles/abcdefgh23456777/kill", "kill"),
         ("POST", "/api/articles/abcdefgh23456777/revive", "kill"),
         ("POST", "/api/media/0123456789abcdef0123456789abcdef/kill", "kill"),
+        ("POST", "/api/articles/abcdefgh23456777/erase", "operate"),
         ("POST", "/api/documents", "write"),
         ("POST", "/api/media", "write"),
         ("GET", "/api/sources", "operate"),

@@ -80,7 +80,11 @@ internal static class IngestionBackup
             async (store, receipt, cancellation) =>
             {
                 var known = await store.FindAsync(receipt.Id, cancellation);
-                if (known is null || known.Version <= receipt.Version || (known.Version != Erasure.Version && known.Received < receipt.Received))
+                if (
+                    known is null
+                    || known.Version <= receipt.Version
+                    || (known.Version != Erasure.Version && known.Received < receipt.Received)
+                )
                     await store.RestoreReceiptAsync(receipt, cancellation);
             },
             changes: (store, _) =>

@@ -6,13 +6,15 @@ using Broadsheet.Ingestion.Admin.FailedMessages;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Ingestion.Outbound;
+using Broadsheet.Ingestion.Sources;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Ingestion.Admin.Removals;
 
 /// <summary>
-/// Deletes the records of articles that no tombstone replaces: drafts, items in review, failed messages and webhook
-/// messages. It runs before Storage erases the articles, so that an interrupted erasure still shows as unfinished.
+/// Deletes the records of articles that no tombstone replaces: drafts, items in review, waiting copies, failed
+/// messages, webhook messages and the headlines in reports of sources. It runs before Storage erases the articles, so
+/// that an interrupted erasure still shows as unfinished.
 /// </summary>
 internal sealed class ErasureCleanup(
     DocumentCollection<ReviewItem> reviews,
@@ -21,6 +23,7 @@ internal sealed class ErasureCleanup(
     DocumentCollection<Delivery> deliveries,
     IFailedMessageStore failedMessages,
     IAcceptanceStore acceptances,
+    ISourceStore sources,
     IHttpClientFactory clients,
     IConfiguration configuration
 )
@@ -49,10 +52,9 @@ internal sealed class ErasureCleanup(
             return inDrafts;
         await reviews.RemoveAsync(SelectIds(ids), cancellation);
         await changes.RemoveAsync(SelectIds(ids), cancellation);
-        foreach (var message in await failedMessages.ListAsync(cancellation))
-            if (ids.Contains(message.ArticleId))
-                await failedMessages.RemoveAsync(message, cancellation);
+        await DeleteFailedAsync(ids, cancellation);
         await DeleteDeliveriesAsync(ids, cancellation);
+        await DeleteFromSourcesAsync(ids, cancellation);
 
         var used = inDrafts.Value.ToHashSet();
         var inReview = await reviews.ListAsync(
@@ -60,14 +62,45 @@ internal sealed class ErasureCleanup(
             cancellation
         );
         var accepted = await acceptances.ListWaitingAsync(Guid.Empty, MaxWaiting, cancellation);
+        var isErased = accepted.ToLookup(one => ids.Contains(one.Article?.Id));
+        foreach (var copy in isErased[true])
+            await acceptances.RemoveAsync(copy.Id, cancellation);
         foreach (
-            var article in inReview.Select(item => item.Pending?.Article).Concat(accepted.Select(one => one.Article))
+            var article in inReview
+                .Select(item => item.Pending?.Article)
+                .Concat(isErased[false].Select(one => one.Article))
         )
         {
             var json = JsonSerializer.Serialize(article, JsonDefaults.Options);
             used.UnionWith(media.Where(id => json.Contains(id, StringComparison.Ordinal)));
         }
         return used.ToArray();
+    }
+
+    // The message of a post names its article only in its content.
+    private async Task DeleteFailedAsync(IReadOnlyList<string> ids, CancellationToken cancellation)
+    {
+        foreach (var message in await failedMessages.ListAsync(cancellation))
+            if (
+                message.ArticleId is not null
+                    ? ids.Contains(message.ArticleId)
+                    : (await failedMessages.FindAsync(message.Id, cancellation))?.Content?.Body is { } body
+                        && ids.Any(body.Contains)
+            )
+                await failedMessages.RemoveAsync(message, cancellation);
+    }
+
+    private async Task DeleteFromSourcesAsync(IReadOnlyList<string> ids, CancellationToken cancellation)
+    {
+        foreach (var note in await sources.ListNotesAsync(null, cancellation))
+            if (ids.Any(note.Key.Contains))
+                await sources.RemoveNoteAsync(note, cancellation);
+        foreach (var source in await sources.ListAsync(cancellation))
+            if (
+                source.State.Latest.Where(one => !ids.Contains(one.Id)).ToList() is var rest
+                && rest.Count < source.State.Latest.Count
+            )
+                await sources.SetStateAsync(source.Id, source.State with { Latest = rest }, cancellation);
     }
 
     // The message about the erasure itself has no words, and stays until it is delivered.

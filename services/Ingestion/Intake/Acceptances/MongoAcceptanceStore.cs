@@ -256,8 +256,11 @@ internal sealed class MongoAcceptanceStore : IAcceptanceStore
             row.ToReceipts()
         );
 
-    public Task<IReadOnlyList<string>> ListExpiredAsync(DateTimeOffset before, int limit, CancellationToken cancellation) =>
-        MongoReceiptExpiry.ListAsync(receipts, before, limit, cancellation);
+    public Task<IReadOnlyList<string>> ListExpiredAsync(
+        DateTimeOffset before,
+        int limit,
+        CancellationToken cancellation
+    ) => MongoReceiptExpiry.ListAsync(receipts, before, limit, cancellation);
 
     public Task ExpireAsync(IReadOnlyList<string> ids, DateTimeOffset before, CancellationToken cancellation) =>
         MongoReceiptExpiry.ExpireAsync(receipts, ids, before, cancellation);

@@ -22,16 +22,15 @@ internal sealed partial class ReceiptRetention(
     protected override async Task ExecuteAsync(CancellationToken stopping)
     {
         using var timer = new PeriodicTimer(Interval, time);
-        do
-            try
-            {
-                if (await ExpireAsync(stopping) is > 0 and var count)
-                    Log.Expired(logger, count);
-            }
-            catch (Exception exception) when (!stopping.IsCancellationRequested)
-            {
-                Log.Failed(logger, exception.Message);
-            }
+        do try
+        {
+            if (await ExpireAsync(stopping) is > 0 and var count)
+                Log.Expired(logger, count);
+        }
+        catch (Exception exception) when (!stopping.IsCancellationRequested)
+        {
+            Log.Failed(logger, exception.Message);
+        }
         while (await timer.WaitForNextTickAsync(stopping));
     }
 
@@ -54,7 +53,10 @@ internal sealed partial class ReceiptRetention(
         [LoggerMessage(Level = LogLevel.Information, Message = "Expired {Count} receipts")]
         public static partial void Expired(ILogger logger, int count);
 
-        [LoggerMessage(Level = LogLevel.Warning, Message = "Could not expire receipts ({Reason}); trying again in an hour")]
+        [LoggerMessage(
+            Level = LogLevel.Warning,
+            Message = "Could not expire receipts ({Reason}); trying again in an hour"
+        )]
         public static partial void Failed(ILogger logger, string reason);
     }
 }

@@ -31,7 +31,8 @@ internal sealed class SqliteAcceptanceStore(SqliteDatabase sqlite, DiskSpaceMoni
     private const string CanExpire =
         "(received NOT NULL OR path NOT NULL) AND (path IS NULL OR min(indexed_version, visible_version) >= version)";
 
-    public WriteJournal Journal { get; } = new SqliteWriteJournal(sqlite, ("receipts", "receipts"), ("receipts", "parts"));
+    public WriteJournal Journal { get; } =
+        new SqliteWriteJournal(sqlite, ("receipts", "receipts"), ("receipts", "parts"));
 
     public Task AddAsync(IReadOnlyList<Acceptance> acceptances, CancellationToken cancellation)
     {
@@ -177,16 +178,22 @@ internal sealed class SqliteAcceptanceStore(SqliteDatabase sqlite, DiskSpaceMoni
         CancellationToken cancellation
     ) => QueryReceiptsAsync("> $after ORDER BY receipts.id LIMIT $limit", ("$after", after), ("$limit", limit));
 
-    public Task<IReadOnlyList<ReceiptState>> ListReceiptsAsync(IReadOnlyList<string> ids, CancellationToken cancellation) =>
-        QueryReceiptsAsync("IN (SELECT value FROM json_each($ids))", ("$ids", JsonSerializer.Serialize(ids)));
+    public Task<IReadOnlyList<ReceiptState>> ListReceiptsAsync(
+        IReadOnlyList<string> ids,
+        CancellationToken cancellation
+    ) => QueryReceiptsAsync("IN (SELECT value FROM json_each($ids))", ("$ids", JsonSerializer.Serialize(ids)));
 
-    public Task<IReadOnlyList<string>> ListExpiredAsync(DateTimeOffset before, int limit, CancellationToken cancellation) =>
+    public Task<IReadOnlyList<string>> ListExpiredAsync(
+        DateTimeOffset before,
+        int limit,
+        CancellationToken cancellation
+    ) =>
         Task.FromResult<IReadOnlyList<string>>(
             sqlite.Read(connection =>
                 connection.Query(
                     row => row.GetString(0),
-                    $"SELECT id FROM receipts INDEXED BY receipts_expiring WHERE {CanExpire} AND {LastChange} < $before "
-                        + "LIMIT $limit",
+                    $"SELECT id FROM receipts INDEXED BY receipts_expiring WHERE {CanExpire} "
+                        + $"AND {LastChange} < $before LIMIT $limit",
                     ("$before", before.ToUnixTimeMilliseconds()),
                     ("$limit", limit)
                 )

@@ -22,12 +22,13 @@ internal sealed class ArticleIntake(
     // SQLite commits concurrent writes together.
     private const int MaxConcurrency = 32;
 
-    /// <summary>Whether this very copy was accepted or sent to review before.</summary>
+    /// <summary>Whether this very copy was accepted or sent to review before, or its article is erased.</summary>
     /// <returns>Null if nothing is known of the article.</returns>
     public async Task<bool?> IsRepeatAsync(PendingArticle pending, CancellationToken cancellation)
     {
-        var accepted = (await acceptances.FindAsync(pending.Article.Id, cancellation))?.Fingerprint;
-        if (accepted == pending.Fingerprint)
+        var receipts = await acceptances.FindAsync(pending.Article.Id, cancellation);
+        var accepted = receipts?.Fingerprint;
+        if (accepted == pending.Fingerprint || receipts?.Version == Erasure.Version)
             return true;
         return await reviews.FindAsync(pending.Article.Id, cancellation) is { } item
                 ? item.Tag == ReviewItem.ComputeTag(pending)
@@ -94,8 +95,8 @@ internal sealed class ArticleIntake(
     {
         var (id, tag) = (pending.Article.Id, ReviewItem.ComputeTag(pending));
         var receipts = await acceptances.FindAsync(id, cancellation);
-        // The site has this very text already, perhaps by a release.
-        if (receipts?.Fingerprint == pending.Fingerprint)
+        // The site has this very text already, perhaps by a release, or takes no text for this article.
+        if (receipts?.Fingerprint == pending.Fingerprint || receipts?.Version == Erasure.Version)
             return;
         var earlier = receipts is null ? null : await reviews.FindAsync(id, cancellation);
         if (

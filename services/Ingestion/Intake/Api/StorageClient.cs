@@ -67,6 +67,10 @@ internal sealed class StorageClient(IHttpClientFactory clients, PendingWrites pe
     public Task<Result<StoredSample[]>> ListSamplesAsync(IReadOnlyList<string> ids, CancellationToken cancellation) =>
         PostAsync<IReadOnlyList<string>, StoredSample[]>("/articles/samples", ids, cancellation);
 
+    /// <summary>The things that the erasure of an article takes. Status 409: it is not killed.</summary>
+    public Task<Result<ErasureScope>> FindErasureScopeAsync(string id, CancellationToken cancellation) =>
+        GetAsync<ErasureScope>($"/articles/{Uri.EscapeDataString(id)}/erasure", cancellation);
+
     /// <summary>Erases an article and returns its tombstone. Status 412: the article has a newer version.</summary>
     public Task<Result<ArticleState>> EraseAsync(string id, ErasureOrder order, CancellationToken cancellation) =>
         PostAsync<ErasureOrder, ArticleState>($"/articles/{Uri.EscapeDataString(id)}/erasure", order, cancellation);

@@ -1,4 +1,6 @@
 using Broadsheet.Contracts;
+using Broadsheet.Newsroom.Audit;
+using Broadsheet.Stores;
 using Broadsheet.Stores.Backup;
 using Broadsheet.Stores.Documents;
 
@@ -30,15 +32,29 @@ internal static class DraftErasureApi
         DraftErasure erasure,
         DocumentCollection<Draft> drafts,
         DocumentCollection<DraftSave> saves,
+        AuditLog audit,
+        HttpContext context,
         CancellationToken cancellation
     )
     {
-        foreach (var draft in await drafts.ListAsync(SelectDrafts(erasure.ArticleIds), cancellation))
+        var erased = await drafts.ListAsync(SelectDrafts(erasure.ArticleIds), cancellation);
+        // First, because only the drafts tell which entries are about them.
+        await audit.EraseSubjectsAsync(
+            [
+                .. erased.Select(draft => draft.GetUrl()),
+                .. erasure.ArticleIds.SelectMany(id => new[] { $"/newsroom/articles/{id}", $"/newsroom/live/{id}" }),
+            ],
+            cancellation
+        );
+        foreach (var draft in erased)
         {
             await saves.RemoveAsync(DraftStore.SelectSaves(draft.Id, 0, int.MaxValue), cancellation);
             await drafts.RemoveAsync(draft.Id, cancellation);
         }
+        context.RequestServices.GetKeyedService<SqliteDatabase>(NewsroomService.Name)?.EmptyLog();
         var used = new HashSet<string>();
+        if (erasure.Media.Count == 0)
+            return used;
         var others = BackupPaging.ReadPagesAsync<Draft>(
             last =>
                 drafts.ListAsync(

@@ -6,6 +6,8 @@ namespace Broadsheet.Stores.Backup;
 /// <param name="Removable">The parts whose records a restore can remove.</param>
 public sealed record BackupContents(bool Empty, IReadOnlyList<string> Parts, IReadOnlyList<string>? Removable = null)
 {
-    /// <summary>Whether processes of several releases run. An earlier one may not note its writes for backups.</summary>
+    /// <summary>
+    /// Whether processes of several releases run. An earlier one may not note its writes for backups.
+    /// </summary>
     public bool HasMixedReleases { get; init; }
 }

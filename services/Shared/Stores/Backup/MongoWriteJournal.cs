@@ -66,7 +66,10 @@ public sealed class MongoWriteJournal : WriteJournal
         var expired = GoBack(now, (int)Retention.TotalSeconds);
         // A mark from the future shows that the server's clock was set back, so later writes look earlier.
         await marks.DeleteManyAsync(Compare("$gt", GoBack(now, -OverlapSeconds)), cancellation);
-        await marks.DeleteManyAsync(Compare("$lt", GoBack(now, (int)Retention.TotalSeconds - OverlapSeconds)), cancellation);
+        await marks.DeleteManyAsync(
+            Compare("$lt", GoBack(now, (int)Retention.TotalSeconds - OverlapSeconds)),
+            cancellation
+        );
         await notes.DeleteManyAsync(Compare("$lt", expired), cancellation);
         return mark;
     }

@@ -12,10 +12,14 @@ public abstract class WriteJournal
     /// <summary>Number of ids that are read at once.</summary>
     protected const int PageSize = 500;
 
-    /// <summary>Marks and entries are deleted after this time. The tool reads everything before it has passed.</summary>
+    /// <summary>
+    /// Marks and entries are deleted after this time. The tool reads everything before it has passed.
+    /// </summary>
     protected static readonly TimeSpan Retention = TimeSpan.FromDays(35);
 
-    /// <summary>A mark counts only for the release that made it, because another may store records differently.</summary>
+    /// <summary>
+    /// A mark counts only for the release that made it, because another may store records differently.
+    /// </summary>
     protected static string Release => $"{ProductVersion.Current}+{ProductVersion.Revision}";
 
     /// <summary>Notes a write of a record that is in no tracked table, such as a picture.</summary>
@@ -24,7 +28,9 @@ public abstract class WriteJournal
     /// <summary>Notes that a part has lost a record or some words, so that the next backup reads all of it.</summary>
     public Task NoteRemovalAsync(string part, CancellationToken cancellation) => NoteAsync(part, "", cancellation);
 
-    /// <summary>Runs a write between two notes: the process may end after it, and a backup may begin before it.</summary>
+    /// <summary>
+    /// Runs a write between two notes: the process may end after it, and a backup may begin before it.
+    /// </summary>
     public async Task NoteAroundAsync(string part, string id, Func<Task> write, CancellationToken cancellation)
     {
         await NoteAsync(part, id, cancellation);

@@ -9,7 +9,9 @@ public sealed record DocumentSchema<T>(string Name, params string[][] Indexes)
     /// <summary>Whether the records are a part of backups.</summary>
     public bool IsBackedUp { get; init; } = true;
 
-    /// <summary>Whether the records grow with the archive, so that a routine backup reads only the changed ones.</summary>
+    /// <summary>
+    /// Whether the records grow with the archive, so that a routine backup reads only the changed ones.
+    /// </summary>
     public bool IsJournaled { get; init; }
 
     /// <summary>
