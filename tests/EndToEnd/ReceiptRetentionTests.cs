@@ -14,7 +14,7 @@ namespace Broadsheet.Tests.EndToEnd;
 public sealed class ReceiptRetentionTests
 {
     private const string Line =
-        """{"guid":"old","headline":"Imported","section":"News","body":"<p>Old.</p><img src='data:image/png;base64,AAAA' alt='Chart'>"}""";
+        """{"guid":"old","headline":"Imported","body":"<p>Old.</p><img src='data:image/png;base64,AAAA'>"}""";
 
     [Fact]
     public async Task It_is_read_killed_and_imported_again_as_before()

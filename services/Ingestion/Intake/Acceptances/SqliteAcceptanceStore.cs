@@ -22,14 +22,15 @@ internal sealed class SqliteAcceptanceStore(SqliteDatabase sqlite, DiskSpaceMoni
             indexed_version INTEGER NOT NULL DEFAULT 0, indexed INTEGER, visible_version INTEGER NOT NULL DEFAULT 0, visible INTEGER
         ) STRICT;
         CREATE TABLE IF NOT EXISTS parts (id TEXT PRIMARY KEY, article TEXT NOT NULL) STRICT, WITHOUT ROWID;
-        CREATE INDEX IF NOT EXISTS receipts_expiring ON receipts ({LastChange}) WHERE {CanExpire};
+        CREATE INDEX IF NOT EXISTS receipts_by_age ON receipts ({LastChange}) WHERE {CanExpire};
         """;
 
     private const string LastChange = "max(coalesce(received, 0), coalesce(stored, 0))";
 
     // An expired receipt has a version and no path. It counts as complete, so that a repeated copy does not keep it.
+    // With OR in its condition, SQLite would not use the index.
     private const string CanExpire =
-        "(received NOT NULL OR path NOT NULL) AND (path IS NULL OR min(indexed_version, visible_version) >= version)";
+        "iif(path IS NULL, received NOT NULL, min(indexed_version, visible_version) >= version)";
 
     public WriteJournal Journal { get; } =
         new SqliteWriteJournal(sqlite, ("receipts", "receipts"), ("receipts", "parts"));
@@ -192,7 +193,7 @@ internal sealed class SqliteAcceptanceStore(SqliteDatabase sqlite, DiskSpaceMoni
             sqlite.Read(connection =>
                 connection.Query(
                     row => row.GetString(0),
-                    $"SELECT id FROM receipts INDEXED BY receipts_expiring WHERE {CanExpire} "
+                    $"SELECT id FROM receipts INDEXED BY receipts_by_age WHERE {CanExpire} "
                         + $"AND {LastChange} < $before LIMIT $limit",
                     ("$before", before.ToUnixTimeMilliseconds()),
                     ("$limit", limit)
