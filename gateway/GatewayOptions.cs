@@ -10,6 +10,10 @@ public sealed class GatewayOptions
     [Range(1, 65_536)]
     public int CacheMegabytes { get; set; } = 128;
 
+    /// <summary>Memory limit of the picture cache in MiB. A picture over a quarter of it is not cached.</summary>
+    [Range(1, 65_536)]
+    public int PictureCacheMegabytes { get; set; } = 64;
+
     /// <summary>Page lifetime before Rendering is asked to revalidate it, if no event evicts it earlier.</summary>
     [Range(typeof(TimeSpan), "00:00:01", "1.00:00:00")]
     public TimeSpan Life { get; set; } = TimeSpan.FromMinutes(10);
@@ -58,7 +62,7 @@ public sealed class GatewayOptions
     public int ColdPagesPerSecond { get; set; } = 50;
 
     /// <summary>
-    /// Pictures per second and client, averaged over ten seconds. Pictures in the browser's cache do not count.
+    /// Uncached pictures per second and client, averaged over ten seconds. Cached pictures are never limited.
     /// </summary>
     [Range(0, 1_000_000)]
     public int PicturesPerSecond { get; set; } = 500;

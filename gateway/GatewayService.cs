@@ -31,8 +31,6 @@ public static class GatewayService
     /// <summary>Name of the gateway in receipts.</summary>
     internal const string ServiceName = "gateway";
 
-    private const string PageClientName = "pages";
-
     /// <summary>Registers the gateway's options, HTTP clients and services.</summary>
     public static void Add(WebApplicationBuilder builder)
     {
@@ -85,36 +83,13 @@ public static class GatewayService
         builder.Services.AddSingleton<HttpsPolicy>();
     }
 
-    // The cache, its client for Rendering, and the count of reads.
+    // The caches, their clients, and the count of reads.
     private static void AddPages(WebApplicationBuilder builder)
     {
-        builder
-            .Services.AddHttpClient(PageClientName, client =>
-            {
-                client.ConfigureForService(builder.Configuration, "rendering");
-                client.MaxResponseContentBufferSize = RenderingClient.MaxPageBytes;
-                client.Timeout = Timeout.InfiniteTimeSpan;
-            })
-            .ConfigurePrimaryHttpMessageHandler(() =>
-                new SocketsHttpHandler
-                {
-                    AllowAutoRedirect = false,
-                    UseCookies = false,
-                    UseProxy = false,
-                    ConnectTimeout = TimeSpan.FromSeconds(2),
-                    MaxConnectionsPerServer = 128,
-                    // Reconnects now and then, so that new Rendering instances get traffic and old ones can stop.
-                    PooledConnectionLifetime = TimeSpan.FromMinutes(1),
-                }
-            )
-            .SetHandlerLifetime(Timeout.InfiniteTimeSpan)
-            .RemoveAllLoggers();
-        builder.Services.AddSingleton(services => new RenderingClient(
-            services.GetRequiredService<IHttpClientFactory>().CreateClient(PageClientName),
-            services.GetRequiredService<TimeProvider>(),
-            services.GetRequiredService<IOptions<GatewayOptions>>().Value,
-            services.GetRequiredService<ILogger<RenderingClient>>()
-        ));
+        AddCacheClient(builder, "rendering", ContentKind.Page);
+        AddCacheClient(builder, "storage", ContentKind.Picture);
+        builder.Services.AddSingleton(services => services.GetRequiredKeyedService<RenderingClient>(ContentKind.Page));
+        builder.Services.AddSingleton<PictureCache>();
         builder.Services.AddSingleton<PageCache>();
         builder.Services.AddSingleton<PageHeaders>();
         builder.Services.AddSingleton<PageEndpoint>();
@@ -126,6 +101,41 @@ public static class GatewayService
         builder.Services.AddSingleton<FirstPageCheck>();
         builder.AddReadiness("pages", (services, cancellation) =>
             services.GetRequiredService<FirstPageCheck>().GetMissingAsync(cancellation)
+        );
+    }
+
+    private static void AddCacheClient(WebApplicationBuilder builder, string service, ContentKind kind)
+    {
+        var name = "cache-" + service;
+        builder
+            .Services.AddHttpClient(name, client =>
+            {
+                client.ConfigureForService(builder.Configuration, service);
+                client.MaxResponseContentBufferSize = RenderingClient.MaxPageBytes;
+                client.Timeout = Timeout.InfiniteTimeSpan;
+            })
+            .ConfigurePrimaryHttpMessageHandler(() =>
+                new SocketsHttpHandler
+                {
+                    AllowAutoRedirect = false,
+                    UseCookies = false,
+                    UseProxy = false,
+                    ConnectTimeout = TimeSpan.FromSeconds(2),
+                    MaxConnectionsPerServer = kind == ContentKind.Page ? 128 : int.MaxValue,
+                    // Reconnects now and then, so that new instances get traffic and old ones can stop.
+                    PooledConnectionLifetime = TimeSpan.FromMinutes(1),
+                }
+            )
+            .SetHandlerLifetime(Timeout.InfiniteTimeSpan)
+            .RemoveAllLoggers();
+        builder.Services.AddKeyedSingleton(kind, (services, _) =>
+            new RenderingClient(
+                services.GetRequiredService<IHttpClientFactory>().CreateClient(name),
+                services.GetRequiredService<TimeProvider>(),
+                services.GetRequiredService<IOptions<GatewayOptions>>().Value,
+                services.GetRequiredService<ILogger<RenderingClient>>(),
+                kind
+            )
         );
     }
 
@@ -168,10 +178,17 @@ public static class GatewayService
     /// <summary>Adds the middleware in its order, and maps the public routes.</summary>
     public static void Map(WebApplication app)
     {
-        var cache = app.Services.GetRequiredService<PageCache>();
         var bus = app.Services.GetRequiredService<BusConnectionMonitor>();
-        bus.Lost += cache.OnBusLost;
-        bus.Restored += cache.OnBusRestored;
+        PageCache[] caches =
+        [
+            app.Services.GetRequiredService<PageCache>(),
+            app.Services.GetRequiredService<PictureCache>(),
+        ];
+        foreach (var cache in caches)
+        {
+            bus.Lost += cache.OnBusLost;
+            bus.Restored += cache.OnBusRestored;
+        }
         var live = app.Services.GetRequiredService<LiveHub>();
         bus.Lost += live.ClearHistory;
         bus.Restored += live.RequestResync;
@@ -196,11 +213,12 @@ public static class GatewayService
         var own = app.Services.GetRequiredService<OwnRequests>();
         app.UseWhen(
             context => !own.Contains(context),
-            outside =>
-                outside
-                    .UseMiddleware<HostFilterMiddleware>()
-                    .UseMiddleware<HttpsRedirectMiddleware>()
-                    .Use(app.Services.GetRequiredService<ClientLimits>().EnforceLimitsAsync)
+            outside => outside.UseMiddleware<HostFilterMiddleware>().UseMiddleware<HttpsRedirectMiddleware>()
+        );
+        app.UseMiddleware<PictureMiddleware>();
+        app.UseWhen(
+            context => !own.Contains(context),
+            outside => outside.Use(app.Services.GetRequiredService<ClientLimits>().EnforceLimitsAsync)
         );
         app.UseMiddleware<BodyLimitMiddleware>();
         // Routing comes after the filters above, not first as by default. In the all-in-one process the services'

@@ -7,11 +7,13 @@ using MassTransit;
 namespace Broadsheet.Gateway.Cache;
 
 /// <summary>
-/// Evicts changed pages from this process's cache, queues the most important ones for rendering, and notifies the CDN
-/// and open pages. Confirms withdrawn articles with a receipt. Every process gets its own copy of the event.
+/// Evicts changed pages and withdrawn pictures from this process's caches, queues the most important pages for
+/// rendering, and notifies the CDN and open pages. Confirms withdrawn articles and pictures with a receipt. Every
+/// process gets its own copy of the event.
 /// </summary>
 internal sealed class EvictPages(
     PageCache cache,
+    PictureCache pictures,
     WarmPages warm,
     CdnPurger cdn,
     LiveHub live,
@@ -22,6 +24,7 @@ internal sealed class EvictPages(
     public Task Consume(ConsumeContext<PagesChanged> context)
     {
         var changed = context.Message;
+        var gonePictures = pictures.Evict(changed).Select(tag => new WithdrawnVersion { ArticleId = tag, Version = 0 });
         cache.Evict(
             changed.Tags,
             changed.Gone,
@@ -38,7 +41,9 @@ internal sealed class EvictPages(
         return RemovalReceipts.PublishAsync(
             bus,
             GatewayService.ServiceName,
-            changed.Withdrawn,
+            changed.Withdrawn.Concat(
+                gonePictures.ExceptBy(changed.Withdrawn.Select(named => named.ArticleId), gone => gone.ArticleId)
+            ),
             time.Now(),
             context.CancellationToken
         );

@@ -1,6 +1,6 @@
+using System.Net;
 using Broadsheet.Hosting.Concurrency;
 using Broadsheet.Hosting.Messaging;
-using Broadsheet.Hosting.Metrics;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Gateway.Cache;
@@ -18,13 +18,24 @@ namespace Broadsheet.Gateway.Cache;
 /// changed while it was rendered. They also serialise readers of uncacheable pages, and look up all tags of a page at
 /// each read.
 /// </remarks>
-internal sealed class PageCache(RenderingClient rendering, IOptions<GatewayOptions> options, TimeProvider time)
+internal class PageCache(
+    RenderingClient rendering,
+    IOptions<GatewayOptions> options,
+    TimeProvider time,
+    ContentKind kind = ContentKind.Page
+)
 {
     // After three renderings that became outdated while they ran, the last is served without caching it.
     private const int MaxAttempts = 3;
 
+    // No event tells that the final rendition is ready.
+    private static readonly TimeSpan ProvisionalLife = TimeSpan.FromSeconds(1);
+
     private readonly GatewayOptions options = options.Value;
-    private readonly S3FifoStore store = new(options.Value.CacheMegabytes * 1024L * 1024);
+    private readonly S3FifoStore store = new(
+        (kind == ContentKind.Page ? options.Value.CacheMegabytes : options.Value.PictureCacheMegabytes) * 1024L * 1024,
+        kind
+    );
     private readonly SingleFlight<string, RenderOutcome> renderings = new(StringComparer.Ordinal);
     private readonly InvalidationLog invalidations = new();
     private readonly CutOffTimer cutOff = new(time);
@@ -48,18 +59,22 @@ internal sealed class PageCache(RenderingClient rendering, IOptions<GatewayOptio
 
     /// <summary>
     /// Gets the page at a canonical address, from the cache or from Rendering. Cancellation ends the wait of this
-    /// reader; the rendering continues for the others.
+    /// reader; the rendering continues for the others. <paramref name="client"/>: the reader, for a service that limits
+    /// its work per client.
     /// </summary>
-    public async Task<CacheResult> GetPageAsync(string target, CancellationToken cancellation)
+    public async Task<CacheResult> GetPageAsync(string target, CancellationToken cancellation, IPAddress? client = null)
     {
         var arrivalSequence = invalidations.CurrentSequence;
         while (true)
         {
             if (TryServe(target, out var cached))
                 return cached;
-            var outcome = await renderings.RunAsync(target, RenderPageAsync).WaitAsync(cancellation);
+            var outcome = await RenderOnceAsync(target, client).WaitAsync(cancellation);
             if (outcome.IsFailed && !cutOff.IsExpired && FindStale(target) is { Page: not null } stale)
                 return stale;
+            // Another client's limit is not this reader's.
+            if (outcome.Page is { Status: StatusCodes.Status429TooManyRequests } && !Equals(outcome.Client, client))
+                continue;
             // A rendering that began before this request may miss a change. Then the loop runs again and starts a newer
             // one.
             if (
@@ -83,7 +98,7 @@ internal sealed class PageCache(RenderingClient rendering, IOptions<GatewayOptio
         if (entry.Uses == S3FifoStore.MaxUses && entry.TryClaimPopular())
             PageBecamePopular?.Invoke(entry);
         var age = time.GetElapsedTime(entry.RequestedAt);
-        if (validity == PageValidity.Valid && age < TimeToLive)
+        if (validity == PageValidity.Valid && age < TimeToLive && (!entry.Page.IsProvisional || age < ProvisionalLife))
         {
             result = new(entry.Page, CacheState.Hit, age);
             return true;
@@ -98,7 +113,7 @@ internal sealed class PageCache(RenderingClient rendering, IOptions<GatewayOptio
         if (validity != PageValidity.Valid || isDisconnected || age >= 2 * options.Life)
             return false;
         if (entry.TryClaimRefresh())
-            _ = renderings.RunAsync(entry.Target, RenderPageAsync);
+            _ = RenderOnceAsync(entry.Target);
         result = new(entry.Page, CacheState.Hit, age);
         return true;
     }
@@ -124,7 +139,7 @@ internal sealed class PageCache(RenderingClient rendering, IOptions<GatewayOptio
                 if (entry.Page.Tags.Any(withdrawn.Contains))
                 {
                     store.Remove(entry.Target);
-                    SiteMetrics.CacheEvictions.Add(1, new KeyValuePair<string, object?>("reason", "withdrawn"));
+                    store.CountEviction("withdrawn");
                 }
     }
 
@@ -169,19 +184,27 @@ internal sealed class PageCache(RenderingClient rendering, IOptions<GatewayOptio
     {
         var due = Volatile.Read(ref nextProbeAt);
         if (time.GetTimestamp() >= due && Interlocked.CompareExchange(ref nextProbeAt, GetNextProbeTime(), due) == due)
-            _ = renderings.RunAsync(target, RenderPageAsync);
+            _ = RenderOnceAsync(target);
     }
 
     private long GetNextProbeTime() =>
         time.GetTimestamp() + (long)(options.RestAfterFailure.TotalSeconds * time.TimestampFrequency);
 
-    private async Task<RenderOutcome> RenderPageAsync(string target)
+    private Task<RenderOutcome> RenderOnceAsync(string target, IPAddress? client = null) =>
+        renderings.RunAsync(target, key => RenderPageAsync(key, client));
+
+    private async Task<RenderOutcome> RenderPageAsync(string target, IPAddress? client)
     {
         for (var attempt = 1; ; attempt++)
         {
             var (sequence, requestedAt) = (invalidations.CurrentSequence, time.GetTimestamp());
             var cachedPage = FindStale(target).Page;
-            var reply = await rendering.RequestPageAsync(target, cachedPage?.RenderingETag, cachedPage is not null);
+            var reply = await rendering.RequestPageAsync(
+                target,
+                cachedPage?.RenderingETag,
+                cachedPage is not null,
+                client
+            );
             if (reply.IsBusy)
                 return new(null, sequence, IsCached: false, IsFailed: true);
             var page = reply.Page ?? (reply.IsUnchanged ? cachedPage : null);
@@ -189,8 +212,8 @@ internal sealed class PageCache(RenderingClient rendering, IOptions<GatewayOptio
             if (isFailed)
                 Volatile.Write(ref nextProbeAt, GetNextProbeTime());
             isRenderingDown = isFailed;
-            if (page is null or { Status: >= 500 })
-                return new(page, sequence, IsCached: false, IsFailed: true);
+            if (page is null or { Status: >= 500 or StatusCodes.Status429TooManyRequests })
+                return new(page, sequence, IsCached: false, IsFailed: true, client);
             var validity = invalidations.RecordRendering(page.Tags, page.MainArticle, ref sequence);
             if (!page.IsCacheable)
             {
@@ -216,6 +239,7 @@ internal sealed class PageCache(RenderingClient rendering, IOptions<GatewayOptio
         RenderedPage? Page,
         long Sequence,
         bool IsCached,
-        bool IsFailed = false
+        bool IsFailed = false,
+        IPAddress? Client = null
     );
 }

@@ -10,6 +10,9 @@ namespace Broadsheet.Gateway.Cache;
 /// </summary>
 internal sealed class PageHeaders(IOptions<GatewayOptions> options, IOptions<CdnOptions> cdn)
 {
+    // A stale picture may have been killed unnoticed, so nobody may keep it for its usual year.
+    private const string StalePictureControl = "public, max-age=60";
+
     private readonly bool showTags = options.Value.ShowTags || !string.IsNullOrEmpty(cdn.Value.PurgeAddress);
     private readonly string? cacheControl = cdn.Value.CacheControl;
     private readonly string cdnControl = cdn.Value.CdnControl;
@@ -26,8 +29,9 @@ internal sealed class PageHeaders(IOptions<GatewayOptions> options, IOptions<Cdn
     {
         if (page.IsCompressible)
             yield return new("Vary", "Accept-Encoding");
+        var isPicture = page.Kind == ContentKind.Picture;
         // The purge for a stale page has passed already, so the CDN must not keep it.
-        var isForCdn = page.IsCacheable && cacheControl is not null && state != CacheState.Stale;
+        var isForCdn = !isPicture && page.IsCacheable && cacheControl is not null && state != CacheState.Stale;
         foreach (var header in page.Headers)
             if (header.Key == "Cache-Control" && isForCdn)
             {
@@ -35,14 +39,16 @@ internal sealed class PageHeaders(IOptions<GatewayOptions> options, IOptions<Cdn
                 yield return new("CDN-Cache-Control", cdnControl);
                 yield return new("Surrogate-Control", cdnControl);
             }
+            else if (header.Key == "Cache-Control" && isPicture && state == CacheState.Stale)
+                yield return new("Cache-Control", StalePictureControl);
             else if (coding is not null || header.Key != "Content-Type")
                 yield return header;
         if (page.ETag is not null)
             yield return new("ETag", page.ETag);
         yield return new("X-Cache", state.ToHeaderValue());
-        if (showTags && (isForCdn || page.Tags.Length > 0))
+        if ((showTags || isPicture) && (isForCdn || page.Tags.Length > 0))
         {
-            var tags = CdnTags.ForPage(page.Tags);
+            IEnumerable<string> tags = isPicture ? page.Tags : CdnTags.ForPage(page.Tags);
             yield return new(PageHeaderNames.CacheTag, string.Join(',', tags));
             yield return new("Surrogate-Key", string.Join(' ', tags));
         }

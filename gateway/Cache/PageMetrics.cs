@@ -20,7 +20,8 @@ internal static class PageMetrics
     private static readonly string[] PathNames = ["ordinary", "fast"];
 
     // By path, state and status.
-    private static readonly long[] Counts = new long[PathNames.Length * States * Statuses];
+    private static readonly long[] PageCounts = new long[PathNames.Length * States * Statuses];
+    private static readonly long[] PictureCounts = new long[PageCounts.Length];
 
     [ThreadStatic]
     private static int answersUntilTimed;
@@ -31,7 +32,16 @@ internal static class PageMetrics
             CounterName,
             "{page}",
             "Answers to requests for pages, by the state of the cache, the path and the status.",
-            ReadCounts
+            () => ReadCounts(PageCounts)
+        );
+
+    /// <summary>Makes the counter of pictures, which are not timed.</summary>
+    public static ObservableCounter<long> PictureCounter { get; } =
+        SiteMetrics.CreateObservedCounter(
+            "broadsheet.gateway.pictures",
+            "{picture}",
+            "Answers to requests for pictures, by the state of the cache, the path and the status.",
+            () => ReadCounts(PictureCounts)
         );
 
     /// <summary>Returns the time for <see cref="CountResponse"/>, or 0 if this answer is not timed.</summary>
@@ -44,12 +54,21 @@ internal static class PageMetrics
     /// <summary>
     /// Counts a response. <paramref name="isFastPath"/>: sent by the fast path, before the server parsed the request.
     /// </summary>
-    public static void CountResponse(CacheState state, int status, long start, bool isFastPath = false)
+    public static void CountResponse(
+        CacheState state,
+        int status,
+        long start,
+        bool isFastPath = false,
+        ContentKind kind = ContentKind.Page
+    )
     {
         var path = isFastPath ? 1 : 0;
+        var counts = kind == ContentKind.Page ? PageCounts : PictureCounts;
         Interlocked.Increment(
-            ref Counts[((path * States) + (int)state) * Statuses + Math.Clamp(status, 0, Statuses - 1)]
+            ref counts[((path * States) + (int)state) * Statuses + Math.Clamp(status, 0, Statuses - 1)]
         );
+        if (kind != ContentKind.Page)
+            return;
         // Counted here, because the fast path leaves some requests to the ordinary one after it has looked at them.
         if (isFastPath)
             answersUntilTimed = answersUntilTimed == 0 ? TimedPart - 1 : answersUntilTimed - 1;
@@ -61,10 +80,10 @@ internal static class PageMetrics
             );
     }
 
-    private static IEnumerable<Measurement<long>> ReadCounts()
+    private static IEnumerable<Measurement<long>> ReadCounts(long[] counts)
     {
-        for (var index = 0; index < Counts.Length; index++)
-            if (Volatile.Read(ref Counts[index]) is var count and > 0)
+        for (var index = 0; index < counts.Length; index++)
+            if (Volatile.Read(ref counts[index]) is var count and > 0)
                 yield return new Measurement<long>(
                     count,
                     new KeyValuePair<string, object?>("path", PathNames[index / (States * Statuses)]),

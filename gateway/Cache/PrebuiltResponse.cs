@@ -24,6 +24,7 @@ internal sealed class PrebuiltResponse
         "Content-Length",
         "Content-Type",
         "Date",
+        "Accept-Ranges",
         "Age",
         "Cache-Control",
         "Content-Encoding",
@@ -52,14 +53,13 @@ internal sealed class PrebuiltResponse
                 Array.IndexOf(HeaderOrder, header.Key) is >= 0 and var place ? place : HeaderOrder.Length
             )
             .ToList();
-        var date = sorted.FindIndex(header => Array.IndexOf(HeaderOrder, header.Key) is < 0 or > 2)
-            is >= 0
-                and var place
-            ? place
-            : sorted.Count;
+        var (date, age) = (CountBefore("Date"), CountBefore("Age"));
         beforeDate = Encode($"HTTP/1.1 {status} {reason}\r\n{FormatHeaders(sorted.Take(date))}Date: ");
-        beforeAge = Encode("\r\nAge: ");
-        afterAge = Encode($"\r\n{FormatHeaders(sorted.Skip(date))}\r\n");
+        beforeAge = Encode($"\r\n{FormatHeaders(sorted[date..age])}Age: ");
+        afterAge = Encode($"\r\n{FormatHeaders(sorted.Skip(age))}\r\n");
+
+        int CountBefore(string name) =>
+            sorted.Count(header => HeaderOrder.AsSpan(0, Array.IndexOf(HeaderOrder, name)).Contains(header.Key));
     }
 
     /// <summary>The body; empty for 304.</summary>

@@ -10,14 +10,15 @@ using Microsoft.Extensions.Primitives;
 namespace Broadsheet.Gateway.Cache;
 
 /// <summary>
-/// A response of Rendering with its headers and body. Once a compressed body exists, only that is kept, because it
-/// needs a fifth of the memory. The plain body returns when a client without compression asks for it.
+/// A response of Rendering or Storage with its headers and body. Once a compressed body exists, only that is kept,
+/// because it needs a fifth of the memory. The plain body returns when a client without compression asks for it.
 /// </summary>
 internal sealed class RenderedPage
 {
     /// <summary>Headers that are copied from Rendering's response.</summary>
     private static readonly string[] CopiedHeaders =
     [
+        "Accept-Ranges",
         "Cache-Control",
         "Content-Disposition",
         "Content-Language",
@@ -57,13 +58,17 @@ internal sealed class RenderedPage
     private readonly PrebuiltResponse?[] prebuiltResponses = new PrebuiltResponse?[16];
 
     /// <summary>Creates a page from a complete response.</summary>
-    public RenderedPage(HttpResponseMessage response, byte[] body)
+    public RenderedPage(HttpResponseMessage response, byte[] body, ContentKind kind = ContentKind.Page)
     {
-        (plain, length) = (body, body.Length);
+        (plain, length, Kind) = (body, body.Length, kind);
         Status = (int)response.StatusCode;
+        // No kill could evict a picture without tags.
         IsCacheable =
-            Status is 200 or 301 or 410 or 451
-            && response.Headers.CacheControl is { Public: true, NoStore: false, Private: false };
+            (
+                kind == ContentKind.Page
+                    ? Status is 200 or 301 or 410 or 451
+                    : Status is 200 && response.Headers.Contains(PageHeaderNames.CacheTag)
+            ) && response.Headers.CacheControl is { Public: true, NoStore: false, Private: false };
         Headers =
         [
             .. CopiedHeaders.SelectMany(name =>
@@ -102,7 +107,12 @@ internal sealed class RenderedPage
         LastModified = response.Content.Headers.LastModified;
         RenderingETag = response.Headers.ETag;
         // Rendering's tag, which is a hash of the body. Weak, because all compressed bodies share it.
-        ETag = IsCacheable && Status == 200 && RenderingETag is { Tag: var tag } ? "W/" + tag : null;
+        // A picture has one body, and ranges need a strong tag.
+        ETag =
+            Status != 200 || RenderingETag is not { Tag: var tag } ? null
+            : kind == ContentKind.Picture ? tag
+            : IsCacheable ? "W/" + tag
+            : null;
         IsCompressible =
             response.Content.Headers.ContentType?.MediaType is { } type
             && (
@@ -116,6 +126,12 @@ internal sealed class RenderedPage
         string JoinHeader(string name) =>
             response.Headers.TryGetValues(name, out var values) ? string.Join(' ', values) : "";
     }
+
+    /// <summary>A page or a picture.</summary>
+    public ContentKind Kind { get; }
+
+    /// <summary>Whether this is a picture that stands in until Storage has made the requested format.</summary>
+    public bool IsProvisional => Kind == ContentKind.Picture && ETag is null;
 
     /// <summary>HTTP status.</summary>
     public int Status { get; }

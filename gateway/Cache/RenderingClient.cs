@@ -5,14 +5,15 @@ using System.Threading.RateLimiting;
 namespace Broadsheet.Gateway.Cache;
 
 /// <summary>
-/// Requests pages from Rendering. It never retries: the cache can serve a stale page at once, and other readers are
-/// better served by a quick 503.
+/// Requests pages from Rendering, or pictures from Storage. It never retries: the cache can serve a stale page at once,
+/// and other readers are better served by a quick 503.
 /// </summary>
 internal sealed partial class RenderingClient(
     HttpClient rendering,
     TimeProvider time,
     GatewayOptions options,
-    ILogger<RenderingClient> logger
+    ILogger<RenderingClient> logger,
+    ContentKind kind = ContentKind.Page
 ) : IDisposable
 {
     /// <summary>Maximum size of a page in bytes.</summary>
@@ -21,10 +22,16 @@ internal sealed partial class RenderingClient(
     // After this time a reader gets 503 and should try again.
     private static readonly TimeSpan MaxQueueTime = TimeSpan.FromSeconds(1);
 
+    // Storage may have to make the rendition first. It lets 200 requests wait for that, and finished renditions must
+    // get past them.
+    private static readonly TimeSpan NewPictureTimeLimit = TimeSpan.FromSeconds(30);
+    private const int PictureConcurrency = 256;
+    private const int PictureQueue = 2_048;
+
     // Separate limits, so that a flood of invented addresses cannot block the refresh of cached pages.
-    private readonly ConcurrencyLimiter refreshLimiter = CreateLimiter(options);
-    private readonly ConcurrencyLimiter newPageLimiter = CreateLimiter(options);
-    private readonly TimeSpan timeLimit = options.RenderTimeLimit;
+    private readonly ConcurrencyLimiter refreshLimiter = CreateLimiter(options, kind);
+    private readonly ConcurrencyLimiter newPageLimiter = CreateLimiter(options, kind);
+    private readonly string service = kind == ContentKind.Page ? "Rendering" : "Storage";
     private int isReachable = -1;
 
     /// <summary>Whether Rendering has answered since the start of the process.</summary>
@@ -36,27 +43,35 @@ internal sealed partial class RenderingClient(
     /// </summary>
     /// <remarks>
     /// Concurrent requests are limited, and a few more may wait for a moment. <paramref name="isCached"/>: the request
-    /// refreshes a cached page.
+    /// refreshes a cached page. <paramref name="client"/> is sent as <c>X-Forwarded-For</c>.
     /// </remarks>
-    public async Task<RenderingReply> RequestPageAsync(string target, EntityTagHeaderValue? knownETag, bool isCached)
+    public async Task<RenderingReply> RequestPageAsync(
+        string target,
+        EntityTagHeaderValue? knownETag,
+        bool isCached,
+        IPAddress? client = null
+    )
     {
         using var permit = await AcquirePermitAsync(isCached ? refreshLimiter : newPageLimiter);
         if (!permit.IsAcquired)
             return new(false, null, IsBusy: true);
+        var timeLimit = kind == ContentKind.Picture && !isCached ? NewPictureTimeLimit : options.RenderTimeLimit;
         using var timeout = new CancellationTokenSource(timeLimit, time);
         try
         {
             using var request = new HttpRequestMessage(HttpMethod.Get, target);
             if (knownETag is not null)
                 request.Headers.IfNoneMatch.Add(knownETag);
+            if (client is not null)
+                request.Headers.Add("X-Forwarded-For", client.ToString());
             // Leaves the socket thread, because the continuation may compress pages for many readers.
             using var response = await rendering
                 .SendAsync(request, timeout.Token)
                 .ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
             if (knownETag is not null && response.StatusCode == HttpStatusCode.NotModified)
                 return MarkReachable(new(true, null));
-            var page = new RenderedPage(response, await response.Content.ReadAsByteArrayAsync(timeout.Token));
-            // Rendering is reachable and still loads its articles. Its own log says so.
+            var page = new RenderedPage(response, await response.Content.ReadAsByteArrayAsync(timeout.Token), kind);
+            // The service is reachable, but starting, busy or without its database. Its own log says so.
             if (page.Status == 503 && response.Headers.RetryAfter is not null)
                 return new(false, page);
             return page.Status is 502 or 503 or 504
@@ -81,12 +96,12 @@ internal sealed partial class RenderingClient(
         newPageLimiter.Dispose();
     }
 
-    private static ConcurrencyLimiter CreateLimiter(GatewayOptions options) =>
+    private static ConcurrencyLimiter CreateLimiter(GatewayOptions options, ContentKind kind) =>
         new(
             new ConcurrencyLimiterOptions
             {
-                PermitLimit = options.RenderConcurrency,
-                QueueLimit = options.RenderQueue,
+                PermitLimit = kind == ContentKind.Page ? options.RenderConcurrency : PictureConcurrency,
+                QueueLimit = kind == ContentKind.Page ? options.RenderQueue : PictureQueue,
                 QueueProcessingOrder = QueueProcessingOrder.OldestFirst,
             }
         );
@@ -110,7 +125,7 @@ internal sealed partial class RenderingClient(
     private RenderingReply MarkReachable(RenderingReply reply)
     {
         if (Interlocked.Exchange(ref isReachable, 1) == 0 && HasAnswered)
-            Log.Reachable(logger);
+            Log.Reachable(logger, service);
         HasAnswered = true;
         return reply;
     }
@@ -119,16 +134,19 @@ internal sealed partial class RenderingClient(
     {
         // Before its first response Rendering is only starting, which the readiness check reports.
         if (Interlocked.Exchange(ref isReachable, 0) != 0 && HasAnswered)
-            Log.Unreachable(logger, reason);
+            Log.Unreachable(logger, service, reason, kind == ContentKind.Page ? "pages" : "pictures");
         return reply;
     }
 
     private static partial class Log
     {
-        [LoggerMessage(Level = LogLevel.Warning, Message = "Rendering is unreachable ({Reason}); serving cached pages")]
-        public static partial void Unreachable(ILogger logger, string reason);
+        [LoggerMessage(
+            Level = LogLevel.Warning,
+            Message = "{Service} is unreachable ({Reason}); serving cached {Content}"
+        )]
+        public static partial void Unreachable(ILogger logger, string service, string reason, string content);
 
-        [LoggerMessage(Level = LogLevel.Information, Message = "Rendering is reachable again")]
-        public static partial void Reachable(ILogger logger);
+        [LoggerMessage(Level = LogLevel.Information, Message = "{Service} is reachable again")]
+        public static partial void Reachable(ILogger logger, string service);
     }
 }

@@ -9,13 +9,15 @@ namespace Broadsheet.Gateway.Cache;
 /// again. So a million addresses that are requested once evict each other and no popular page. Reads take no lock.
 /// </summary>
 /// <param name="maxBytes">Memory limit in bytes, as <see cref="RenderedPage.SizeBytes"/> counts.</param>
-internal sealed class S3FifoStore(long maxBytes)
+/// <param name="kind">The content, for metrics.</param>
+internal sealed class S3FifoStore(long maxBytes, ContentKind kind = ContentKind.Page)
 {
     /// <summary>Reads of an entry are counted up to this number.</summary>
     public const int MaxUses = 3;
 
     private const int MaxGhosts = 20_000;
 
+    private readonly KeyValuePair<string, object?> kindLabel = new("kind", kind.ToString().ToLowerInvariant());
     private readonly Lock queueLock = new();
     private readonly ConcurrentDictionary<string, CacheEntry> pages = new(StringComparer.Ordinal);
     private readonly LinkedList<CacheEntry> smallQueue = new();
@@ -77,6 +79,9 @@ internal sealed class S3FifoStore(long maxBytes)
                 Unlink(entry);
     }
 
+    /// <summary>Counts an eviction in the metrics.</summary>
+    public void CountEviction(string reason) => SiteMetrics.CacheEvictions.Add(1, new("reason", reason), kindLabel);
+
     private void EvictOldest()
     {
         var isFromSmallQueue = smallQueue.Count > 0 && (smallQueueBytes > maxBytes / 10 || mainQueue.Count == 0);
@@ -89,7 +94,7 @@ internal sealed class S3FifoStore(long maxBytes)
             return;
         }
         pages.TryRemove(oldest.Target, out _);
-        SiteMetrics.CacheEvictions.Add(1, new KeyValuePair<string, object?>("reason", "full"));
+        CountEviction("full");
         // Ghost entry: a second request soon after eviction admits the page straight to the main queue.
         var hash = oldest.Target.GetHashCode();
         if (isFromSmallQueue && ghosts.Add(hash))
@@ -102,13 +107,13 @@ internal sealed class S3FifoStore(long maxBytes)
     {
         (isForMainQueue ? mainQueue : smallQueue).AddLast(entry.QueueNode);
         (isForMainQueue ? ref mainQueueBytes : ref smallQueueBytes) += entry.Page.SizeBytes;
-        SiteMetrics.CacheSize.Add(entry.Page.SizeBytes);
+        SiteMetrics.CacheSize.Add(entry.Page.SizeBytes, kindLabel);
     }
 
     private void Unlink(CacheEntry entry)
     {
         (entry.QueueNode.List == mainQueue ? ref mainQueueBytes : ref smallQueueBytes) -= entry.Page.SizeBytes;
-        SiteMetrics.CacheSize.Add(-entry.Page.SizeBytes);
+        SiteMetrics.CacheSize.Add(-entry.Page.SizeBytes, kindLabel);
         entry.QueueNode.List!.Remove(entry.QueueNode);
     }
 }

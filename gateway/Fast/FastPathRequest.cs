@@ -21,6 +21,7 @@ internal ref struct FastPathRequest
         IfNoneMatch,
         IfModifiedSince,
         ForwardedProto,
+        ForwardedHost,
     }
 
     // Headers of browsers, feed readers and proxies that do not change the page. Grouped by length for fast lookup.
@@ -32,14 +33,23 @@ internal ref struct FastPathRequest
             ("If-None-Match", HeaderKind.IfNoneMatch),
             ("If-Modified-Since", HeaderKind.IfModifiedSince),
             ("X-Forwarded-Proto", HeaderKind.ForwardedProto),
+            ("X-Forwarded-Host", HeaderKind.ForwardedHost),
         ],
         [
             "Accept",
             "Accept-Charset",
             "Accept-Language",
             "Cache-Control",
+            "CDN-Loop",
+            "CF-Connecting-IP",
+            "CF-IPCountry",
+            "CF-Ray",
+            "CF-Visitor",
             "Cookie",
             "DNT",
+            "Fastly-Client-IP",
+            "Fastly-FF",
+            "Fastly-SSL",
             "From",
             "Keep-Alive",
             "Pragma",
@@ -60,9 +70,16 @@ internal ref struct FastPathRequest
             "User-Agent",
             "Via",
             "X-Forwarded-For",
+            "X-Forwarded-Port",
+            "X-Forwarded-Scheme",
+            "X-Forwarded-Server",
+            "X-Original-Forwarded-For",
             "X-Real-IP",
             "X-Request-Id",
             "X-Requested-With",
+            "X-Scheme",
+            "X-Timer",
+            "X-Varnish",
         ]
     );
 
@@ -107,6 +124,7 @@ internal ref struct FastPathRequest
             return false;
 
         var seenHeaders = 0;
+        var forwardedHost = ReadOnlySpan<byte>.Empty;
         for (var count = 0; count <= MaxHeaders; count++)
         {
             if (!TryReadLine(ref rest, out line))
@@ -114,7 +132,8 @@ internal ref struct FastPathRequest
             if (line.IsEmpty)
             {
                 request.Length = bytes.Length - rest.Length;
-                return !request.Host.IsEmpty;
+                // Most proxies repeat the host. Another name depends on trust, which the ordinary path decides.
+                return !request.Host.IsEmpty && (forwardedHost.IsEmpty || forwardedHost.SequenceEqual(request.Host));
             }
             var colon = line.IndexOf((byte)':');
             if (colon < 0)
@@ -145,6 +164,9 @@ internal ref struct FastPathRequest
                     break;
                 case HeaderKind.ForwardedProto:
                     request.ForwardedProto = value;
+                    break;
+                case HeaderKind.ForwardedHost:
+                    forwardedHost = value;
                     break;
             }
         }

@@ -16,6 +16,7 @@ namespace Broadsheet.Gateway.Fast;
 /// </summary>
 internal sealed class FastPathResponder(
     PageCache cache,
+    PictureCache pictures,
     SiteHosts hosts,
     HttpsPolicy https,
     ReadCounter reads,
@@ -63,7 +64,7 @@ internal sealed class FastPathResponder(
             || !Fits(request.AcceptEncoding)
             || ContentNegotiation.ChooseCoding(DecodeAscii(request.AcceptEncoding, buffer)) is not { } coding
             || !Fits(request.Target)
-            || !cache.TryServe(DecodeAscii(request.Target, buffer), out var result)
+            || !TryServe(DecodeAscii(request.Target, buffer), out var result)
         )
             return 0;
         var page = result.Page!;
@@ -102,9 +103,12 @@ internal sealed class FastPathResponder(
             body = response!.Body;
             reads.Count(page);
         }
-        PageMetrics.CountResponse(result.State, status, start, isFastPath: true);
+        PageMetrics.CountResponse(result.State, status, start, isFastPath: true, page.Kind);
         return request.Length;
     }
+
+    private bool TryServe(ReadOnlySpan<char> target, out CacheResult result) =>
+        pictures.TryServe(target, out result) || cache.TryServe(target, out result);
 
     // Reads whether the client uses HTTPS. False if the header has an unusual value.
     private static bool TryReadScheme(ReadOnlySpan<byte> forwardedProto, bool isTrustedProxy, out bool isSecure)

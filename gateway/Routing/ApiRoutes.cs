@@ -44,7 +44,7 @@ internal static class ApiRoutes
         ("/ops/{**rest}", "ingestion"),
         ("/websub", "ingestion"),
         ("/websub/{token}", "ingestion"),
-        // Picture renditions. Browsers cache them for good, so the page cache does not.
+        // PictureMiddleware serves the renditions. Storage explains other names below a picture.
         (RenditionPath, "storage"),
     ];
 

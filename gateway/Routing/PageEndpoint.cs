@@ -19,6 +19,9 @@ internal sealed class PageEndpoint(
     IOptions<SiteOptions> site
 )
 {
+    // The server copies what is written, so a slow reader of a large body would hold a copy of all of it.
+    private const int MaxWriteBytes = 64 * 1024;
+
     /// <summary>Handles every address outside the public API.</summary>
     public async Task HandleRequestAsync(HttpContext context)
     {
@@ -77,7 +80,8 @@ internal sealed class PageEndpoint(
         PageMetrics.CountResponse(result.State, context.Response.StatusCode, start);
     }
 
-    private async Task SendPageAsync(HttpContext context, RenderedPage page, CacheResult result)
+    /// <summary>Sends a page or a picture in the form that the request asks for.</summary>
+    public async Task SendPageAsync(HttpContext context, RenderedPage page, CacheResult result)
     {
         var (request, response) = (context.Request, context.Response);
         var coding = ContentCoding.Identity;
@@ -118,8 +122,19 @@ internal sealed class PageEndpoint(
             reads.Count(page);
         if (isNotModified)
             return;
+        if (
+            page is { Kind: ContentKind.Picture, ETag: { } etag }
+            && request.Headers.Range.Count + request.Headers.IfMatch.Count > 0
+        )
+        {
+            await TypedResults
+                .Bytes(body, response.ContentType, enableRangeProcessing: true, entityTag: new(etag))
+                .ExecuteAsync(context);
+            return;
+        }
         response.ContentLength = body.Length;
         if (HttpMethods.IsGet(request.Method))
-            await response.BodyWriter.WriteAsync(body, context.RequestAborted);
+            for (var sent = 0; sent < body.Length; sent += MaxWriteBytes)
+                await response.BodyWriter.WriteAsync(body.Slice(sent, Math.Min(MaxWriteBytes, body.Length - sent)));
     }
 }

@@ -65,6 +65,7 @@ public static class IngestionService
         builder.AddSubscribers();
         builder.Services.AddSingleton<PurgeQueue>();
         builder.Services.AddSingleton<KillReportReader>().AddSingleton<KilledArticleEraser>();
+        builder.Services.AddSingleton<PictureRemovals>();
         builder.Services.AddSingleton<ErasureCleanup>().AddSingleton<SamplePublication>().AddSingleton<SampleRemover>();
         builder.Services.AddSingleton<FailedMessageService>();
         builder.Services.AddHostedService(services => services.GetRequiredService<FailedMessageService>());
@@ -165,6 +166,7 @@ public static class IngestionService
             .WithSummary("Read the name and the rights of the key");
         api.MapIntake();
         api.MapKillReport();
+        api.MapPictureKill();
         var operators = api.MapGroup("").RequireScope(KeyScope.Operate);
         operators.MapSources();
         operators.MapMirrors();

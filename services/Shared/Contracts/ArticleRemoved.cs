@@ -6,7 +6,7 @@ namespace Broadsheet.Contracts;
 /// </summary>
 public sealed record ArticleRemoved
 {
-    /// <summary>Id of the article.</summary>
+    /// <summary>Id of the article, or the <see cref="PictureTag"/> of a picture.</summary>
     public required string ArticleId { get; init; }
 
     /// <summary>The version that withdrew it.</summary>

@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
+using Broadsheet.Storage.Media;
 using MassTransit;
 
 namespace Broadsheet.Storage.Articles;
@@ -20,6 +21,8 @@ internal static class WithdrawalRepeat
             is not { Article.Status: ArticleStatus.Withdrawn, WasPublic: true } stored
         )
             return TypedResults.Problem($"Article {id} is not withdrawn.", statusCode: StatusCodes.Status404NotFound);
+        // A gateway that missed the withdrawal has missed that of the pictures too.
+        await PicturePurge.PurgeAsync(articles.MediumUses, bus, stored, cancellation);
         await bus.PublishCancellableAsync(
             new ArticleWithdrawn { Article = stored.ToPublic(), StoredAt = stored.StoredAt },
             cancellation

@@ -21,6 +21,7 @@ public sealed class KeyScopeTests
         ("GET", "/api/articles/abcdefgh23456777/plans", "read"),
         ("GET", "/api/articles/abcdefgh23456777/proposals", "read"),
         ("GET", "/api/articles/abcdefgh23456777/kill", "read"),
+        ("GET", "/api/media/0123456789abcdef0123456789abcdef/kill", "read"),
         ("GET", "/api/articles/abcdefgh23456777/posts", "read"),
         ("GET", "/api/articles/abcdefgh23456777/posts/abcdefgh23456777", "read"),
         ("POST", "/api/articles/abcdefgh23456777/posts", "write"),

@@ -42,7 +42,7 @@ internal sealed record KillReport
 
     public const string Gateway = "gateway";
     public const string Waiting = "waiting";
-    private const string Done = "done";
+    public const string Done = "done";
 
     /// <summary>Creates the report for a killed article.</summary>
     /// <param name="killed">The article.</param>
@@ -58,40 +58,51 @@ internal sealed record KillReport
         IReadOnlyList<ProcessReported> processes,
         bool isPurging,
         DateTimeOffset now
-    )
-    {
-        var receipts = removals.Where(removal => removal.Version >= killed.Article.Version).ToList();
-        List<RemovalTarget> targets = [CreateShared("storage", killed.Stored)];
-        // No service was told of an article that was never public.
-        if (killed.WasPublic)
-        {
-            targets.Add(CreateShared("rendering", renderedAt));
-            targets.AddRange(
-                processes.Where(process => process.Service != PurgeQueue.ServiceName).Select(CreateTarget)
-            );
-            foreach (var receipt in receipts)
-                if (
-                    receipt.Service is not (PurgeQueue.ServiceName or NoteChangedFeeds.ServiceName)
-                    && !targets.Any(target => (target.Service, target.Process) == (receipt.Service, receipt.Process))
-                )
-                    targets.Add(new(receipt.Service, receipt.Process, Done, receipt.RemovedAt, null));
-            targets.Add(CreateShared(NoteChangedFeeds.ServiceName, GetTimes(NoteChangedFeeds.ServiceName).Min()));
-            // Reports of the CDN end when the gateways are restarted without one.
-            if (
-                GetLastReport(PurgeQueue.ServiceName) is { } reported
-                && !(GetLastReport(Gateway) > reported + LostAfter)
-            )
-                targets.Add(CreateShared(PurgeQueue.ServiceName, FindPurgeTime()));
-        }
-        return new KillReport
+    ) =>
+        new()
         {
             Id = killed.Article.Id,
             Kill = killed.Article.Kill!,
             Reason = killed.Note,
             By = killed.By,
             KilledAt = killed.Stored,
-            Targets = targets,
+            // No service was told of an article that was never public.
+            Targets = killed.WasPublic
+                ? ListTargets(
+                    killed.Stored,
+                    renderedAt,
+                    [.. removals.Where(removal => removal.Version >= killed.Article.Version)],
+                    processes,
+                    isPurging,
+                    now
+                )
+                : [CreateShared("storage", killed.Stored)],
         };
+
+    /// <summary>The state of every place that may have something public, by the receipts for its kill.</summary>
+    public static List<RemovalTarget> ListTargets(
+        DateTimeOffset killedAt,
+        DateTimeOffset? renderedAt,
+        List<ArticleRemoved> receipts,
+        IReadOnlyList<ProcessReported> processes,
+        bool isPurging,
+        DateTimeOffset now
+    )
+    {
+        List<RemovalTarget> targets = [CreateShared("storage", killedAt)];
+        targets.Add(CreateShared("rendering", renderedAt));
+        targets.AddRange(processes.Where(process => process.Service != PurgeQueue.ServiceName).Select(CreateTarget));
+        foreach (var receipt in receipts)
+            if (
+                receipt.Service is not (PurgeQueue.ServiceName or NoteChangedFeeds.ServiceName)
+                && !targets.Any(target => (target.Service, target.Process) == (receipt.Service, receipt.Process))
+            )
+                targets.Add(new(receipt.Service, receipt.Process, Done, receipt.RemovedAt, null));
+        targets.Add(CreateShared(NoteChangedFeeds.ServiceName, GetTimes(NoteChangedFeeds.ServiceName).Min()));
+        // Reports of the CDN end when the gateways are restarted without one.
+        if (GetLastReport(PurgeQueue.ServiceName) is { } reported && !(GetLastReport(Gateway) > reported + LostAfter))
+            targets.Add(CreateShared(PurgeQueue.ServiceName, FindPurgeTime()));
+        return targets;
 
         RemovalTarget CreateTarget(ProcessReported process)
         {
@@ -109,7 +120,7 @@ internal sealed record KillReport
                 .Find(receipt => (receipt.Service, receipt.Process) == (process.Service, process.Process))
                 ?.RemovedAt
             ?? (
-                process.StartedAt > (process.Service == Gateway ? renderedAt : killed.Stored + MaxSilence)
+                process.StartedAt > (process.Service == Gateway ? renderedAt : killedAt + MaxSilence)
                     ? process.StartedAt
                     : null
             );

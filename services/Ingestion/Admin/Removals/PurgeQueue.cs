@@ -11,7 +11,6 @@ internal sealed class PurgeQueue(IPurgeStore store, IRemovalStore removals, Time
     /// <summary>Name of the CDN in receipts and reports.</summary>
     public const string ServiceName = "cdn";
 
-    private const string PictureTagPrefix = "media:";
     private const int MaxInspected = 1_000;
 
     // Static pages are read at the start, and no event tells of their changes.
@@ -34,13 +33,15 @@ internal sealed class PurgeQueue(IPurgeStore store, IRemovalStore removals, Time
         var isWithdrawal =
             gone.Count > 0 && changed.Tags.All(tag => gone.Contains(tag) || !ArticleTag.TryGetId(tag, out _));
         return AddAsync(
-            changed.Tags.Union(gone).Select(tag => Create(tag, isWithdrawal || gone.Contains(tag) || IsPicture(tag))),
+            changed
+                .Tags.Union(gone)
+                .Select(tag => Create(tag, isWithdrawal || gone.Contains(tag) || PictureTag.Matches(tag))),
             cancellation
         );
     }
 
     /// <summary>
-    /// Queues the pages of articles that a gateway has just dropped. Until then the CDN could fetch them there again,
+    /// Queues the pages and pictures that a gateway has just dropped. Until then the CDN could fetch them there again,
     /// so only this purge earns a receipt.
     /// </summary>
     public Task AddAsync(IEnumerable<ArticleRemoved> receipts, CancellationToken cancellation) =>
@@ -48,15 +49,17 @@ internal sealed class PurgeQueue(IPurgeStore store, IRemovalStore removals, Time
             receipts
                 .Where(receipt => receipt.Service == KillReport.Gateway)
                 .SelectMany(receipt =>
-                    new[]
-                    {
-                        Create("headline:" + receipt.ArticleId, isUrgent: true),
-                        Create("card:" + receipt.ArticleId, isUrgent: true),
-                        Create(ArticleTag.FromId(receipt.ArticleId), isUrgent: true) with
+                    PictureTag.Matches(receipt.ArticleId)
+                        ? [Create(receipt.ArticleId, isUrgent: true) with { Version = receipt.Version }]
+                        : new[]
                         {
-                            Version = receipt.Version,
-                        },
-                    }
+                            Create("headline:" + receipt.ArticleId, isUrgent: true),
+                            Create("card:" + receipt.ArticleId, isUrgent: true),
+                            Create(ArticleTag.FromId(receipt.ArticleId), isUrgent: true) with
+                            {
+                                Version = receipt.Version,
+                            },
+                        }
                 ),
             cancellation
         );
@@ -66,7 +69,8 @@ internal sealed class PurgeQueue(IPurgeStore store, IRemovalStore removals, Time
         (await store.ListAsync(isRejected: false, MaxInspected, cancellation))
             .Concat(await store.ListAsync(isRejected: true, MaxInspected, cancellation))
             .Any(purge =>
-                purge.IsUrgent && (IsPicture(purge.Id) || purge.Id.EndsWith(articleId, StringComparison.Ordinal))
+                purge.IsUrgent
+                && (PictureTag.Matches(purge.Id) || purge.Id.EndsWith(articleId, StringComparison.Ordinal))
             );
 
     /// <summary>Records the outcome of a gateway's last batch, and gives it the next if it has the lease.</summary>
@@ -103,11 +107,11 @@ internal sealed class PurgeQueue(IPurgeStore store, IRemovalStore removals, Time
         var purges = outcome.Batch.Purges;
         if (outcome.Failure is null)
             foreach (var purge in purges)
-                if (purge.Version > 0 && ArticleTag.TryGetId(purge.Id, out var id))
+                if (purge.Version > 0)
                     await removals.RecordAsync(
                         new ArticleRemoved
                         {
-                            ArticleId = id,
+                            ArticleId = ArticleTag.TryGetId(purge.Id, out var id) ? id : purge.Id,
                             Version = purge.Version,
                             Service = ServiceName,
                             Process = process,
@@ -152,8 +156,6 @@ internal sealed class PurgeQueue(IPurgeStore store, IRemovalStore removals, Time
     }
 
     private bool IsInUse(PurgeLease? lease) => lease?.Ends > time.Now() - MaxAbsence;
-
-    private static bool IsPicture(string tag) => tag.StartsWith(PictureTagPrefix, StringComparison.Ordinal);
 
     private PendingPurge Create(string tag, bool isUrgent) =>
         new()

@@ -4,7 +4,6 @@ using Broadsheet.Ingestion.Access;
 using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Ingestion.Intake.Pictures;
 using Broadsheet.Site;
-using Broadsheet.Text;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Broadsheet.Ingestion.Intake.Api;
@@ -15,17 +14,8 @@ internal static class MediaApi
     /// <summary>Largest body in bytes.</summary>
     private const int Limit = 16 * 1024 * 1024;
 
-    private const int MaxReason = 1_000;
-
     public static void MapMedia(this RouteGroupBuilder api)
     {
-        api.MapPost("/media/{id}/kill", KillAsync)
-            .Accepts<ReasonRequest>(isOptional: true, "application/json")
-            .RequireScope(KeyScope.Kill)
-            .RequireAllSections()
-            .WithSummary("Kill a picture: delete it, remove it from every article, and block it permanently")
-            .Produces<PictureKillReport>()
-            .ProducesProblem(404);
         api.MapPost("/media/move", MoveAsync)
             .RequireScope(KeyScope.Operate)
             .WithSummary("Move some pictures to S3; repeat the request with after=NEXT until the response has no next")
@@ -52,19 +42,6 @@ internal static class MediaApi
         if (!string.IsNullOrEmpty(after) && !Rendition.IsMediumId(after))
             return new Problem("after: give the field next of the previous response, or leave it out.").ToHttpResult();
         await storage.ForwardAsync(context, HttpMethod.Post, $"/articles/media/move?after={after}");
-        return Results.Empty;
-    }
-
-    private static async Task<IResult> KillAsync(string id, HttpRequest request, StorageClient storage)
-    {
-        var order = await RequestBody.ReadOptionalJsonAsync<ReasonRequest>(request);
-        if (!order.Ok)
-            return order.Problem.ToHttpResult();
-        var query = QueryString
-            .Create("by", RequestActor.GetName(request))
-            .Add("reason", PlainText.ToLine(order.Value.Reason, MaxReason) ?? "");
-        var path = $"/articles/media/{Uri.EscapeDataString(id)}/kill{query}";
-        await storage.ForwardAsync(request.HttpContext, HttpMethod.Post, path);
         return Results.Empty;
     }
 

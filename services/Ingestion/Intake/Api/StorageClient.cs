@@ -63,6 +63,19 @@ internal sealed class StorageClient(IHttpClientFactory clients, PendingWrites pe
     public Task<Result<WithdrawnVersion>> RepeatWithdrawalAsync(string id, CancellationToken cancellation) =>
         PostAsync<object?, WithdrawnVersion>($"/articles/{Uri.EscapeDataString(id)}/withdrawal", null, cancellation);
 
+    /// <summary>Kills a picture. Status 503 says what is left to do.</summary>
+    public Task<Result<PictureKillReport>> KillPictureAsync(
+        string id,
+        QueryString query,
+        CancellationToken cancellation
+    ) =>
+        PostAsync<object?, PictureKillReport>(
+            $"/articles/media/{Uri.EscapeDataString(id)}/kill{query}",
+            null,
+            cancellation,
+            explainsOutages: true
+        );
+
     /// <summary>The samples among some articles, erased ones included.</summary>
     public Task<Result<StoredSample[]>> ListSamplesAsync(IReadOnlyList<string> ids, CancellationToken cancellation) =>
         PostAsync<IReadOnlyList<string>, StoredSample[]>("/articles/samples", ids, cancellation);
@@ -112,7 +125,8 @@ internal sealed class StorageClient(IHttpClientFactory clients, PendingWrites pe
     private async Task<Result<TResponse>> PostAsync<TRequest, TResponse>(
         string path,
         TRequest content,
-        CancellationToken cancellation
+        CancellationToken cancellation,
+        bool explainsOutages = false
     )
         where TResponse : class
     {
@@ -121,7 +135,7 @@ internal sealed class StorageClient(IHttpClientFactory clients, PendingWrites pe
             using var response = await clients
                 .CreateClient(MediaClient.Client)
                 .PostAsJsonAsync(path, content, JsonDefaults.Options, cancellation);
-            return await ReadAsync<TResponse>(response, cancellation);
+            return await ReadAsync<TResponse>(response, cancellation, explainsOutages);
         }
         catch (Exception exception) when (IsUnreachable(exception, cancellation))
         {
@@ -163,12 +177,19 @@ internal sealed class StorageClient(IHttpClientFactory clients, PendingWrites pe
         }
     }
 
-    private static async Task<Result<T>> ReadAsync<T>(HttpResponseMessage response, CancellationToken cancellation)
+    private static async Task<Result<T>> ReadAsync<T>(
+        HttpResponseMessage response,
+        CancellationToken cancellation,
+        bool explainsOutages = false
+    )
         where T : class
     {
         if (response.IsSuccessStatusCode)
             return (await response.Content.ReadFromJsonAsync<T>(JsonDefaults.Options, cancellation))!;
-        if ((int)response.StatusCode >= 500)
+        if (
+            (int)response.StatusCode >= 500
+            && !(explainsOutages && response.StatusCode == HttpStatusCode.ServiceUnavailable)
+        )
             return Unreachable;
         var problem = (await response.Content.ReadFromJsonAsync<ProblemDetails>(cancellation))!;
         return new Problem(problem.Detail ?? response.ReasonPhrase ?? "", (int)response.StatusCode)

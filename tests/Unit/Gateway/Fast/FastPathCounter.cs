@@ -10,7 +10,7 @@ internal sealed class FastPathCounter : IDisposable
     private readonly long countBefore;
     private long sum;
 
-    public FastPathCounter()
+    public FastPathCounter(Instrument? counter = null)
     {
         listener.SetMeasurementEventCallback<long>(
             (_, count, labels, _) =>
@@ -20,7 +20,7 @@ internal sealed class FastPathCounter : IDisposable
                         sum += count;
             }
         );
-        listener.EnableMeasurementEvents(PageMetrics.Counter);
+        listener.EnableMeasurementEvents(counter ?? PageMetrics.Counter);
         countBefore = Read();
     }
 

@@ -41,6 +41,7 @@ public sealed partial class FastPathTests(GatewayFixture edge) : IClassFixture<G
             "X-Forwarded-Proto: HTTPS\r\nIf-None-Match: *\r\n",
             "x-forwarded-proto: http\r\nX-Forwarded-For: 203.0.113.9\r\nAccept-Encoding: br\r\n",
             "X-Forwarded-Proto:\r\n",
+            "X-Forwarded-Host: example.org:8080\r\nX-Forwarded-Port: 443\r\nX-Forwarded-Proto: https\r\nCF-Ray: 1\r\n",
             "Connection: Keep-Alive\r\nUser-Agent: Mozilla/5.0 (X11)\r\nAccept: text/html\r\nCookie: a=b; "
                 + "c=d\r\nReferer: http://x/\r\nX-Forwarded-For: 203.0.113.9\r\nAccept-Encoding: gzip\r\n",
         ];
