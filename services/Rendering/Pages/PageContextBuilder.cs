@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
@@ -27,6 +28,7 @@ internal sealed class PageContextBuilder(
     private static readonly TimeSpan MaxAgeOfBreaking = TimeSpan.FromHours(6);
 
     private readonly PublicationProfile publication = PublicationProfile.For(site.Value);
+    private readonly ConcurrentDictionary<string, IReadOnlyList<Section>> lastSections = new(StringComparer.Ordinal);
 
     /// <summary>The data that all pages of an edition share.</summary>
     public async Task<PageContext> BuildAsync(Edition edition, CancellationToken cancellation)
@@ -38,9 +40,18 @@ internal sealed class PageContextBuilder(
         return Build(edition, await sections, await breaking);
     }
 
+    /// <summary>
+    /// The same without the read model: with the sections of the edition's last page, and without breaking news, which
+    /// may have been killed since.
+    /// </summary>
+    public PageContext BuildFromMemory(Edition edition) =>
+        Build(edition, lastSections.GetValueOrDefault(edition.Root, []), []);
+
     /// <summary>The same from data that was read already.</summary>
-    public PageContext Build(Edition edition, IReadOnlyList<Section> outermost, IReadOnlyList<Article> breaking) =>
-        new(site.Value, OrderNavigation(outermost))
+    public PageContext Build(Edition edition, IReadOnlyList<Section> outermost, IReadOnlyList<Article> breaking)
+    {
+        lastSections[edition.Root] = outermost;
+        return new(site.Value, OrderNavigation(outermost))
         {
             Edition = edition,
             AllSections = publication.OrderSections(outermost, MostInMenu),
@@ -48,6 +59,7 @@ internal sealed class PageContextBuilder(
             Now = time.GetUtcNow(),
             Breaking = breaking.FirstOrDefault(article => time.GetUtcNow() - article.FirstPublished < MaxAgeOfBreaking),
         };
+    }
 
     /// <summary>The sections of the navigation in their order.</summary>
     public IReadOnlyList<Section> OrderNavigation(IReadOnlyList<Section> outermost) =>

@@ -111,8 +111,9 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
         }
         response.ContentType = MediaType;
         response.ContentLength = Content.Length;
+        // Without the request's token: an outage of the database cancels it, and the page is ready.
         if (!HttpMethods.IsHead(request.Method))
-            await response.Body.WriteAsync(Content, context.RequestAborted);
+            await response.Body.WriteAsync(Content);
     }
 
     // RFC 9110, section 13.1.2: weak comparison, because a gateway that compresses weakens the tag.

@@ -2,22 +2,28 @@ using System.Globalization;
 using System.Net;
 using System.Text.Json;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
+using MongoDB.Driver;
 
 namespace Broadsheet.Rendering.Pages;
 
-/// <summary>The search page. It asks Search over HTTP; without an answer it shows the form and a message.</summary>
+/// <summary>
+/// The search page. It asks Search over HTTP; without an answer it shows the form and a message. While the database is
+/// down, it shows the results without pictures, ideas and links to lists.
+/// </summary>
 internal sealed partial class SearchPages(
     SitePages site,
     PageContextBuilder contexts,
     MessagePages messages,
     IReadModel model,
     IHttpClientFactory clients,
-    ILogger<SearchPages> logger
+    ILogger<SearchPages> logger,
+    OutageSignal? outage = null
 )
 {
     // The topics and authors of the newest articles are offered as searches.
@@ -35,22 +41,20 @@ internal sealed partial class SearchPages(
         CancellationToken cancellation
     )
     {
-        var context = await contexts.BuildAsync(edition, cancellation);
+        var context = await ReadOptionalAsync(() => contexts.BuildAsync(edition, cancellation))
+            ?? contexts.BuildFromMemory(edition);
+        var ideas = await ReadOptionalAsync(() => FindIdeasAsync(context, cancellation)) ?? [];
         if (!query.ContainsKey("q"))
             return PageResponse.FromPage(
                 context,
-                SearchView.Render(
-                    context,
-                    new SearchPageQuery("") { Ideas = await FindIdeasAsync(context, cancellation) },
-                    null
-                )
+                SearchView.Render(context, new SearchPageQuery("") { Ideas = ideas }, null)
             );
         if (ParseQuery(query) is not { } search)
             return await messages.BadRequestAsync(edition, cancellation);
-        search = search with { Ideas = await FindIdeasAsync(context, cancellation) };
+        search = search with { Ideas = ideas };
 
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        timeout.CancelAfter(SearchTimeout);
+        // Not linked to the request's token, which an outage of the database cancels.
+        using var timeout = new CancellationTokenSource(SearchTimeout);
         try
         {
             using var response = await clients
@@ -72,8 +76,11 @@ internal sealed partial class SearchPages(
                         search,
                         results with
                         {
-                            Hits = await AddPicturesAsync(results.Hits, cancellation),
-                            Named = await FindNamedAsync(context, search, results, cancellation),
+                            Hits = await ReadOptionalAsync(() => AddPicturesAsync(results.Hits, cancellation))
+                                ?? results.Hits,
+                            Named = await ReadOptionalAsync(() =>
+                                FindNamedAsync(context, search, results, cancellation)
+                            ) ?? [],
                         }
                     )
                 );
@@ -89,6 +96,21 @@ internal sealed partial class SearchPages(
             {
                 RetryAfter = 30,
             };
+        }
+    }
+
+    // Null if the database is down, or goes down meanwhile.
+    private async Task<T?> ReadOptionalAsync<T>(Func<Task<T>> read)
+        where T : class
+    {
+        var down = outage?.GetToken() ?? CancellationToken.None;
+        try
+        {
+            return down.IsCancellationRequested ? null : await read().WaitAsync(down);
+        }
+        catch (Exception exception) when (down.IsCancellationRequested || exception is MongoException)
+        {
+            return null;
         }
     }
 

@@ -143,13 +143,19 @@ public sealed class DistributedSite : TestSite, IScalableSite
     /// <summary>
     /// Starts another gateway at an address of its own. With <paramref name="newsroom"/>, it uses that process alone.
     /// </summary>
-    public async Task<Uri> StartGatewayAsync(ServerProcess? newsroom = null)
+    public Task<Uri> StartGatewayAsync(ServerProcess? newsroom = null) =>
+        newsroom is null
+            ? StartGatewayWithAsync()
+            : StartGatewayWithAsync(("Services__newsroom", $"http://127.0.0.1:{instancePorts[newsroom]}"));
+
+    /// <summary>Starts another gateway at an address of its own, with settings of its own.</summary>
+    public async Task<Uri> StartGatewayWithAsync(params (string Setting, string Value)[] different)
     {
         var gatewayPort = TestEnvironment.FindFreePort();
         var folder = Directory.CreateDirectory(Path.Combine(Folder, $"gateway-{gatewayPort}")).FullName;
         var environment = new Dictionary<string, string>(settings) { ["Data"] = Path.Combine(folder, "data") };
-        if (newsroom is not null)
-            environment["Services__newsroom"] = $"http://127.0.0.1:{instancePorts[newsroom]}";
+        foreach (var (setting, value) in different)
+            environment[setting] = value;
         var server = ServerProcess.CreateProgram("gateway", gatewayPort, folder, environment);
         lock (servers)
             instances.Add(server);

@@ -23,7 +23,10 @@ public sealed class SkipUnavailableAttribute : BeforeAfterTestAttribute
             "Takes minutes: use tests/run --long, or set BROADSHEET_TEST_LONG=1."
         );
         var fixtures = test.TestCase.TestCollection.CollectionFixtureTypes;
-        if (fixtures.Contains(typeof(DistributedSite)))
+        if (
+            fixtures.Contains(typeof(DistributedSite))
+            || test.TestCase.TestClass.ClassFixtureTypes.Contains(typeof(ThreeGatewaySite))
+        )
             ServerProcess.RequireBackingServers();
         if (fixtures.Contains(typeof(RunningSite)))
             Assert.SkipUnless(RunningSite.IsGiven, "No running site: set BROADSHEET_TEST_SITE to its URL.");
