@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using System.Threading.Channels;
 using Broadsheet.Gateway.Limits;
 using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.Options;
@@ -19,8 +20,12 @@ internal sealed partial class DeferredAcceptListener : IConnectionListener
     // Pause after the system refuses a connection, for example because the process has too many open files.
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
 
+    // The first byte that a TLS client sends (RFC 8446 section 5.1).
+    private const byte TlsHandshake = 22;
+
     private readonly Socket socket;
     private readonly SocketConnectionContextFactory connectionFactory;
+    private readonly SocketConnectionContextFactory tlsConnectionFactory;
     private readonly SocketTransportOptions options;
     private readonly KestrelServerLimits limits;
     private readonly ClientConnections clients;
@@ -60,6 +65,15 @@ internal sealed partial class DeferredAcceptListener : IConnectionListener
             },
             logger
         );
+        // The fast path never answers over TLS, and its write buffer of one byte would make each record wait.
+        tlsConnectionFactory = new SocketConnectionContextFactory(
+            new()
+            {
+                MaxReadBufferSize = options.MaxReadBufferSize,
+                UnsafePreferInlineScheduling = options.UnsafePreferInlineScheduling,
+            },
+            logger
+        );
         EndPoint = socket.LocalEndPoint!;
         _ = ListenUntilStoppedAsync();
     }
@@ -86,6 +100,7 @@ internal sealed partial class DeferredAcceptListener : IConnectionListener
     {
         await UnbindAsync();
         connectionFactory.Dispose();
+        tlsConnectionFactory.Dispose();
     }
 
     /// <summary>
@@ -184,7 +199,10 @@ internal sealed partial class DeferredAcceptListener : IConnectionListener
         try
         {
             acceptedSocket.NoDelay = options.NoDelay;
-            var connection = connectionFactory.Create(acceptedSocket);
+            var isTls = received[0] == TlsHandshake;
+            var connection = (isTls ? tlsConnectionFactory : connectionFactory).Create(acceptedSocket);
+            if (isTls)
+                connection.Features.Set<IMemoryPoolFeature>(TlsBlockPool.Instance);
             connection.Transport = new PrefixedPipeReader(received, connection.Transport);
             return readyConnections.Writer.TryWrite(connection);
         }
