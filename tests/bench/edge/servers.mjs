@@ -148,7 +148,7 @@ export const resident = process_ => statusOf(process_, 'VmRSS');
 export const owned = process_ => statusOf(process_, 'RssAnon');
 
 // nginx with a folder of files and their precompressed copies.
-export async function nginx(files, { core, tlsPort, headers = {}, settings = '' } = {}) {
+export async function nginx(files, { core, tlsPort, headers = {}, settings = '', locations = [] } = {}) {
   const own = folder('nginx'),
     port = await freePort();
   writeFileSync(
@@ -165,6 +165,7 @@ export async function nginx(files, { core, tlsPort, headers = {}, settings = '' 
       server {
         listen 127.0.0.1:${port} backlog=4096; root ${files};
         ${tlsPort ? `listen 127.0.0.1:${tlsPort} ssl http2;` : ''}
+        ${locations.join('\n')}
         location / { gzip_static on; gzip_vary on; ${Object.entries(headers)
           .map(([name, value]) => `add_header ${name} "${value}";`)
           .join(' ')} }
@@ -206,7 +207,11 @@ export async function varnish(origin, { core } = {}) {
   return { name: 'varnish', process: process_, port };
 }
 
-export async function gateway(rendering, { core, settings = [], env = {} } = {}) {
+// Settings that send a gateway's requests for all services to one port.
+export const serviceSettings = port =>
+  ['ingestion', 'search', 'storage', 'rendering'].map(name => `--Services:${name}=http://127.0.0.1:${port}`);
+
+export async function gateway(rendering, { core, tlsPort, settings = [], env = {} } = {}) {
   const port = await freePort(),
     own = folder('gateway');
   const process_ = start(
@@ -214,7 +219,7 @@ export async function gateway(rendering, { core, settings = [], env = {} } = {})
     [
       join(root, 'gateway/bin/Release/net10.0/Broadsheet.Gateway.dll'),
       '--urls',
-      `http://127.0.0.1:${port}`,
+      `http://127.0.0.1:${port}${tlsPort ? `;https://127.0.0.1:${tlsPort}` : ''}`,
       '--Data',
       own,
       `--Site:Address=http://127.0.0.1:${port}`,
