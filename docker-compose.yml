@@ -53,6 +53,9 @@ x-environment: &environment
   MONGODB_PASSWORD: ""
   BROADSHEET_MONGODB: ""
   GRAFANA_PASSWORD: ""
+  S3_PASSWORD: ""
+  ConnectionStrings__S3: ""
+  ConnectionStrings__OpenSearch: ""
   BROADSHEET_OIDC_CLIENT_SECRET: ""
   Newsroom__Oidc__ClientSecret: ""
 
@@ -114,7 +117,9 @@ services:
   storage:
     <<: *service
     command: [Broadsheet.Storage.dll]
-    environment: { <<: [*environment, *without-keys] }
+    environment:
+      <<: [*environment, *without-keys]
+      ConnectionStrings__S3: ${ConnectionStrings__S3:-}
 
   ingestion:
     <<: *service
@@ -131,8 +136,11 @@ services:
   search:
     <<: *service
     command: [Broadsheet.Search.dll]
-    # Each process has its own index in the volume.
-    environment: { <<: [*environment, *without-keys], DataShared: "true" }
+    environment:
+      <<: [*environment, *without-keys]
+      ConnectionStrings__OpenSearch: ${ConnectionStrings__OpenSearch:-}
+      # Without OpenSearch, each process has its own index in the volume.
+      DataShared: "true"
     volumes: ["./publication:/publication:ro", search:/data]
 
   rendering:
@@ -190,6 +198,49 @@ services:
     # /data has the certificates and the ACME account.
     volumes: ["./deploy/https:/etc/caddy:ro", caddy:/data]
 
+  # One index for all processes of Search: docs/compose.md. It has no password, and no port on this machine.
+  opensearch:
+    <<: *hardened
+    profiles: [opensearch]
+    image: ${OPENSEARCH_IMAGE:-opensearchproject/opensearch:3.5.0}
+    mem_limit: ${OPENSEARCH_MEMORY:-2g}
+    networks: [inside]
+    # OpenSearch writes to its configuration folder.
+    entrypoint: [bash, -c, "cp -r config /tmp && exec bin/opensearch -Ediscovery.type=single-node"]
+    environment:
+      OPENSEARCH_PATH_CONF: /tmp/config
+      OPENSEARCH_JAVA_OPTS: -Xms${OPENSEARCH_HEAP:-1g} -Xmx${OPENSEARCH_HEAP:-1g}
+    # The site needs none of the image's plugins, so an empty folder hides them.
+    tmpfs: ["/tmp:exec", "/usr/share/opensearch/logs:uid=1000", "/usr/share/opensearch/plugins:uid=1000"]
+    volumes: [opensearch:/usr/share/opensearch/data]
+    healthcheck:
+      <<: *port-check
+      test: [CMD, bash, -c, "exec 3<>/dev/tcp/127.0.0.1/9200"]
+
+  # An S3 server for the pictures: docs/compose.md. Its master and filer have no password, so they are on loopback.
+  s3:
+    <<: *hardened
+    profiles: [s3]
+    image: ${S3_IMAGE:-chrislusf/seaweedfs:4.18}
+    cap_add: [DAC_OVERRIDE]
+    mem_limit: 1g
+    networks: [inside]
+    entrypoint:
+      - sh
+      - -c
+      - |
+        : "$${AWS_SECRET_ACCESS_KEY:?set S3_PASSWORD in .env}"
+        run() { echo "$$1" | weed shell -master=127.0.0.1:9333 -filer=127.0.0.1:8888; }
+        until run s3.bucket.list | grep -qw media; do run 's3.bucket.create -name media'; sleep 1; done &
+        exec weed server -dir=/data -ip=127.0.0.1 -master.telemetry=false -master.volumeSizeLimitMB=1024 \
+          -volume.max=0 -volume.preStopSeconds=0 -filer -s3 -s3.ip.bind=0.0.0.0 -s3.port.iceberg=0
+    environment:
+      AWS_ACCESS_KEY_ID: broadsheet
+      AWS_SECRET_ACCESS_KEY: ${S3_PASSWORD:-}
+    stop_grace_period: 40s
+    tmpfs: [/tmp]
+    volumes: [s3:/data]
+
 networks:
   edge:
   inside:
@@ -202,3 +253,5 @@ volumes:
   search:
   backups:
   caddy:
+  opensearch:
+  s3:

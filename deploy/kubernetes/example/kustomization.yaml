@@ -22,6 +22,8 @@ components:
   - ../backup
   # - ../managed-mongodb
   # - ../managed-rabbitmq
+  # - ../opensearch
+  # - ../media-s3
   # - ../tls
   # - ../../observability
 patches:

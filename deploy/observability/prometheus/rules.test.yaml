@@ -291,6 +291,46 @@ tests:
     alert_rule_test:
       - alertname: DatabaseUnreachable
         eval_time: 3m
+  - name: "SearchEngineUnreachable fires: it answers nobody"
+    interval: 1m
+    input_series:
+      - { series: 'broadsheet_search_engine_up{instance="a"}', values: '1 0 0 0 0' }
+    alert_rule_test:
+      - alertname: SearchEngineUnreachable
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: { severity: page }
+            exp_annotations:
+              runbook: docs/runbooks/machines.md#searchengineunreachable
+              summary: 'No process of Search can use OpenSearch: readers cannot search'
+  - name: "SearchEngineUnreachable stays quiet: another process reaches it"
+    interval: 1m
+    input_series:
+      - { series: 'broadsheet_search_engine_up{instance="a"}', values: '1 0 0 0 0' }
+      - { series: 'broadsheet_search_engine_up{instance="b"}', values: '1 1 1 1 1' }
+    alert_rule_test:
+      - alertname: SearchEngineUnreachable
+        eval_time: 4m
+  - name: "MediaStoreUnreachable fires: it answers nobody"
+    interval: 1m
+    input_series:
+      - { series: 'broadsheet_media_store_up{instance="a"}', values: '1 0 0 0 0' }
+    alert_rule_test:
+      - alertname: MediaStoreUnreachable
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: { severity: page }
+            exp_annotations:
+              runbook: docs/runbooks/machines.md#mediastoreunreachable
+              summary: 'No process of Storage can use the S3 bucket: only cached pictures are served'
+  - name: "MediaStoreUnreachable stays quiet: another process reaches it"
+    interval: 1m
+    input_series:
+      - { series: 'broadsheet_media_store_up{instance="a"}', values: '1 0 0 0 0' }
+      - { series: 'broadsheet_media_store_up{instance="b"}', values: '1 1 1 1 1' }
+    alert_rule_test:
+      - alertname: MediaStoreUnreachable
+        eval_time: 4m
   - name: "DiskNearlyFull fires: 8 % are free"
     interval: 1m
     input_series:

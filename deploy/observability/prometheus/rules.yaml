@@ -187,6 +187,20 @@ groups:
         annotations:
           summary: "The database answers no process"
           runbook: docs/runbooks/machines.md#databaseunreachable
+      - alert: SearchEngineUnreachable
+        expr: max(broadsheet_search_engine_up) == 0
+        for: 2m
+        labels: { severity: page }
+        annotations:
+          summary: "No process of Search can use OpenSearch: readers cannot search"
+          runbook: docs/runbooks/machines.md#searchengineunreachable
+      - alert: MediaStoreUnreachable
+        expr: max(broadsheet_media_store_up) == 0
+        for: 2m
+        labels: { severity: page }
+        annotations:
+          summary: "No process of Storage can use the S3 bucket: only cached pictures are served"
+          runbook: docs/runbooks/machines.md#mediastoreunreachable
       - alert: CdnPurgeFailing
         expr: max(broadsheet_cdn_failing) == 1
         for: 5m

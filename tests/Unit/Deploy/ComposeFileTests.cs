@@ -86,6 +86,24 @@ public sealed partial class ComposeFileTests
             Assert.All(settings, pair => Assert.StartsWith($"${{{pair.Key}:-", pair.Value));
         });
 
+    [Theory]
+    [InlineData("opensearch", "ConnectionStrings__OpenSearch", "search")]
+    [InlineData("s3", "ConnectionStrings__S3", "storage")]
+    public void An_optional_server_has_a_profile_and_only_its_service_knows_its_address(
+        string server,
+        string setting,
+        string service
+    )
+    {
+        var container = (Dictionary<object, object>)Services[server];
+        Assert.Equal([server], (List<object>)container["profiles"]);
+        Assert.DoesNotContain("ports", container.Keys);
+        Assert.Equal(
+            [service],
+            ServiceOptions.Names.Append("gateway").Where(name => GetEnvironment(name)[setting].Length > 0)
+        );
+    }
+
     [Fact]
     public void Samples_are_loaded_only_on_request() =>
         Assert.EndsWith("${BROADSHEET_SAMPLES:-}}", GetEnvironment("ingestion")["Ingestion__Samples"]);

@@ -19,6 +19,7 @@ public sealed class NetworkPolicyTests
     [InlineData("production", "managed-mongodb")]
     [InlineData("production", "managed-rabbitmq")]
     [InlineData("production", "managed-mongodb managed-rabbitmq backup-s3")]
+    [InlineData("single", "opensearch media-s3")]
     [InlineData("production", "backup tls ../observability")]
     public void Each_service_reaches_exactly_the_pods_that_it_calls(string overlay, string components)
     {
@@ -89,6 +90,19 @@ public sealed class NetworkPolicyTests
         Assert.Equal(["gateway", "ingestion", "newsroom"], ListCallers(Internet));
         Assert.Equal(["gateway", "ingestion", "newsroom"], ListCallers("2001:db8::1"));
         Assert.Empty(ListCallers("10.1.2.3"));
+    }
+
+    [Theory]
+    [InlineData(9200, "search")]
+    [InlineData(8333, "storage")]
+    public void Only_its_own_service_reaches_OpenSearch_or_the_bucket(int port, string service)
+    {
+        var site = new SiteNetwork("production", "opensearch media-s3");
+        var callers = site.Pods.Values.Where(pod =>
+            pod.Labels.ContainsKey("app.kubernetes.io/part-of")
+            && new NetworkCall(pod, NetworkPeer.FromAddress("10.1.2.3"), port).IsAllowedBy(site.Policies)
+        );
+        Assert.Equal([service], callers.Select(pod => pod.Name));
     }
 
     [Fact]

@@ -91,6 +91,27 @@ public sealed class ProductionOverlayTests
         Assert.Equal(broker != "managed-rabbitmq", objects.OfType<CustomResources.RabbitmqCluster>().Any());
     }
 
+    [Theory]
+    [InlineData("opensearch media-s3")]
+    [InlineData("tls opensearch media-s3")]
+    public void With_OpenSearch_and_S3_Search_has_no_volume_and_each_secret_reaches_one_service(string components)
+    {
+        var yaml = KustomizeOverlay.Render("production", components);
+        Assert.Empty(ManifestRules.Check(yaml));
+        var objects = KustomizeOverlay.Parse(yaml);
+        Assert.Null(objects.OfType<V1StatefulSet>().Single().Spec.VolumeClaimTemplates);
+        IEnumerable<string> ListPods(string setting) =>
+            NetworkPeer
+                .ListPods(objects)
+                .Where(pod =>
+                    pod.Pod?.Volumes?.Any(volume => volume.Secret?.Items?.Any(item => item.Path == setting) == true)
+                    == true
+                )
+                .Select(pod => pod.Name);
+        Assert.Equal(["search"], ListPods("ConnectionStrings__OpenSearch"));
+        Assert.Equal(["storage"], ListPods("ConnectionStrings__S3"));
+    }
+
     // The operator ends its URL in the user's database, and the services' databases are named after that.
     [Fact]
     public void The_database_user_stays_in_admin_where_existing_sites_have_their_data()
