@@ -118,6 +118,10 @@ internal static class ProcessTroubleFinder
             "disk" => "Make room or enlarge the disk. When it is full, the site accepts no articles.",
             "cdn" => "Check Cdn__PurgeAddress and its token. The gateways' logs have the CDN's response.",
             "queue" => $"Look at the log of {name}. If it has no errors, start another process of it.",
+            "opensearch" => "Check ConnectionStrings__OpenSearch, the nodes and their disks. "
+                + $"The log of {name} has the details. Pages are served meanwhile, and the index catches up.",
+            "media" => "Check ConnectionStrings__S3, the bucket and its server. "
+                + $"The log of {name} has the details. Afterwards, run broadsheet media move.",
             "ingestion shards" or "storage shards" or "rendering shards" =>
                 "Name the routers (mongos) in ConnectionStrings__MongoDB, with a user who may shard. "
                     + $"The log of {name} has MongoDB's answer. The site works meanwhile.",
