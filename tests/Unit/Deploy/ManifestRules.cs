@@ -26,6 +26,8 @@ internal sealed partial class ManifestRules
         "services-certificate",
         "managed-mongodb",
         "managed-rabbitmq",
+        "opensearch",
+        "media-s3",
         "grafana",
     ];
 
