@@ -16,7 +16,7 @@ public sealed class SqliteWriteJournal : WriteJournal
         sqlite.Define(
             """
             CREATE TABLE IF NOT EXISTS backup_journal (
-                number INTEGER PRIMARY KEY AUTOINCREMENT, part TEXT NOT NULL, id TEXT NOT NULL
+                number INTEGER PRIMARY KEY, part TEXT NOT NULL, id TEXT NOT NULL
             ) STRICT;
             CREATE TABLE IF NOT EXISTS backup_marks (
                 id TEXT PRIMARY KEY, release TEXT NOT NULL, number INTEGER NOT NULL, made INTEGER NOT NULL
@@ -45,6 +45,7 @@ public sealed class SqliteWriteJournal : WriteJournal
     public override async Task<string> CreateMarkAsync(CancellationToken cancellation)
     {
         var mark = Guid.NewGuid().ToString("N");
+        // The newest entry always stays, so that SQLite gives no number twice.
         await sqlite.WriteAsync(
             file =>
                 file.Execute(
