@@ -27,6 +27,8 @@ export async function measureMemory() {
   const services = createServer(respond).listen(port, '127.0.0.1');
   const server = await gateway(port, {
     settings: [...serviceSettings(port), `--Telemetry:MetricsAddress=http://127.0.0.1:${metricsPort}`],
+    // The limit that .NET sets itself in a container of 512 MiB, as on Kubernetes. Without one it collects later.
+    env: { DOTNET_GCHeapHardLimit: (384 * MEBIBYTE).toString(16) },
   });
   const rows = [['MiB', 'sent', 'picture cache', 'page cache', 'process, peak', 'without files, peak']];
 

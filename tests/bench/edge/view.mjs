@@ -2,8 +2,9 @@
 // CPU time of a whole page view (HTML, script, ten pictures), compared with nginx and with an empty Kestrel app. Then
 // the memory of a gateway that is asked for more pages and pictures than its caches hold.
 //
-//   tests/bench/run view [--rounds 3] [--seconds 3] [--warm 15] [--only cpu|memory] [--gateway] [--no-build]
+//   tests/bench/run view [--rounds 3] [--views 4000] [--warm 15000] [--only cpu|memory] [--gateway] [--no-build]
 //
+//   --views    page views in a round; --warm is the number before the first round
 //   --gateway  measure a gateway process in front of the all-in-one site, as in the distributed mode
 //
 // All servers send the same headers and bodies, on 32 keep-alive connections, to a client with a browser's headers.
@@ -17,10 +18,10 @@ import { ask, rest } from './platform.mjs';
 import * as servers from './servers.mjs';
 
 const { cpu, folder, freePort, median, table, until } = servers;
-const { rounds, seconds, warm, only, gateway } = servers.options(import.meta.url, {
+const { rounds, views, warm, only, gateway } = servers.options(import.meta.url, {
   rounds: 3,
-  seconds: 3,
-  warm: 15,
+  views: 4_000,
+  warm: 15_000,
   only: '',
   gateway: false,
 });
@@ -38,13 +39,13 @@ const [certificate, key] = [join(files, 'certificate.pem'), join(files, 'key.pem
 // An article, its script, and the home page's first ten pictures as a desktop loads them.
 async function findPaths(site) {
   const read = async path => (await ask(site, path)).body.toString();
-  await until('the samples', async () => (await read('/')).includes('.avif'), 120);
+  const findPictures = html => [...new Set(html.match(/\/media\/\w+\/640[^" ,]*\.avif/g))].slice(0, 10);
+  await until('ten pictures on the home page', async () => findPictures(await read('/')).length === 10, 600, 1_000);
   await rest({ processes: [site.process] }, 900);
   const home = await read('/');
   const page = /href="(\/[^"]+-[a-z0-9]{16})"/.exec(home)[1];
   const script = /<script[^>]* src="([^"]+)"/.exec(await read(page))[1];
-  const pictures = [...new Set(home.match(/\/media\/\w+\/640[^" ,]*\.avif/g))].slice(0, 10);
-  if (pictures.length < 10) throw new Error(`The home page has only ${pictures.length} pictures.`);
+  const pictures = findPictures(home);
   // Until a rendition is ready, a provisional one without an entity tag stands in.
   for (const path of pictures) await until(path, async () => (await ask(site, path)).headers.etag, 300, 500);
   return [page, script, ...pictures];
@@ -90,14 +91,13 @@ async function startEmptyKestrel(path) {
 }
 
 // Microseconds of the server's CPU for one page view.
-async function measure(server, paths, { isSecure, flags }, duration) {
+async function measure(server, paths, { isSecure, flags }, count) {
   const origin = isSecure ? `https://127.0.0.1:${server.tlsPort}` : `http://127.0.0.1:${server.port}`;
   const headers = Object.entries(browser).flatMap(([name, value]) => ['-H', `${name}: ${value}`]);
-  const command = ['h2load', '-c32', `-D${duration}`, '--tls13-ciphers=TLS_AES_128_GCM_SHA256', ...headers, ...flags];
+  const command = ['-c', '1', 'h2load', '-c32', `-n${count * paths.length}`, ...headers, ...flags];
+  command.push('--tls13-ciphers=TLS_AES_128_GCM_SHA256', ...paths.map(path => origin + path));
   const before = cpu(server.process);
-  const { stdout } = await promisify(execFile)('taskset', ['-c', '1', ...command, ...paths.map(path => origin + path)], {
-    timeout: (duration + 60) * 1_000,
-  });
+  const { stdout } = await promisify(execFile)('taskset', command, { timeout: 600_000 });
   const served = Number(/(\d+) 2xx, 0 3xx, 0 4xx, 0 5xx/.exec(stdout)?.[1]);
   if (!served || !/ 0 failed, 0 errored/.test(stdout)) throw new Error(`${origin} failed requests:\n${stdout}`);
   return ((cpu(server.process) - before) * 1e6 * paths.length) / served;
@@ -114,7 +114,8 @@ async function measureCpu() {
   const ours = { ...(gateway ? await servers.gateway(site.port, { core: 0, tlsPort, settings }) : site), tlsPort };
 
   // Popular pages are compressed again, ten seconds after their third request.
-  await measure(ours, paths, { flags: ['--h1'] }, 12);
+  await measure(ours, paths, { flags: ['--h1'] }, 100);
+  await servers.pause(12_000);
   const nginx = await startNginx(await record(ours, paths));
   const empty = await startEmptyKestrel(paths[0]);
 
@@ -125,15 +126,15 @@ async function measureCpu() {
     { name: 'HTTP/2, 1 stream', isSecure: true, flags: [] },
     { name: 'HTTP/2, 12 streams', isSecure: true, flags: ['-m12'] },
   ]) {
-    console.error(`measuring ${protocol.name}`);
     for (const server of [ours, empty]) await measure(server, paths, protocol, warm);
     const results = [];
     for (let round = 0; round < rounds; round++) {
       const times = [];
-      for (const server of [ours, nginx, empty]) times.push(await measure(server, paths, protocol, seconds));
+      for (const server of [ours, nginx, empty]) times.push(await measure(server, paths, protocol, views));
       results.push([...times, times[1] / times[0], times[0] / times[2]]);
     }
     rows.push([protocol.name, ...results[0].map((_, column) => median(results.map(result => result[column])))]);
+    console.error(`measured ${rows.at(-1).map(cell => cell.toFixed?.(2) ?? cell)}`);
   }
   table(rows);
   servers.stop();
