@@ -72,6 +72,7 @@ public static partial class SearchService
         // Opening the index is the slowest part of the start. Services that are created earlier take the lazy index.
         builder
             .Services.AddSingleton(services => new Lazy<ArticleIndex>(services.GetRequiredService<ArticleIndex>))
+            .AddSingleton(new Backend("search", "Lucene"))
             .AddSingleton<ISearchEngine, LuceneEngine>()
             .AddSingleton(services => new MissedEvents(services.GetRequiredService<TimeProvider>(), isRemote: false))
             .AddSingleton<IndexExportSync>(services => services.GetRequiredService<LuceneExportSync>())

@@ -6,7 +6,9 @@ using MassTransit;
 
 namespace Broadsheet.Search.Indexing;
 
-/// <summary>Synchronises the index with the export of Storage. Each engine has its own place for the checkpoint.</summary>
+/// <summary>
+/// Synchronises the index with the export of Storage. Each engine has its own place for the checkpoint.
+/// </summary>
 internal abstract partial class IndexExportSync(
     ISearchEngine engine,
     IBus bus,
@@ -49,7 +51,14 @@ internal abstract partial class IndexExportSync(
                     await writePosts(posts);
             }
             catch (Exception exception)
-                when (exception is not (IOException or ObjectDisposedException or EngineUnavailableException or OperationCanceledException))
+                when (exception
+                        is not (
+                            IOException
+                            or ObjectDisposedException
+                            or EngineUnavailableException
+                            or OperationCanceledException
+                        )
+                )
             {
                 Log.Unreadable(logger, line.Article.Id, exception);
             }

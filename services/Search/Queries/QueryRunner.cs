@@ -42,7 +42,14 @@ internal static class QueryRunner
         if (isCorrected)
             parsedQuery = correction!.Value.Query;
         var (query, isPartial) = await ChooseQueryAsync(index, parsedQuery, request.Order);
-        var found = await RankAsync(index, ApplyFilters(query, request, parsedQuery), parsedQuery, request, now, pageSize);
+        var found = await RankAsync(
+            index,
+            ApplyFilters(query, request, parsedQuery),
+            parsedQuery,
+            request,
+            now,
+            pageSize
+        );
         return new SearchResponse(
             request.Query,
             found.Total,
@@ -112,7 +119,12 @@ internal static class QueryRunner
     )
     {
         var best = found.Take(RescoredCount).ToList();
-        return best.Zip(await index.ScoreAsync(rescoreQuery, best), (hit, more) => hit with { Score = hit.Score + more })
+        return best.Zip(await index.ScoreAsync(rescoreQuery, best), (hit, more) =>
+                hit with
+                {
+                    Score = hit.Score + more,
+                }
+            )
             .OrderByDescending(hit => hit.Score)
             .ThenByDescending(hit => hit.Published)
             .ThenBy(hit => hit.Id, StringComparer.Ordinal)

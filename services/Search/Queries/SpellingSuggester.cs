@@ -22,8 +22,10 @@ internal static class SpellingSuggester
         var suggestion = query;
         foreach (var word in parsedQuery.UnknownWords)
             if (
-                !(parsedQuery.CreateOtherSpellingsQuery(word) is { } others && await index.CountAsync(new(others), 1) > 0)
-                && await FindNearestWordAsync(index, word) is { } nearest
+                !(
+                    parsedQuery.CreateOtherSpellingsQuery(word) is { } others
+                    && await index.CountAsync(new(others), 1) > 0
+                ) && await FindNearestWordAsync(index, word) is { } nearest
             )
                 suggestion = suggestion.Replace(word, nearest, StringComparison.OrdinalIgnoreCase);
         return suggestion == query ? null : suggestion;

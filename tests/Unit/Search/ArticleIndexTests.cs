@@ -83,14 +83,18 @@ public abstract class ArticleIndexTests(Engine engine) : IDisposable
     }
 
     [Fact]
-    public void Concurrent_writes_leave_each_article_once_in_its_newest_version()
+    public async Task Concurrent_writes_leave_each_article_once_in_its_newest_version()
     {
-        Parallel.For(0, 2_000, number =>
-        {
-            index.Write(
+        var versions = Enumerable
+            .Range(0, 2_000)
+            .Select(number =>
                 TestIndex.Article($"id{number % 50}", $"Version{number / 50}", version: 1 + number / 50 * 7 % 40)
             );
-            if (number % 100 == 0)
+        // One request for each article would take long.
+        await Parallel.ForEachAsync(versions.Chunk(engine == Engine.Lucene ? 1 : 25), async (batch, cancellation) =>
+        {
+            await index.SearchEngine.WriteAsync(batch, rewrite: false, cancellation);
+            if (batch[0] is { Id: "id0", Version: var version } && version % 2 == 1)
                 index.Refresh();
         });
         index.Refresh();
@@ -101,52 +105,66 @@ public abstract class ArticleIndexTests(Engine engine) : IDisposable
     }
 
     [Fact]
-    public async Task An_article_stays_searchable_while_it_is_corrected()
+    public async Task An_article_that_cannot_be_indexed_stops_no_other()
     {
-        index.Add(TestIndex.Article("followed", headline: "Kestrel"));
-        using var stopping = new CancellationTokenSource();
-        var otherWrites = Task.Run(() =>
-        {
-            for (var number = 0; number < 1_000 && !stopping.IsCancellationRequested; number++)
-                index.Write(
-                    TestIndex.Article("other-" + number % 500, headline: "Heron", version: 1 + number / 500)
-                );
-        });
-        var refreshes = Task.Run(() =>
-        {
-            while (!stopping.IsCancellationRequested)
-                index.Refresh();
-        });
-        var corrections = Task.Run(() =>
-        {
-            for (var version = 2; version < 300; version++)
-                index.Write(TestIndex.Article("followed", headline: "Kestrel", version: version));
-        });
-        var (searchCount, missCount) = (0, 0);
-        for (; searchCount < 30 || !corrections.IsCompleted; searchCount++)
-            if (index.FindIdsByText("kestrel") != "followed")
-                missCount++;
-        await stopping.CancelAsync();
-        await Task.WhenAll(otherWrites, refreshes, corrections);
-        Assert.Equal(0, missCount);
+        // No engine takes a term of more than 32 KB.
+        var results = await index.SearchEngine.WriteAsync(
+            [TestIndex.Article("a") with { Story = new string('x', 40_000) }, TestIndex.Article("b")],
+            rewrite: false,
+            default
+        );
+        index.Refresh();
+        Assert.Equal([true, false], results.Select(result => result.Error is not null));
+        Assert.Equal("b", index.FindIds("q="));
     }
 
     public sealed class OnLucene() : ArticleIndexTests(Engine.Lucene)
     {
-    [Fact]
-    public async Task Waiting_for_visibility_requests_a_refresh_and_ends_with_it()
-    {
-        index.Index.Write(TestIndex.Article("a"));
-        var visible = index.Index.WaitUntilVisibleAsync();
-        var another = index.Index.WaitUntilVisibleAsync();
-        Assert.False(visible.IsCompleted);
-        await index.Index.WaitForChangeAsync(Timeout.InfiniteTimeSpan, default);
-        Assert.Equal(0, index.Query("q=").Total);
-        index.Index.Refresh();
-        Assert.True(visible.IsCompletedSuccessfully);
-        Assert.True(another.IsCompletedSuccessfully);
-        Assert.Equal(1, index.Query("q=").Total);
-    }
+        [Fact]
+        public async Task An_article_stays_searchable_while_it_is_corrected()
+        {
+            index.Add(TestIndex.Article("followed", headline: "Kestrel"));
+            using var stopping = new CancellationTokenSource();
+            var otherWrites = Task.Run(() =>
+            {
+                for (var number = 0; number < 1_000 && !stopping.IsCancellationRequested; number++)
+                    index.Write(
+                        TestIndex.Article("other-" + number % 500, headline: "Heron", version: 1 + number / 500)
+                    );
+            });
+            var refreshes = Task.Run(() =>
+            {
+                while (!stopping.IsCancellationRequested)
+                    index.Refresh();
+            });
+            var corrections = Task.Run(() =>
+            {
+                for (var version = 2; version < 300; version++)
+                    index.Write(TestIndex.Article("followed", headline: "Kestrel", version: version));
+            });
+            var (searchCount, missCount) = (0, 0);
+            for (; searchCount < 30 || !corrections.IsCompleted; searchCount++)
+                if (index.FindIdsByText("kestrel") != "followed")
+                    missCount++;
+            await stopping.CancelAsync();
+            await Task.WhenAll(otherWrites, refreshes, corrections);
+            Assert.Equal(0, missCount);
+        }
+
+        [Fact]
+        public async Task Waiting_for_visibility_requests_a_refresh_and_ends_with_it()
+        {
+            index.Index.Write(TestIndex.Article("a"));
+            var visible = index.Index.WaitUntilVisibleAsync();
+            var another = index.Index.WaitUntilVisibleAsync();
+            Assert.False(visible.IsCompleted);
+            await index.Index.WaitForChangeAsync(Timeout.InfiniteTimeSpan, default);
+            Assert.Equal(0, index.Query("q=").Total);
+            index.Index.Refresh();
+            Assert.True(visible.IsCompletedSuccessfully);
+            Assert.True(another.IsCompletedSuccessfully);
+            Assert.Equal(1, index.Query("q=").Total);
+        }
     }
 
     public sealed class OnOpenSearch() : ArticleIndexTests(Engine.OpenSearch);

@@ -5,7 +5,8 @@ namespace Broadsheet.Tests.Unit.Search;
 /// <summary>
 /// Words are found that stand in longer ones, that a sign joins without a space, or that English spells in two ways.
 /// </summary>
-public abstract class JoinedWordTests(Engine engine, JoinedWordTests.Articles articles) : IClassFixture<JoinedWordTests.Articles>
+public abstract class JoinedWordTests(Engine engine, JoinedWordTests.Articles articles)
+    : IClassFixture<JoinedWordTests.Articles>
 {
     [Theory]
     // A sign without a space after it.
@@ -69,7 +70,7 @@ public abstract class JoinedWordTests(Engine engine, JoinedWordTests.Articles ar
     public sealed class Articles : IndexFixture
     {
         private protected override void Fill(TestIndex index) =>
- index.Add([
+            index.Add([
                 .. from article in new[]
                 {
                     ("match", "de", "Oster:Lowmere endet unentschieden"),

@@ -95,6 +95,28 @@ public abstract class LivePostSearchTests(Engine engine) : IDisposable
     }
 
     [Fact]
+    public async Task Concurrent_posts_and_versions_of_their_article_are_all_kept()
+    {
+        index.Refresh();
+        var words = Enumerable.Range(1, 6).Select(number => $"word{number}").ToList();
+        await Task.WhenAll(
+            words.SelectMany(
+                (word, place) =>
+                    new[]
+                    {
+                        Task.Run(() => index.SearchEngine.WritePostsAsync([Post(word, $"<p>{word}</p>")], default)),
+                        Task.Run(() =>
+                            (Task)index.SearchEngine.WriteAsync([Blog with { Version = place + 1 }], false, default)
+                        ),
+                    }
+            )
+        );
+        index.Refresh();
+        Assert.All(words, word => Assert.Equal("blog", index.FindIdsByText(word)));
+        Assert.Equal((6, false), index.Write(Blog));
+    }
+
+    [Fact]
     public void An_article_that_is_no_live_blog_is_left_alone()
     {
         index.Add(Blog with { Kind = null });

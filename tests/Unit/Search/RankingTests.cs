@@ -130,17 +130,17 @@ public abstract class RankingTests(Engine engine, RankingTests.Articles articles
             index.Refresh();
 
             void Write(string language, string current, string old, string mention, string other)
-        {
-            index.Queue(TestIndex.Article($"{language}-new", current, "", language));
-            index.Queue(
-                TestIndex.Article($"{language}-old", old, "", language) with
-                {
-                    FirstPublished = TestIndex.Now.AddYears(-2),
-                }
-            );
-            index.Queue(TestIndex.Article($"{language}-mention", "…", $"<p>{mention}</p>", language));
-            index.Queue(TestIndex.Article($"{language}-other", other, "", language));
-        }
+            {
+                index.Queue(TestIndex.Article($"{language}-new", current, "", language));
+                index.Queue(
+                    TestIndex.Article($"{language}-old", old, "", language) with
+                    {
+                        FirstPublished = TestIndex.Now.AddYears(-2),
+                    }
+                );
+                index.Queue(TestIndex.Article($"{language}-mention", "…", $"<p>{mention}</p>", language));
+                index.Queue(TestIndex.Article($"{language}-other", other, "", language));
+            }
         }
     }
 

@@ -83,7 +83,7 @@ public abstract class ScriptTests(Engine engine, ScriptTests.Articles articles) 
     public sealed class Articles : IndexFixture
     {
         private protected override void Fill(TestIndex index) =>
- index.Add([
+            index.Add([
                 .. from article in new[]
                 {
                     ("karabakh", "en", "Talks on Nagorno-Karabakh resume in Geneva"),

@@ -1,16 +1,8 @@
 using System.Net;
-using System.Text;
 using System.Text.Json;
 using Broadsheet.Contracts;
-using Broadsheet.Hosting;
 using Broadsheet.Hosting.Messaging;
-using Broadsheet.Search;
-using Broadsheet.Search.Indexing;
-using Broadsheet.Site;
 using MassTransit;
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.TestHost;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
@@ -19,23 +11,26 @@ namespace Broadsheet.Tests.Unit.Search;
 /// <summary>The whole service with an in-memory bus and a fake Storage.</summary>
 public sealed class SearchServiceTests : IAsyncLifetime
 {
-    private static readonly DateTimeOffset Noon = new(2026, 5, 3, 12, 0, 0, TimeSpan.Zero);
+    private static readonly DateTimeOffset Noon = FakeExport.Noon;
     private readonly string root = Directory.CreateTempSubdirectory("broadsheet-search-").FullName;
-    private readonly FakeStorage storage = new();
-    private WebApplication? app;
+    private readonly FakeExport storage = new();
+    private SearchProcess? search;
+    private OpenSearchTestIndex? remote;
 
     public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
     public async ValueTask DisposeAsync()
     {
         await StopAsync();
+        remote?.Dispose();
+        storage.Dispose();
         Directory.Delete(root, recursive: true);
     }
 
-    [Fact(Timeout = 60_000)]
-    public async Task Every_event_gets_a_receipt_once_its_article_is_searchable()
+    [Theory(Timeout = 60_000), InlineData(Engine.Lucene), InlineData(Engine.OpenSearch)]
+    public async Task Every_event_gets_a_receipt_once_its_article_is_searchable(Engine engine)
     {
-        var (bus, log) = await StartAsync();
+        var (bus, log) = await StartAsync(engine: engine);
         var expectedVersions = new List<int>();
         foreach (var (version, indexedVersion) in new[] { (2, 2), (2, 2), (1, 2), (3, 3) })
         {
@@ -61,10 +56,10 @@ public sealed class SearchServiceTests : IAsyncLifetime
         Assert.Contains("\"total\":0", await SearchAsync("q="));
     }
 
-    [Fact(Timeout = 60_000)]
-    public async Task A_batch_is_indexed_and_acknowledged_together()
+    [Theory(Timeout = 60_000), InlineData(Engine.Lucene), InlineData(Engine.OpenSearch)]
+    public async Task A_batch_is_indexed_and_acknowledged_together(Engine engine)
     {
-        var (bus, log) = await StartAsync();
+        var (bus, log) = await StartAsync(engine: engine);
         await bus.Publish(
             new EventBatch<ArticlePublished>
             {
@@ -118,16 +113,16 @@ public sealed class SearchServiceTests : IAsyncLifetime
             },
         ];
         var (_, log) = await StartAsync();
-        await storage.WaitForSyncAsync(1, app!);
-        Assert.Equal("", storage.Queries[0]);
+        await search!.WaitUntilReadyAsync();
+        Assert.Equal("?cursor=", storage.Queries[0]);
         Assert.Contains("\"total\":1", await SearchAsync("q="));
-        Assert.Equal(HttpStatusCode.OK, (await app!.GetTestClient().GetAsync("/health/ready")).StatusCode);
+        Assert.Equal(HttpStatusCode.OK, (await search!.Client.GetAsync("/health/ready")).StatusCode);
         Assert.Empty(log.GetPublished<ArticleIndexed>());
         await StopAsync();
 
         storage.Articles = [TestIndex.Article("a"), TestIndex.Article("b", version: 1), TestIndex.Article("c")];
         (_, log) = await StartAsync();
-        await storage.WaitForSyncAsync(2, app!);
+        await search!.WaitUntilReadyAsync();
         Assert.Equal("?since=" + Uri.EscapeDataString("2026-05-03T11:58:00.0000000+00:00"), storage.Queries[1]);
         Assert.Contains("\"total\":2", await SearchAsync("q="));
         Assert.Equal(["c"], log.GetPublished<ArticleIndexed>().Select(receipt => receipt.ArticleId));
@@ -141,16 +136,16 @@ public sealed class SearchServiceTests : IAsyncLifetime
         await bus.Publish(new ArticlePublished { Article = TestIndex.Article("a"), StoredAt = Noon });
         await log.GetPublishedAsync<ArticleIndexed>(1);
         Assert.Contains("\"total\":1", await SearchAsync("q="));
-        var readiness = await app!.GetTestClient().GetAsync("/health/ready");
+        var readiness = await search!.Client.GetAsync("/health/ready");
         Assert.Equal(HttpStatusCode.ServiceUnavailable, readiness.StatusCode);
         Assert.Contains("\"index\":", await readiness.Content.ReadAsStringAsync());
     }
 
-    [Fact(Timeout = 60_000)]
-    public async Task An_invalid_query_returns_problem_details_and_results_are_not_cached()
+    [Theory(Timeout = 60_000), InlineData(Engine.Lucene), InlineData(Engine.OpenSearch)]
+    public async Task An_invalid_query_returns_problem_details_and_results_are_not_cached(Engine engine)
     {
-        await StartAsync();
-        var client = app!.GetTestClient();
+        await StartAsync(engine: engine);
+        var client = search!.Client;
         using var invalid = await client.GetAsync("/api/search?q=x&page=0");
         Assert.Equal(HttpStatusCode.BadRequest, invalid.StatusCode);
         Assert.Equal("application/problem+json", invalid.Content.Headers.ContentType?.MediaType);
@@ -173,7 +168,7 @@ public sealed class SearchServiceTests : IAsyncLifetime
     {
         var time = new FakeTimeProvider(Noon);
         await StartAsync(time);
-        await storage.WaitForSyncAsync(1, app!);
+        await search!.WaitUntilReadyAsync();
         storage.IsDown = true;
         time.Advance(CutOffTimer.Limit);
         Assert.Equal(HttpStatusCode.OK, await GetStatusAsync());
@@ -188,74 +183,26 @@ public sealed class SearchServiceTests : IAsyncLifetime
 
         async Task<HttpStatusCode> GetStatusAsync()
         {
-            using var response = await app!.GetTestClient().GetAsync("/api/search?q=x");
+            using var response = await search!.Client.GetAsync("/api/search?q=x");
             return response.StatusCode;
         }
     }
 
-    private Task<string> SearchAsync(string query) => app!.GetTestClient().GetStringAsync("/api/search?" + query);
+    private Task<string> SearchAsync(string query) => search!.Client.GetStringAsync("/api/search?" + query);
 
-    private async Task<(IBus Bus, BusLog Log)> StartAsync(TimeProvider? time = null)
+    private async Task<(IBus Bus, BusLog Log)> StartAsync(TimeProvider? time = null, Engine engine = Engine.Lucene)
     {
-        var builder = WebApplication.CreateBuilder(["--Data=" + root]).AddDefaults("search").AddSite();
-        builder.WebHost.UseTestServer();
-        builder.Services.AddSingleton(time ?? TimeProvider.System);
-        SearchService.Add(builder);
-        builder.Services.AddSingleton<BusConnectionMonitor>();
-        builder.Services.AddMassTransitTestHarness(SearchService.Consumers);
-        builder.Services.AddHttpClient("storage").ConfigurePrimaryHttpMessageHandler(() => storage);
-        app = builder.Build().UseDefaults();
-        SearchService.Map(app);
-        var bus = app.Services.GetRequiredService<IBus>();
-        var log = new BusLog(bus);
-        await app.StartAsync();
-        return (bus, log);
+        remote = engine == Engine.OpenSearch ? new() : null;
+        search = await SearchProcess.StartAsync(
+            storage,
+            time ?? TimeProvider.System,
+            "--Data=" + root,
+            $"--ConnectionStrings:OpenSearch={remote?.Server}{remote?.Alias}"
+        );
+        if (remote is not null)
+            await search.WaitUntilReadyAsync();
+        return (search.Bus, search.Log);
     }
 
-    private async Task StopAsync()
-    {
-        if (app is null)
-            return;
-        await app.StopAsync();
-        await app.DisposeAsync();
-        app = null;
-    }
-
-    private sealed class FakeStorage : HttpMessageHandler
-    {
-        public IReadOnlyList<Article> Articles { get; set; } = [];
-
-        public bool IsDown { get; set; }
-
-        public List<string> Queries { get; } = [];
-
-        /// <summary>Waits until the export was requested a number of times and the last read is complete.</summary>
-        public async Task WaitForSyncAsync(int count, WebApplication app)
-        {
-            var exportSync = app.Services.GetRequiredService<IndexExportSync>();
-            await TestWait.UntilAsync(() => Queries.Count >= count && exportSync.NotReadyReason is null);
-        }
-
-        protected override Task<HttpResponseMessage> SendAsync(
-            HttpRequestMessage request,
-            CancellationToken cancellationToken
-        )
-        {
-            if (IsDown)
-                return Task.FromException<HttpResponseMessage>(new HttpRequestException("down"));
-            Queries.Add(request.RequestUri!.Query);
-            var lines = Articles.Select(article =>
-                JsonSerializer.Serialize(
-                    new ArticlePublished { Article = article, StoredAt = Noon },
-                    JsonDefaults.Options
-                ) + "\n"
-            );
-            var response = new HttpResponseMessage(HttpStatusCode.OK)
-            {
-                Content = new StringContent(string.Concat(lines), Encoding.UTF8, "application/x-ndjson"),
-            };
-            response.Headers.Add("As-Of", Noon.ToString("O"));
-            return Task.FromResult(response);
-        }
-    }
+    private ValueTask StopAsync() => search?.DisposeAsync() ?? ValueTask.CompletedTask;
 }

@@ -40,7 +40,7 @@ internal sealed class TestIndex : IDisposable
     /// <summary>The index of Lucene.</summary>
     public ArticleIndex Index { get; private set; }
 
-    private ISearchEngine SearchEngine => remote?.Value.Engine ?? (ISearchEngine)new LuceneEngine(new(Index));
+    public ISearchEngine SearchEngine => remote?.Value.Engine ?? (ISearchEngine)new LuceneEngine(new(Index));
 
     public string Folder => Path.Combine(root, "search");
 
@@ -115,7 +115,9 @@ internal sealed class TestIndex : IDisposable
     {
         var request = SearchRequest.Parse(new QueryCollection(QueryHelpers.ParseQuery(queryString)));
         using var view = SearchEngine.OpenView(default);
-        return view.FindAsync(request.Value ?? throw new ArgumentException(request.Problem!.Detail), Now).GetAwaiter().GetResult();
+        return view.FindAsync(request.Value ?? throw new ArgumentException(request.Problem!.Detail), Now)
+            .GetAwaiter()
+            .GetResult();
     }
 
     /// <summary>Shuts the index down cleanly and opens it again. OpenSearch has no state in this process.</summary>

@@ -35,7 +35,12 @@ internal sealed class BenchIndex : IDisposable
             Wait(indexes.CreateLiveAsync(default));
             var name = Wait(indexes.ReadAsync(default)).Live!.ToString();
             Name = "OpenSearch";
-            engine = new OpenSearchEngine(client, indexes, new(client, new(client, TimeProvider.System)), TimeProvider.System);
+            engine = new OpenSearchEngine(
+                client,
+                indexes,
+                new(client, new(client, TimeProvider.System)),
+                TimeProvider.System
+            );
             commit = () => Wait(indexes.RefreshAsync(default));
             describe = () =>
             {
@@ -95,7 +100,9 @@ internal sealed class BenchIndex : IDisposable
             isTemporary: true
         );
 
-    /// <summary>Writes articles by two writers, as Search has several consumers, and makes them visible and durable.</summary>
+    /// <summary>
+    /// Writes articles by two writers, as Search has several consumers, and makes them visible and durable.
+    /// </summary>
     public void Write(IEnumerable<Article> articles)
     {
         Wait(

@@ -51,6 +51,7 @@ if (options["opensearch"] is { Length: > 0 } text && text.TrimEnd('/').Count(let
     Console.Error.WriteLine("--opensearch needs a URL with the name of an index, such as http://localhost:9200/bench.");
     return 2;
 }
+
 // Null stands for Lucene.
 string?[] engines = options["opensearch"] is { Length: > 0 } url ? [null, url] : [null];
 if (options["only"] is "" or "related")

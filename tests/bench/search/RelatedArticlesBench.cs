@@ -19,7 +19,8 @@ internal static class RelatedArticlesBench
     public static void Run(string corpora, IReadOnlyList<string?> engines)
     {
         Console.WriteLine(
-            $"{"", -12}{"topics in the index", -22}{"found", 7}{"none", 8}{"right", 8}" + $"{"strangers with any", 20}{"CPU ms", 8}"
+            $"{"", -12}{"topics in the index", -22}{"found", 7}{"none", 8}{"right", 8}"
+                + $"{"strangers with any", 20}{"CPU ms", 8}"
         );
         foreach (var engine in engines)
         {
@@ -77,7 +78,8 @@ internal static class RelatedArticlesBench
         var none = answers.Count(answer => answer.Related.Count == 0);
         var wrong = strangers.Count(id => FindRelated(id).Any(subjects.ContainsKey));
         Console.WriteLine(
-            $"{index.Name, -12}{name, -22}" + $"{(double)found / answers.Count, 7:0.00}{(double)none / answers.Count, 8:0.0%}"
+            $"{index.Name, -12}{name, -22}"
+                + $"{(double)found / answers.Count, 7:0.00}{(double)none / answers.Count, 8:0.0%}"
                 + $"{(double)right / found, 8:0.0%}{(double)wrong / strangers.Count, 20:0.0%}{used, 8:0.00}"
         );
 

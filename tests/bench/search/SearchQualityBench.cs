@@ -24,28 +24,30 @@ internal static class SearchQualityBench
 
     public static void Run(string corpora, IReadOnlyCollection<string> collections, IReadOnlyList<string?> engines)
     {
-        Console.WriteLine($"{"", -24}{"documents", 10}{"questions", 10}{"MAP", 8}{"BM25", 8}" + $"{"nDCG@10", 9}{"BM25", 8}");
+        Console.WriteLine(
+            $"{"", -24}{"documents", 10}{"questions", 10}{"MAP", 8}{"BM25", 8}" + $"{"nDCG@10", 9}{"BM25", 8}"
+        );
         foreach (var (name, map, ndcg) in Collections.Where(one => collections.Contains(one.Name)))
         foreach (var engine in engines)
         {
             var folder = Path.Combine(corpora, "search", name);
             using var index = BenchIndex.CreateTemporary(engine);
             var documents = Lines(folder, "corpus.jsonl");
-            index.Write(documents.Select(document =>
-                    new Article
-                    {
-                        Id = document.GetProperty("_id").GetString()!,
-                        Version = 1,
-                        Language = "en",
-                        Section = ["News"],
-                        Headline = document.GetProperty("title").GetString() ?? "",
-                        Body = "<p>" + WebUtility.HtmlEncode(document.GetProperty("text").GetString()) + "</p>",
-                        FirstPublished = DateTimeOffset.UnixEpoch,
-                        Updated = DateTimeOffset.UnixEpoch,
-                        Source = new Source { Name = name },
-                        Path = "/news/1970/01/01/x",
-                    }
-                ));
+            index.Write(
+                documents.Select(document => new Article
+                {
+                    Id = document.GetProperty("_id").GetString()!,
+                    Version = 1,
+                    Language = "en",
+                    Section = ["News"],
+                    Headline = document.GetProperty("title").GetString() ?? "",
+                    Body = "<p>" + WebUtility.HtmlEncode(document.GetProperty("text").GetString()) + "</p>",
+                    FirstPublished = DateTimeOffset.UnixEpoch,
+                    Updated = DateTimeOffset.UnixEpoch,
+                    Source = new Source { Name = name },
+                    Path = "/news/1970/01/01/x",
+                })
+            );
             var judged = File.ReadLines(Path.Combine(folder, "qrels.txt"))
                 .Select(line => line.Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries))
                 .Where(parts => parts.Length >= 4)
@@ -68,7 +70,8 @@ internal static class SearchQualityBench
                 .Where(score => !double.IsNaN(score.Map))
                 .ToList();
             Console.WriteLine(
-                $"{name, -12}{index.Name, -12}{documents.Count, 10:N0}{scores.Count, 10}" + $"{scores.Average(score => score.Map), 8:0.000}"
+                $"{name, -12}{index.Name, -12}{documents.Count, 10:N0}{scores.Count, 10}"
+                    + $"{scores.Average(score => score.Map), 8:0.000}"
                     + $"{map, 8:0.000}{scores.Average(score => score.Ndcg), 9:0.000}{ndcg, 8:0.000}"
             );
         }

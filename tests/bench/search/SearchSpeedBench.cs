@@ -13,16 +13,25 @@ internal static class SearchSpeedBench
     public static void Run(string corpora, IReadOnlyList<string> places, int articles, int queries)
     {
         var reuters = new ReutersArticles(corpora);
-        var engines = places.Select(place => (Index: new BenchIndex(place), Times: new List<double>(), Processor: new List<double>())).ToList();
+        var engines = places
+            .Select(place => (Index: new BenchIndex(place), Times: new List<double>(), Processor: new List<double>()))
+            .ToList();
         foreach (var engine in engines)
             Build(engine.Index, reuters, articles);
 
         var (random, totals) = (new Random(1), new List<int>());
-        foreach (var (turn, asked) in Enumerable.Range(0, Warm + queries).Select(_ => reuters.Query(random)).Chunk(Turn).Index())
+        foreach (
+            var (turn, asked) in Enumerable
+                .Range(0, Warm + queries)
+                .Select(_ => reuters.Query(random))
+                .Chunk(Turn)
+                .Index()
+        )
         foreach (var (index, times, processor) in engines)
         {
             var used = index.ProcessorTime;
-            var answers = asked.Select(query => (Began: Stopwatch.GetTimestamp(), index.Find(query).Total))
+            var answers = asked
+                .Select(query => (Began: Stopwatch.GetTimestamp(), index.Find(query).Total))
                 .Select(answer => (answer.Total, Took: Stopwatch.GetElapsedTime(answer.Began).TotalMilliseconds))
                 .ToList();
             if (turn < Warm / Turn)
@@ -35,7 +44,10 @@ internal static class SearchSpeedBench
             $"{queries:N0} two-word queries; matching articles: median {GetQuantile(totals, 0.5):N0}, "
                 + $"p99 {GetQuantile(totals, 0.99):N0}"
         );
-        Console.WriteLine($"{"milliseconds", -12}{"articles", 11}{"mean", 8}{"p50", 8}{"p90", 8}{"p99", 8}{"most", 8}{"CPU", 8}  index");
+        Console.WriteLine(
+            $"{"milliseconds", -12}{"articles", 11}{"mean", 8}{"p50", 8}{"p90", 8}"
+                + $"{"p99", 8}{"most", 8}{"CPU", 8}  index"
+        );
         foreach (var (index, times, processor) in engines)
         {
             Console.WriteLine(
@@ -45,7 +57,8 @@ internal static class SearchSpeedBench
             );
         }
         Console.WriteLine(
-            $"this process: managed memory {GC.GetTotalMemory(true) / 1e6:0} MB, resident {Environment.WorkingSet / 1e6:0} MB"
+            $"this process: managed memory {GC.GetTotalMemory(true) / 1e6:0} MB, "
+                + $"resident {Environment.WorkingSet / 1e6:0} MB"
         );
         engines.ForEach(engine => engine.Index.Dispose());
     }
@@ -66,7 +79,8 @@ internal static class SearchSpeedBench
                 );
         }
         Console.WriteLine(
-            $"{index.Name}: {articles - there:N0} articles added in {Stopwatch.GetElapsedTime(began).TotalSeconds:0} s, "
+            $"{index.Name}: {articles - there:N0} articles added in "
+                + $"{Stopwatch.GetElapsedTime(began).TotalSeconds:0} s, "
                 + $"{(index.ProcessorTime - used).TotalSeconds:0} s of CPU"
         );
     }

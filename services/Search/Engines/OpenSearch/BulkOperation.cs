@@ -21,7 +21,9 @@ internal sealed record BulkOperation(string Action, JsonObject Target, byte[]? S
             source
         );
 
-    /// <summary>Writes a document unless it has changed since it was read; <paramref name="read"/> is null if it was missing.</summary>
+    /// <summary>
+    /// Writes a document unless it has changed since it was read; <paramref name="read"/> is null if it was missing.
+    /// </summary>
     public static BulkOperation IfUnchanged(string id, JsonNode? read, byte[] source) =>
         read is null
             ? new("create", new() { ["_id"] = id }, source)

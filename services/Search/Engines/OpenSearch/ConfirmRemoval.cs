@@ -23,7 +23,10 @@ internal sealed class ConfirmRemoval(ISearchEngine engine, MissedEvents missed, 
 
     private async Task RemoveAsync(IEnumerable<ArticleWithdrawn> events, CancellationToken cancellation)
     {
-        List<Article> articles = [.. events.Select(withdrawn => withdrawn.Article with { Status = ArticleStatus.Withdrawn })];
+        List<Article> articles =
+        [
+            .. events.Select(withdrawn => withdrawn.Article with { Status = ArticleStatus.Withdrawn }),
+        ];
         var isRemoved = await missed.TryIndexAsync(
             async limit =>
             {
@@ -36,6 +39,12 @@ internal sealed class ConfirmRemoval(ISearchEngine engine, MissedEvents missed, 
             cancellation
         );
         if (isRemoved)
-            await RemovalReceipts.PublishAsync(bus, SearchService.ServiceName, WithdrawnVersion.Find(articles), time.Now(), cancellation);
+            await RemovalReceipts.PublishAsync(
+                bus,
+                SearchService.ServiceName,
+                WithdrawnVersion.Find(articles),
+                time.Now(),
+                cancellation
+            );
     }
 }

@@ -2,7 +2,9 @@ using Broadsheet.Contracts;
 
 namespace Broadsheet.Search.Engines.OpenSearch;
 
-/// <summary>The state that all processes share. It is a document of its index, so it is lost with the articles.</summary>
+/// <summary>
+/// The state that all processes share. It is a document of its index, so it is lost with the articles.
+/// </summary>
 internal sealed record IndexState
 {
     /// <summary>The id of the document. No article has such an id.</summary>

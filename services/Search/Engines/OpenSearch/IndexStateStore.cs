@@ -20,7 +20,9 @@ internal sealed class IndexStateStore(OpenSearchClient client, BulkWriter bulk)
     {
         while (true)
         {
-            var read = (await client.GetAsync(OpenSearchDocument.StateField, [(alias, IndexState.Id)], cancellation))[0];
+            var read = (await client.GetAsync(OpenSearchDocument.StateField, [(alias, IndexState.Id)], cancellation))[
+                0
+            ];
             if (change(OpenSearchDocument.Read<IndexState>(read) ?? new()) is not { } changed)
                 return false;
             var write = BulkOperation.IfUnchanged(IndexState.Id, read, OpenSearchDocument.CreateState(changed));

@@ -18,8 +18,7 @@ internal sealed class OpenSearchClient(OpenSearchAddress address, IOptions<Searc
     /// <summary>The reason for a request that OpenSearch wants repeated later.</summary>
     public const string Overloaded = "OpenSearch is overloaded, or its disk is full.";
 
-    /// <summary>The reason for a response that lacks shards.</summary>
-    public const string Incomplete = "Shards of the index in OpenSearch are unavailable.";
+    private const string Incomplete = "The index in OpenSearch, or a shard of it, is unavailable.";
 
     private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan WriteTimeout = TimeSpan.FromSeconds(30);
@@ -32,7 +31,16 @@ internal sealed class OpenSearchClient(OpenSearchAddress address, IOptions<Searc
 
     /// <summary>Sends a query, or a GET without a body.</summary>
     public Task<JsonNode> ReadAsync(string path, JsonNode? body, CancellationToken cancellation) =>
-        SendAsync(body is null ? HttpMethod.Get : HttpMethod.Post, path, ToBytes(body), ReadTimeout, null, cancellation);
+        RepeatOnceAsync(() =>
+            SendAsync(
+                body is null ? HttpMethod.Get : HttpMethod.Post,
+                path,
+                ToBytes(body),
+                ReadTimeout,
+                null,
+                cancellation
+            )
+        );
 
     /// <summary>Sends a change. An error of the type <paramref name="expected"/> is returned, not thrown.</summary>
     public Task<JsonNode> WriteAsync(
@@ -56,17 +64,19 @@ internal sealed class OpenSearchClient(OpenSearchAddress address, IOptions<Searc
         var wanted = new JsonArray([.. ids.Select(id => new JsonObject { ["_index"] = id.Alias, ["_id"] = id.Id })]);
         if (wanted.Count == 0)
             return [];
-        var found = await ReadAsync($"_mget?_source={fields}", new JsonObject { ["docs"] = wanted }, cancellation);
-        return
-        [
-            .. found["docs"]!
+        var body = ToBytes(new JsonObject { ["docs"] = wanted });
+        return await RepeatOnceAsync(async () =>
+            (await SendAsync(HttpMethod.Post, $"_mget?_source={fields}", body, ReadTimeout, null, cancellation))[
+                "docs"
+            ]!
                 .AsArray()
                 .Select(document =>
                     document!["error"] is { } error ? throw new EngineUnavailableException(Incomplete, Describe(error))
                     : (bool)document["found"]! ? document
                     : null
-                ),
-        ];
+                )
+                .ToArray()
+        );
     }
 
     /// <summary>Serialises a request.</summary>
@@ -79,6 +89,19 @@ internal sealed class OpenSearchClient(OpenSearchAddress address, IOptions<Searc
 
     /// <inheritdoc />
     public void Dispose() => http.Dispose();
+
+    // A read that is under way loses its shards when a rebuild replaces the index, or a node leaves.
+    private static async Task<T> RepeatOnceAsync<T>(Func<Task<T>> read)
+    {
+        try
+        {
+            return await read();
+        }
+        catch (EngineUnavailableException exception) when (exception.Message == Incomplete)
+        {
+            return await read();
+        }
+    }
 
     private async Task<JsonNode> SendAsync(
         HttpMethod method,
@@ -139,15 +162,22 @@ internal sealed class OpenSearchClient(OpenSearchAddress address, IOptions<Searc
         var type = (string?)(error as JsonObject)?["type"];
         if (type is not null && type == expected)
             return null;
-        if (error?.ToJsonString() is { } text && (text.Contains("\"too_many_clauses\"", StringComparison.Ordinal) || text.Contains("\"too_many_nested_clauses\"", StringComparison.Ordinal)))
+        if (
+            error?.ToJsonString() is { } text
+            && (
+                text.Contains("\"too_many_clauses\"", StringComparison.Ordinal)
+                || text.Contains("\"too_many_nested_clauses\"", StringComparison.Ordinal)
+            )
+        )
             throw new QueryTooLargeException();
         return new(
             status switch
             {
-                HttpStatusCode.Unauthorized => "OpenSearch rejects the user and password of ConnectionStrings__OpenSearch.",
+                HttpStatusCode.Unauthorized =>
+                    "OpenSearch rejects the user and password of ConnectionStrings__OpenSearch.",
                 HttpStatusCode.Forbidden => "OpenSearch forbids the request. Check the user's role and index blocks.",
                 HttpStatusCode.TooManyRequests => Overloaded,
-                HttpStatusCode.ServiceUnavailable when type is not null => Incomplete,
+                HttpStatusCode.NotFound or >= HttpStatusCode.InternalServerError when type is not null => Incomplete,
                 _ => $"OpenSearch answers with status {(int)status} ({type ?? "not a response of OpenSearch"}).",
             },
             Describe(error)
@@ -194,7 +224,8 @@ internal sealed class OpenSearchClient(OpenSearchAddress address, IOptions<Searc
         {
             policy.CustomTrustStore.ImportFromPemFile(file);
         }
-        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or CryptographicException)
+        catch (Exception exception)
+            when (exception is IOException or UnauthorizedAccessException or CryptographicException)
         {
             throw new StartException($"Search__OpenSearchCaFile cannot be read: {exception.Message}");
         }

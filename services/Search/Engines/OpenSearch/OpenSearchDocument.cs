@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
@@ -89,7 +90,12 @@ internal static class OpenSearchDocument
                     json,
                     IsAnalyzed(values.Key)
                         ? Analyze(values, analyzer).Select(text => text.ToString())
-                        : values.Select(field => field.GetBinaryValue()?.Utf8ToString() ?? field.GetStringValue()).Distinct()
+                        : values
+                            .Select(field =>
+                                field.GetBinaryValue()?.Utf8ToString()
+                                ?? field.GetStringValue(CultureInfo.InvariantCulture)
+                            )
+                            .Distinct()
                 );
         }
         json.WriteEndObject();

@@ -31,6 +31,10 @@ internal sealed class OpenSearchExportSync(
         monitor.Problem
         ?? (missed.HasRemoval ? "Search is reading the changes that OpenSearch has missed from Storage." : null);
 
+    /// <summary>The problem, or else a sentence if the index answers but lacks changes.</summary>
+    public string? Warning =>
+        Problem ?? (missed.HasAny ? "OpenSearch has not taken some changes yet. Check its load and its disk." : null);
+
     /// <inheritdoc />
     protected override bool ConfirmsAll => missed.HasAny;
 

@@ -34,7 +34,10 @@ internal sealed class OpenSearchIndexes(OpenSearchClient client, IOptions<Search
             if (index!["aliases"]?[address.Alias] is null)
                 names.Next = name;
             else
-                (names.Live, Shards) = (name, int.Parse((string)index["settings"]!["index"]!["number_of_shards"]!, null));
+                (names.Live, Shards) = (
+                    name,
+                    int.Parse((string)index["settings"]!["index"]!["number_of_shards"]!, null)
+                );
         }
         return names;
     }
@@ -94,6 +97,12 @@ internal sealed class OpenSearchIndexes(OpenSearchClient client, IOptions<Search
             },
         };
         var body = OpenSearchClient.ToBytes(index);
-        return client.WriteAsync(HttpMethod.Put, name.ToString(), body, "resource_already_exists_exception", cancellation);
+        return client.WriteAsync(
+            HttpMethod.Put,
+            name.ToString(),
+            body,
+            "resource_already_exists_exception",
+            cancellation
+        );
     }
 }

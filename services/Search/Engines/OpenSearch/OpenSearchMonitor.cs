@@ -22,6 +22,7 @@ internal sealed partial class OpenSearchMonitor(
     private static readonly TimeSpan IntervalWhileFilling = TimeSpan.FromMilliseconds(200);
 
     private readonly OpenSearchAddress address = client.Address;
+    private int filled;
     private volatile RebuildRequested? requested;
     private volatile TaskCompletionSource nextCheck = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -88,45 +89,30 @@ internal sealed partial class OpenSearchMonitor(
         {
             await indexes.CreateLiveAsync(stopping);
             Log.Created(logger, address.Alias);
-            return Describe(new());
+            return DescribeFilling();
         }
         var state = await states.ReadAsync(address.Alias, stopping);
-        var request = requested is { } latest && !Answers(state, latest) ? latest : null;
-        // An index of a later release is left alone, or the processes of an upgrade would rebuild in turn.
-        if (next is null && (state.Checkpoint is null || live.Analysis < TextAnalyzer.Version || request is not null))
-            await indexes.CreateNextAsync(live, stopping);
-        else if (next is null)
-            return await CheckShardsAsync(state, null, stopping);
-        IndexState nextState;
         try
         {
-            if (request is not null)
-                await states.TryChangeAsync(
-                    address.NextAlias,
-                    current => Answers(current, request) ? null : current with { Request = request },
-                    stopping
-                );
-            nextState = await states.ReadAsync(address.NextAlias, stopping);
+            await CheckRebuildAsync(live, state, hasNext: next is not null, stopping);
         }
-        catch (EngineUnavailableException)
+        catch (EngineUnavailableException exception)
         {
-            if ((await indexes.ReadAsync(stopping)).Live == live)
+            // The live index answers whatever happens to the next one, which may just be starting or ending.
+            if (state.Checkpoint is null && next is null)
                 throw;
-            // The rebuild has just ended.
-            return await CheckAsync(stopping);
+            if (
+                (
+                    Rebuild is { IsDone: false } ? Rebuild
+                    : requested is { } latest ? new(latest)
+                    : null
+                ) is
+                { } progress
+            )
+                Rebuild = progress with { Error = exception.Message };
         }
-        return await CheckShardsAsync(state, nextState, stopping);
-    }
-
-    private async Task<string?> CheckShardsAsync(IndexState live, IndexState? next, CancellationToken stopping)
-    {
-        IsRebuilding = next is not null;
-        Rebuild =
-            next?.Request is { } running ? new(running, next.Articles)
-            : live.Request is { } done ? new(done, live.Articles, IsDone: true)
-            : null;
-        if (live.Checkpoint is null)
-            return Describe(next!);
+        if (state.Checkpoint is null)
+            return DescribeFilling();
         await client.ReadAsync(
             $"{address.Alias}/_search?allow_partial_search_results=false",
             new JsonObject { ["size"] = 0, ["track_total_hits"] = false },
@@ -135,11 +121,33 @@ internal sealed partial class OpenSearchMonitor(
         return null;
     }
 
+    private async Task CheckRebuildAsync(IndexName live, IndexState state, bool hasNext, CancellationToken stopping)
+    {
+        var request = requested is { } latest && !Answers(state, latest) ? latest : null;
+        // An index of a later release is left alone, or the processes of an upgrade would rebuild in turn.
+        IsRebuilding =
+            hasNext || request is not null || state.Checkpoint is null || live.Analysis < TextAnalyzer.Version;
+        if (IsRebuilding && !hasNext)
+            await indexes.CreateNextAsync(live, stopping);
+        if (request is not null)
+            await states.TryChangeAsync(
+                address.NextAlias,
+                current => Answers(current, request) ? null : current with { Request = request },
+                stopping
+            );
+        var next = IsRebuilding ? await states.ReadAsync(address.NextAlias, stopping) : null;
+        filled = next?.Articles ?? 0;
+        Rebuild =
+            next?.Request is { } running ? new(running, filled)
+            : state.Request is { } done ? new(done, state.Articles, IsDone: true)
+            : null;
+    }
+
     private static bool Answers(IndexState state, RebuildRequested request) =>
         state.Request?.RequestedAt >= request.RequestedAt;
 
-    private static string Describe(IndexState next) =>
-        $"The index in OpenSearch is being filled from Storage's export: {next.Articles} articles so far.";
+    private string DescribeFilling() =>
+        $"The index in OpenSearch is being filled from Storage's export: {filled} articles so far.";
 
     private static partial class Log
     {

@@ -20,12 +20,27 @@ internal sealed class OpenSearchRebuild(
     ILogger<OpenSearchRebuild> logger
 ) : ExportSync<ArticlePublished>(clients, connectionMonitor, time, logger)
 {
-    /// <summary>The time for which a process keeps the work after its last batch.</summary>
-    public static readonly TimeSpan Lease = TimeSpan.FromSeconds(30);
+    // The time for which a process that has crashed keeps the work after its last batch.
+    private static readonly TimeSpan Lease = TimeSpan.FromSeconds(30);
 
     private readonly string holder = Guid.NewGuid().ToString("N");
     private readonly TimeProvider time = time;
     private readonly ILogger logger = logger;
+
+    /// <summary>Stops, and lets another process go on at once.</summary>
+    public override async Task StopAsync(CancellationToken cancellationToken)
+    {
+        await base.StopAsync(cancellationToken);
+        if (!monitor.IsRebuilding)
+            return;
+        using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(3), time);
+        Task release = states.TryChangeAsync(
+            address.NextAlias,
+            state => state.Holder == holder ? state with { HeldUntil = default } : null,
+            limit.Token
+        );
+        await release.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
 
     /// <summary>Waits until this process has an index to fill. That has no checkpoint, so all is read.</summary>
     protected override async Task<DateTimeOffset?> GetCheckpointAsync(CancellationToken cancellation)
@@ -49,13 +64,13 @@ internal sealed class OpenSearchRebuild(
         // Changes are the task of OpenSearchExportSync, which writes them into both indexes.
         if (!rebuilding)
             return;
-        await ChangeAsync(state => state with { Articles = state.Articles + batch.Count }, cancellation);
         await IndexExportSync.WriteAsync(
             batch,
             articles => writer.WriteAsync(address.NextAlias, articles, rewrite: false, cancellation),
             posts => writer.WritePostsAsync(address.NextAlias, posts, cancellation),
             logger
         );
+        await ChangeAsync(state => state with { Articles = state.Articles + batch.Count }, cancellation);
     }
 
     /// <inheritdoc />
@@ -100,7 +115,13 @@ internal sealed class OpenSearchRebuild(
     // Every change renews the lease.
     private async Task ChangeAsync(Func<IndexState, IndexState> change, CancellationToken cancellation)
     {
-        if (!await states.TryChangeAsync(address.NextAlias, state => state.Holder == holder ? Hold(change(state)) : null, cancellation))
+        if (
+            !await states.TryChangeAsync(
+                address.NextAlias,
+                state => state.Holder == holder ? Hold(change(state)) : null,
+                cancellation
+            )
+        )
             throw new IOException("Another process has taken over the rebuild, or its index was deleted");
     }
 

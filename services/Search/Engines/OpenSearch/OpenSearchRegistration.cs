@@ -17,6 +17,7 @@ internal static class OpenSearchRegistration
     {
         builder
             .Services.AddSingleton(address)
+            .AddSingleton(new Backend("search", "OpenSearch"))
             .AddSingleton<OpenSearchClient>()
             .AddSingleton<BulkWriter>()
             .AddSingleton<OpenSearchWriter>()
@@ -28,11 +29,13 @@ internal static class OpenSearchRegistration
             .AddHostedService(services => services.GetRequiredService<OpenSearchMonitor>())
             .AddHostedService<OpenSearchRebuild>()
             .AddSingleton<IndexExportSync>(services => services.GetRequiredService<OpenSearchExportSync>())
-            .AddSingleton(services => new RebuildSource(() => services.GetRequiredService<OpenSearchMonitor>().Rebuild));
+            .AddSingleton(services => new RebuildSource(() =>
+                services.GetRequiredService<OpenSearchMonitor>().Rebuild
+            ));
         builder.AddStartCheck(services => services.GetRequiredService<OpenSearchClient>());
         builder.AddExportSync<OpenSearchExportSync, ArticlePublished>("index");
         // Only a warning: another process would fare no better, and an all-in-one site still serves its pages.
-        builder.AddWarning("opensearch", services => services.GetRequiredService<IndexExportSync>().Problem);
+        builder.AddWarning("opensearch", services => services.GetRequiredService<OpenSearchExportSync>().Warning);
     }
 
     /// <summary>Adds the consumers. All processes share the queues of articles and posts.</summary>

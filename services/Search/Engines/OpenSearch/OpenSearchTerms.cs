@@ -61,7 +61,13 @@ internal sealed class OpenSearchTerms(OpenSearchClient client, int shards, IRead
         if (missingCounts.Count > 0)
             await FetchCountsAsync(cancellation);
         else if (missingLongWords.Count > 0)
-            foreach (var (key, words) in missingLongWords.Zip(await Task.WhenAll(missingLongWords.Select(key => FetchLongWordsAsync(key.Start, key.Count, cancellation)))))
+            foreach (
+                var (key, words) in missingLongWords.Zip(
+                    await Task.WhenAll(
+                        missingLongWords.Select(key => FetchLongWordsAsync(key.Start, key.Count, cancellation))
+                    )
+                )
+            )
                 longWords[key] = words;
         else
             return false;

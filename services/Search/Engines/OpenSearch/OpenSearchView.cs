@@ -106,7 +106,13 @@ internal sealed class OpenSearchView(OpenSearchClient client, OpenSearchTerms te
     /// <inheritdoc />
     public async Task<IReadOnlyList<IndexedArticle>> LoadAsync(IReadOnlyList<IndexHit> hits) =>
         [
-            .. (await client.GetAsync(IndexFields.Article, hits.Select(hit => (client.Address.Alias, hit.Id)), cancellation))
+            .. (
+                await client.GetAsync(
+                    IndexFields.Article,
+                    hits.Select(hit => (client.Address.Alias, hit.Id)),
+                    cancellation
+                )
+            )
                 .Select(document => OpenSearchDocument.Read<IndexedArticle>(document, IndexFields.Article))
                 .OfType<IndexedArticle>(),
         ];

@@ -28,7 +28,8 @@ internal sealed class OpenSearchWriter(OpenSearchClient client, BulkWriter bulk)
                 else
                     operations.Add((place, CreateOperation(article, [], rewrite)));
             }
-            catch (Exception exception) when (exception is not EngineUnavailableException and not OperationCanceledException)
+            catch (Exception exception)
+                when (exception is not EngineUnavailableException and not OperationCanceledException)
             {
                 // An article that cannot be analysed must not stop the others.
                 results[place] = new(0, false, exception);
@@ -89,7 +90,11 @@ internal sealed class OpenSearchWriter(OpenSearchClient client, BulkWriter bulk)
             if (version == Erasure.Version)
             {
                 if (found[1] is not null)
-                    await bulk.WriteAsync(alias, new BulkOperation("delete", new() { ["_id"] = postsId }, null), cancellation);
+                    await bulk.WriteAsync(
+                        alias,
+                        new BulkOperation("delete", new() { ["_id"] = postsId }, null),
+                        cancellation
+                    );
                 return new(version, isNew);
             }
             if (!merged.SequenceEqual(posts))

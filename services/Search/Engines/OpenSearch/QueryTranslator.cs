@@ -45,7 +45,10 @@ internal static class QueryTranslator
                 Wrap(term.Field, new JsonObject { ["value"] = GetStoredTerm(term), ["boost"] = query.Boost })
             ),
             PhraseQuery phrase => TranslatePhrase(phrase),
-            BooleanQuery { Clauses.Count: 0 } or DisjunctionMaxQuery { Disjuncts.Count: 0 } => Wrap("match_none", new JsonObject()),
+            BooleanQuery { Clauses.Count: 0 } or DisjunctionMaxQuery { Disjuncts.Count: 0 } => Wrap(
+                "match_none",
+                new JsonObject()
+            ),
             BooleanQuery boolean => TranslateBoolean(boolean),
             DisjunctionMaxQuery best => Wrap(
                 "dis_max",
@@ -74,7 +77,8 @@ internal static class QueryTranslator
                 ["script"] = new JsonObject
                 {
                     ["source"] =
-                        $"double days = Math.max(0L, (long) params.now - doc['{IndexFields.FirstPublished}'].value) / 864e5; "
+                        $"long age = (long) params.now - doc['{IndexFields.FirstPublished}'].value; "
+                        + $"double days = Math.max(0L, age) / {TimeSpan.MillisecondsPerDay}.0; "
                         + $"return {rule.Script.ToString(CultureInfo.InvariantCulture)};",
                     ["params"] = Wrap("now", rule.Now.ToUnixTimeMilliseconds()),
                 },

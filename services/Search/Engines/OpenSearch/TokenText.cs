@@ -14,7 +14,7 @@ internal sealed class TokenText
 
     // A space begins the next position. No term has these signs, because Escape replaces them.
     private const char SamePosition = '|';
-    private const string EmptyPosition = "~";
+    private const char EmptyPosition = '~';
     private const char Replacement = '?';
 
     private readonly StringBuilder text = new();
@@ -24,7 +24,9 @@ internal sealed class TokenText
         JsonNode.Parse(
             $$"""
             {
-              "analyzer": { "{{Analyzer}}": { "tokenizer": "positions", "filter": ["same_position", "empty_position"] } },
+              "analyzer": {
+                "{{Analyzer}}": { "tokenizer": "positions", "filter": ["same_position", "empty_position"] }
+              },
               "tokenizer": { "positions": { "type": "whitespace", "max_token_length": 1048576 } },
               "filter": {
                 "same_position": {
@@ -58,5 +60,5 @@ internal sealed class TokenText
     public override string ToString() => text.ToString();
 
     private static bool IsReserved(char letter) =>
-        letter <= ' ' || letter == SamePosition || letter == EmptyPosition[0] || char.IsWhiteSpace(letter);
+        letter <= ' ' || letter == SamePosition || letter == EmptyPosition || char.IsWhiteSpace(letter);
 }
