@@ -20,6 +20,8 @@ internal sealed class OpenSearchClient(OpenSearchAddress address, IOptions<Searc
 
     private const string Incomplete = "The index in OpenSearch, or a shard of it, is unavailable.";
 
+    private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(25);
+    private static readonly TimeSpan LastPause = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan WriteTimeout = TimeSpan.FromSeconds(30);
 
@@ -31,15 +33,17 @@ internal sealed class OpenSearchClient(OpenSearchAddress address, IOptions<Searc
 
     /// <summary>Sends a query, or a GET without a body.</summary>
     public Task<JsonNode> ReadAsync(string path, JsonNode? body, CancellationToken cancellation) =>
-        RepeatOnceAsync(() =>
-            SendAsync(
-                body is null ? HttpMethod.Get : HttpMethod.Post,
-                path,
-                ToBytes(body),
-                ReadTimeout,
-                null,
-                cancellation
-            )
+        RepeatAsync(
+            () =>
+                SendAsync(
+                    body is null ? HttpMethod.Get : HttpMethod.Post,
+                    path,
+                    ToBytes(body),
+                    ReadTimeout,
+                    null,
+                    cancellation
+                ),
+            cancellation
         );
 
     /// <summary>Sends a change. An error of the type <paramref name="expected"/> is returned, not thrown.</summary>
@@ -65,17 +69,20 @@ internal sealed class OpenSearchClient(OpenSearchAddress address, IOptions<Searc
         if (wanted.Count == 0)
             return [];
         var body = ToBytes(new JsonObject { ["docs"] = wanted });
-        return await RepeatOnceAsync(async () =>
-            (await SendAsync(HttpMethod.Post, $"_mget?_source={fields}", body, ReadTimeout, null, cancellation))[
-                "docs"
-            ]!
-                .AsArray()
-                .Select(document =>
-                    document!["error"] is { } error ? throw new EngineUnavailableException(Incomplete, Describe(error))
-                    : (bool)document["found"]! ? document
-                    : null
-                )
-                .ToArray()
+        return await RepeatAsync(
+            async () =>
+                (await SendAsync(HttpMethod.Post, $"_mget?_source={fields}", body, ReadTimeout, null, cancellation))[
+                    "docs"
+                ]!
+                    .AsArray()
+                    .Select(document =>
+                        document!["error"] is { } error
+                            ? throw new EngineUnavailableException(Incomplete, Describe(error))
+                        : (bool)document["found"]! ? document
+                        : null
+                    )
+                    .ToArray(),
+            cancellation
         );
     }
 
@@ -90,16 +97,19 @@ internal sealed class OpenSearchClient(OpenSearchAddress address, IOptions<Searc
     /// <inheritdoc />
     public void Dispose() => http.Dispose();
 
-    // A read that is under way loses its shards when a rebuild replaces the index, or a node leaves.
-    private static async Task<T> RepeatOnceAsync<T>(Func<Task<T>> read)
+    // When a rebuild replaces the index, a node closes the old shards a moment before it moves the alias.
+    private static async Task<T> RepeatAsync<T>(Func<Task<T>> read, CancellationToken cancellation)
     {
-        try
+        for (var pause = FirstPause; ; pause *= 2)
         {
-            return await read();
-        }
-        catch (EngineUnavailableException exception) when (exception.Message == Incomplete)
-        {
-            return await read();
+            try
+            {
+                return await read();
+            }
+            catch (EngineUnavailableException exception) when (exception.Message == Incomplete && pause <= LastPause)
+            {
+                await Task.Delay(pause, cancellation);
+            }
         }
     }
 
