@@ -51,7 +51,7 @@ internal sealed partial class MediaStoreMonitor(
     {
         try
         {
-            await store.CheckAsync(stopping);
+            await CheckTwiceAsync(stopping);
             if (problem is not null)
                 Log.Usable(logger);
             problem = null;
@@ -67,6 +67,19 @@ internal sealed partial class MediaStoreMonitor(
             // The database is down, which has a gauge and a log line of its own.
         }
         SiteMetrics.MediaStoreUp.Record(problem is null ? 1 : 0);
+    }
+
+    // One late answer is no outage. The first request of a process on a busy machine often is late.
+    private async Task CheckTwiceAsync(CancellationToken stopping)
+    {
+        try
+        {
+            await store.CheckAsync(stopping);
+        }
+        catch (S3Exception) when (problem is null)
+        {
+            await store.CheckAsync(stopping);
+        }
     }
 
     private static partial class Log

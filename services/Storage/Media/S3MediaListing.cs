@@ -17,6 +17,7 @@ internal static class S3MediaListing
     public static async IAsyncEnumerable<Medium> MergeAsync(
         this DocumentCollection<S3Medium> catalog,
         IAsyncEnumerable<Medium> local,
+        Func<string, CancellationToken, Task<KilledPicture?>> findKilled,
         [EnumeratorCancellation] CancellationToken cancellation
     )
     {
@@ -36,7 +37,9 @@ internal static class S3MediaListing
                 while (page.TryPeek(out var next) && string.CompareOrdinal(next.Id, remote.Id) <= 0)
                     if (page.Dequeue().Id != remote.Id)
                         yield return next;
-                yield return remote.Medium;
+                // An interrupted kill leaves the entry. A backup would fail on the master that it cannot get.
+                if (await findKilled(remote.Id, cancellation) is null)
+                    yield return remote.Medium;
             }
             foreach (var medium in page)
                 yield return medium;

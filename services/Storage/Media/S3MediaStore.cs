@@ -31,7 +31,7 @@ internal sealed partial class S3MediaStore(
     public static string GetRenditionName(string id, string name) => $"renditions/{id}/{name}";
 
     public IAsyncEnumerable<Medium> ListAsync(CancellationToken cancellation) =>
-        catalog.MergeAsync(local.ListAsync(cancellation), cancellation);
+        catalog.MergeAsync(local.ListAsync(cancellation), FindKilledAsync, cancellation);
 
     public async Task<Medium?> FindAsync(string id, CancellationToken cancellation) =>
         await local.FindAsync(id, cancellation) ?? (await FindRemoteAsync(id, cancellation))?.Medium;

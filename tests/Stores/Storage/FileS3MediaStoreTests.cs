@@ -55,7 +55,7 @@ public sealed class FileS3MediaStoreTests : S3MediaStoreTests
             media.Where((_, at) => at % 2 == 0).Select(one => Catalog.SetAsync(new(one.Id, one, "", true), default))
         );
         var local = media.Where((_, at) => at % 2 == 1 || at % 3 == 0).ToAsyncEnumerable();
-        Assert.Equal(media, await Catalog.MergeAsync(local, default).ToListAsync());
+        Assert.Equal(media, await Catalog.MergeAsync(local, Local.FindKilledAsync, default).ToListAsync());
     }
 
     public override async ValueTask DisposeAsync()

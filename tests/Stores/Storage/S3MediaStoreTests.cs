@@ -129,6 +129,7 @@ public abstract class S3MediaStoreTests : MediaStoreTests, IAsyncLifetime
         await Open(Down).RecordKillAsync(Killed(Id), default);
         Assert.Null(await Store.FindRenditionAsync(Id, "320.webp", default));
         Assert.Null(await Store.FindMasterAsync(Id, default));
+        Assert.Empty(await Store.ListAsync(default).ToListAsync());
         await Store.KillAsync(Killed(Id), default);
         await AssertNothingIsLeftAsync();
     }
