@@ -1,5 +1,6 @@
 using System.Net;
 using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
 using Broadsheet.Gateway.Cache;
@@ -74,6 +75,26 @@ public sealed class PictureCacheTests(PictureGatewayFixture edge) : IClassFixtur
             await connection.SendAsync($"{method} {Path} HTTP/1.1\r\nHost: example.org\r\n{headers}\r\n");
             return Regex.Replace(await connection.ReadResponseAsync(method == "GET"), "(Date|Age): [^\r]+", "$1");
         }
+    }
+
+    [Theory]
+    [InlineData(1, 1)]
+    [InlineData(2, 0)]
+    public async Task Concurrent_pictures_arrive_whole_over_TLS(int major, int minor)
+    {
+        var large = RandomNumberGenerator.GetBytes(150_001);
+        Respond(context => CreateRendition(context, large));
+        using var own = X509CertificateLoader.LoadCertificateFromFile(edge.CertificateFile);
+        var handler = new SocketsHttpHandler { UseProxy = false };
+        handler.SslOptions.RemoteCertificateValidationCallback = (_, certificate, _, _) => own.Equals(certificate);
+        using var client = new HttpClient(handler)
+        {
+            DefaultRequestVersion = new Version(major, minor),
+            DefaultVersionPolicy = HttpVersionPolicy.RequestVersionExact,
+        };
+        var url = $"https://127.0.0.1:{edge.SecurePort}{Path}";
+        var bodies = await Task.WhenAll(Enumerable.Range(0, 24).Select(_ => client.GetByteArrayAsync(url)));
+        Assert.All(bodies, body => Assert.True(large.AsSpan().SequenceEqual(body)));
     }
 
     [Fact]
