@@ -19,7 +19,7 @@ spec:
           # Readers come first: on a busy machine the gateway gets more than twice the CPU of any other process.
           resources:
             requests: { cpu: 250m, memory: 256Mi, ephemeral-storage: 64Mi }
-            limits: { cpu: "2", memory: 512Mi, ephemeral-storage: 2Gi }
+            limits: { cpu: "2", memory: 768Mi, ephemeral-storage: 2Gi }
       volumes:
         - name: data
           emptyDir: { sizeLimit: 1Gi }

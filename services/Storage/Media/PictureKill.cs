@@ -16,6 +16,8 @@ namespace Broadsheet.Storage.Media;
 /// </summary>
 internal static class PictureKill
 {
+    private static readonly TimeSpan TimeLimit = TimeSpan.FromMinutes(2);
+
     /// <summary>The answer for a killed picture.</summary>
     public static ProblemHttpResult Gone { get; } =
         TypedResults.Problem("This picture has been taken down.", statusCode: StatusCodes.Status410Gone);
@@ -36,11 +38,11 @@ internal static class PictureKill
         LivePostEditor postEditor,
         IBus bus,
         TimeProvider time,
-        CancellationToken cancellation
+        CancellationToken requestAborted
     )
     {
-        var killed = await media.FindKilledAsync(id, cancellation);
-        if (killed is null && await media.FindAsync(id, cancellation) is null)
+        var killed = await media.FindKilledAsync(id, requestAborted);
+        if (killed is null && await media.FindAsync(id, requestAborted) is null)
             return TypedResults.Problem($"There is no picture {id}.", statusCode: StatusCodes.Status404NotFound);
         killed ??= new KilledPicture
         {
@@ -49,7 +51,10 @@ internal static class PictureKill
             By = by,
             Reason = reason,
         };
-        // From its record on the picture is not served, so the purge can follow at once. Slow steps come after it.
+        // A caller who stops waiting must not leave the picture recorded as killed, but still in the caches.
+        using var limit = new CancellationTokenSource(TimeLimit, time);
+        var cancellation = limit.Token;
+        // Once Storage has stopped serving the picture, the purge can follow. Slow steps come after it.
         await journal.NoteAroundAsync(
             BackupPartNames.KilledPictures,
             id,
