@@ -9,6 +9,7 @@ using Broadsheet.Ingestion.Admin.FailedMessages;
 using Broadsheet.Ingestion.Admin.Keys;
 using Broadsheet.Ingestion.Admin.Mirrors;
 using Broadsheet.Ingestion.Admin.Ops;
+using Broadsheet.Ingestion.Admin.Processes;
 using Broadsheet.Ingestion.Admin.Removals;
 using Broadsheet.Ingestion.Admin.Samples;
 using Broadsheet.Ingestion.Admin.Status;

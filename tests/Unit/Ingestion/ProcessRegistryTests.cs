@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Ingestion.Admin.Processes;
 using Broadsheet.Ingestion.Admin.Status;
 using Microsoft.Extensions.Time.Testing;
 using Xunit;

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
-using Broadsheet.Ingestion.Admin.Status;
+using Broadsheet.Ingestion.Admin.Processes;
 using Broadsheet.Ingestion.Intake.Pictures;
 using Broadsheet.Stores.Backup;
 

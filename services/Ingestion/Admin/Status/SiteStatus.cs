@@ -1,4 +1,5 @@
 using Broadsheet.Ingestion.Admin.Backup;
+using Broadsheet.Ingestion.Admin.Processes;
 
 namespace Broadsheet.Ingestion.Admin.Status;
 

@@ -7,6 +7,7 @@ using Broadsheet.Hosting.Messaging;
 using Broadsheet.Ingestion.Admin.Backup;
 using Broadsheet.Ingestion.Admin.FailedMessages;
 using Broadsheet.Ingestion.Admin.Mirrors;
+using Broadsheet.Ingestion.Admin.Processes;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Pictures;
 using Broadsheet.Ingestion.Sources.Admin;

@@ -2,6 +2,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Ingestion.Access;
+using Broadsheet.Ingestion.Admin.Processes;
 using MassTransit;
 using Microsoft.AspNetCore.Http.HttpResults;
 

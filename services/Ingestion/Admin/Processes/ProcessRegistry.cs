@@ -2,7 +2,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Messaging;
 
-namespace Broadsheet.Ingestion.Admin.Status;
+namespace Broadsheet.Ingestion.Admin.Processes;
 
 /// <summary>The latest report of every process of the site. It is in memory, so it needs no database.</summary>
 internal sealed class ProcessRegistry(TimeProvider time)

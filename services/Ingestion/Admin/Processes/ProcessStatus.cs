@@ -1,6 +1,6 @@
 using Broadsheet.Contracts;
 
-namespace Broadsheet.Ingestion.Admin.Status;
+namespace Broadsheet.Ingestion.Admin.Processes;
 
 /// <summary>The state of one process, from its latest report.</summary>
 /// <param name="Name">The program: the name of a service, <c>gateway</c> or <c>all-in-one</c>.</param>

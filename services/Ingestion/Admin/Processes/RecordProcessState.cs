@@ -2,7 +2,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using MassTransit;
 
-namespace Broadsheet.Ingestion.Admin.Status;
+namespace Broadsheet.Ingestion.Admin.Processes;
 
 /// <summary>Records the state that a process reports.</summary>
 internal sealed class RecordProcessState(ProcessRegistry registry, IConfiguration configuration)
