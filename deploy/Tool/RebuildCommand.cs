@@ -117,7 +117,7 @@ internal static class RebuildCommand
             .ToList();
         var replaced = involved
             .Where(process => process is { State.Status: "silent", Progress.IsDone: false })
-            .Take(involved.Count(process => process.Progress?.ResumedAt is not null));
+            .Take(involved.Count(process => process.Progress?.ResumedAfter is not null));
         return involved.Except(replaced).ToDictionary(process => process.State.Process!, process => process.Progress);
     }
 

@@ -101,7 +101,7 @@ internal sealed class IngestionOptions : IValidatableObject
     /// <summary>
     /// Time after an article's last change at which its receipt is cut down to what recognises a repeated copy.
     /// </summary>
-    [Range(typeof(TimeSpan), "01:00:00", "36500.00:00:00")]
+    [Range(typeof(TimeSpan), "01:00:00", "3650.00:00:00")]
     public TimeSpan ReceiptRetention { get; set; } = TimeSpan.FromDays(90);
 
     /// <summary>Subscriptions to hubs, which push the changes of feeds.</summary>

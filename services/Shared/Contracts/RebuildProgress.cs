@@ -16,5 +16,5 @@ public sealed record RebuildProgress(
     public int? Total { get; init; }
 
     /// <summary>Articles that an earlier process had written; null if this one got the request itself.</summary>
-    public int? ResumedAt { get; init; }
+    public int? ResumedAfter { get; init; }
 }

@@ -88,7 +88,7 @@ public sealed class ExportResumeTests : IAsyncLifetime
         interruptions.Enqueue((520, Hangs: true));
         using (var second = await StartAsync())
         {
-            await WaitAsync(() => second.Rebuild is { Articles: 1_000, ResumedAt: 500 });
+            await WaitAsync(() => second.Rebuild is { Articles: 1_000, ResumedAfter: 500 });
             Assert.Null(second.NotReadyReason);
             await second.StopAsync(default);
         }

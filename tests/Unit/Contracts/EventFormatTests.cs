@@ -314,7 +314,11 @@ public sealed class EventFormatTests
                         200,
                         IsDone: true,
                         "Connection refused"
-                    ),
+                    )
+                    {
+                        Total = 900,
+                        ResumedAfter = 100,
+                    },
                 ],
                 IsStopping = true,
             },

@@ -214,7 +214,7 @@ public abstract partial class ExportSync<T>(
             : null;
         // The request went to an earlier process.
         if (saved?.Request is { } unfinished && Interlocked.CompareExchange(ref requested, unfinished, null) is null)
-            Rebuild = new(unfinished, saved.Articles) { ResumedAt = saved.Articles };
+            Rebuild = new(unfinished, saved.Articles) { ResumedAfter = saved.Articles };
         var request = requested is { } latest && !ReferenceEquals(latest, answered) ? latest : null;
         if (request is null && hasCheckpoint)
             return null;
