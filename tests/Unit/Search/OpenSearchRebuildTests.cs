@@ -76,6 +76,11 @@ public sealed class OpenSearchRebuildTests : OpenSearchServiceTestBase
         await AssertListAsync("a d", Lucene);
         await AssertListAsync("a d");
 
+        // Before Storage answers, Lucene would search whatever index it had left.
+        Storage.Articles = [Killed("a"), Killed("b"), Killed("c"), Article("d")];
+        await AssertListAsync("d");
+        Assert.Empty(Directory.GetDirectories(Folder, "search", SearchOption.AllDirectories));
+
         async Task AssertListAsync(string ids, params string[] settings)
         {
             await using var search = await StartReadyAsync(settings);

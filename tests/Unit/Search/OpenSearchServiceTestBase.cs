@@ -6,7 +6,8 @@ namespace Broadsheet.Tests.Unit.Search;
 /// <summary>Processes of Search that share an index in OpenSearch, behind <see cref="OpenSearchProxy"/>.</summary>
 public abstract class OpenSearchServiceTestBase : IAsyncLifetime
 {
-    private readonly string root = Path.Combine(Path.GetTempPath(), $"broadsheet-search-{Guid.NewGuid():N}");
+    private protected string Folder { get; } =
+        Path.Combine(Path.GetTempPath(), $"broadsheet-search-{Guid.NewGuid():N}");
     private readonly List<IAsyncDisposable> running = [];
 
     private protected OpenSearchTestIndex Index { get; } = new();
@@ -15,11 +16,11 @@ public abstract class OpenSearchServiceTestBase : IAsyncLifetime
 
     private protected OpenSearchProxy Proxy { get; private set; } = null!;
 
-    private protected string CaFile => Path.Combine(root, "ca.pem");
+    private protected string CaFile => Path.Combine(Folder, "ca.pem");
 
     public async ValueTask InitializeAsync()
     {
-        Directory.CreateDirectory(root);
+        Directory.CreateDirectory(Folder);
         running.Add(Proxy = await OpenSearchProxy.StartAsync(Index.Server));
         await File.WriteAllTextAsync(CaFile, Proxy.Authority);
     }
@@ -29,7 +30,7 @@ public abstract class OpenSearchServiceTestBase : IAsyncLifetime
         foreach (var part in Enumerable.Reverse(running))
             await part.DisposeAsync();
         Index.Dispose();
-        Directory.Delete(root, recursive: true);
+        Directory.Delete(Folder, recursive: true);
         GC.SuppressFinalize(this);
     }
 
@@ -47,7 +48,7 @@ public abstract class OpenSearchServiceTestBase : IAsyncLifetime
         var process = await SearchProcess.StartAsync(
             Storage,
             TimeProvider.System,
-            ["--Data=" + root, "--Search:OpenSearchCaFile=" + CaFile, Connect(), .. settings]
+            ["--Data=" + Folder, "--Search:OpenSearchCaFile=" + CaFile, Connect(), .. settings]
         );
         running.Add(process);
         return process;

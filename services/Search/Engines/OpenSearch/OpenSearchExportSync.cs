@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Search.Indexing;
 using MassTransit;
@@ -15,6 +16,7 @@ internal sealed class OpenSearchExportSync(
     OpenSearchMonitor monitor,
     IndexStateStore states,
     MissedEvents missed,
+    DataFolder data,
     IBus bus,
     IHttpClientFactory clients,
     BusConnectionMonitor connectionMonitor,
@@ -44,6 +46,9 @@ internal sealed class OpenSearchExportSync(
     /// <inheritdoc />
     protected override Task ExecuteAsync(CancellationToken stopping)
     {
+        // Lucene's index gets no more kills and erasures. It would keep their text, and show it after a return.
+        if (Directory.Exists(data.Root) && data.TryLock() && Directory.Exists(data.GetFilePath("search")))
+            Directory.Delete(data.GetFilePath("search"), recursive: true);
         monitor.Usable += CatchUp;
         return base.ExecuteAsync(stopping);
     }
