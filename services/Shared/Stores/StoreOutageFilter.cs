@@ -24,11 +24,10 @@ internal sealed class StoreOutageFilter(MongoMonitor monitor) : IStartupFilter
     private async Task HandleRequestAsync(HttpContext context, RequestDelegate next)
     {
         var clientGone = context.RequestAborted;
-        using var cancellation = monitor.IsAway
-            ? CancellationTokenSource.CreateLinkedTokenSource(clientGone)
-            : CancellationTokenSource.CreateLinkedTokenSource(clientGone, monitor.OutageToken);
-        if (monitor.IsAway)
-            cancellation.CancelAfter(Patience);
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(clientGone);
+        // A write that is under way waits for the database. A read, such as the search page, may do without it.
+        var patience = monitor.IsAway || HttpMethods.IsGet(context.Request.Method) ? Patience : TimeSpan.Zero;
+        using var outage = monitor.OutageToken.Register(() => cancellation.CancelAfter(patience));
         context.RequestAborted = cancellation.Token;
         var isCancelled = false;
         try

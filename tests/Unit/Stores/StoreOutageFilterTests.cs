@@ -43,6 +43,15 @@ public sealed class StoreOutageFilterTests : IAsyncLifetime
             await Task.Delay(TimeSpan.FromMinutes(1), context.RequestAborted);
         });
         app.MapPost("/inner", context => Task.Delay(TimeSpan.FromMinutes(1), context.RequestAborted));
+        app.MapGet("/optional", async context =>
+        {
+            await context.Response.StartAsync();
+            await context.Response.Body.FlushAsync();
+            await Task.Delay(TimeSpan.FromMinutes(1), monitor.OutageToken)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ForceYielding);
+            await Task.Yield();
+            await context.Response.WriteAsync("Without the database", context.RequestAborted);
+        });
         app.MapGet("/bad", () => Results.BadRequest());
         app.MapPost("/proxied", async (HttpContext context, IHttpForwarder forwarder) =>
         {
@@ -72,6 +81,15 @@ public sealed class StoreOutageFilterTests : IAsyncLifetime
 
         Assert.Equal("first line", await body.ReadLineAsync());
         await Assert.ThrowsAnyAsync<IOException>(() => body.ReadToEndAsync());
+    }
+
+    [Fact]
+    public async Task A_read_that_does_without_the_database_outlasts_the_beginning_of_an_outage()
+    {
+        using var answer = await http.GetAsync("/optional", HttpCompletionOption.ResponseHeadersRead);
+        await monitor.StartAsync(CancellationToken.None);
+
+        Assert.Equal("Without the database", await answer.Content.ReadAsStringAsync());
     }
 
     [Fact]
