@@ -61,7 +61,9 @@ internal static class ProcessTroubleFinder
         if (state.Missing.ContainsKey(Broker) || state.Warnings.ContainsKey(Broker))
             yield return (Broker, CreateBrokerTrouble(name));
         foreach (var (part, reason) in state.Missing.Where(missing => missing.Key != Broker))
-            yield return DescribeMissing(name, part, TroubleFinder.AsClause(reason));
+            // With OpenSearch, its warning has the cause.
+            if (part != "index" || !state.Warnings.ContainsKey("opensearch"))
+                yield return DescribeMissing(name, part, TroubleFinder.AsClause(reason));
         foreach (var (part, reason) in state.Warnings.Where(warning => warning.Key != Broker))
             // Processes that share a disk or a queue measure it at different times.
             yield return (
