@@ -174,7 +174,8 @@ public abstract class DocumentCollectionTests
 
         // More than a page, and one write without any new time in the record.
         string[] added = [.. Enumerable.Range(100, 600).Select(number => $"new{number}")];
-        await Task.WhenAll(added.Select(id => notes.SetAsync(new(id), none)));
+        foreach (var some in added.Chunk(50))
+            await Task.WhenAll(some.Select(id => notes.SetAsync(new(id), none)));
         await notes.ChangeAsync("changed", note => note with { Count = 1 }, none);
         // A mark serves again after an interrupted run.
         for (var run = 0; run < 2; run++)
