@@ -41,10 +41,7 @@ public static class StorageService
         }
         else
         {
-            builder.Services.AddSingleton(services => new SqliteArticleStore(
-                services.GetRequiredService<DataFolder>().GetFilePath("storage.db"),
-                services.GetRequiredService<ILogger<SqliteArticleStore>>()
-            ));
+            builder.Services.AddSingleton(OpenSqliteStore);
             builder.Services.AddSingleton<IArticleStore>(services => services.GetRequiredService<SqliteArticleStore>());
             builder.Services.AddSingleton<ILivePostStore>(services =>
                 services.GetRequiredService<SqliteArticleStore>().Posts
@@ -91,13 +88,20 @@ public static class StorageService
         builder.AddMedia();
     }
 
+    // The file is checked here, because other services may ask for the store before the start checks run.
+    private static SqliteArticleStore OpenSqliteStore(IServiceProvider services)
+    {
+        var data = services.GetRequiredService<DataFolder>();
+        EmptyStoreCheck.CheckFile(data, services.GetRequiredService<IOptions<StorageOptions>>().Value);
+        return new(data.GetFilePath("storage.db"), services.GetRequiredService<ILogger<SqliteArticleStore>>());
+    }
+
     private static void CheckStores(IServiceProvider services)
     {
         var (data, options) = (
             services.GetRequiredService<DataFolder>(),
             services.GetRequiredService<IOptions<StorageOptions>>().Value
         );
-        EmptyStoreCheck.CheckFile(data, options);
         EmptyStoreCheck
             .CheckStoreAsync(services.GetRequiredService<IArticleStore>(), data, options)
             .GetAwaiter()
