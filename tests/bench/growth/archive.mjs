@@ -83,7 +83,7 @@ async function startMongo(own) {
 export async function startSite(own, mongo, program) {
   const settings = {
     // The site expires no receipts itself, so that the benchmark has some left.
-    'Ingestion:ReceiptRetention': '36500.00:00:00',
+    'Ingestion:ReceiptRetention': '3650.00:00:00',
     // For the first count of a list on a busy machine.
     'Gateway:RenderTimeLimit': '00:05:00',
   };
