@@ -1,3 +1,4 @@
+using Broadsheet.Ingestion;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Stores;
 using MongoDB.Bson;
@@ -13,10 +14,10 @@ internal static class StoreJobs
     /// <summary>Returns the CPU time of a step in milliseconds. A step before it compiles the code.</summary>
     public static async Task<double> ExpireReceiptsAsync(string place, bool isMongo)
     {
-        using var file = isMongo ? null : new SqliteDatabase(Path.Combine(place, "ingestion.db"), "");
+        using var file = isMongo ? null : new IngestionDatabase(Path.Combine(place, "ingestion.db"));
         IAcceptanceStore store = file is null
             ? new MongoAcceptanceStore(MongoDatabase.Open(place, "ingestion"))
-            : new SqliteAcceptanceStore(file);
+            : new SqliteAcceptanceStore(file.Sqlite);
         var before = TimeProvider.System.GetUtcNow().AddDays(-7);
         await RunStepAsync();
         var start = Environment.CpuUsage.TotalTime;
