@@ -86,7 +86,10 @@ const rebuild = {
   async run(site) {
     await restartSite(site);
     let progress;
-    const hasGoneOn = async () => (progress = await readRebuild(site)).articles >= (progress.resumedAfter ?? 0) + 5_000;
+    const hasGoneOn = async () => {
+      progress = await readRebuild(site);
+      return progress.isDone || progress.articles >= (progress.resumedAfter ?? 0) + 5_000;
+    };
     await until('the rebuild to go on', hasGoneOn, patienceSeconds, 250);
     if (!progress.resumedAfter) throw new Error('The rebuild began again.');
   },

@@ -56,7 +56,9 @@ internal static class MongoReceiptExpiry
         receipts.UpdateManyAsync(
             SelectExpired(before).Add("_id", new BsonDocument("$in", new BsonArray(ids))),
             Builders<T>.Update.Pipeline(CutDown),
-            cancellationToken: cancellation
+            // The indexes of the times would lead through all expired receipts.
+            new UpdateOptions { Hint = "_id_" },
+            cancellation
         );
 
     /// <summary>The filter. Each branch has a sparse index, which expired receipts leave.</summary>
