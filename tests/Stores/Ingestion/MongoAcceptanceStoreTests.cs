@@ -59,6 +59,12 @@ public sealed class MongoAcceptanceStoreTests : AcceptanceStoreTests, IAsyncLife
         var receipts = temporary.Database.GetCollection<BsonDocument>("receipts");
         while ((await (await receipts.Indexes.ListAsync(limit.Token)).ToListAsync(limit.Token)).Count < 3)
             await Task.Delay(50, limit.Token);
+        // An index is listed while it is being built. Asking for it again waits until it is finished.
+        var listed = await (await receipts.Indexes.ListAsync(limit.Token)).ToListAsync(limit.Token);
+        await temporary.Database.RunCommandAsync<BsonDocument>(
+            new BsonDocument { ["createIndexes"] = "receipts", ["indexes"] = new BsonArray(listed) },
+            cancellationToken: limit.Token
+        );
         var plan = await temporary.Database.RunCommandAsync<BsonDocument>(new BsonDocument("explain", find));
         Assert.Equal(3, plan["executionStats"]["totalDocsExamined"].ToInt32());
     }
