@@ -19,6 +19,7 @@ using Broadsheet.Ingestion.Intake;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Ingestion.Outbound;
+using Broadsheet.Ingestion.Publication;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.Admin;
 using Broadsheet.Ingestion.Sources.Polling;
@@ -81,6 +82,7 @@ public static class IngestionService
         builder.Services.AddDocuments(IngestionBackup.Service, SubscriberStore.DeliverySchema);
         builder.Services.AddDocuments(IngestionBackup.Service, SubscriberStore.SubscriberSchema);
         builder.Services.AddDocuments(IngestionBackup.Service, MirrorStore.Schema);
+        builder.Services.AddSiteRecords(IngestionBackup.Service);
         builder.Services.AddSingleton<SubscriberStore>().AddSingleton<MirrorStore>();
         builder.Services.AddSingleton<SiteStatusReader>();
         builder.Services.AddSingleton(services =>
@@ -179,6 +181,7 @@ public static class IngestionService
         operators.MapSamples();
         operators.MapErasure();
         routes.MapMirrorsForServices();
+        routes.MapSiteRecords();
         routes
             .MapPost(PurgePoll.Path, (PurgePoll poll, PurgeQueue queue, CancellationToken cancellation) =>
                 queue.PollAsync(poll, cancellation)

@@ -9,6 +9,7 @@ using Broadsheet.Rendering.Reads;
 using Broadsheet.Rendering.Syndication;
 using Broadsheet.Rendering.Syndication.Tv;
 using Broadsheet.Stores;
+using Broadsheet.Stores.Documents;
 using MassTransit;
 
 namespace Broadsheet.Rendering;
@@ -43,6 +44,8 @@ public static class RenderingService
             ));
             builder.AddStartCheck(services => services.GetRequiredService<IReadModel>());
         }
+        StoredSiteRecords.AddCopy(builder, "rendering", needsRedirects: true);
+        builder.Services.AddSingleton<PageEvictor>();
         builder.Services.AddSingleton<ReadModelUpdater>();
         builder.Services.AddSingleton<LivePostUpdater>();
         builder.AddExportSync<ReadModelSync, ArticlePublished>("read model");

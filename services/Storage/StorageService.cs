@@ -8,6 +8,7 @@ using Broadsheet.Storage.LivePosts;
 using Broadsheet.Storage.Media;
 using Broadsheet.Stores;
 using Broadsheet.Stores.Backup;
+using Broadsheet.Stores.Documents;
 using MassTransit;
 using Microsoft.Extensions.Options;
 
@@ -74,6 +75,7 @@ public static class StorageService
             "masters.chunks",
             "renditions.chunks"
         );
+        StoredSiteRecords.AddCopy(builder, "storage", needsRedirects: false);
         builder.Services.AddSingleton<ArticleAnnouncer>();
         builder.Services.AddSingleton<ArticleEditor>();
         builder.Services.AddSingleton<ArticleEraser>();

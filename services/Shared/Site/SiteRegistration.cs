@@ -1,18 +1,21 @@
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Messaging;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Site;
 
 /// <summary>Registers the publication's settings.</summary>
 public static class SiteRegistration
 {
-    /// <summary>Adds <see cref="SiteOptions"/> with the values of the publication's file.</summary>
+    /// <summary>Adds <see cref="SiteOptions"/> with the publication's file, and the site records.</summary>
     public static WebApplicationBuilder AddSite(this WebApplicationBuilder builder)
     {
         builder.Configuration.AddPublication();
         builder.AddValidatedOptions<SiteOptions>("Site");
+        builder.Services.AddSingleton<SiteRecords>().AddSingleton<IOptions<SiteOptions>, LiveSiteOptions>();
         return builder;
     }
 

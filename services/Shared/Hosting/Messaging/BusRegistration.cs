@@ -53,6 +53,13 @@ public static class BusRegistration
         if (broker is not null)
             builder.AddQueueLengthWarning(broker);
         var services = consumers.ToArray();
+        if (builder.Services.Any(service => service.ServiceType == typeof(SiteRecords)))
+        {
+            // Before the bus, so that consumers start with the stored settings.
+            builder.Services.AddSingleton<SiteRecordUpdater>();
+            builder.AddStateReplica<SiteRecordReplica>("ingestion");
+            services = [.. services, bus => bus.AddConsumerPerProcess<ApplySiteRecords>()];
+        }
         builder.Services.AddMassTransit(bus =>
         {
             bus.DisableUsageTelemetry();

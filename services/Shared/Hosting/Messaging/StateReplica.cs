@@ -32,6 +32,15 @@ public abstract partial class StateReplica<T>(
     /// <summary>Stores the state unless the same or a newer one is known.</summary>
     protected abstract Task ApplyStateAsync(T state, CancellationToken cancellation);
 
+    /// <summary>The query of the next request, for a state that is read in pages.</summary>
+    protected virtual string Query => "";
+
+    /// <summary>Whether the next page is to be read at once.</summary>
+    protected virtual bool HasMore => false;
+
+    /// <summary>Runs before each request. A failure is retried like one of the request.</summary>
+    protected virtual Task PrepareAsync(CancellationToken cancellation) => Task.CompletedTask;
+
     /// <inheritdoc />
     protected override async Task ExecuteAsync(CancellationToken stopping)
     {
@@ -51,15 +60,18 @@ public abstract partial class StateReplica<T>(
                         stopping,
                         timeout.Token
                     );
+                    await PrepareAsync(requestCancellation.Token);
                     await ApplyStateAsync(
                         (
                             await clients
                                 .CreateClient(StateReplicaRegistration.GetClientName(service))
-                                .GetFromJsonAsync<T>(path, JsonDefaults.Options, requestCancellation.Token)
+                                .GetFromJsonAsync<T>(path + Query, JsonDefaults.Options, requestCancellation.Token)
                         )!,
                         requestCancellation.Token
                     );
                     failures = 0;
+                    if (HasMore)
+                        continue;
                 }
                 catch (Exception exception) when (!stopping.IsCancellationRequested)
                 {

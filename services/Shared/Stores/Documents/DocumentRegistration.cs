@@ -11,7 +11,16 @@ public static class DocumentRegistration
     /// Adds a collection and its backup part. It is stored in the <see cref="SqliteDatabase"/> or the <see
     /// cref="IMongoDatabase"/> that is registered with the service's name as its key.
     /// </summary>
-    public static void AddDocuments<T>(this IServiceCollection services, string service, DocumentSchema<T> schema)
+    /// <param name="services">The services of the process.</param>
+    /// <param name="service">Name of the service.</param>
+    /// <param name="schema">The collection.</param>
+    /// <param name="restore">Writes a record of a backup, for a collection whose writes have side effects.</param>
+    public static void AddDocuments<T>(
+        this IServiceCollection services,
+        string service,
+        DocumentSchema<T> schema,
+        Func<IServiceProvider, T, CancellationToken, Task>? restore = null
+    )
         where T : class, IDocument
     {
         services.AddSingleton<DocumentCollection<T>>(provider =>
@@ -21,15 +30,25 @@ public static class DocumentRegistration
         );
         if (!schema.IsBackedUp)
             return;
-        services.AddBackupPart<DocumentCollection<T>, T>(
+        services.AddBackupPart<IServiceProvider, T>(
             service,
             schema.Name,
-            (records, cancellation) =>
-                BackupPaging.ReadPagesAsync<T>(last => records.ListAsync(After(last), cancellation), cancellation),
-            (records, record, cancellation) => records.UpsertAsync(record.Id, Restore(record), cancellation),
-            schema.Merge is null ? (records, id, cancellation) => records.RemoveAsync(id, cancellation) : null,
-            schema.IsJournaled ? (records, _) => ReadChanges(records) : null
+            (provider, cancellation) =>
+                BackupPaging.ReadPagesAsync<T>(
+                    last => Open(provider).ListAsync(After(last), cancellation),
+                    cancellation
+                ),
+            restore
+                ?? (
+                    (provider, record, cancellation) =>
+                        Open(provider).UpsertAsync(record.Id, Restore(record), cancellation)
+                ),
+            schema.Merge is null ? (provider, id, cancellation) => Open(provider).RemoveAsync(id, cancellation) : null,
+            schema.IsJournaled ? (provider, _) => ReadChanges(Open(provider)) : null
         );
+
+        static DocumentCollection<T> Open(IServiceProvider provider) =>
+            provider.GetRequiredService<DocumentCollection<T>>();
 
         static BackupChanges<T> ReadChanges(DocumentCollection<T> records) =>
             new(records.Journal!, (ids, cancellation) =>

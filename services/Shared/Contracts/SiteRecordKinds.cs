@@ -1,0 +1,27 @@
+namespace Broadsheet.Contracts;
+
+/// <summary>The kinds of <see cref="SiteRecord"/>. The names are stored, and so never change.</summary>
+public static class SiteRecordKinds
+{
+    public const string Settings = "settings";
+
+    /// <summary>A file of the settings, such as the logo.</summary>
+    public const string Asset = "asset";
+    public const string Section = "section";
+    public const string Topic = "topic";
+    public const string Author = "author";
+
+    /// <summary>A static page.</summary>
+    public const string Page = "page";
+    public const string Front = "front";
+
+    /// <summary>The focal point and the end of the rights of a picture.</summary>
+    public const string Picture = "picture";
+
+    /// <summary>The only kind that is not kept in memory: an archive brings hundreds of thousands.</summary>
+    public const string Redirect = "redirect";
+
+    /// <summary>The kinds that every process keeps in memory.</summary>
+    public static IReadOnlyList<string> InMemory { get; } =
+    [Settings, Asset, Section, Topic, Author, Page, Front, Picture];
+}

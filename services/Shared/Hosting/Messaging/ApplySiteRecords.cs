@@ -1,0 +1,11 @@
+using Broadsheet.Contracts;
+using MassTransit;
+
+namespace Broadsheet.Hosting.Messaging;
+
+/// <summary>Applies the changed site records that Ingestion announces. Every process gets the event.</summary>
+internal sealed class ApplySiteRecords(SiteRecordUpdater updater) : IConsumer<SiteRecordsChanged>
+{
+    public Task Consume(ConsumeContext<SiteRecordsChanged> context) =>
+        updater.ApplyAsync(context.Message.Records, isAnnounced: true, context.CancellationToken);
+}

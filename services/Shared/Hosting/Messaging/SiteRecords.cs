@@ -1,0 +1,81 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Hosting.Messaging;
+
+/// <summary>
+/// This process's replica of the site records. Reading takes no lock and parses each value once, so every page view
+/// may ask. All callers must read a kind as the same type.
+/// </summary>
+public sealed class SiteRecords(SiteRecordCopy? copy = null)
+{
+    private readonly Lock gate = new();
+    private readonly ConcurrentDictionary<string, KindState> kinds = new(StringComparer.Ordinal);
+    private long revision;
+
+    /// <summary>Grows with every change of a record in memory.</summary>
+    public long Revision => Volatile.Read(ref revision);
+
+    /// <summary>The <see cref="Revision"/> at which a record of the kind last changed; 0 if none has.</summary>
+    public long GetRevision(string kind) => kinds.GetValueOrDefault(kind)?.Revision ?? 0;
+
+    /// <summary>The value of a record; null if there is none, or if it was deleted.</summary>
+    public T? Find<T>(string kind, string key)
+        where T : class => kinds.GetValueOrDefault(kind)?.Entries.GetValueOrDefault(key)?.Read<T>();
+
+    /// <summary>The values of a kind by their keys. It is the same instance until one of them changes.</summary>
+    public IReadOnlyDictionary<string, T> List<T>(string kind)
+        where T : class => kinds.GetValueOrDefault(kind)?.List<T>() ?? ImmutableDictionary<string, T>.Empty;
+
+    /// <summary>Reads a record that is not kept in memory from the service's copy.</summary>
+    public async Task<T?> FindStoredAsync<T>(string kind, string key, CancellationToken cancellation)
+        where T : class => copy is null ? null : (await copy.FindAsync(kind, key, cancellation))?.Read<T>();
+
+    /// <summary>Takes the records that are newer than the known ones, and returns them.</summary>
+    public IReadOnlyList<SiteRecord> Apply(IEnumerable<SiteRecord> records)
+    {
+        List<SiteRecord> changed = [];
+        lock (gate)
+        {
+            foreach (var record in records.Where(record => SiteRecordKinds.InMemory.Contains(record.Kind)))
+            {
+                var entries = kinds.GetValueOrDefault(record.Kind)?.Entries ?? ImmutableDictionary<string, Entry>.Empty;
+                if (entries.GetValueOrDefault(record.Key)?.Record.Stamp >= record.Stamp)
+                    continue;
+                kinds[record.Kind] = new(entries.SetItem(record.Key, new(record)), revision + 1);
+                Volatile.Write(ref revision, revision + 1);
+                changed.Add(record);
+            }
+        }
+        return changed;
+    }
+
+    private sealed class Entry(SiteRecord record)
+    {
+        private object? value;
+
+        public SiteRecord Record => record;
+
+        public T? Read<T>()
+            where T : class => value as T ?? (T?)(value = record.Read<T>());
+    }
+
+    private sealed class KindState(ImmutableDictionary<string, Entry> entries, long revision)
+    {
+        private object? values;
+
+        public ImmutableDictionary<string, Entry> Entries => entries;
+
+        public long Revision => revision;
+
+        public IReadOnlyDictionary<string, T> List<T>()
+            where T : class =>
+            values as Dictionary<string, T>
+            ?? (Dictionary<string, T>)(
+                values = entries
+                    .Where(entry => entry.Value.Record.Json is not null)
+                    .ToDictionary(entry => entry.Key, entry => entry.Value.Read<T>()!, StringComparer.Ordinal)
+            );
+    }
+}

@@ -1,0 +1,47 @@
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Stores.Documents;
+
+/// <summary>A <see cref="SiteRecord"/> as it is stored.</summary>
+public sealed record SiteRecordRow : IDocument
+{
+    public static readonly DocumentSchema<SiteRecordRow> Schema = new(
+        "siteRecords",
+        [nameof(Stamp)],
+        [nameof(Kind), nameof(Stamp)]
+    );
+
+    public required string Id { get; init; }
+
+    public required string Kind { get; init; }
+
+    public int Version { get; init; }
+
+    public long Stamp { get; init; }
+
+    public string? Value { get; init; }
+
+    public DateTimeOffset ChangedAt { get; init; }
+
+    public static SiteRecordRow Create(SiteRecord record) =>
+        new()
+        {
+            Id = record.Id,
+            Kind = record.Kind,
+            Version = record.Version,
+            Stamp = record.Stamp,
+            Value = record.Json,
+            ChangedAt = record.ChangedAt,
+        };
+
+    public SiteRecord ToRecord() =>
+        new()
+        {
+            Kind = Kind,
+            Key = Id[(Kind.Length + 1)..],
+            Version = Version,
+            Stamp = Stamp,
+            Json = Value,
+            ChangedAt = ChangedAt,
+        };
+}
