@@ -3,32 +3,62 @@ using Broadsheet.Newsroom.Access;
 namespace Broadsheet.Newsroom.Layout;
 
 /// <summary>A page in the sidebar and in the palette.</summary>
-/// <param name="Group">Links of one group stand together.</param>
+/// <param name="Group">Links of one group stand together. The UI text of a fold follows <c>nav.group.</c>.</param>
 /// <param name="Name">Name of its icon, and of its UI text after <c>nav.</c>.</param>
 /// <param name="Url">Path and query.</param>
 /// <param name="Needs">The permission that the page needs.</param>
-internal sealed record NavigationLink(int Group, string Name, string Url, Permissions Needs = Permissions.Read)
+internal sealed record NavigationLink(string Group, string Name, string Url, Permissions Needs = Permissions.Read)
 {
+    /// <summary>The group that is always shown at the top.</summary>
+    public const string Daily = "daily";
+
+    /// <summary>The group that is always shown at the bottom. All other groups are folds.</summary>
+    public const string Foot = "foot";
+
+    private const string Articles = "articles";
+    private const string Site = "site";
+    private const string Administration = "administration";
+
     private static readonly NavigationLink[] All =
     [
-        new(1, "all", "/newsroom"),
-        new(1, "mine", "/newsroom?view=mine"),
-        new(1, "waiting", "/newsroom?view=waiting"),
-        new(1, "drafts", "/newsroom?view=drafts"),
-        new(1, "scheduled", "/newsroom?view=scheduled"),
-        new(1, "published", "/newsroom?view=published"),
-        new(2, "inbox", "/newsroom/inbox", Permissions.Publish),
-        new(2, "live", "/newsroom/live", Permissions.Publish),
-        new(3, "unpublished", "/newsroom?view=unpublished"),
-        new(3, "killed", "/newsroom?view=killed"),
-        new(3, "bin", "/newsroom?view=bin"),
-        new(4, "people", "/newsroom/people", Permissions.Administer),
-        new(4, "audit", "/newsroom/audit", Permissions.Administer),
-        new(5, "site", "/"),
-        new(5, "account", "/newsroom/account"),
+        new(Daily, "overview", "/newsroom/overview"),
+        new(Daily, "all", "/newsroom"),
+        new(Daily, "waiting", "/newsroom?view=waiting"),
+        new(Daily, "inbox", "/newsroom/inbox", Permissions.Publish),
+        new(Daily, "live", "/newsroom/live", Permissions.Publish),
+        new(Daily, "fronts", "/newsroom/fronts", Permissions.Publish),
+        new(Daily, "media", "/newsroom/media"),
+        new(Articles, "mine", "/newsroom?view=mine"),
+        new(Articles, "drafts", "/newsroom?view=drafts"),
+        new(Articles, "scheduled", "/newsroom?view=scheduled"),
+        new(Articles, "published", "/newsroom?view=published"),
+        new(Articles, "unpublished", "/newsroom?view=unpublished"),
+        new(Articles, "killed", "/newsroom?view=killed"),
+        new(Articles, "bin", "/newsroom?view=bin"),
+        new(Site, "sections", "/newsroom/sections", Permissions.Publish),
+        new(Site, "topics", "/newsroom/topics", Permissions.Publish),
+        new(Site, "authors", "/newsroom/authors", Permissions.Publish),
+        new(Site, "pages", "/newsroom/pages", Permissions.Publish),
+        new(Site, "redirects", "/newsroom/redirects", Permissions.Administer),
+        new(Site, "settings", "/newsroom/settings", Permissions.Administer),
+        new(Site, "imports", "/newsroom/imports", Permissions.Administer),
+        new(Administration, "people", "/newsroom/people", Permissions.Administer),
+        new(Administration, "audit", "/newsroom/audit", Permissions.Administer),
+        new(Administration, "sources", "/newsroom/sources", Permissions.Administer),
+        new(Administration, "keys", "/newsroom/keys", Permissions.Administer),
+        new(Administration, "webhooks", "/newsroom/webhooks", Permissions.Administer),
+        new(Administration, "mirrors", "/newsroom/mirrors", Permissions.Administer),
+        new(Administration, "backups", "/newsroom/backups", Permissions.Administer),
+        new(Administration, "failed", "/newsroom/failed", Permissions.Administer),
+        new(Foot, "site", "/"),
+        new(Foot, "account", "/newsroom/account"),
     ];
 
     public static IEnumerable<NavigationLink> ListFor(Actor actor) => All.Where(link => actor.May(link.Needs));
+
+    /// <summary>The one fold that is open, so that the sidebar fits a laptop's screen.</summary>
+    public static string GetOpenGroup(HttpRequest request) =>
+        All.FirstOrDefault(link => link.Group is not (Daily or Foot) && link.IsCurrent(request))?.Group ?? Articles;
 
     /// <summary>Whether a request is for this page or one below it.</summary>
     public bool IsCurrent(HttpRequest request) =>
