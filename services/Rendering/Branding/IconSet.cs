@@ -14,6 +14,8 @@ internal sealed class IconSet
     // Background of the stylesheet, for icons that must not be transparent.
     private static readonly double[] Background = [0xfd, 0xfc, 0xf9];
 
+    private static Tuple<string, IconSet>? last;
+
     private IconSet(Func<string, Asset> load)
     {
         (Small, Large, Maskable, Touch, Card) = (
@@ -55,6 +57,16 @@ internal sealed class IconSet
 
     /// <summary>Width and height of <see cref="Large"/> and <see cref="Maskable"/> in pixels.</summary>
     public const int LargeSize = 512;
+
+    /// <summary>The icons of a picture. The last set is kept, because most changes of settings leave it alone.</summary>
+    public static IconSet For(Asset picture)
+    {
+        if (Volatile.Read(ref last) is { } kept && kept.Item1 == picture.Path)
+            return kept.Item2;
+        var icons = DrawFrom(picture);
+        Volatile.Write(ref last, Tuple.Create(picture.Path, icons));
+        return icons;
+    }
 
     /// <summary>Draws all icons from a publication's own picture, centred and in its proportions.</summary>
     /// <exception cref="InvalidDataException">No icons can be drawn from the picture.</exception>

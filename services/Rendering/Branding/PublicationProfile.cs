@@ -89,16 +89,16 @@ internal sealed class PublicationProfile
                     author.Role,
                     author.About,
                     author.Photo is { Length: > 0 } photo
-                        ? Logo.Load("author-" + Slug.Create(author.Name), photo).File
+                        ? LoadPicture("author-" + Slug.Create(author.Name), photo).File
                         : null
                 )
             );
-        Pages = HousePageReader.Read(site.Pages, Editions);
-        RootFiles = RootFileReader.Read(site.RootFiles, site.Language);
-        Logo = site.Logo is { Length: > 0 } logo ? Logo.Load("logo", logo) : null;
-        var ownIcon = site.Icon is { Length: > 0 } icon ? Logo.Load("icon", icon).File : null;
+        Pages = Disk.Read("pages", site.Pages, () => HousePageReader.Read(site.Pages, Editions));
+        RootFiles = Disk.Read("root", site.RootFiles, () => RootFileReader.Read(site.RootFiles, site.Language));
+        Logo = site.Logo is { Length: > 0 } logo ? LoadPicture("logo", logo) : null;
+        var ownIcon = site.Icon is { Length: > 0 } icon ? LoadPicture("icon", icon).File : null;
         Icon = ownIcon ?? EmbeddedAssets.Icon;
-        Icons = (ownIcon ?? Logo?.File) is { } picture ? IconSet.DrawFrom(picture) : IconSet.Default;
+        Icons = (ownIcon ?? Logo?.File) is { } picture ? IconSet.For(picture) : IconSet.Default;
         Style = AccentColours.BuildCss(site) is { Length: > 0 } rules
             ? InlineStyle.Create(InlineStyle.Site.Text + rules)
             : InlineStyle.Site;
@@ -106,6 +106,9 @@ internal sealed class PublicationProfile
         ListStyle = Style.Without(ClassesOfTexts);
         ArticleStyle = Style.Without(ClassesOfLists);
     }
+
+    /// <summary>Reads the files beside <c>publication.json</c>, and knows which of them have become unreadable.</summary>
+    public PublicationFiles Disk { get; } = new();
 
     /// <summary>All editions; the first is at <c>/</c>.</summary>
     public IReadOnlyList<Edition> Editions { get; }
@@ -226,6 +229,8 @@ internal sealed class PublicationProfile
 
     /// <summary>Weight of a source, from -5 to 5.</summary>
     public int WeightOf(string source) => site.Sources.GetValueOrDefault(source);
+
+    private Logo LoadPicture(string name, string path) => Disk.Read(name, path, () => Logo.Load(name, path));
 
     private Edition CreateEdition(string segment, string language, string name, string? description) =>
         new(segment, language, name, description, FindStrings(language) ?? FindStrings("en")!);

@@ -23,7 +23,7 @@ internal sealed class ArticlePages(
     private const int MaxSameStory = 20;
     private const int CandidatesForNewest = 20;
 
-    private readonly PublicationProfile publication = PublicationProfile.For(site.Value);
+    private PublicationProfile Publication => PublicationProfile.For(site.Value);
 
     /// <summary>The page of an article, or of a post in a live blog, at an address; null if there is none.</summary>
     public async Task<PageResponse?> FindAsync(string path, CancellationToken cancellation)
@@ -58,8 +58,8 @@ internal sealed class ArticlePages(
                 ? original.Status == ArticleStatus.Withdrawn
                     ? await messages.GoneAsync(original, cancellation)
                     : PageResponse.Redirect(original.Path!, permanent: false)
-                : await messages.NotFoundAsync(publication.First, cancellation),
-            { Version: Erasure.Version, Kill: null } => await messages.NotFoundAsync(publication.First, cancellation),
+                : await messages.NotFoundAsync(Publication.First, cancellation),
+            { Version: Erasure.Version, Kill: null } => await messages.NotFoundAsync(Publication.First, cancellation),
             { Status: ArticleStatus.Withdrawn } article => await messages.GoneAsync(article, cancellation),
             var article => PageResponse.Redirect(article.Path!, permanent: false) with { Article = article },
         };
@@ -92,15 +92,15 @@ internal sealed class ArticlePages(
     {
         var first = postId is null ? null : await model.FindPostAsync(postId, cancellation);
         if (postId is not null && first?.ArticleId != article.Id)
-            return await messages.NotFoundAsync(publication.EditionOf(article), cancellation);
+            return await messages.NotFoundAsync(Publication.EditionOf(article), cancellation);
         if (first is { Status: ArticleStatus.Withdrawn })
-            return await messages.PostGoneAsync(publication.EditionOf(article), cancellation);
+            return await messages.PostGoneAsync(Publication.EditionOf(article), cancellation);
         var isLiveBlog = article.Kind == ArticleKind.Live || first is not null;
         var postsTask = isLiveBlog
             ? model.ListPostsAsync(article.Id, first, PostsOnPage, MostKeyEvents, cancellation)
             : Task.FromResult(LivePostList.Empty);
         // Concurrently, because each may be a request to a database or to Search.
-        var edition = publication.EditionOf(article);
+        var edition = Publication.EditionOf(article);
         var (contextTask, mostReadTask, sameStoryTask, relatedTask) = (
             contexts.BuildAsync(edition, cancellation),
             mostRead.FindAsync(edition, cancellation),

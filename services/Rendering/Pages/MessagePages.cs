@@ -19,7 +19,7 @@ internal sealed class MessagePages(
     // A row of headlines.
     private const int NewestOnMissing = 4;
 
-    private readonly PublicationProfile publication = PublicationProfile.For(site.Value);
+    private PublicationProfile Publication => PublicationProfile.For(site.Value);
 
     /// <summary>404 with the newest headlines, or 503 while the read model is incomplete.</summary>
     public async Task<PageResponse> NotFoundAsync(Edition edition, CancellationToken cancellation) =>
@@ -34,16 +34,16 @@ internal sealed class MessagePages(
 
     /// <summary>404, or 503 while the read model is incomplete, in the first edition.</summary>
     public Task<PageResponse> NotFoundAsync(CancellationToken cancellation) =>
-        NotFoundAsync(publication.First, cancellation);
+        NotFoundAsync(Publication.First, cancellation);
 
     /// <summary>400, in the first edition.</summary>
     public Task<PageResponse> BadRequestAsync(CancellationToken cancellation) =>
-        BadRequestAsync(publication.First, cancellation);
+        BadRequestAsync(Publication.First, cancellation);
 
     /// <summary>410, or 451 after a legal demand, with the note for readers.</summary>
     public async Task<PageResponse> GoneAsync(Article article, CancellationToken cancellation) =>
         RenderMessage(
-            await contexts.BuildAsync(publication.EditionOf(article), cancellation),
+            await contexts.BuildAsync(Publication.EditionOf(article), cancellation),
             // RFC 7725: 451 says that a legal demand took the page down.
             article.Kill?.Kind == KillKind.Legal
                 ? StatusCodes.Status451UnavailableForLegalReasons

@@ -27,8 +27,9 @@ internal sealed class PageContextBuilder(
 
     private static readonly TimeSpan MaxAgeOfBreaking = TimeSpan.FromHours(6);
 
-    private readonly PublicationProfile publication = PublicationProfile.For(site.Value);
     private readonly ConcurrentDictionary<string, IReadOnlyList<Section>> lastSections = new(StringComparer.Ordinal);
+
+    private PublicationProfile Publication => PublicationProfile.For(site.Value);
 
     /// <summary>The data that all pages of an edition share.</summary>
     public async Task<PageContext> BuildAsync(Edition edition, CancellationToken cancellation)
@@ -54,7 +55,7 @@ internal sealed class PageContextBuilder(
         return new(site.Value, OrderNavigation(outermost))
         {
             Edition = edition,
-            AllSections = publication.OrderSections(outermost, MostInMenu),
+            AllSections = Publication.OrderSections(outermost, MostInMenu),
             OtherAddresses = mirrors.Addresses,
             Now = time.GetUtcNow(),
             Breaking = breaking.FirstOrDefault(article => time.GetUtcNow() - article.FirstPublished < MaxAgeOfBreaking),
@@ -63,5 +64,5 @@ internal sealed class PageContextBuilder(
 
     /// <summary>The sections of the navigation in their order.</summary>
     public IReadOnlyList<Section> OrderNavigation(IReadOnlyList<Section> outermost) =>
-        publication.OrderSections(outermost, options.Value.NavigationLength);
+        Publication.OrderSections(outermost, options.Value.NavigationLength);
 }

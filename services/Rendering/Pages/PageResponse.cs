@@ -13,6 +13,9 @@ namespace Broadsheet.Rendering.Pages;
 /// </summary>
 internal sealed record PageResponse(int Status, string MediaType, byte[] Content) : IResult
 {
+    /// <summary>Cache-Control of a file whose URL contains a hash of its content.</summary>
+    public const string Immutable = "public, max-age=31536000, immutable";
+
     private const string Revalidate = "public, max-age=0, must-revalidate";
 
     /// <summary>Tags of the page: see <see cref="PageTags"/>.</summary>
@@ -97,7 +100,9 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
                 $"{PageTags.ForArticle(Article)}={Article.Version}"
             );
         if (Tags.Count > 0)
-            response.Headers[PageHeaderNames.CacheTag] = string.Join(',', Tags.Union(FrameTags));
+            response.Headers[PageHeaderNames.CacheTag] = string.Join(',', Tags.Union(FrameTags).Append(PageTags.Site));
+        else if (CacheControl is not (null or Immutable))
+            response.Headers[PageHeaderNames.CacheTag] = PageTags.Site;
         if (Status == StatusCodes.Status200OK && (Tags.Count > 0 || CacheControl is not null))
         {
             // No cryptographic hash: a source whose two texts have the same tag only delays its own correction.

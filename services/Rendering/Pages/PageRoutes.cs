@@ -16,24 +16,17 @@ internal static partial class PageRoutes
     public static readonly string[] Reading = [HttpMethods.Get, HttpMethods.Head];
 
     private const string Id = "/articles/{id:regex(^[a-z0-9]{{16}}$)}";
+    private const string Search = "/search";
 
     public static void MapPages(this IEndpointRouteBuilder routes)
     {
-        var publication = PublicationProfile.For(
-            routes.ServiceProvider.GetRequiredService<IOptions<SiteOptions>>().Value
-        );
-        var assets = EmbeddedAssets.All.Union(publication.Files).ToList();
+        var options = routes.ServiceProvider.GetRequiredService<IOptions<SiteOptions>>();
+        // A mistake in one of the publication's files ends the start.
+        PublicationProfile.For(options.Value);
         var pages = routes.MapGroup("").ExcludeFromDescription().AddEndpointFilter(ShowErrorPageAsync);
         pages.MapMethods("/", Reading, (SitePages site, CancellationToken cancellation) =>
-            site.GetHomeAsync(publication.First, cancellation)
+            site.GetHomeAsync(PublicationProfile.For(options.Value).First, cancellation)
         );
-        foreach (var edition in publication.Editions)
-            pages.MapMethods(
-                edition.PathPrefix + "/search",
-                Reading,
-                (HttpRequest request, SearchPages search, CancellationToken cancellation) =>
-                    search.GetResultsAsync(edition, request.Query, cancellation)
-            );
         pages.MapMethods(Id, Reading, (string id, ArticlePages articles, CancellationToken cancellation) =>
             articles.FollowPermanentLinkAsync(id, cancellation)
         );
@@ -45,30 +38,23 @@ internal static partial class PageRoutes
                 SitePages site,
                 FeedPages feeds,
                 ArticleFiles articles,
+                SearchPages search,
                 CancellationToken cancellation
             ) =>
                 FeedFormat.Parse(request.Path.Value ?? "") is var (format, list)
                     ? feeds.GetFeedAsync(list, format, request.Query["page"], cancellation)
                 : ArticleFormat.Parse(request.Path.Value ?? "") is var (articleFormat, page)
                     ? articles.GetAsync(page, articleFormat, cancellation)
-                : publication.RootFiles.FirstOrDefault(file => file.Path == request.Path.Value) is { } file
-                    ? Task.FromResult(SyndicationRoutes.File(file))
-                // Cached and open pages outlive an upgrade. Nobody stores this response: the hash is not its own.
-                : assets.Find(asset => asset.IsVersionOf(request.Path.Value ?? "")) is { } current
-                    ? Task.FromResult(new PageResponse(StatusCodes.Status200OK, current.MediaType, current.Content))
+                : FindSearchEdition(options.Value, request.Path.Value) is { } edition
+                    ? search.GetResultsAsync(edition, request.Query, cancellation)
+                : FindFile(PublicationProfile.For(options.Value), request.Path.Value ?? "") is { } file
+                    ? Task.FromResult(file)
                 : site.GetByAddressAsync(request.Path, request.Query, cancellation)
         );
         pages.MapSyndication();
         // For the site's own services: the gateway forwards only GET and HEAD to Rendering.
         routes.MapPost("/render", PreviewAsync).ExcludeFromDescription();
 
-        foreach (var asset in assets)
-            pages.MapMethods(asset.Path, Reading, () =>
-                new PageResponse(StatusCodes.Status200OK, asset.MediaType, asset.Content)
-                {
-                    CacheControl = "public, max-age=31536000, immutable",
-                }
-            );
         // Revalidated each time, so that a new worker takes over at once.
         pages.MapMethods(PageScript.Worker.Path, Reading, () =>
             new PageResponse(StatusCodes.Status200OK, PageScript.Worker.MediaType, PageScript.Worker.Content)
@@ -91,6 +77,36 @@ internal static partial class PageRoutes
                 )
             )
             .ExcludeFromDescription();
+    }
+
+    // Editions, logos and icons change while the site runs, so they have no routes of their own.
+    private static Edition? FindSearchEdition(SiteOptions site, ReadOnlySpan<char> path)
+    {
+        path = path.EndsWith('/') ? path[..^1] : path;
+        if (!path.EndsWith(Search, StringComparison.OrdinalIgnoreCase))
+            return null;
+        foreach (var edition in PublicationProfile.For(site).Editions)
+            if (path[..^Search.Length].Equals(edition.PathPrefix, StringComparison.OrdinalIgnoreCase))
+                return edition;
+        return null;
+    }
+
+    private static PageResponse? FindFile(PublicationProfile publication, string path)
+    {
+        if (publication.RootFiles.FirstOrDefault(file => file.Path == path) is { } root)
+            return SyndicationRoutes.File(root);
+        if (!path.StartsWith("/assets/", StringComparison.Ordinal))
+            return null;
+        var assets = EmbeddedAssets.All.Concat(publication.Files).ToList();
+        if (assets.Find(asset => asset.Path == path) is { } exact)
+            return new(StatusCodes.Status200OK, exact.MediaType, exact.Content)
+            {
+                CacheControl = PageResponse.Immutable,
+            };
+        // Cached and open pages outlive an upgrade. Nobody stores this response: the hash is not its own.
+        return assets.Find(asset => asset.IsVersionOf(path)) is { } current
+            ? new(StatusCodes.Status200OK, current.MediaType, current.Content)
+            : null;
     }
 
     private static async Task<IResult> PreviewAsync(

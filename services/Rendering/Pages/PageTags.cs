@@ -20,6 +20,12 @@ internal static class PageTags
     /// <summary>Tag of all pages with the navigation. It changes when there is a new outermost section.</summary>
     public const string Navigation = "navigation";
 
+    /// <summary>
+    /// Tag of all that depends on the site's settings, sections and authors. <see cref="PageResponse"/> adds it. The
+    /// word <c>site</c> is taken: it purges a whole CDN, pictures included.
+    /// </summary>
+    public const string Site = "settings";
+
     /// <summary>Tag of all pages that list mirrors.</summary>
     public const string Mirrors = "mirrors";
 

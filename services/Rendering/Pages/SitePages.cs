@@ -31,7 +31,7 @@ internal sealed class SitePages(
     private const int CandidatesForHome = 60;
     private const int MaxPins = 20;
 
-    private readonly PublicationProfile publication = PublicationProfile.For(site.Value);
+    private PublicationProfile Publication => PublicationProfile.For(site.Value);
 
     /// <summary>The home page of an edition.</summary>
     public async Task<PageResponse> GetHomeAsync(Edition edition, CancellationToken cancellation)
@@ -63,7 +63,7 @@ internal sealed class SitePages(
             lists[1],
             lists.Skip(3).ToList()
         );
-        var ranked = HomeRanking.Rank(pinned.Concat(newest), publication.WeightOf);
+        var ranked = HomeRanking.Rank(pinned.Concat(newest), Publication.WeightOf);
         var page = HomeView.Render(context, ranked, context.Navigation.Zip(sectionArticles).ToList(), LatestOnHome);
         var shown = ((PageSubject.HomePage)page.Subject!).Articles;
         return PageResponse.FromPage(context, page) with
@@ -86,7 +86,7 @@ internal sealed class SitePages(
             return article;
         if (!updater.IsComplete)
             return messages.Unavailable();
-        var (edition, rest) = publication.EditionIn(address.Trim('/'));
+        var (edition, rest) = Publication.EditionIn(address.Trim('/'));
         if (rest.Length == 0)
             return address == edition.Home
                 ? await GetHomeAsync(edition, cancellation)
@@ -94,7 +94,7 @@ internal sealed class SitePages(
         var builtIn = await FindBuiltInAsync(edition, rest, cancellation);
         // A static page stands above the list of corrections, or of a section, that has the same URL.
         if (
-            publication.Pages.FirstOrDefault(page => Uri.UnescapeDataString(page.Path) == address) is { } housePage
+            Publication.Pages.FirstOrDefault(page => Uri.UnescapeDataString(page.Path) == address) is { } housePage
             && rest != ReservedPaths.Corrections
             && await model.FindSectionAsync(address[1..], cancellation) is null
         )
@@ -145,7 +145,7 @@ internal sealed class SitePages(
         return name == rest && await model.CountArticlesAsync(older, cancellation) > 0 ? null : name;
     }
 
-    private HousePage? FindStaticPage(string path) => publication.Pages.FirstOrDefault(page => page.Path == path);
+    private HousePage? FindStaticPage(string path) => Publication.Pages.FirstOrDefault(page => page.Path == path);
 
     /// <summary>The names that the list at a decoded address may have, even if it is empty.</summary>
     public static IEnumerable<string> FindListNames(Edition edition, string rest) =>
@@ -169,7 +169,7 @@ internal sealed class SitePages(
     private async Task<string?> FindMeantPathAsync(string address, CancellationToken cancellation)
     {
         var (page, feed) = AddressRepair.Repair(address);
-        var (edition, rest) = publication.EditionIn(page.Trim('/'));
+        var (edition, rest) = Publication.EditionIn(page.Trim('/'));
         // The first edition has no segment, but readers of the others expect one.
         if (rest.Length == 0 || rest == edition.Language)
             return feed?.PathFor(edition.Home) ?? edition.Home;
@@ -229,7 +229,7 @@ internal sealed class SitePages(
             return null;
         return kind == ListNames.TopicPrefix
             ? (list, page with { Kind = strings.Topic })
-            : (list, page with { Kind = strings.Author, Author = publication.FindAuthor(page.Name) });
+            : (list, page with { Kind = strings.Author, Author = Publication.FindAuthor(page.Name) });
     }
 
     private async Task<(string List, ListPage Page)?> GetSectionAsync(
@@ -249,7 +249,7 @@ internal sealed class SitePages(
         return (
             section.Address,
             new ListPage(
-                publication.NameOf(section),
+                Publication.NameOf(section),
                 section.Language,
                 "/" + SectionAddresses.Encode(section.Address),
                 ListNames.PageTagOf(section.Address)!

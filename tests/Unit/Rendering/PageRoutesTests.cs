@@ -163,7 +163,9 @@ public sealed class PageRoutesTests : RenderingServiceTestBase
                     .Single(answer.Headers.GetValues("Cache-Control"))
                     .Replace("must-revalidate, max-age=0", "max-age=0, must-revalidate")
             );
-            return Assert.Single(answer.Headers.GetValues("Cache-Tag"));
+            var tags = Assert.Single(answer.Headers.GetValues("Cache-Tag"));
+            Assert.EndsWith(",settings", tags);
+            return tags[..^",settings".Length];
         }
     }
 

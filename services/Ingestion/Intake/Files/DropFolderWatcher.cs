@@ -32,8 +32,6 @@ internal sealed partial class DropFolderWatcher(
     // A picture that no document has named for this long is moved to <c>failed/</c>.
     private static readonly TimeSpan PictureWait = TimeSpan.FromMinutes(2);
 
-    private readonly DropFolderReader reader = new(options.Value.ReadingBudget, site.Value.TimeZone, time, logger);
-
     // Number of files whose articles are stored together.
     private const int BatchSize = 100;
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(1);
@@ -139,6 +137,7 @@ internal sealed partial class DropFolderWatcher(
         var accepted = new List<(string Name, PendingDocument Content)>();
         var (moved, policy) = (0, options.Value.FindDropPolicy(Path.GetRelativePath(FindRoot(), folder)));
         var done = Directory.CreateDirectory(Path.Combine(folder, "done")).FullName;
+        var reader = new DropFolderReader(options.Value.ReadingBudget, site.Value.TimeZone, time, logger);
         foreach (var document in await reader.ReadAsync(files, pictures, stopping))
         {
             var articles = await ToPendingDocumentAsync(document, policy, stopping);
