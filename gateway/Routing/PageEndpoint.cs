@@ -51,8 +51,16 @@ internal sealed class PageEndpoint(
             await GatewayResponses.WriteUnreadableSearchPageAsync(context, site.Value);
             return;
         }
+        // The cache key drops the query, and /?p=11 is not the home page.
+        var isNamedByQuery =
+            route.Kind is RequestRouteKind.Page or RequestRouteKind.Moved
+            && FormerUrl.NamesPage(request.QueryString.Value);
+        if (isNamedByQuery && await FollowFormerUrlAsync(context))
+            return;
         if (route.Kind == RequestRouteKind.Moved)
         {
+            if (await FollowTrailingSlashAsync(context, route.Target, isNamedByQuery))
+                return;
             context.Response.StatusCode = StatusCodes.Status301MovedPermanently;
             context.Response.Headers.Location = route.Target;
             context.Response.Headers.CacheControl = "public, max-age=0, must-revalidate";
@@ -71,6 +79,8 @@ internal sealed class PageEndpoint(
             }
             result = await cache.GetPageAsync(target, context.RequestAborted);
         }
+        if (!isMissing && !isNamedByQuery && HasNoPage(result) && await FollowFormerUrlAsync(context))
+            return;
         if (isMissing && result.Page is not { Status: StatusCodes.Status404NotFound })
             await GatewayResponses.WriteNotFoundPageAsync(context, site.Value);
         else if (result.Page is null)
@@ -78,6 +88,50 @@ internal sealed class PageEndpoint(
         else
             await SendPageAsync(context, result.Page, result);
         PageMetrics.CountResponse(result.State, context.Response.StatusCode, start);
+    }
+
+    private static bool HasNoPage(CacheResult result) => result.Page is { Status: 301 or 302 or 404 or 410 };
+
+    private static bool LeadsOn(CacheResult result) => result.Page is { Status: 301 or 302 or 410 or 451 };
+
+    // Old permalinks end with a slash. Asking Rendering now saves their readers a second redirect.
+    private async Task<bool> FollowTrailingSlashAsync(HttpContext context, string target, bool isQueryLookedUp)
+    {
+        if (RequestRoute.IsSearch(target))
+            return false;
+        if (!cache.TryServe(target, out var result) && limits.Allows(context, RateLimitKind.ColdPage))
+            result = await cache.GetPageAsync(target, context.RequestAborted);
+        if (!isQueryLookedUp && HasNoPage(result) && await FollowFormerUrlAsync(context))
+            return true;
+        if (!LeadsOn(result))
+            return false;
+        await SendPageAsync(context, result.Page!, result);
+        return true;
+    }
+
+    // Answers if Rendering knows the URL with its query. No such response is cached, so queries cannot fill the cache.
+    private async Task<bool> FollowFormerUrlAsync(HttpContext context)
+    {
+        var request = context.Request;
+        if (
+            !request.QueryString.HasValue
+            || FormerUrl.ToKey(request.Path.ToUriComponent() + request.QueryString) is not { } key
+            || !key.Contains('?', StringComparison.Ordinal)
+        )
+            return false;
+        if (!limits.Allows(context, RateLimitKind.ColdPage))
+        {
+            await GatewayResponses.WriteTooManyRequestsPageAsync(context, site.Value);
+            return true;
+        }
+        var result = await cache.GetPageAsync(
+            $"{FormerUrl.LookupPath}?url={Uri.EscapeDataString(key)}",
+            context.RequestAborted
+        );
+        if (!LeadsOn(result) && !(result.Page?.Status == StatusCodes.Status404NotFound && request.Path == "/"))
+            return false;
+        await SendPageAsync(context, result.Page!, result);
+        return true;
     }
 
     /// <summary>Sends a page or a picture in the form that the request asks for.</summary>

@@ -6,6 +6,7 @@ using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Reads;
+using Broadsheet.Rendering.Redirects;
 using Broadsheet.Rendering.Syndication;
 using Broadsheet.Rendering.Syndication.Tv;
 using Broadsheet.Stores;
@@ -59,6 +60,7 @@ public static class RenderingService
         builder.Services.AddSingleton<MostReadArticles>();
         builder.Services.AddSingleton<ArticlePages>();
         builder.Services.AddSingleton<SitePages>();
+        builder.Services.AddSingleton<RedirectResolver>();
         builder.Services.AddSingleton<SearchPages>();
         builder.Services.AddSingleton<FeedPages>();
         builder.Services.AddSingleton<ArticleFiles>();

@@ -3,6 +3,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Redirects;
 using Broadsheet.Rendering.Syndication;
 using Broadsheet.Site;
 using Microsoft.Extensions.Options;
@@ -52,6 +53,7 @@ internal static partial class PageRoutes
                 : site.GetByAddressAsync(request.Path, request.Query, cancellation)
         );
         pages.MapSyndication();
+        pages.MapRedirects();
         // For the site's own services: the gateway forwards only GET and HEAD to Rendering.
         routes.MapPost("/render", PreviewAsync).ExcludeFromDescription();
 

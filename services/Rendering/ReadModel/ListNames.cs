@@ -20,6 +20,7 @@ internal static class ListNames
 
     private const string SlugPrefix = "slug:";
     private const string CorrectionsPrefix = "corrections:";
+    private const string FormerUrlPrefix = "former:";
     private const string WithdrawnPrefix = "withdrawn:";
 
     /// <summary>
@@ -40,8 +41,10 @@ internal static class ListNames
             lists.AddRange(GetNames(kind, article).SelectMany(name => GetLists(kind, edition, name)));
         if (article.Notes.Count > 0)
             lists.Add(Corrections(edition));
+        var formerUrls = (article.FormerUrls ?? []).Select(FormerUrl.ToKey).OfType<string>().Select(ForFormerUrl);
         if (article.Status != ArticleStatus.Published)
-            return [.. lists.Select(Withdrawn).Union(article.AlsoAs.Select(MergedCopy))];
+            return [.. lists.Select(Withdrawn).Union(article.AlsoAs.Select(MergedCopy)).Union(formerUrls)];
+        lists.AddRange(formerUrls);
         // The releases that stored no section path had none of the built-in lists either.
         if (
             article.SectionPath is null
@@ -111,6 +114,9 @@ internal static class ListNames
     /// <summary>The one article into which another source's copy with this id was merged.</summary>
     public static string MergedCopy(string id) => "copy:" + id;
 
+    /// <summary>Articles, withdrawn or not, that had the URL with this key: see <see cref="FormerUrl"/>.</summary>
+    public static string ForFormerUrl(string key) => FormerUrlPrefix + key;
+
     /// <summary>Pinned articles of an edition.</summary>
     public static string Pins(string edition) => "pins:" + edition;
 
@@ -137,6 +143,7 @@ internal static class ListNames
         list == All
         || list.StartsWith("pins:", StringComparison.Ordinal)
         || list.StartsWith("copy:", StringComparison.Ordinal)
+        || list.StartsWith(FormerUrlPrefix, StringComparison.Ordinal)
         || list.StartsWith("breaking:", StringComparison.Ordinal)
         || list == TvVideo.List
             ? null

@@ -122,6 +122,12 @@ public sealed record Article
     public IReadOnlyList<string> AlsoAs { get; init; } = [];
 
     /// <summary>
+    /// URLs that it had in another system, the permalink first, as paths with an optional query:
+    /// <c>/2023/05/04/slug/</c>, <c>/?p=11</c>. They redirect to it. Null if there are none.
+    /// </summary>
+    public IReadOnlyList<string>? FormerUrls { get; init; }
+
+    /// <summary>
     /// Hashed names that identify the item in all sources: its address without tracking parameters, and its guid if
     /// that is unique in the world. Storage uses them to find copies from several sources; other services do not get
     /// them.

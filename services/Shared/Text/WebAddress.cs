@@ -10,41 +10,6 @@ public static partial class WebAddress
 {
     private const int MaxLength = 2_000;
 
-    // Query parameters that campaigns and social networks add to links. They never select another page.
-    private static readonly HashSet<string> TrackingParameters = new(StringComparer.OrdinalIgnoreCase)
-    {
-        "fbclid",
-        "gclid",
-        "gclsrc",
-        "dclid",
-        "gbraid",
-        "wbraid",
-        "msclkid",
-        "yclid",
-        "twclid",
-        "ttclid",
-        "igshid",
-        "igsh",
-        "mc_cid",
-        "mc_eid",
-        "_ga",
-        "_gl",
-        "_hsenc",
-        "_hsmi",
-        "mkt_tok",
-        "oly_anon_id",
-        "oly_enc_id",
-        "vero_id",
-        "wt_mc",
-        "at_medium",
-        "at_campaign",
-        "cmpid",
-        "ocid",
-        "ns_mchannel",
-        "s_cid",
-        "smid",
-    };
-
     /// <summary>
     /// Resolves an address relative to <paramref name="page"/>; null if the result is not an http(s) address.
     /// </summary>
@@ -100,7 +65,7 @@ public static partial class WebAddress
         var query = address
             .Query.TrimStart('?')
             .Split('&', StringSplitOptions.RemoveEmptyEntries)
-            .Where(parameter => !IsTracking(parameter.Split('=')[0]));
+            .Where(parameter => !TrackingParameters.Contains(parameter.Split('=')[0]));
         var remainingQuery = string.Join('&', query);
         return GetCanonicalHost(address)
             + address.AbsolutePath.TrimEnd('/')
@@ -117,9 +82,6 @@ public static partial class WebAddress
         host = host.StartsWith("www.", StringComparison.Ordinal) ? host[4..] : host;
         return address.IsDefaultPort ? host : $"{host}:{address.Port}";
     }
-
-    private static bool IsTracking(string name) =>
-        name.StartsWith("utm_", StringComparison.OrdinalIgnoreCase) || TrackingParameters.Contains(name);
 
     [GeneratedRegex("&(?:amp|#0?38);", RegexOptions.IgnoreCase, RegexTimeout.Milliseconds)]
     private static partial Regex EscapedAmpersand();

@@ -58,6 +58,7 @@ internal static partial class ArticleComparison
             Expires = null,
             AlsoFrom = [],
             AlsoAs = [],
+            FormerUrls = null,
             // A site that moves has not changed its articles.
             Source = article.Source with
             {

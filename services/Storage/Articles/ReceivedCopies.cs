@@ -58,10 +58,19 @@ internal static class ReceivedCopies
                 ? KeepBeside(current, received, site, now)
             : received.Article.Id == current.ShownId ? ApplyShownCopy(current, received, now)
             : CopyRules.ApplyCopy(current, received, now);
+        // Also from a copy that is not shown: its old links must lead somewhere.
+        if (next is not null && received.Article.FormerUrls is { } added && next.Has(received.Article.Id))
+            next = next with
+            {
+                Article = next.Article with
+                {
+                    FormerUrls = FormerUrl.Clean([.. next.Article.FormerUrls ?? [], .. added]),
+                },
+            };
         return next?.Change(next.Article, GetSender(received), received.Origin?.Note) ?? current;
     }
 
-    /// <summary>The article with the content of a newer copy. Id, pin, notes and first publication are kept.</summary>
+    /// <summary>The article with the content of a newer copy. Id, URLs, pin, notes and first date are kept.</summary>
     public static Article ReplaceContent(StoredArticle stored, Article received)
     {
         var current = stored.Article;
@@ -74,6 +83,7 @@ internal static class ReceivedCopies
                 received.FirstPublished < current.FirstPublished && !stored.IsScheduled
                     ? received.FirstPublished
                     : current.FirstPublished,
+            FormerUrls = current.FormerUrls,
             Pin = current.Pin,
             PinnedUntil = current.PinnedUntil,
             Notes = [.. current.Notes, .. received.Notes.Where(note => !current.Notes.Any(note.IsSameAs))],

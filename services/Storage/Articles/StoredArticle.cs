@@ -171,6 +171,7 @@ internal sealed record StoredArticle
                 Status = Article.Status,
                 Kill = Article.Kill,
                 AlsoAs = Article.AlsoAs,
+                FormerUrls = Article.FormerUrls,
             };
 
     /// <summary>Whether an embargo hides the article. Withdrawals are never delayed.</summary>

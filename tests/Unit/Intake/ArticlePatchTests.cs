@@ -73,6 +73,7 @@ public sealed class ArticlePatchTests
         {
             Language = "en",
             Slug = "bridge-closed",
+            FormerUrls = ["/?p=11"],
             Dateline = "OSTER",
             Story = "bridge",
             Kind = ArticleKind.Live,
@@ -91,8 +92,9 @@ public sealed class ArticlePatchTests
             Assert.Null(ArticlePatch.Apply(full, patch, new SiteOptions(), Noon).Problem);
         }
         string[] neverMissing = ["headline", "body", "language", "firstPublished", "source", "status", "notes"];
+        string[] keptIfLeftOut = ["formerUrls"];
         Assert.Equal(
-            members.Except(neverMissing).Order(),
+            members.Except(neverMissing).Except(keptIfLeftOut).Order(),
             ChangeEffects
                 .FindCleared(
                     full,

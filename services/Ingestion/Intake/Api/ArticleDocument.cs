@@ -12,6 +12,7 @@ internal static class ArticleDocument
         {
             Headline = article.Headline,
             Slug = article.Slug,
+            FormerUrls = article.FormerUrls,
             Standfirst = article.Standfirst,
             Section = article.Section,
             Language = article.Language,

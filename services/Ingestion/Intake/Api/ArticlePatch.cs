@@ -15,6 +15,7 @@ internal static class ArticlePatch
     {
         ["headline"] = (current, patched) => current with { Headline = patched.Headline },
         ["slug"] = (current, patched) => current with { Slug = patched.Slug },
+        ["formerUrls"] = (current, patched) => current with { FormerUrls = patched.FormerUrls },
         ["standfirst"] = (current, patched) => current with { Standfirst = patched.Standfirst },
         ["section"] = (current, patched) => current with { Section = patched.Section },
         ["language"] = (current, patched) => current with { Language = patched.Language },
@@ -89,7 +90,12 @@ internal static class ArticlePatch
         var isDateAsRead = (sent.FirstPublished, sent.Updated) == (current.FirstPublished, current.Updated);
         if (sent.Embargo is null && !isDateAsRead && ArticleNormalizer.IsComing(sent.FirstPublished, now))
             sent = sent with { Embargo = sent.FirstPublished, FirstPublished = null };
-        sent = sent with { FirstPublished = sent.FirstPublished ?? current.FirstPublished, Unknown = null };
+        sent = sent with
+        {
+            FirstPublished = sent.FirstPublished ?? current.FirstPublished,
+            FormerUrls = sent.FormerUrls ?? current.FormerUrls,
+            Unknown = null,
+        };
         var (before, after) = (ToJson(ArticleDocument.FromArticle(current)), ToJson(sent));
         var fields = Members.Keys.Where(name => !JsonNode.DeepEquals(before[name], after[name])).ToList();
         return CreateEdit(current, sent, fields, ArticleNotes.Add(current, sent.Notes, now), site, now, changes)

@@ -117,6 +117,7 @@ internal static class ArticleNormalizer
             Section = CleanSection(draft.Section) ?? CleanSection(defaults.Section) ?? ["News"],
             Headline = headline ?? "",
             Slug = slug,
+            FormerUrls = FormerUrl.Clean(draft.FormerUrls, changes),
             Standfirst = standfirst,
             Bylines =
             [

@@ -27,6 +27,9 @@ public sealed record ArticleDraft
     /// <summary>The chosen words of the URL.</summary>
     public string? Slug { get; init; }
 
+    /// <summary>URLs that it had on the publication's earlier site, the permalink first.</summary>
+    public IReadOnlyList<string> FormerUrls { get; init; } = [];
+
     public string? Standfirst { get; init; }
 
     /// <summary>Names of the authors, without "By" or a role.</summary>

@@ -19,6 +19,11 @@ public sealed record ArticleRequest
     /// <summary>The words of its URL, which then stay when the headline changes; the headline's if left out.</summary>
     public string? Slug { get; init; }
 
+    /// <summary>
+    /// URLs that redirect to the article, such as <c>/2023/05/04/slug/</c> and <c>/?p=11</c>. They stay if left out.
+    /// </summary>
+    public IReadOnlyList<string>? FormerUrls { get; init; }
+
     /// <summary>The sentence or two under the headline.</summary>
     public string? Standfirst { get; init; }
 
@@ -110,6 +115,7 @@ public sealed record ArticleRequest
             Guid = Guid,
             Headline = Headline,
             Slug = Slug,
+            FormerUrls = WithoutNulls(FormerUrls),
             Standfirst = Standfirst,
             Section = Section ?? [],
             Language = Language,

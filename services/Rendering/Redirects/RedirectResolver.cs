@@ -1,0 +1,134 @@
+using Broadsheet.Contracts;
+using Broadsheet.Rendering.Pages;
+using Broadsheet.Rendering.ReadModel;
+using Broadsheet.Site;
+
+namespace Broadsheet.Rendering.Redirects;
+
+/// <summary>
+/// Finds where an old URL leads: by the redirect table, else by the former URLs of articles. Both are read from disk,
+/// and no response may be cached, so a change counts at once.
+/// </summary>
+internal sealed class RedirectResolver(IReadModel model, SitePages site, MessagePages messages)
+{
+    // The browser asks for the rest of a longer chain.
+    private const int MaxSteps = 50;
+
+    // WordPress gives the old slug of one post to another.
+    private const int MaxClaims = 5;
+
+    /// <summary>Whether a redirect may replace a response: there is no page, or the site only guessed one.</summary>
+    public static bool GivesWay(PageResponse page) => page is { Status: 404 or 410 } or { Status: 301, Article: null };
+
+    /// <summary>
+    /// The response for a key of <see cref="FormerUrl"/>; null if nothing is known of it. A key with a query does not
+    /// match its bare path, at which there may be a live page.
+    /// </summary>
+    public async Task<PageResponse?> ResolveAsync(string key, CancellationToken cancellation)
+    {
+        var hasQuery = key.Contains('?', StringComparison.Ordinal);
+        var variant = ListVariant.Parse(key);
+        var candidates = variant is null
+            ? FormerUrl.ListCandidates(key).Where(other => !hasQuery || other.Contains('?', StringComparison.Ordinal))
+            : [key];
+        return await FollowAsync(candidates, cancellation)
+            ?? (variant is null ? null : await FollowVariantAsync(key, variant, cancellation));
+    }
+
+    /// <summary>Follows the first key that is known to the end of its chain; null if none is, or in a loop.</summary>
+    public async Task<PageResponse?> FollowAsync(IEnumerable<string> keys, CancellationToken cancellation)
+    {
+        var (found, seen) = (await FindStepAsync(keys, cancellation), new HashSet<string>());
+        while (found is { Article: null, Location: ['/', ..] location } && seen.Count < MaxSteps)
+        {
+            if (!seen.Add(location))
+                return null;
+            // Only pages are probed: a file such as the sitemap may be live although a rule has its URL.
+            if (
+                FormerUrl.ToKey(location) is not { } key
+                || key.Contains('.', StringComparison.Ordinal)
+                || await FindStepAsync([key], cancellation) is not { } next
+                || !GivesWay(await ProbeAsync(key, cancellation))
+            )
+                break;
+            found =
+                next.Location is not null && found.Status == StatusCodes.Status302Found
+                    ? next with
+                    {
+                        Status = found.Status,
+                    }
+                    : next;
+        }
+        return found;
+    }
+
+    private async Task<PageResponse?> FindStepAsync(IEnumerable<string> keys, CancellationToken cancellation)
+    {
+        foreach (var key in keys)
+        {
+            // With bodies, because other lists are cached and lack the former URLs.
+            var claims = await model.ListArticlesAsync(
+                ListNames.ForFormerUrl(key),
+                0,
+                MaxClaims,
+                bodies: true,
+                cancellation
+            );
+            var article = claims.MinBy(claim =>
+                (
+                    claim.Status != ArticleStatus.Published,
+                    claim.FormerUrls?.TakeWhile(url => FormerUrl.ToKey(url) != key).Count()
+                )
+            );
+            if (article is not null)
+                return article.Status == ArticleStatus.Published
+                    ? PageResponse.Redirect(article.Path!, permanent: true) with
+                    {
+                        Article = article,
+                    }
+                    : await messages.GoneAsync(article, cancellation);
+        }
+        return null;
+    }
+
+    private async Task<PageResponse?> FollowVariantAsync(
+        string key,
+        ListVariant variant,
+        CancellationToken cancellation
+    )
+    {
+        var (path, parameters) = FormerUrl.Split(variant.Key);
+        var found = parameters.Length > 0 ? await ResolveAsync(variant.Key, cancellation) : null;
+        if (found is null)
+        {
+            // The feed of an unknown category is not that of the whole site.
+            if (FormerUrl.NamesPage(string.Join('&', parameters)))
+                return null;
+            var page = await ProbeAsync(path == "/index.php" ? "/" : path, cancellation);
+            found =
+                page.Status == StatusCodes.Status200OK
+                    ? PageResponse.Redirect(
+                        path == "/index.php" ? "/" : PathString.FromUriComponent(path).ToUriComponent(),
+                        permanent: true
+                    )
+                    : await FollowAsync(FormerUrl.ListCandidates(path), cancellation)
+                        ?? (page.Location is null ? null : page);
+        }
+        if (variant.Feed is { } feed && found is { Article: null, Location: ['/', ..] location })
+        {
+            var list = (await ProbeAsync(location, cancellation)).Location ?? location;
+            // The site knows this URL only of pages that have feeds.
+            var hasFeeds = (await ProbeAsync(list.TrimEnd('/') + "/feed", cancellation)).Location is not null;
+            found = found with { Location = hasFeeds ? feed.PathFor(list) : list };
+        }
+        // A feed that has no page with the requested number stays missing.
+        return found is { Location: ['/', ..] target } && FormerUrl.ToKey(target) == key ? null : found;
+    }
+
+    private Task<PageResponse> ProbeAsync(string url, CancellationToken cancellation) =>
+        site.GetByAddressAsync(
+            PathString.FromUriComponent(url.Split('?', '#')[0]),
+            QueryCollection.Empty,
+            cancellation
+        );
+}

@@ -1,0 +1,60 @@
+using Broadsheet.Contracts;
+using Broadsheet.Rendering.Pages;
+using Broadsheet.Site;
+
+namespace Broadsheet.Rendering.Redirects;
+
+/// <summary>Applies redirects where no live page is, so that they cost the site's pages nothing.</summary>
+internal static class RedirectRoutes
+{
+    /// <summary>Adds redirects to all pages, and maps the gateway's lookup of URLs with a query.</summary>
+    public static void MapRedirects(this RouteGroupBuilder pages)
+    {
+        pages.AddEndpointFilter(RedirectAsync);
+        pages.MapGet(FormerUrl.LookupPath, LookUpAsync);
+    }
+
+    private static async ValueTask<object?> RedirectAsync(
+        EndpointFilterInvocationContext invocation,
+        EndpointFilterDelegate next
+    )
+    {
+        var (context, result) = (invocation.HttpContext, await next(invocation));
+        if (
+            result is not PageResponse page
+            || !RedirectResolver.GivesWay(page)
+            || context.Request.Headers.ContainsKey(PageHeaderNames.WithoutRedirects)
+            || FormerUrl.ToKey(context.Request.Path.ToUriComponent()) is not { } key
+        )
+            return result;
+        var resolver = context.RequestServices.GetRequiredService<RedirectResolver>();
+        var found =
+            page.Status == StatusCodes.Status404NotFound
+                ? await resolver.ResolveAsync(key, context.RequestAborted)
+                : await resolver.FollowAsync([key], context.RequestAborted);
+        // The gateway learns of a withdrawal from this header too.
+        return found is null ? page : found with { Article = found.Article ?? page.Article };
+    }
+
+    // 204 leaves the request to the page at the path.
+    private static async Task<PageResponse> LookUpAsync(
+        HttpRequest request,
+        RedirectResolver resolver,
+        MessagePages messages,
+        CancellationToken cancellation
+    )
+    {
+        if (FormerUrl.ToKey(request.Query["url"].ToString()) is not { } key)
+            return await messages.NotFoundAsync(cancellation);
+        if (await resolver.ResolveAsync(key, cancellation) is { } found)
+            return found;
+        // The link to a post that did not move in is dead, and must not pass for the home page.
+        return
+            FormerUrl.Split(key) is ("/", var parameters)
+            && parameters.Any(parameter =>
+                parameter.Split('=') is ["p" or "page_id", var id] && id.All(char.IsAsciiDigit)
+            )
+            ? await messages.NotFoundAsync(cancellation)
+            : new PageResponse(StatusCodes.Status204NoContent, "text/plain", []);
+    }
+}
