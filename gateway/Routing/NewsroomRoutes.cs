@@ -38,6 +38,9 @@ internal static class NewsroomRoutes
             headers[PageHeaderNames.InlineFrames].ToString(),
             headers[PageHeaderNames.InlineScripts].ToString()
         );
+        // Logos have no public URL before they are saved.
+        if (path.StartsWithSegments(NewsroomRequests.Prefix + "/settings"))
+            policy = policy.Replace("img-src 'self'", "img-src 'self' data:", StringComparison.Ordinal);
         context.Features.Set(new PageSecurityPolicy(SecurityHeaders.AllowOwnFrames(policy, IsPreview(path))));
         if (path.StartsWithSegments(NewsroomRequests.Prefix + "/assets"))
             return ValueTask.CompletedTask;
@@ -51,7 +54,8 @@ internal static class NewsroomRoutes
     private static bool IsPreview(PathString path) =>
         path.Value!.ToLowerInvariant().Split('/', StringSplitOptions.RemoveEmptyEntries)
             is [ReservedPaths.Newsroom, "preview", _]
-                or [ReservedPaths.Newsroom, "drafts", _, "preview"];
+                or [ReservedPaths.Newsroom, "drafts", _, "preview"]
+                or [ReservedPaths.Newsroom, "settings", "preview"];
 
     // The last three are the names under which other systems have feeds. Rendering redirects them.
     private static bool IsFeed(string path) =>

@@ -20,6 +20,7 @@ using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Ingestion.Outbound;
 using Broadsheet.Ingestion.Publication;
+using Broadsheet.Ingestion.Publication.Settings;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.Admin;
 using Broadsheet.Ingestion.Sources.Polling;
@@ -83,6 +84,7 @@ public static class IngestionService
         builder.Services.AddDocuments(IngestionBackup.Service, SubscriberStore.SubscriberSchema);
         builder.Services.AddDocuments(IngestionBackup.Service, MirrorStore.Schema);
         builder.Services.AddSiteRecords(IngestionBackup.Service);
+        builder.AddSiteSettings();
         builder.Services.AddSingleton<SubscriberStore>().AddSingleton<MirrorStore>();
         builder.Services.AddSingleton<SiteStatusReader>();
         builder.Services.AddSingleton(services =>
@@ -173,6 +175,7 @@ public static class IngestionService
         var operators = api.MapGroup("").RequireScope(KeyScope.Operate);
         operators.MapSources();
         operators.MapMirrors();
+        operators.MapSiteSettings();
         operators.MapKeys();
         operators.MapWebhooks();
         operators.MapFailedMessages();

@@ -67,6 +67,7 @@ public static class RenderingService
         builder.Services.AddSingleton<SitemapPages>();
         builder.Services.AddSingleton<TvPages>();
         builder.Services.AddHostedService<LogoCheck>();
+        builder.Services.AddSingleton<ISiteRecordListener, SiteChangeListener>();
     }
 
     /// <summary>Adds the service's consumers to the bus.</summary>

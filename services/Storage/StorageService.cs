@@ -1,5 +1,6 @@
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Storage.Backup;
@@ -83,6 +84,9 @@ public static class StorageService
         builder.Services.AddHostedService<AnnouncementSweep>();
         builder.Services.AddHostedService<LivePostSweep>();
         builder.Services.AddHostedService<FilterKeyBackfill>();
+        builder.Services.AddSingleton<EditionMover>();
+        builder.Services.AddHostedService(services => services.GetRequiredService<EditionMover>());
+        builder.Services.AddSingleton<ISiteRecordListener>(services => services.GetRequiredService<EditionMover>());
         builder.Services.AddSingleton<DuplicateResolver>();
         builder.Services.AddSingleton<StoryLinker>();
         builder.Services.AddHostedService<SignatureCleanup>();

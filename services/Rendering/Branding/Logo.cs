@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
+using Broadsheet.Site;
 
 namespace Broadsheet.Rendering.Branding;
 
@@ -17,6 +18,14 @@ internal sealed partial record Logo(Asset File, int? Width, int? Height)
     /// <summary>Whether a file is an SVG with text elements, which need a font to be drawn.</summary>
     public static bool HasText(Asset file) =>
         file.MediaType == "image/svg+xml" && TextElement().IsMatch(Encoding.UTF8.GetString(file.Content));
+
+    /// <summary>An uploaded picture, which Ingestion has checked.</summary>
+    public static Logo FromUpload(string name, SitePicture picture) =>
+        new(
+            Asset.Create($"{name}.{picture.MediaType.Split('/', '+')[1]}", picture.MediaType, picture.Content),
+            picture.Width,
+            picture.Height
+        );
 
     /// <summary>Reads the file at <paramref name="path"/>.</summary>
     /// <exception cref="InvalidDataException">

@@ -10,7 +10,7 @@ internal sealed partial class LogoCheck(IOptions<SiteOptions> site, ILogger<Logo
     protected override Task ExecuteAsync(CancellationToken stoppingToken)
     {
         var publication = PublicationProfile.For(site.Value);
-        if (publication.Logo is { } logo && Logo.HasText(logo.File))
+        if (site.Value.Logo is { Length: > 0 } && publication.Logo is { } logo && Logo.HasText(logo.File))
             Log.HasText(logger, site.Value.Logo);
         if (site.Value.Icon is { Length: > 0 } && Logo.HasText(publication.Icon))
             Log.HasText(logger, site.Value.Icon);

@@ -95,13 +95,14 @@ internal sealed class PublicationProfile
             );
         Pages = Disk.Read("pages", site.Pages, () => HousePageReader.Read(site.Pages, Editions));
         RootFiles = Disk.Read("root", site.RootFiles, () => RootFileReader.Read(site.RootFiles, site.Language));
-        Logo = site.Logo is { Length: > 0 } logo ? LoadPicture("logo", logo) : null;
-        var ownIcon = site.Icon is { Length: > 0 } icon ? LoadPicture("icon", icon).File : null;
+        Logo = ChoosePicture("logo", site.Logo, site.GetUploads().Logo);
+        var ownIcon = ChoosePicture("icon", site.Icon, site.GetUploads().Icon)?.File;
         Icon = ownIcon ?? EmbeddedAssets.Icon;
         Icons = (ownIcon ?? Logo?.File) is { } picture ? IconSet.For(picture) : IconSet.Default;
-        Style = AccentColours.BuildCss(site) is { Length: > 0 } rules
+        Style = (AccentColours.BuildCss(site) + Typefaces.BuildCss(site.Typeface)) is { Length: > 0 } rules
             ? InlineStyle.Create(InlineStyle.Site.Text + rules)
             : InlineStyle.Site;
+        OwnStyle = string.IsNullOrWhiteSpace(site.Css) ? null : InlineStyle.FromEditor(site.Css);
         HomeStyle = Style.Without(ClassesOfArticles);
         ListStyle = Style.Without(ClassesOfTexts);
         ArticleStyle = Style.Without(ClassesOfLists);
@@ -149,6 +150,9 @@ internal sealed class PublicationProfile
 
     /// <summary>The stylesheet with the publication's own colours.</summary>
     public InlineStyle Style { get; }
+
+    /// <summary>The publication's own CSS. It is an element of its own, so a mistake spoils no other rule.</summary>
+    public InlineStyle? OwnStyle { get; }
 
     /// <summary>The part of the stylesheet that home pages need.</summary>
     public InlineStyle HomeStyle { get; }
@@ -229,6 +233,11 @@ internal sealed class PublicationProfile
 
     /// <summary>Weight of a source, from -5 to 5.</summary>
     public int WeightOf(string source) => site.Sources.GetValueOrDefault(source);
+
+    private Logo? ChoosePicture(string name, string? path, SitePicture? upload) =>
+        path is { Length: > 0 } ? LoadPicture(name, path)
+        : upload is null ? null
+        : Logo.FromUpload(name, upload);
 
     private Logo LoadPicture(string name, string path) => Disk.Read(name, path, () => Logo.Load(name, path));
 

@@ -42,6 +42,19 @@ internal sealed partial record InlineStyle
             : new(rules);
 
     /// <summary>
+    /// Creates a stylesheet from any text. Only <c>&lt;/style</c> ends the element (HTML, 13.2.5.14); with a backslash
+    /// it means the same to CSS. Line ends and NUL are changed as browsers do before they compute the hash.
+    /// </summary>
+    public static InlineStyle FromEditor(string rules) =>
+        new(
+            EndTag()
+                .Replace(rules, @"<\/")
+                .Replace("\r\n", "\n", StringComparison.Ordinal)
+                .Replace('\r', '\n')
+                .Replace('\0', '\uFFFD')
+        );
+
+    /// <summary>
     /// The stylesheet for pages on which no element has one of these classes: without the rules for such elements. The
     /// order of all others stays.
     /// </summary>
@@ -68,6 +81,9 @@ internal sealed partial record InlineStyle
             .Replace(Space().Replace(Comments().Replace(rules, ""), " "), "$1")
             .Replace(";}", "}", StringComparison.Ordinal)
             .Trim();
+
+    [GeneratedRegex("</(?=style)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, RegexTimeout.Milliseconds)]
+    private static partial Regex EndTag();
 
     [GeneratedRegex(@"/\*.*?\*/", RegexOptions.Singleline, RegexTimeout.Milliseconds)]
     private static partial Regex Comments();

@@ -62,7 +62,7 @@ internal static class MastheadView
                 ?? edition.PathPrefix + "/feed.xml"}">{strings.Feed}</a></li>{others}</ul>
             {OwnLinks(context)}
             </div>
-            {SmallPrint(edition.Description, edition.Language, strings)}{SmallPrint(
+            {SmallPrint(edition.Description, edition.Language, strings)}{FooterText(context, strings)}{SmallPrint(
                 context.Site.Rights,
                 context.Site.Language,
                 strings
@@ -93,16 +93,27 @@ internal static class MastheadView
         var pages = context
             .Publication.Pages.Where(other => other.Edition == context.Edition)
             .Select(other => SafeHtml.Format($"<li><a href=\"{other.Path}\">{other.Title}</a></li>"));
-        var links = pages
-            .Concat(
-                context.Site.Links.Select(link =>
-                {
-                    var name = link.Names.GetValueOrDefault(context.Edition.Language, link.Name);
-                    return SafeHtml.Format($"<li><a href=\"{link.Address}\" rel=\"external noopener\">{name}</a></li>");
-                })
-            )
-            .ToList();
+        var links = pages.Concat(ListLinks(context, context.Site.Links)).ToList();
         return links.Count == 0 ? SafeHtml.None : SafeHtml.Format($"<ul>{links}</ul>");
+    }
+
+    private static IEnumerable<SafeHtml> ListLinks(PageContext context, IEnumerable<Site.LinkOptions> links) =>
+        links.Select(link =>
+        {
+            var name = link.Names.GetValueOrDefault(context.Edition.Language, link.Name);
+            var relation = SafeHtml.Attribute("rel", link.IsPath() ? null : "external noopener");
+            return SafeHtml.Format($"<li><a href=\"{link.Address}\"{relation}>{name}</a></li>");
+        });
+
+    private static SafeHtml FooterText(PageContext context, UiStrings strings)
+    {
+        if (string.IsNullOrWhiteSpace(context.Site.Footer))
+            return SafeHtml.None;
+        var lines = context.Site.Footer.Split('\n');
+        var language = PageLayout.LangAttributes(context.Site.Language, strings);
+        return SafeHtml.Format(
+            $"<p class=\"small\"{language}>{lines[0]}{lines.Skip(1).Select(line => SafeHtml.Format($"<br>{line}"))}</p>\n"
+        );
     }
 
     private static SafeHtml SmallPrint(string? text, string language, UiStrings strings) =>
@@ -113,9 +124,11 @@ internal static class MastheadView
     private static SafeHtml Name(PageContext context, bool isHome)
     {
         var edition = context.Edition;
+        // An uploaded logo has no URL until it is saved.
+        var unsaved = context.IsPreview ? context.Site.GetUploads().Logo?.ToDataUrl() : null;
         var name = context.Publication.Logo is { } logo
             ? SafeHtml.Format(
-                $"<img src=\"{logo.File.Path}\" alt=\"{edition.Name}\"{SafeHtml.Attribute("width", logo.Width)}{SafeHtml.Attribute("height", logo.Height)}>"
+                $"<img src=\"{unsaved ?? logo.File.Path}\" alt=\"{edition.Name}\"{SafeHtml.Attribute("width", logo.Width)}{SafeHtml.Attribute("height", logo.Height)}>"
             )
             : SafeHtml.Format($"{edition.Name}");
         var link = SafeHtml.Format($"<a href=\"{edition.Home}\">{name}</a>");
@@ -169,26 +182,29 @@ internal static class MastheadView
         ];
 
     private static SafeHtml Sections(PageContext context, WebPage page) =>
-        context.Navigation.Count == 0
+        context.Navigation.Count + context.Site.Menu.Count == 0
             ? SafeHtml.None
             : SafeHtml.Format(
                 $"""
                 <nav class="sections" aria-label="{page.Strings.Sections}">
-                <ul>{SectionLinks(context, page, context.Navigation)}</ul>{Menu(context, page)}</nav>
+                <ul>{SectionLinks(context, page, context.Navigation)}{ListLinks(context, context.Site.Menu)}</ul>{Menu(
+                    context,
+                    page
+                )}</nav>
                 """
             );
 
     // All sections and editions. Wide screens need it only if the navigation leaves some out.
     private static SafeHtml Menu(PageContext context, WebPage page)
     {
-        if (context.AllSections.Count < LeastForMenu)
+        if (context.AllSections.Count + context.Site.Menu.Count < LeastForMenu)
             return SafeHtml.None;
         var editions = EditionLinks(context, page);
         return SafeHtml.Format(
             $"""
             <details class="menu{(
                 context.AllSections.Count > context.Navigation.Count ? "" : " narrow"
-            )}"><summary>{page.Strings.More}</summary><div><ul>{SectionLinks(context, page, context.AllSections)}</ul>{(
+            )}"><summary>{page.Strings.More}</summary><div><ul>{SectionLinks(context, page, context.AllSections)}{ListLinks(context, context.Site.Menu)}</ul>{(
                 editions.Count == 0
                     ? SafeHtml.None
                     : SafeHtml.Format($"<ul aria-label=\"{page.Strings.Editions}\">{editions}</ul>")

@@ -21,6 +21,7 @@ internal static class PageLayout
             <meta name="theme-color" content="#fdfcf9" media="(prefers-color-scheme: light)">
             <meta name="theme-color" content="#131518" media="(prefers-color-scheme: dark)">
             {SelectStyle(context, page).Element}{page.Style?.Element
+                ?? SafeHtml.None}{context.Publication.OwnStyle?.Element
                 ?? SafeHtml.None}<link rel="icon" href="{context.Publication.Icon.Path}" type="{context.Publication.Icon.MediaType}">
             {HeadView.Render(context, page)}{page.Head}</head>
             <body{SafeHtml.Attribute("class", page.IsHome ? "front-page" : colourClass)}>

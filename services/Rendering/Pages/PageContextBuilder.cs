@@ -29,6 +29,9 @@ internal sealed class PageContextBuilder(
 
     private readonly ConcurrentDictionary<string, IReadOnlyList<Section>> lastSections = new(StringComparer.Ordinal);
 
+    /// <summary>Whether the options are unsaved ones: see <see cref="SettingsPreviewer"/>.</summary>
+    public bool IsPreview { get; set; }
+
     private PublicationProfile Publication => PublicationProfile.For(site.Value);
 
     /// <summary>The data that all pages of an edition share.</summary>
@@ -55,6 +58,7 @@ internal sealed class PageContextBuilder(
         return new(site.Value, OrderNavigation(outermost))
         {
             Edition = edition,
+            IsPreview = IsPreview,
             AllSections = Publication.OrderSections(outermost, MostInMenu),
             OtherAddresses = mirrors.Addresses,
             Now = time.GetUtcNow(),

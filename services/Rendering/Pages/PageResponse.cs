@@ -66,6 +66,7 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
             [
                 PageLayout.SelectStyle(context, page).Hash,
                 .. page.Style is { } own ? [own.Hash] : Array.Empty<string>(),
+                .. context.Publication.OwnStyle is { } custom ? [custom.Hash] : Array.Empty<string>(),
             ],
         };
 

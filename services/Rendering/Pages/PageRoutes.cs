@@ -56,6 +56,7 @@ internal static partial class PageRoutes
         pages.MapRedirects();
         // For the site's own services: the gateway forwards only GET and HEAD to Rendering.
         routes.MapPost("/render", PreviewAsync).ExcludeFromDescription();
+        routes.MapPost("/render/settings", SettingsPreviewer.RenderAsync).ExcludeFromDescription();
 
         // Revalidated each time, so that a new worker takes over at once.
         pages.MapMethods(PageScript.Worker.Path, Reading, () =>
@@ -81,8 +82,8 @@ internal static partial class PageRoutes
             .ExcludeFromDescription();
     }
 
-    // Editions, logos and icons change while the site runs, so they have no routes of their own.
-    private static Edition? FindSearchEdition(SiteOptions site, ReadOnlySpan<char> path)
+    /// <summary>The edition whose search page is at a path. Editions change, so they have no routes.</summary>
+    public static Edition? FindSearchEdition(SiteOptions site, ReadOnlySpan<char> path)
     {
         path = path.EndsWith('/') ? path[..^1] : path;
         if (!path.EndsWith(Search, StringComparison.OrdinalIgnoreCase))

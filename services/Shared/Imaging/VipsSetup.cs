@@ -21,6 +21,8 @@ public static class VipsSetup
     // native code.
     private static readonly Log.LogDelegate Silence = (_, _, _) => { };
 
+    private static readonly Lock SvgLock = new();
+
     private static readonly Lazy<bool> Prepared = new(() =>
     {
         Log.SetLogHandler("VIPS", Enums.LogLevelFlags.Warning, Silence);
@@ -39,20 +41,23 @@ public static class VipsSetup
     public static void Prepare() => _ = Prepared.Value;
 
     /// <summary>
-    /// Runs <paramref name="act"/> with the SVG loader enabled, for the operator's own logo at start. SVG files from
+    /// Runs <paramref name="act"/> with the SVG loader enabled, for the publication's own logo. SVG files from
     /// outside are refused by their type before libvips reads them.
     /// </summary>
     public static T RunWithSvg<T>(Func<T> act)
     {
         Prepare();
-        Operation.Block("VipsForeignLoadSvg", false);
-        try
+        lock (SvgLock)
         {
-            return act();
-        }
-        finally
-        {
-            Operation.Block("VipsForeignLoadSvg", true);
+            Operation.Block("VipsForeignLoadSvg", false);
+            try
+            {
+                return act();
+            }
+            finally
+            {
+                Operation.Block("VipsForeignLoadSvg", true);
+            }
         }
     }
 }

@@ -14,7 +14,8 @@ public partial class ColourOptions
     /// <summary>Colour in the dark design; by default derived from the light one.</summary>
     public string? Dark { get; set; }
 
-    internal IEnumerable<string> Problems()
+    /// <summary>Error messages for colours that cannot be read.</summary>
+    public IEnumerable<string> Problems()
     {
         foreach (var colour in new[] { Light, Dark })
             if (colour is not null && !Colour().IsMatch(colour))

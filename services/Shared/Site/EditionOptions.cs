@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json.Serialization;
 
 namespace Broadsheet.Site;
 
@@ -15,5 +16,6 @@ public sealed class EditionOptions
     public string? Description { get; set; }
 
     /// <summary>First path segment of the edition's addresses: its language in lower case.</summary>
+    [JsonIgnore]
     public string Segment => Language.ToLower(CultureInfo.InvariantCulture);
 }

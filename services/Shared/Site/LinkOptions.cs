@@ -1,6 +1,6 @@
 namespace Broadsheet.Site;
 
-/// <summary>A link in the footer of every page that leads away from the site, such as one to a newsletter.</summary>
+/// <summary>A link in the navigation or the footer of every page, such as one to a newsletter.</summary>
 public sealed class LinkOptions
 {
     /// <summary>Text of the link in the language of the first edition.</summary>
@@ -9,12 +9,17 @@ public sealed class LinkOptions
     /// <summary>Texts in the other editions, by language.</summary>
     public Dictionary<string, string> Names { get; set; } = new(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>A URL that begins with <c>https:</c> or <c>mailto:</c>.</summary>
+    /// <summary>A URL that begins with <c>https:</c> or <c>mailto:</c>, or a path such as <c>/about</c>.</summary>
     public string Address { get; set; } = "";
 
-    internal string? FindProblem() =>
-        !Uri.TryCreate(Address, UriKind.Absolute, out var address) || address.Scheme is not ("https" or "mailto")
-            ? $"'{Address}' is not an address that begins with https: or mailto:."
+    /// <summary>Whether the link stays on the site. Browsers take <c>//</c> and <c>/\</c> for another host.</summary>
+    public bool IsPath() => Address is "/" or ['/', not ('/' or '\\'), ..] && !Address.Any(char.IsControl);
+
+    /// <summary>The error message for a link that cannot be shown; null for a good one.</summary>
+    public string? FindProblem() =>
+        !IsPath()
+        && (!Uri.TryCreate(Address, UriKind.Absolute, out var address) || address.Scheme is not ("https" or "mailto"))
+            ? $"'{Address}' is not an address that begins with https: or mailto:, nor a path like /about."
         : string.IsNullOrWhiteSpace(Name) ? "give the name that readers see."
         : null;
 }

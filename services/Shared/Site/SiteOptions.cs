@@ -59,6 +59,17 @@ public sealed partial class SiteOptions : IValidatableObject
     /// <summary>Copyright notice in the page footer.</summary>
     public string? Rights { get; set; }
 
+    /// <summary>Plain text in the page footer, such as a postal address. Line breaks are kept.</summary>
+    public string? Footer { get; set; }
+
+    /// <summary>
+    /// Type preset: <c>classic</c>, <c>traditional</c>, <c>literary</c>, <c>modern</c> or <c>humanist</c>.
+    /// </summary>
+    public string Typeface { get; set; } = Typefaces.Default;
+
+    /// <summary>CSS rules that follow the site's own on every page.</summary>
+    public string? Css { get; set; }
+
     /// <summary>Main colour of the pages.</summary>
     public ColourOptions Colour { get; set; } = new();
 
@@ -96,10 +107,27 @@ public sealed partial class SiteOptions : IValidatableObject
     /// <summary>Authors with their roles and photographs, for bylines and authors' pages.</summary>
     public List<AuthorOptions> Authors { get; set; } = [];
 
-    /// <summary>
-    /// Links to URLs outside the site in the footer of every page, such as a newsletter; none by default.
-    /// </summary>
+    /// <summary>Links in the footer of every page, such as a newsletter; none by default.</summary>
     public List<LinkOptions> Links { get; set; } = [];
+
+    /// <summary>Links in the navigation, after the sections; none by default.</summary>
+    public List<LinkOptions> Menu { get; set; } = [];
+
+    internal (SitePicture? Logo, SitePicture? Icon) Uploads { get; set; }
+
+    /// <summary>The logo and icon that were uploaded, in place of <see cref="Logo"/> and <see cref="Icon"/>.</summary>
+    public (SitePicture? Logo, SitePicture? Icon) GetUploads() => Uploads;
+
+    /// <summary>Other options with these settings, for a preview.</summary>
+    public SiteOptions CopyWith(StoredSettings settings, FixedSettings fixedSettings)
+    {
+        var copy = (SiteOptions)MemberwiseClone();
+        settings.ApplyTo(copy, fixedSettings);
+        return copy;
+    }
+
+    /// <summary>Whether a text has the form of a BCP 47 tag.</summary>
+    public static bool IsLanguageTag(string text) => Tag().IsMatch(text);
 
     /// <summary>The zone of <see cref="TimeZone"/>; UTC if the system does not know it.</summary>
     public TimeZoneInfo FindZone() =>
@@ -169,6 +197,11 @@ public sealed partial class SiteOptions : IValidatableObject
         foreach (var (place, link) in Links.Index())
             if (link.FindProblem() is { } problem)
                 yield return new($"Links, number {place + 1}: {problem}");
+        foreach (var (place, link) in Menu.Index())
+            if (link.FindProblem() is { } problem)
+                yield return new($"Menu, number {place + 1}: {problem}");
+        if (Typefaces.FindProblem(Typeface) is { } unknown)
+            yield return new($"Typeface: {unknown}");
         foreach (var problem in Colour.Problems())
             yield return new($"Colour: {problem}");
         foreach (var (source, weight) in Sources)

@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Messaging;
 using Microsoft.AspNetCore.Builder;
@@ -16,6 +17,15 @@ public static class SiteRegistration
         builder.Configuration.AddPublication();
         builder.AddValidatedOptions<SiteOptions>("Site");
         builder.Services.AddSingleton<SiteRecords>().AddSingleton<IOptions<SiteOptions>, LiveSiteOptions>();
+        builder.Services.AddSingleton(_ => new FixedSettings(builder.Configuration));
+        builder
+            .Services.AddOptions<SiteOptions>()
+            .Configure<SiteRecords, FixedSettings>(
+                (site, records, fixedSettings) =>
+                    records
+                        .Find<StoredSettings>(SiteRecordKinds.Settings, StoredSettings.Key)
+                        ?.ApplyTo(site, fixedSettings)
+            );
         return builder;
     }
 

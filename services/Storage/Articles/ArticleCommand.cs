@@ -45,6 +45,9 @@ internal abstract record ArticleCommand
     /// <summary>The time of a plan, or the end of a pin, an embargo or the right to publish has come.</summary>
     public sealed record ApplyDue : ArticleCommand;
 
+    /// <summary>Editors have added or removed the editions in these languages.</summary>
+    public sealed record MoveToEdition(IReadOnlyList<string> Languages) : ArticleCommand;
+
     /// <summary>An earlier release stored the article.</summary>
     public sealed record Upgrade(IReadOnlyList<StoredArticle> Versions) : ArticleCommand;
 

@@ -51,6 +51,8 @@ internal static class ArticleDecision
             };
         if (command is Upgrade(var versions))
             return ArticleUpgrade.Apply(current, versions, site, now);
+        if (command is MoveToEdition(var languages))
+            return EditionMove.Apply(current, languages, site, now);
         if (command.ExpectedVersion is { } expected && !current.HasContentOf(expected))
             return DescribeOutdated(current, expected);
         if (command is Erase erase)

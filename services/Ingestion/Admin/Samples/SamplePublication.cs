@@ -92,7 +92,10 @@ internal sealed class SamplePublication(IConfiguration configuration)
 
     private static IEnumerable<string> FindSampleFields(JsonObject own) =>
         ReadSampleSettings()
-            .Where(field => JsonNode.DeepEquals(field.Value, own[field.Key]))
+            .Where(field =>
+                JsonNode.DeepEquals(field.Value, own[field.Key])
+                || (field.Key == "rights" && own[field.Key]?.ToString() == FixedSettings.FormerSampleRights)
+            )
             .Select(field => field.Key);
 
     private static JsonObject ReadSampleSettings() =>

@@ -1,0 +1,25 @@
+namespace Broadsheet.Site;
+
+/// <summary>A version of the site's settings, as the API shows it.</summary>
+/// <param name="Version">Its number. Version 1 has the configured values alone.</param>
+/// <param name="Settings">The values that apply with this version.</param>
+public sealed record SettingsVersion(int Version, SiteSettings Settings)
+{
+    /// <summary>
+    /// The settings that cannot be changed here, each with the place that fixes it: <c>publication.json</c> or
+    /// <c>environment</c>, which includes the command line.
+    /// </summary>
+    public IReadOnlyDictionary<string, string> Fixed { get; init; } = new Dictionary<string, string>();
+
+    /// <summary>Time of the change; null for version 1.</summary>
+    public DateTimeOffset? ChangedAt { get; init; }
+
+    /// <summary>The person or key that made it; null for version 1.</summary>
+    public string? ChangedBy { get; init; }
+
+    /// <summary>The earlier version that this one restored.</summary>
+    public int? RestoredFrom { get; init; }
+
+    /// <summary>Differences from the version before.</summary>
+    public IReadOnlyList<SettingChange> Changes { get; init; } = [];
+}

@@ -1,0 +1,74 @@
+namespace Broadsheet.Site;
+
+/// <summary>
+/// The settings that editors change while the site runs. Each has the name of its property in <see
+/// cref="SiteOptions"/>. Null means not set, so the configured value applies. An empty text or list means none.
+/// </summary>
+public sealed record SiteSettings
+{
+    /// <summary>Name of the publication.</summary>
+    public string? Name { get; init; }
+
+    /// <summary>One sentence about the publication.</summary>
+    public string? Description { get; init; }
+
+    /// <summary>Language of the first edition, as a BCP 47 tag.</summary>
+    public string? Language { get; init; }
+
+    /// <summary>Time zone, as an IANA name.</summary>
+    public string? TimeZone { get; init; }
+
+    /// <summary>Id of an uploaded picture, or the name of the file that the configuration names.</summary>
+    public string? Logo { get; init; }
+
+    /// <summary>The same for the icon.</summary>
+    public string? Icon { get; init; }
+
+    /// <summary>Main colour of the pages.</summary>
+    public ColourOptions? Colour { get; init; }
+
+    /// <summary>One of <see cref="Typefaces.All"/>.</summary>
+    public string? Typeface { get; init; }
+
+    /// <summary>The publication's own CSS.</summary>
+    public string? Css { get; init; }
+
+    /// <summary>Links in the navigation, after the sections.</summary>
+    public IReadOnlyList<LinkOptions>? Menu { get; init; }
+
+    /// <summary>Editions in other languages.</summary>
+    public IReadOnlyList<EditionOptions>? Editions { get; init; }
+
+    /// <summary>Plain text in the footer.</summary>
+    public string? Footer { get; init; }
+
+    /// <summary>Copyright notice.</summary>
+    public string? Rights { get; init; }
+
+    /// <summary>Links in the footer.</summary>
+    public IReadOnlyList<LinkOptions>? Links { get; init; }
+
+    /// <summary>Whether crawlers may collect texts to train language models.</summary>
+    public bool? AiTraining { get; init; }
+
+    /// <summary>The values of options, none of them null.</summary>
+    public static SiteSettings FromOptions(SiteOptions site) =>
+        new()
+        {
+            Name = site.Name,
+            Description = site.Description ?? "",
+            Language = site.Language,
+            TimeZone = site.TimeZone,
+            Logo = Path.GetFileName(site.Logo) ?? "",
+            Icon = Path.GetFileName(site.Icon) ?? "",
+            Colour = site.Colour,
+            Typeface = site.Typeface,
+            Css = site.Css ?? "",
+            Menu = site.Menu,
+            Editions = site.Editions,
+            Footer = site.Footer ?? "",
+            Rights = site.Rights ?? "",
+            Links = site.Links,
+            AiTraining = site.AiTraining,
+        };
+}
