@@ -18,6 +18,17 @@ internal sealed class BodyLimitMiddleware(RequestDelegate next, IOptions<Gateway
     // A picture or an article with all its versions. Ingestion reads such a body only from a client with a key.
     private const long BackupLimit = 64 * 1024 * 1024;
 
+    // Recordings and archives. Their endpoints check the client first, stream the body and have limits of their own.
+    private const long StreamedLimit = 20L << 30;
+    private static readonly PathString[] StreamedPaths =
+    [
+        "/api/imports",
+        "/api/recordings",
+        "/newsroom/api/imports",
+        "/newsroom/imports",
+        "/newsroom/recordings",
+    ];
+
     private readonly long normalLimit = options.Value.LargestBody;
 
     /// <summary>
@@ -37,8 +48,10 @@ internal sealed class BodyLimitMiddleware(RequestDelegate next, IOptions<Gateway
             await next(context);
             return;
         }
-        var limit = context.Request.Path.StartsWithSegments("/api/backup")
-            ? Math.Max(BackupLimit, normalLimit)
+        var path = context.Request.Path;
+        var limit =
+            StreamedPaths.Any(streamed => path.StartsWithSegments(streamed)) ? StreamedLimit
+            : path.StartsWithSegments("/api/backup") ? Math.Max(BackupLimit, normalLimit)
             : normalLimit;
         // Kestrel's own limit would also close the connection.
         if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } server)

@@ -66,6 +66,7 @@ public static class RenderingService
         builder.Services.AddSingleton<ArticleFiles>();
         builder.Services.AddSingleton<SitemapPages>();
         builder.Services.AddSingleton<TvPages>();
+        builder.Services.AddSingleton<PodcastFeed>();
         builder.Services.AddHostedService<LogoCheck>();
         builder.Services.AddSingleton<ISiteRecordListener, SiteChangeListener>();
     }

@@ -7,6 +7,7 @@ using Broadsheet.Storage.Backup;
 using Broadsheet.Storage.Copies;
 using Broadsheet.Storage.LivePosts;
 using Broadsheet.Storage.Media;
+using Broadsheet.Storage.Recordings;
 using Broadsheet.Stores;
 using Broadsheet.Stores.Backup;
 using Broadsheet.Stores.Documents;
@@ -74,7 +75,8 @@ public static class StorageService
             "claims",
             "livePosts",
             "masters.chunks",
-            "renditions.chunks"
+            "renditions.chunks",
+            MongoChunkStore.Collection
         );
         StoredSiteRecords.AddCopy(builder, "storage", needsRedirects: false);
         builder.Services.AddSingleton<ArticleAnnouncer>();
@@ -92,6 +94,7 @@ public static class StorageService
         builder.Services.AddHostedService<SignatureCleanup>();
         builder.Services.AddStorageBackup();
         builder.AddMedia();
+        builder.AddRecordings();
     }
 
     // The file is checked here, because other services may ask for the store before the start checks run.
@@ -133,6 +136,7 @@ public static class StorageService
         routes.MapErasure();
         routes.MapLivePostEdits();
         routes.MapMedia();
+        routes.MapRecordings();
         routes.MapStorageBackup();
     }
 }

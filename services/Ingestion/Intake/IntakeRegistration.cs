@@ -66,7 +66,7 @@ internal static class IntakeRegistration
         });
         builder.Services.AddSingleton<KilledArticleFinder>();
         builder.Services.AddSingleton<DeliveryNotices>();
-        builder.Services.AddSingleton<MediaClient>();
+        builder.Services.AddSingleton<MediaClient>().AddSingleton<RecordingUploader>();
         builder.Services.AddSingleton<StorageClient>();
         builder.Services.AddSingleton<PendingWrites>();
         builder.Services.AddSingleton<ArticlePreviewer>().AddSingleton<PreviewApi>();
@@ -94,5 +94,6 @@ internal static class IntakeRegistration
         changes.MapLivePosts();
         api.MapDocuments();
         api.MapMedia();
+        api.MapRecordings();
     }
 }

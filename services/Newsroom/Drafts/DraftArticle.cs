@@ -22,6 +22,7 @@ internal static class DraftArticle
         "body",
         "pictures",
         "videos",
+        "audio",
         "section",
         "topics",
         "bylines",

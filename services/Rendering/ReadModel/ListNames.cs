@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Pages;
+using Broadsheet.Rendering.Syndication;
 using Broadsheet.Rendering.Syndication.Tv;
 using Broadsheet.Site;
 
@@ -60,6 +61,8 @@ internal static class ListNames
             lists.Add(Breaking(edition));
         if (article.Videos.Count > 0)
             lists.Add(TvVideo.List);
+        if (article.Audio.Count > 0)
+            lists.Add(PodcastFeed.List);
         return [All, .. lists.Distinct()];
     }
 
@@ -145,7 +148,7 @@ internal static class ListNames
         || list.StartsWith("copy:", StringComparison.Ordinal)
         || list.StartsWith(FormerUrlPrefix, StringComparison.Ordinal)
         || list.StartsWith("breaking:", StringComparison.Ordinal)
-        || list == TvVideo.List
+        || list is TvVideo.List or PodcastFeed.List
             ? null
         : list.StartsWith(WithdrawnPrefix, StringComparison.Ordinal) ? PageTagOf(list[WithdrawnPrefix.Length..])
         : list.StartsWith(SlugPrefix, StringComparison.Ordinal) ? PageTagOf(list[SlugPrefix.Length..])

@@ -44,7 +44,7 @@ internal static class FeedXmlWriter
     {
         foreach (var video in article.Videos)
             if (SafeUrl.RequireHttp(video.Address) is { } address && MediaTypes.FindForVideo(video) is { } type)
-                return (address, type, null);
+                return (address, type, video.Size);
         foreach (var audio in article.Audio)
             if (SafeUrl.RequireHttp(audio.Address) is { } address && MediaTypes.FindForAudio(audio) is { } type)
                 return (address, type, audio.Size);

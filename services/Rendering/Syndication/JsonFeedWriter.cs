@@ -127,7 +127,7 @@ internal static class JsonFeedWriter
     {
         var files = article
             .Videos.Select(video =>
-                (video.Address, Type: MediaTypes.FindForVideo(video), video.Title, video.Duration, Size: (long?)null)
+                (video.Address, Type: MediaTypes.FindForVideo(video), video.Title, video.Duration, video.Size)
             )
             .Concat(
                 article.Audio.Select(audio =>

@@ -34,6 +34,17 @@ public sealed class SyndicationOptions
     public string TvRating { get; set; } = "TVPG";
 
     /// <summary>
+    /// URL of the podcast's cover; by default the site's icon. Directories ask for a square JPEG or PNG of 1,400 to
+    /// 3,000 pixels.
+    /// </summary>
+    [Url]
+    public string? PodcastCover
+    {
+        get;
+        set => field = string.IsNullOrWhiteSpace(value) ? null : value;
+    }
+
+    /// <summary>
     /// Contact for reports of security problems, a mail address or a web address. Without it there is no
     /// <c>security.txt</c>.
     /// </summary>

@@ -34,6 +34,9 @@ internal static class SyndicationRoutes
                         ? Task.FromResult(File(own))
                         : sitemaps.GetFileAsync(name, cancellation)
             );
+        routes.MapMethods(PodcastFeed.Path, PageRoutes.Reading, (PodcastFeed feed, CancellationToken cancellation) =>
+            feed.GetAsync(cancellation)
+        );
         routes.MapMethods("/tv/roku.json", PageRoutes.Reading, (TvPages tv, CancellationToken cancellation) =>
             tv.GetRokuChannelAsync(cancellation)
         );

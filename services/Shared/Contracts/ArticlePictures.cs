@@ -1,8 +1,16 @@
 namespace Broadsheet.Contracts;
 
-/// <summary>Takes pictures out of an article.</summary>
+/// <summary>Lists the media of an article, and takes pictures out of it.</summary>
 public static class ArticlePictures
 {
+    /// <summary>Ids of the article's pictures, stills and uploaded recordings.</summary>
+    public static IEnumerable<string> ListMediaIds(Article article) =>
+        article
+            .Pictures.Select(picture => picture.MediaId)
+            .Concat(article.Videos.SelectMany(video => new[] { video.Still?.MediaId, video.MediaId }))
+            .Concat(article.Audio.Select(audio => audio.MediaId))
+            .OfType<string>();
+
     /// <summary>
     /// The article without some pictures: neither among its pictures, nor in its text, nor as the still of a video. The
     /// same object if it has none of them.

@@ -1,10 +1,13 @@
 namespace Broadsheet.Contracts;
 
-/// <summary>A sound recording, such as an episode of a podcast. It stays with its source.</summary>
+/// <summary>A sound recording, such as an episode of a podcast.</summary>
 public sealed record AudioFile
 {
     /// <summary>An absolute http(s) address.</summary>
     public required string Address { get; init; }
+
+    /// <summary>Id of the <see cref="Recording"/> if the file was uploaded to this site.</summary>
+    public string? MediaId { get; init; }
 
     /// <summary>Media type, for example <c>audio/mpeg</c>.</summary>
     public string? Type { get; init; }

@@ -6,6 +6,12 @@ public sealed record Video
     /// <summary>An absolute http(s) address.</summary>
     public required string Address { get; init; }
 
+    /// <summary>Id of the <see cref="Recording"/> if the file was uploaded to this site.</summary>
+    public string? MediaId { get; init; }
+
+    /// <summary>Size of the file in bytes, if known.</summary>
+    public long? Size { get; init; }
+
     /// <summary>Media type, for example <c>video/mp4</c>.</summary>
     public string? Type { get; init; }
 

@@ -2,6 +2,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Storage.LivePosts;
 using Broadsheet.Storage.Media;
+using Broadsheet.Storage.Recordings;
 using Broadsheet.Stores.Backup;
 using MassTransit;
 
@@ -15,6 +16,7 @@ internal sealed class ArticleEraser(
     IArticleStore store,
     ILivePostStore posts,
     IMediaStore media,
+    RecordingStore recordings,
     ArticleEditor editor,
     WriteJournal journal,
     IBus bus,
@@ -128,6 +130,7 @@ internal sealed class ArticleEraser(
             )
             {
                 await media.DeleteAsync(id, cancellation);
+                await recordings.DeleteAsync(id, cancellation);
                 tags.Add(PictureKill.GetPageTag(id));
             }
         if (tags.Count > 0)
@@ -147,9 +150,7 @@ internal sealed class ArticleEraser(
             .Plans.Select(plan => plan.To)
             .Concat(stored.Others.Select(other => other.Article))
             .Append(stored.Article)
-            .SelectMany(article => article.Pictures.Concat(article.Videos.Select(video => video.Still)))
-            .Select(picture => picture?.MediaId)
-            .OfType<string>()
+            .SelectMany(ArticlePictures.ListMediaIds)
             .Concat(stored.MediaToErase ?? [])
             .Concat(stored.ErasedMedia ?? []);
 }

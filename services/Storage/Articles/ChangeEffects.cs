@@ -82,6 +82,7 @@ internal static class ChangeEffects
                 ("dateline", current.Dateline is not null && stated.Dateline is null),
                 ("pictures", current.Pictures.Count > 0 && stated.Pictures.Count == 0),
                 ("videos", current.Videos.Count > 0 && stated.Videos.Count == 0),
+                ("audio", current.Audio.Count > 0 && stated.Audio.Count == 0),
                 ("topics", current.Topics.Count > 0 && stated.Topics.Count == 0),
                 ("story", current.Story is not null && !StoryNames.IsGenerated(current.Story) && stated.Story is null),
                 ("urgency", current.Urgency is not null && stated.Urgency is null),

@@ -64,7 +64,7 @@ internal static class MediaRegistration
         }
     }
 
-    private static DocumentCollection<T> Open<T>(IServiceProvider provider, DocumentSchema<T> schema)
+    public static DocumentCollection<T> Open<T>(IServiceProvider provider, DocumentSchema<T> schema)
         where T : class, IDocument =>
         provider.GetService<SqliteArticleStore>() is { } sqlite
             ? new SqliteDocumentCollection<T>(sqlite.Database, schema)

@@ -109,7 +109,7 @@ internal static class MediaRoutes
     }
 
     // Cloudflare reads the first header, Fastly the second. Gateways purge "site" when they may have missed a purge.
-    private static void AddCdnTags(string id, HttpResponse response)
+    public static void AddCdnTags(string id, HttpResponse response)
     {
         response.Headers[PageHeaderNames.CacheTag] = PictureKill.GetPageTag(id) + ",site";
         response.Headers["Surrogate-Key"] = PictureKill.GetPageTag(id) + " site";

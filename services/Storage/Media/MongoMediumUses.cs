@@ -11,16 +11,24 @@ internal sealed class MongoMediumUses(IMongoDatabase database) : IMediumUses
     private const string Published = nameof(ArticleStatus.Published);
     private const string Withdrawn = nameof(ArticleStatus.Withdrawn);
 
+    private static readonly string[] MediaFields =
+    [
+        "pictures.mediaId",
+        "videos.still.mediaId",
+        "videos.mediaId",
+        "audio.mediaId",
+    ];
+
     private readonly UseIndex articles = new(
         database,
         "articles",
-        ["article.pictures.mediaId", "article.videos.still.mediaId"],
+        [.. MediaFields.Select(field => "article." + field)],
         PendingFields
     );
     private readonly UseIndex versions = new(
         database,
         "versions",
-        ["stored.article.pictures.mediaId", "stored.article.videos.still.mediaId"]
+        [.. MediaFields.Select(field => "stored.article." + field)]
     );
     private readonly UseIndex posts = new(database, "livePosts", ["post.pictures.mediaId"]);
 
@@ -67,10 +75,7 @@ internal sealed class MongoMediumUses(IMongoDatabase database) : IMediumUses
 
     public async Task<IReadOnlyList<string>> ListDroppedAsync(Article article, CancellationToken cancellation)
     {
-        var own = article
-            .Pictures.Concat(article.Videos.Select(video => video.Still))
-            .Select(picture => picture?.MediaId)
-            .OfType<string>();
+        var own = ArticlePictures.ListMediaIds(article);
         var earlier = new BsonDocument("stored.article._id", article.Id);
         if (article.Status == ArticleStatus.Withdrawn)
             return

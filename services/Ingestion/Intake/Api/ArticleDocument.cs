@@ -21,6 +21,7 @@ internal static class ArticleDocument
             Body = article.Body,
             Pictures = article.Pictures,
             Videos = article.Videos,
+            Audio = article.Audio.Count > 0 ? article.Audio : null,
             Topics = article.Topics,
             Story = article.Story,
             FirstPublished = article.FirstPublished,

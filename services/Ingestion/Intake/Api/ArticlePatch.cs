@@ -24,6 +24,7 @@ internal static class ArticlePatch
         ["body"] = (current, patched) => current with { Body = patched.Body },
         ["pictures"] = (current, patched) => current with { Pictures = patched.Pictures },
         ["videos"] = (current, patched) => current with { Videos = patched.Videos },
+        ["audio"] = (current, patched) => current with { Audio = patched.Audio },
         ["topics"] = (current, patched) => current with { Topics = patched.Topics },
         ["story"] = (current, patched) => current with { Story = patched.Story },
         ["firstPublished"] = (current, patched) => current with { FirstPublished = patched.FirstPublished },

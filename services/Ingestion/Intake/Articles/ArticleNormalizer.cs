@@ -87,8 +87,9 @@ internal static class ArticleNormalizer
             picture => picture.Address ?? picture.MediaId ?? picture.Caption
         );
         (body, var ownPictures) = PictureSizes.Merge(body, pictures);
-        var videos = CleanMedia(draft.Videos, MaxVideos, video => CleanVideo(video, page), video => video.Address);
-        var audio = CleanMedia(draft.Audio, MaxVideos, file => CleanAudio(file, page), file => file.Address);
+        var site = draft.IsVerbatim ? defaults.Address : null;
+        var videos = CleanMedia(draft.Videos, MaxVideos, one => CleanVideo(one, page, site), one => one.Address);
+        var audio = CleanMedia(draft.Audio, MaxVideos, file => CleanAudio(file, page, site), file => file.Address);
         // An item of a feed may have only a headline, such as a news flash. If it has a link, the page shows it.
         var isEmpty = body.Length == 0 && standfirst is null && pictures.Count + videos.Count + audio.Count == 0;
         if (isEmpty && address is null && !withdrawn && !defaults.Forgiving)
@@ -339,11 +340,13 @@ internal static class ArticleNormalizer
             : null;
     }
 
-    private static Video? CleanVideo(Video video, Uri? page) =>
-        WebAddress.ResolveToText(video.Address, page) is { } address
+    private static Video? CleanVideo(Video video, Uri? page, Uri? site) =>
+        UploadUrls.ResolveRecording(video.Address, video.MediaId, page, site) is ({ } address, var mediaId)
             ? video with
             {
                 Address = address,
+                MediaId = mediaId,
+                Size = video.Size > 0 ? video.Size : null,
                 Type = PlainText.ToLine(video.Type, MaxName),
                 Title = PlainText.ToLine(video.Title, MaxHeadline),
                 Caption = PlainText.ToLine(video.Caption, MaxCaption),
@@ -372,11 +375,12 @@ internal static class ArticleNormalizer
         return cleaned.Count == 0 ? null : cleaned;
     }
 
-    private static AudioFile? CleanAudio(AudioFile file, Uri? page) =>
-        WebAddress.ResolveToText(file.Address, page) is { } address
+    private static AudioFile? CleanAudio(AudioFile file, Uri? page, Uri? site) =>
+        UploadUrls.ResolveRecording(file.Address, file.MediaId, page, site) is ({ } address, var mediaId)
             ? file with
             {
                 Address = address,
+                MediaId = mediaId,
                 Type = PlainText.ToLine(file.Type, MaxName),
                 Title = PlainText.ToLine(file.Title, MaxHeadline),
                 Duration = file.Duration is > 0 and < 1_000_000 ? file.Duration : null,

@@ -35,6 +35,7 @@ internal static class DraftChecklist
             && article["standfirst"] is null
             && article["pictures"] is null
             && article["videos"] is null
+            && article["audio"] is null
             && draft.ArticleId is null
         )
             yield return new(text["check.body"], "body", true);

@@ -50,6 +50,9 @@ public sealed record ArticleRequest
     /// <summary>Videos, the lead video first.</summary>
     public IReadOnlyList<Video>? Videos { get; init; }
 
+    /// <summary>Audio files, the main one first. It is the episode in the podcast feed.</summary>
+    public IReadOnlyList<AudioFile>? Audio { get; init; }
+
     /// <summary>Names of the article's topics.</summary>
     [JsonConverter(typeof(NameListConverter))]
     public IReadOnlyList<string>? Topics { get; init; }
@@ -124,6 +127,7 @@ public sealed record ArticleRequest
             Body = Body,
             Pictures = WithoutNulls(Pictures),
             Videos = WithoutNulls(Videos),
+            Audio = WithoutNulls(Audio),
             Topics = Topics ?? [],
             Story = Story,
             FirstPublished = FirstPublished,

@@ -1,0 +1,92 @@
+using System.Xml;
+using Broadsheet.Contracts;
+using Broadsheet.Rendering.Branding;
+using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Pages;
+using Broadsheet.Rendering.ReadModel;
+using Broadsheet.Site;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Rendering.Syndication;
+
+/// <summary>
+/// The articles with audio as a podcast: RSS 2.0 with the <c>itunes</c> elements that podcast directories require. Each
+/// article is one episode, with its first audio file.
+/// </summary>
+internal sealed class PodcastFeed(
+    IReadModel model,
+    ReadModelUpdater updater,
+    MessagePages messages,
+    IOptions<SiteOptions> options,
+    IOptions<SyndicationOptions> syndication
+)
+{
+    public const string Path = "/podcast.xml";
+
+    /// <summary>Name of the list of all articles with audio.</summary>
+    public const string List = "audio:";
+
+    // Podcast apps follow no links to further pages.
+    private const int MaxEpisodes = 500;
+    private const string Itunes = "http://www.itunes.com/dtds/podcast-1.0.dtd";
+
+    public async Task<PageResponse> GetAsync(CancellationToken cancellation)
+    {
+        if (!updater.IsComplete)
+            return messages.Unavailable();
+        var articles = await model.ListArticlesAsync(List, 0, MaxEpisodes, bodies: false, cancellation);
+        var content = XmlDocumentWriter.Write(xml => WriteChannel(xml, options.Value, articles));
+        return new(StatusCodes.Status200OK, "application/rss+xml; charset=utf-8", content) { Tags = [PageTags.Feed] };
+    }
+
+    private void WriteChannel(XmlWriter xml, SiteOptions site, IReadOnlyList<Article> articles)
+    {
+        var cover = syndication.Value.PodcastCover ?? site.AddressOf(PublicationProfile.For(site).Icons.Large.Path);
+        xml.WriteStartElement("rss");
+        xml.WriteAttributeString("version", "2.0");
+        xml.WriteAttributeString("xmlns", "atom", null, XmlDocumentWriter.AtomNamespace);
+        xml.WriteAttributeString("xmlns", "itunes", null, Itunes);
+        xml.WriteStartElement("channel");
+        xml.WriteText("title", site.Name);
+        xml.WriteText("link", site.AddressOf("/"));
+        xml.WriteDescription(string.IsNullOrWhiteSpace(site.Description) ? site.Name : site.Description);
+        xml.WriteText("language", site.Language);
+        xml.WriteText("copyright", site.Rights);
+        xml.WriteEmptyElement(
+            "link",
+            XmlDocumentWriter.AtomNamespace,
+            ("rel", "self"),
+            ("type", "application/rss+xml"),
+            ("href", site.AddressOf(Path))
+        );
+        xml.WriteText("author", site.Name, Itunes);
+        xml.WriteEmptyElement("image", Itunes, ("href", cover));
+        xml.WriteEmptyElement("category", Itunes, ("text", "News"));
+        xml.WriteText("explicit", "false", Itunes);
+        foreach (var article in articles)
+            WriteEpisode(xml, site, article);
+    }
+
+    private static void WriteEpisode(XmlWriter xml, SiteOptions site, Article article)
+    {
+        if (
+            article.Audio is not [var audio, ..]
+            || SafeUrl.RequireHttp(audio.Address) is not { } address
+            || MediaTypes.FindForAudio(audio) is not { } type
+        )
+            return;
+        xml.WriteStartElement("item");
+        xml.WriteTitle(article.Headline);
+        xml.WriteText("link", site.AddressOf(article.Path!));
+        xml.WriteStartElement("guid");
+        xml.WriteAttributeString("isPermaLink", "false");
+        xml.WriteString(article.Id);
+        xml.WriteEndElement();
+        xml.WriteText("pubDate", article.FirstPublished.ToRfc822());
+        xml.WriteDescription(article.Standfirst ?? article.Headline);
+        xml.WriteEmptyElement("enclosure", null, ("url", address), ("length", audio.Size ?? 0), ("type", type));
+        if (audio.Duration is { } seconds)
+            xml.WriteText("duration", XmlConvert.ToString((int)Math.Ceiling(seconds)), Itunes);
+        xml.WriteEndElement();
+    }
+}

@@ -1,0 +1,27 @@
+using Broadsheet.Hosting.Disk;
+using Broadsheet.Storage.Media;
+using Broadsheet.Stores;
+using MongoDB.Driver;
+
+namespace Broadsheet.Storage.Recordings;
+
+/// <summary>Registers the store of video and audio files.</summary>
+internal static class RecordingRegistration
+{
+    public static void AddRecordings(this WebApplicationBuilder builder)
+    {
+        var services = builder.Services;
+        services.AddSingleton(provider => MediaRegistration.Open(provider, StoredRecording.Schema));
+        services.AddSingleton(provider => MediaRegistration.Open(provider, LooseChunks.Schema));
+        if (builder.Configuration.GetMongoConnection() is null)
+            services.AddSingleton<IChunkStore>(provider => new FileChunkStore(
+                provider.GetRequiredService<DataFolder>().GetFolderPath("recordings")
+            ));
+        else
+            services.AddSingleton<IChunkStore>(provider => new MongoChunkStore(
+                provider.GetRequiredService<Lazy<IMongoDatabase>>().Value
+            ));
+        services.AddSingleton<RecordingStore>();
+        RecordingBackup.Add(services, "storage");
+    }
+}

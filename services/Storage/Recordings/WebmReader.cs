@@ -1,0 +1,89 @@
+using System.Buffers.Binary;
+using System.Numerics;
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Storage.Recordings;
+
+/// <summary>Reads the length and size of a WebM file from its first bytes (RFC 8794 and RFC 9559).</summary>
+internal static class WebmReader
+{
+    private const long Header = 0x1A45DFA3;
+    private const long DocType = 0x4282;
+    private const long Segment = 0x18538067;
+    private const long Info = 0x1549A966;
+    private const long TimestampScale = 0x2AD7B1;
+    private const long Duration = 0x4489;
+    private const long Tracks = 0x1654AE6B;
+    private const long TrackEntry = 0xAE;
+    private const long Video = 0xE0;
+    private const long PixelWidth = 0xB0;
+    private const long PixelHeight = 0xBA;
+
+    public static bool Detect(ReadOnlyMemory<byte> start) =>
+        start.Span.StartsWith<byte>([0x1A, 0x45, 0xDF, 0xA3])
+        && Find(Find(start, Header), DocType).Span.StartsWith("webm"u8);
+
+    public static Result<Recording> Read(string id, ReadOnlyMemory<byte> start, long size)
+    {
+        var segment = ListElements(start).FirstOrDefault(element => element.Id == Segment);
+        var tracks = ListElements(Find(segment.Content, Tracks)).Where(track => track.Id == TrackEntry).ToList();
+        if (tracks.Count == 0 || segment.End > size)
+            return new Problem(
+                "The WebM file is incomplete or damaged. Export or copy it again.",
+                StatusCodes.Status422UnprocessableEntity
+            );
+        var video = tracks.Select(track => Find(track.Content, Video)).FirstOrDefault(found => !found.IsEmpty);
+        var info = Find(segment.Content, Info);
+        var units = Find(info, Duration).Span switch
+        {
+            { Length: 4 } single => BinaryPrimitives.ReadSingleBigEndian(single),
+            { Length: 8 } wide => BinaryPrimitives.ReadDoubleBigEndian(wide),
+            _ => 0,
+        };
+        var seconds = units * (ReadNumber(Find(info, TimestampScale).Span) ?? 1_000_000) / 1e9;
+        return new Recording
+        {
+            Id = id,
+            Type = video.IsEmpty ? "audio/webm" : "video/webm",
+            Size = size,
+            Duration = seconds > 0 && double.IsFinite(seconds) ? seconds : null,
+            Width = (int?)ReadNumber(Find(video, PixelWidth).Span),
+            Height = (int?)ReadNumber(Find(video, PixelHeight).Span),
+        };
+    }
+
+    private static ReadOnlyMemory<byte> Find(ReadOnlyMemory<byte> elements, long id) =>
+        ListElements(elements).FirstOrDefault(element => element.Id == id).Content;
+
+    // An element may reach beyond the bytes. A size with all bits set, as browsers record it, means unknown.
+    private static IEnumerable<(long Id, ReadOnlyMemory<byte> Content, long? End)> ListElements(
+        ReadOnlyMemory<byte> bytes
+    )
+    {
+        var at = 0;
+        while (ReadVariable(bytes.Span, ref at) is var (id, _) && ReadVariable(bytes.Span, ref at) is var (raw, marker))
+        {
+            var (size, start) = (raw - marker, at);
+            at = (int)Math.Min(bytes.Length, start + size);
+            yield return (id, bytes[start..at], size == marker - 1 ? null : start + size);
+        }
+    }
+
+    // The first set bit marks how many bytes the number has.
+    private static (long Raw, long Marker)? ReadVariable(ReadOnlySpan<byte> bytes, ref int at)
+    {
+        var length = at < bytes.Length && bytes[at] != 0 ? 8 - BitOperations.Log2(bytes[at]) : 0;
+        if (length == 0 || at + length > bytes.Length)
+            return null;
+        at += length;
+        return (ReadNumber(bytes[(at - length)..at])!.Value, 1L << (7 * length));
+    }
+
+    private static long? ReadNumber(ReadOnlySpan<byte> bytes)
+    {
+        var number = 0L;
+        foreach (var part in bytes)
+            number = (number << 8) | part;
+        return bytes.Length is > 0 and <= 8 ? number : null;
+    }
+}
