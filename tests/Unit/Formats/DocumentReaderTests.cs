@@ -243,7 +243,7 @@ public sealed class DocumentReaderTests
 
             https://www.youtube.com/watch?v=abcdefghijk
 
-            [dropcap]C[/dropcap]ars [sic] drive. [gallery ids="1,2"][pro_box]Slowly.[/pro_box][note kind="x"][/note]]]></content:encoded><wp:post_id>1</wp:post_id><wp:post_type>post</wp:post_type><wp:status>publish</wp:status><wp:postmeta><wp:meta_key>_thumbnail_id</wp:meta_key><wp:meta_value>9</wp:meta_value></wp:postmeta></item>
+            [dropcap]C[/dropcap]ars [sic] drive. [gallery ids="1,2"][highlight]Slowly.[/highlight][note kind="x"][/note]]]></content:encoded><wp:post_id>1</wp:post_id><wp:post_type>post</wp:post_type><wp:status>publish</wp:status><wp:postmeta><wp:meta_key>_thumbnail_id</wp:meta_key><wp:meta_value>9</wp:meta_value></wp:postmeta></item>
             <item><title>Secret plans</title><content:encoded>Not yet.</content:encoded><wp:post_id>2</wp:post_id><wp:post_type>post</wp:post_type><wp:status>draft</wp:status></item>
             <item><title>Locked</title><content:encoded>For members.</content:encoded><wp:post_type>post</wp:post_type><wp:status>publish</wp:status><wp:post_password>x</wp:post_password></item>
             <item><title>bridge</title><wp:post_id>9</wp:post_id><wp:post_type>attachment</wp:post_type><wp:status>inherit</wp:status><wp:attachment_url>https://blog.example/bridge.jpg</wp:attachment_url></item>
@@ -252,11 +252,12 @@ public sealed class DocumentReaderTests
         );
         var draft = Assert.Single(document.Items);
         Assert.Equal(("Bridge opens", "Mara Velde"), (draft.Headline, Assert.Single(draft.Bylines)));
-        Assert.Contains("<p>Cars [sic] drive. Slowly.</p>", draft.Body);
+        Assert.Contains("<p>Cars [sic] drive. Slowly.</p>", HtmlCleaner.Clean(draft.Body, null).Value!.Html);
         Assert.Contains("<a href=\"https://www.youtube.com/watch?v=abcdefghijk\">", draft.Body);
         Assert.DoesNotContain("gallery", draft.Body);
         Assert.Equal("https://blog.example/bridge.jpg", Assert.Single(draft.Pictures).Address);
-        Assert.Contains("2 posts", Assert.Single(document.Dropped));
+        Assert.Contains(document.Dropped, reason => reason.Contains("“Secret plans” was left out. It is a draft."));
+        Assert.Contains(document.Dropped, reason => reason.Contains("“Locked” was left out. It is protected"));
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using Broadsheet.Contracts;
+using Broadsheet.Formats.Archives;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Feeds;
 using Broadsheet.Formats.Text;
@@ -26,6 +27,14 @@ public sealed record AgencyDocument(IReadOnlyList<ArticleDraft> Items, IReadOnly
     public static Result<ParsedFeed> ReadFeedOrAgency(ReadOnlyMemory<byte> content, string? contentType, Uri address) =>
         SourcePlace.Assume(SourcePlace.Find(address, null), () =>
         {
+            if (Archive.Detect(content.Span) is { } system)
+                return Read(DocumentDecoder.Decode(content.Span, contentType))
+                    .Then<ParsedFeed>(document => new ParsedFeed
+                    {
+                        Format = $"{system} export",
+                        Items = document.Items,
+                        Dropped = document.Dropped,
+                    });
             var feed = FeedReader.Read(content, contentType, address);
             if (feed.Ok)
                 return feed;
@@ -46,6 +55,8 @@ public sealed record AgencyDocument(IReadOnlyList<ArticleDraft> Items, IReadOnly
     /// </summary>
     public static Result<AgencyDocument> Read(string text)
     {
+        if (Archive.DetectText(text) is not null)
+            return ArchiveDocument.Read(text);
         return text.AsSpan().TrimStart('\uFEFF').TrimStart() is ['[', ..]
                 ? LenientJsonObject.ParseList(text).Then<AgencyDocument>(ReadJson)
             : JsonFeedReader.IsJsonObject(text)

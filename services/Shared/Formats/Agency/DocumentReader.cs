@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
+using Broadsheet.Formats.Archives;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Pages;
 using Broadsheet.Formats.SavedText;
@@ -46,7 +47,7 @@ public static partial class DocumentReader
         if (ForeignFormat.FindBinary(content) is { } binary)
             return binary;
         var text = DocumentDecoder.Decode(content, contentType);
-        if (TelegramReader.IsTelegram(text))
+        if (TelegramReader.IsTelegram(text) || Archive.DetectText(text) is not null)
             return AgencyDocument.Read(text);
         var type = contentType?.Split(';')[0].Trim().ToLowerInvariant() ?? "";
         if (type == "message/rfc822" || EmailReader.IsEmail(text))

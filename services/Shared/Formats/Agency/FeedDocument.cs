@@ -7,8 +7,8 @@ using Broadsheet.Text;
 namespace Broadsheet.Formats.Agency;
 
 /// <summary>
-/// Reads a feed that is sent as a document: RSS, Atom, JSON Feed, or an export of WordPress. Relative addresses refer
-/// to the website that the feed names.
+/// Reads a feed that is sent as a document: RSS, Atom or JSON Feed. Relative addresses refer to the website that the
+/// feed names.
 /// </summary>
 internal static class FeedDocument
 {
@@ -20,27 +20,17 @@ internal static class FeedDocument
         root.Name.LocalName.ToLowerInvariant() is "rss" or "rdf" or "feed" or "channel";
 
     /// <summary>Reads the articles of a feed in XML.</summary>
-    public static Result<AgencyDocument> Read(XElement root)
-    {
-        var dropped = WordPressExport.IsExport(root) ? WordPressExport.Prepare(root) : [];
-        return Read(
-            root.ToString(SaveOptions.DisableFormatting),
-            "application/xml; charset=utf-8",
-            FindSite(root),
-            dropped
-        );
-    }
+    public static Result<AgencyDocument> Read(XElement root) =>
+        XmlElements.FindDescendant(root, "wxr_version") is null
+            ? Read(root.ToString(SaveOptions.DisableFormatting), "application/xml; charset=utf-8", FindSite(root))
+            // Read as a feed, an export would publish its drafts.
+            : new Problem("The export of WordPress must name its wxr_version before its first item. Export it again.");
 
     /// <summary>Reads the articles of a JSON Feed.</summary>
     public static Result<AgencyDocument> ReadJson(string text, LenientJsonObject root) =>
-        Read(text, "application/json; charset=utf-8", WebAddress.Resolve(root.Text("home_page_url")), []);
+        Read(text, "application/json; charset=utf-8", WebAddress.Resolve(root.Text("home_page_url")));
 
-    private static Result<AgencyDocument> Read(
-        string text,
-        string contentType,
-        Uri? site,
-        IReadOnlyList<string> dropped
-    )
+    private static Result<AgencyDocument> Read(string text, string contentType, Uri? site)
     {
         var feed = FeedReader.Read(Encoding.UTF8.GetBytes(text), contentType, site ?? UnknownSite);
         if (!feed.Ok)
@@ -57,7 +47,7 @@ internal static class FeedDocument
                 }
             )
             .ToList();
-        var reasons = dropped.Concat(feed.Value.Dropped).ToList();
+        var reasons = feed.Value.Dropped.ToList();
         return items.Count > 0
             ? new AgencyDocument(items, reasons)
             : new Problem(reasons.FirstOrDefault() ?? "The feed has no items; send one that has.");

@@ -130,5 +130,5 @@ internal static partial class FeedItemCleaner
         RegexOptions.IgnoreCase,
         RegexTimeout.Milliseconds
     )]
-    private static partial Regex NoTopic();
+    internal static partial Regex NoTopic();
 }

@@ -234,7 +234,7 @@ internal static class Rss20Reader
         var html = FeedReader.DecodeMarkup(LenientXmlParser.ToHtml(element));
         if (string.IsNullOrWhiteSpace(html))
             return null;
-        html = RemoveOriginLine(WordPressExport.RemoveCodes(html, removed), headline, removed);
+        html = RemoveOriginLine(FeedShortcodes.RemoveCodes(html, removed), headline, removed);
         return
             sourceName is not null
             && headline is not null

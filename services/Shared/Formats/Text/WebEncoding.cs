@@ -101,7 +101,7 @@ internal static partial class WebEncoding
     }
 
     // Bytes that are not UTF-8 are letters of Windows-1252, or the rest of a letter that was cut.
-    private static string DecodeMixed(ReadOnlySpan<byte> bytes, bool isLatin)
+    internal static string DecodeMixed(ReadOnlySpan<byte> bytes, bool isLatin)
     {
         var text = new StringBuilder(bytes.Length);
         while (!bytes.IsEmpty)

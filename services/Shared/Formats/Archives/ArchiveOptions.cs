@@ -1,0 +1,17 @@
+namespace Broadsheet.Formats.Archives;
+
+/// <summary>Facts about the old site that its export may lack.</summary>
+public sealed record ArchiveOptions
+{
+    /// <summary>URL of the old site, used if the export names none. Ghost's never does.</summary>
+    public Uri? SiteUrl { get; init; }
+
+    /// <summary>Zone of local times, used if the export does not show their offset. Null for UTC.</summary>
+    public TimeZoneInfo? TimeZone { get; init; }
+
+    /// <summary>
+    /// Names of shortcodes, blocks and custom fields that an editor has declared to guard no text. They no longer send
+    /// a post to review. The guards of known membership plugins cannot be declared harmless.
+    /// </summary>
+    public IReadOnlyCollection<string> HarmlessNames { get; init; } = [];
+}

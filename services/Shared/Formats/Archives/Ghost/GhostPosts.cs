@@ -1,0 +1,145 @@
+using System.Globalization;
+using System.Text.Json;
+using Broadsheet.Formats.Articles;
+using Broadsheet.Text;
+using Broadsheet.Text.Html;
+
+namespace Broadsheet.Formats.Archives.Ghost;
+
+/// <summary>Converts the posts and pages of an export.</summary>
+internal sealed class GhostPosts(GhostIndex index, ArchiveSite site, ArchiveOptions options)
+{
+    private readonly TimeZoneInfo zone = TimeZoneInfo.TryFindSystemTimeZoneById(site.TimeZone ?? "", out var named)
+        ? named
+        : options.TimeZone ?? TimeZoneInfo.Utc;
+
+    public ArchivePost Read(FileRange range, bool withBody)
+    {
+        var (post, report) = (index.Read(range), new PostReport());
+        var (key, slug, isPage) = (GhostIndex.ToKey(post, "id"), post.Text("slug"), GhostIndex.IsPage(post));
+        var meta = index.PostMeta.TryGetValue(key, out var row) ? index.Read(row) : post;
+        var published = GhostIndex.ParseTime(post.Text("published_at"));
+        JudgeState(post, meta, published, report);
+        var tags = ListTerms(index.PostTags, index.Tags, key);
+        var authors = ListTerms(index.PostAuthors, index.Authors, key);
+        var oldUrls = ArchiveUrl.ToPaths(index.Urls.Home, ListPaths(post, published, tags, authors));
+        var link = oldUrls is [var path, ..] ? new Uri(index.Urls.Home, path) : null;
+        // The uuid survives a move from one Ghost to another; the id does not.
+        var guid = post.Text("uuid") is { } uuid
+            ? "urn:uuid:" + uuid
+            : $"ghost:{post.Text("id")}:{slug ?? post.Text("title")}";
+        var draft = new ArticleDraft
+        {
+            Guid = guid,
+            Address = site.Url is null ? null : link?.AbsoluteUri,
+            BodyBase = link ?? index.Urls.Home,
+            SourceName = site.Title,
+            Language = post.Text("locale")?.Replace('_', '-') ?? site.Language,
+            Headline = PlainText.ToLine(post.Text("title")),
+            Slug = slug,
+            // The automatic excerpt may quote closed text.
+            Standfirst = PlainText.ToLine(post.Text("custom_excerpt")),
+            Bylines = authors.ConvertAll(author => author.Name),
+            Section = tags is [var primary, ..] ? [primary.Name] : [],
+            Topics = tags.ConvertAll(tag => tag.Name),
+            FirstPublished = published ?? GhostIndex.ParseTime(post.Text("created_at")),
+            Updated = GhostIndex.ParseTime(post.Text("updated_at")),
+            Embargo = post.Text("status") == "scheduled" ? published : null,
+        };
+        return PostAssembler.Finish(guid, withBody ? AddContent(draft, post, meta, report) : draft, report) with
+        {
+            IsPage = isPage,
+            PagePath = isPage ? [slug ?? $"page-{post.Text("id")}"] : [],
+            OldUrls = oldUrls,
+        };
+    }
+
+    private void JudgeState(JsonElement post, JsonElement meta, DateTimeOffset? published, PostReport report)
+    {
+        var status = post.Text("status");
+        if (status == "scheduled")
+            PostAssembler.Schedule(published, index.Exported, report);
+        else if (status is not ("published" or "sent"))
+            report.Hold(
+                ArchiveState.Draft,
+                status is null or "draft" ? "It is a draft." : $"Its status is “{PlainText.ToLine(status, 40)}”."
+            );
+        if (status == "sent" || meta.IsTrue("email_only") || post.IsTrue("email_only"))
+            report.Hold(ArchiveState.Restricted, "It is for mail recipients only.");
+        if (post.Text("visibility") is { } visibility and not "public")
+            report.Hold(
+                ArchiveState.Restricted,
+                visibility == "members" ? "It is for members." : "It is for paying members."
+            );
+        if (
+            index.FindSetting("is_private", "isPrivate") is "true" or "1"
+            && !options.HarmlessNames.Contains("is_private")
+        )
+            report.Hold(ArchiveState.Review, "The whole site is behind a password (“is_private”).");
+    }
+
+    private ArticleDraft AddContent(ArticleDraft draft, JsonElement post, JsonElement meta, PostReport report)
+    {
+        if (index.Urls.ResolveFile(post.Text("feature_image") ?? post.Text("image")) is { } picture)
+        {
+            var caption = HtmlCleaner.ExtractText(meta.Text("feature_image_caption"));
+            var alt = PlainText.ToLine(meta.Text("feature_image_alt"));
+            draft = draft with { Pictures = [PostAssembler.ToPicture(picture, caption, null, alt)] };
+        }
+        if ((post.Text("codeinjection_head") ?? post.Text("codeinjection_foot")) is not null)
+            report.Lose("code injection", "Its code injection does not move.");
+        if (index.Urls.Resolve(post.Text("canonical_url")) is { } canonical)
+            report.Lose("canonical URL", $"Its canonical URL {canonical.AbsoluteUri} does not move.");
+        var html = post.Text("html");
+        var source = new GhostSource(report);
+        if (html is null)
+            html = source.Write(post);
+        else
+            source.WithholdMailCards(post);
+        return PostAssembler.ConvertBody(
+            draft with
+            {
+                Body = index.Urls.Expand(html),
+            },
+            written => written with { Body = GhostCards.Convert(written.Body!, report) },
+            (url, _) =>
+                index.Urls.FindOwnFile(url.AbsoluteUri) is { } path
+                    ? new ArchiveAttachment { Id = path, Url = index.Urls.Home.AbsoluteUri + path }
+                    : null,
+            report
+        );
+    }
+
+    private static List<ArchiveTerm> ListTerms(
+        RelationTable relation,
+        Dictionary<long, ArchiveTerm> terms,
+        long post
+    ) => [.. relation.Find(post).Distinct().Select(id => terms.GetValueOrDefault(id)).OfType<ArchiveTerm>()];
+
+    // Since Ghost 2, other permalinks than /slug/ are in routes.yaml, which is not exported.
+    private IEnumerable<string> ListPaths(
+        JsonElement post,
+        DateTimeOffset? published,
+        List<ArchiveTerm> tags,
+        List<ArchiveTerm> authors
+    )
+    {
+        if (post.Text("slug") is not { } slug)
+            yield break;
+        if (!GhostIndex.IsPage(post) && published is { } time && index.FindSetting("permalinks") is { } pattern)
+        {
+            var day = TimeZoneInfo.ConvertTime(time, zone);
+            yield return pattern
+                .TrimStart('/')
+                .Replace(":year", day.ToString("yyyy", CultureInfo.InvariantCulture))
+                .Replace(":month", day.ToString("MM", CultureInfo.InvariantCulture))
+                .Replace(":day", day.ToString("dd", CultureInfo.InvariantCulture))
+                .Replace(":id", post.Text("id"))
+                .Replace(":primary_tag", tags.FirstOrDefault()?.Slug ?? "all")
+                .Replace(":primary_author", authors.FirstOrDefault()?.Slug)
+                .Replace(":author", authors.FirstOrDefault()?.Slug)
+                .Replace(":slug", ArchiveUrl.Encode(slug));
+        }
+        yield return ArchiveUrl.Encode(slug) + "/";
+    }
+}

@@ -1,0 +1,52 @@
+using System.Text;
+
+namespace Broadsheet.Formats.Archives;
+
+/// <summary>Collects the findings of a post's conversion. They can make a post less public, never more.</summary>
+internal sealed class PostReport
+{
+    private const int MaxNotes = 50;
+    private const int MaxReasons = 5;
+
+    private readonly List<string> reasons = [];
+    private readonly List<ArchiveNote> notes = [];
+    private readonly StringBuilder withheld = new();
+
+    public ArchiveState State { get; private set; } = ArchiveState.Published;
+
+    public bool IsPublic => State is ArchiveState.Published or ArchiveState.Scheduled;
+
+    public string? Reason => reasons.Count == 0 ? null : string.Join(' ', reasons);
+
+    public IReadOnlyList<ArchiveNote> Notes => notes;
+
+    public string? WithheldHtml => withheld.Length == 0 ? null : withheld.ToString();
+
+    public void Schedule() => State = IsPublic ? ArchiveState.Scheduled : State;
+
+    /// <summary>Keeps the post from readers. The first state stays, unless it is a mere doubt.</summary>
+    public void Hold(ArchiveState state, string reason)
+    {
+        if (IsPublic || State == ArchiveState.Review)
+            State = state;
+        if (reasons.Count < MaxReasons && !reasons.Contains(reason))
+            reasons.Add(reason);
+    }
+
+    public void Warn(string subject, string text) => Add(new ArchiveNote(subject, text));
+
+    public void Lose(string subject, string text) => Add(new ArchiveNote(subject, text, IsLoss: true));
+
+    /// <summary>Keeps a passage for editors only.</summary>
+    public void Withhold(string html, string subject, string text)
+    {
+        withheld.Append(html).Append('\n');
+        Warn(subject, text);
+    }
+
+    private void Add(ArchiveNote note)
+    {
+        if (notes.Count < MaxNotes && !notes.Contains(note))
+            notes.Add(note);
+    }
+}

@@ -1,0 +1,194 @@
+using System.Text;
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Formats.Archives.WordPress;
+
+/// <summary>
+/// Removes the comments that delimit blocks, and writes the blocks that WordPress renders only on request. Line ends
+/// inside blocks become carriage returns, so that <see cref="ClassicParagraphs"/> makes no paragraphs of them.
+/// </summary>
+internal sealed partial class BlockConverter(
+    Func<long, WxrItem?> findReusable,
+    MediaShortcodes media,
+    WordPressAccess access,
+    PostReport report
+)
+{
+    private const int MaxReusable = 200;
+
+    private readonly HashSet<long> expanding = [];
+    private int expanded;
+
+    /// <summary>Converts a text, and adds its footnotes, which are JSON in a custom field.</summary>
+    public string Convert(string content, string? footnotes) => Convert(content) + WriteFootnotes(footnotes);
+
+    private string Convert(string content)
+    {
+        content = content.Replace("\r\n", "\n").Replace('\r', '\n');
+        access.JudgeMarkup(content, report);
+        var (html, open, at) = (new StringBuilder(), new Stack<(string Name, JsonElement Settings, int Start)>(), 0);
+        foreach (Match delimiter in Delimiter().Matches(content))
+        {
+            Append(delimiter.Index);
+            at = delimiter.Index + delimiter.Length;
+            var name = delimiter.Groups["name"].Value;
+            if (delimiter.Groups["end"].Success)
+            {
+                if (open.TryPeek(out var block) && block.Name == name)
+                    Close(open.Pop());
+                else
+                    Judge(name, default, hasContent: true);
+                continue;
+            }
+            var json = delimiter.Groups["settings"].Value.Trim();
+            var settings = ArchiveJson.Parse(json.TrimEnd('/'));
+            if (
+                settings.ValueKind == JsonValueKind.Undefined
+                && json.TrimEnd('/').Length > 0
+                && WordPressAccess.SuggestsGuard(json)
+            )
+                report.Hold(ArchiveState.Review, $"The settings of the block “{name}” cannot be read.");
+            if (json.EndsWith('/'))
+                html.Append(Judge(name, settings, hasContent: false) ? Mark(name) : WriteEmptyBlock(name, settings));
+            else
+                open.Push((name, settings, html.Length));
+        }
+        Append(content.Length);
+        while (open.TryPop(out var unclosed))
+            Close(unclosed);
+        return html.ToString();
+
+        void Append(int end) =>
+            html.Append(
+                open.TryPeek(out var block) && block.Name is not ("freeform" or "shortcode")
+                    ? content[at..end].Replace('\n', '\r')
+                    : content[at..end]
+            );
+
+        void Close((string Name, JsonElement Settings, int Start) block)
+        {
+            if (Judge(block.Name, block.Settings, hasContent: true))
+                html.Insert(block.Start, Mark(block.Name)).Append(Mark("/" + block.Name));
+            else if (block.Name is "query" or "comments" or "jetpack/contact-form")
+                ReportLoss(block.Name);
+            else if (block.Name == "file")
+            {
+                // The preview and the button repeat the link.
+                var file = FileExtras().Replace(html.ToString(block.Start, html.Length - block.Start), "");
+                if (file.Contains("<a ", StringComparison.Ordinal))
+                    html.Remove(block.Start, html.Length - block.Start).Append(file);
+            }
+        }
+    }
+
+    // Shows an editor where a guard stood.
+    private static string Mark(string name) => $"<p>&#91;{name}&#93;</p>";
+
+    private bool Judge(string name, JsonElement settings, bool hasContent) =>
+        access.Judge(
+            name,
+            $"block “{name}”",
+            hasContent && !Layout().IsMatch(name),
+            hasContent || name == "block" ? FindHidingSetting(settings) : null,
+            report
+        );
+
+    private string? FindHidingSetting(JsonElement settings)
+    {
+        if (settings.ValueKind != JsonValueKind.Object)
+            return null;
+        foreach (var setting in settings.EnumerateObject().Where(setting => !access.IsHarmless(setting.Name)))
+        {
+            var value = settings.Text(setting.Name) ?? setting.Value.GetRawText();
+            // Editors hide a block with "blockVisibility": false, and plugins with "loggedout": false.
+            if (
+                (value == "false" && setting.Name is "blockVisibility" or "loggedout")
+                || access.IsHidingSetting(setting.Name, value)
+            )
+                return setting.Name;
+            if (FindHidingSetting(setting.Value) is { } inner)
+                return inner;
+        }
+        return null;
+    }
+
+    private string WriteEmptyBlock(string name, JsonElement settings)
+    {
+        if (name == "block")
+            return WriteReusable(WxrElement.ParseNumber(settings.Text("ref")));
+        if (name == "gallery" || (name.EndsWith("gallery", StringComparison.Ordinal) && settings.List("ids").Any()))
+            return media.WriteFiles(settings.List("ids").Select(id => id.ToString()));
+        if (name is "embed" or "social-link" || name.StartsWith("core-embed/", StringComparison.Ordinal))
+            return settings.Text("url") is { } url ? $"<p>{ArchiveHtml.Link(url)}</p>" : "";
+        if (name is not ("footnotes" or "more" or "nextpage" or "spacer" or "separator" or "paragraph"))
+            ReportLoss(name);
+        return "";
+    }
+
+    private void ReportLoss(string name) =>
+        report.Lose($"block {name}", $"The block “{name}” is made by WordPress on each request, and is not shown.");
+
+    private string WriteReusable(long id)
+    {
+        if (findReusable(id) is not { } block)
+            report.Lose("missing reusable block", $"The export lacks the reusable block {id}.");
+        else if (!block.IsPublished)
+            report.Withhold(
+                block.Element.Find("content:encoded") ?? "",
+                "unpublished reusable block",
+                $"The reusable block {id} is not published, and was kept out of the text."
+            );
+        else if (++expanded > MaxReusable || !expanding.Add(id))
+            report.Lose("repeated reusable block", $"The reusable block {id} contains itself, or is used too often.");
+        else
+        {
+            var html = Convert(block.Element.Find("content:encoded") ?? "");
+            expanding.Remove(id);
+            return html;
+        }
+        return "";
+    }
+
+    private static string WriteFootnotes(string? json)
+    {
+        var notes = ArchiveJson
+            .Parse(json)
+            .Items()
+            .Select(note =>
+                $"<li{ArchiveHtml.Attribute("id", note.Text("id"))}>{note.Text("content")} {WriteBackLink(note)}</li>"
+            );
+        return string.Concat(notes) is { Length: > 0 } items ? $"<hr><ol>{items}</ol>" : "";
+
+        static string WriteBackLink(JsonElement note) => ArchiveHtml.Link($"#{note.Text("id")}-link", "↩\uFE0E");
+    }
+
+    [GeneratedRegex(
+        @"<!--\s*(?<end>/)?wp:(?:core/)?(?<name>[\w-]{1,80}(?:/[\w-]{1,80})?)(?<settings>(?>(?:(?!-->|<!--).)*))-->",
+        RegexOptions.Singleline,
+        RegexTimeout.Milliseconds
+    )]
+    private static partial Regex Delimiter();
+
+    [GeneratedRegex(
+        @"<object\b[^<>]*></object>|<a\b[^<>]*wp-block-file__button[^<>]*>[^<>]*</a>",
+        RegexOptions.None,
+        RegexTimeout.Milliseconds
+    )]
+    private static partial Regex FileExtras();
+
+    // WordPress's own blocks, and the collections of layout blocks by their namespaces.
+    [GeneratedRegex(
+        @"\A(?:paragraph|heading|subhead|list|list-item|quote|pullquote|image|gallery|cover|cover-image|media-text"
+            + @"|video|audio|file|embed|table|details|code|preformatted|verse|html|freeform|shortcode|more|nextpage"
+            + @"|separator|spacer|group|columns?|text-columns|buttons?|social-links|math|footnotes|navigation.*"
+            + @"|accordion.*|tabs?|tab-.*|query.*|post-.*|comments?.*|terms?-.*|table-of-contents|playlist.*"
+            + @"|(?:core-embed|jetpack|videopress|a8c|coblocks|kadence|uagb|generateblocks|stackable|ugb|ub|yoast"
+            + @"|yoast-seo|rank-math|newspack-blocks|genesis-blocks|atomic-blocks|themeisle-blocks|essential-blocks"
+            + @"|advgb|getwid|greenshift-blocks|syntaxhighlighter|divi|tablepress|contact-form-7)/.+)\z",
+        RegexOptions.None,
+        RegexTimeout.Milliseconds
+    )]
+    private static partial Regex Layout();
+}

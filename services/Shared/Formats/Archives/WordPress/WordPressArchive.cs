@@ -1,0 +1,92 @@
+using Broadsheet.Formats.Text;
+using Broadsheet.Text;
+
+namespace Broadsheet.Formats.Archives.WordPress;
+
+/// <summary>An export of WordPress (WXR 1.0 to 1.2).</summary>
+internal sealed class WordPressArchive : Archive
+{
+    private readonly WordPressIndex index;
+    private readonly WordPressPosts posts;
+    private readonly List<Func<Uri, ArchiveTerm>> terms;
+    private readonly List<ArchiveTerm> authors;
+    private readonly Uri home;
+
+    public WordPressArchive(ArchiveFile file, ArchiveOptions options, CancellationToken cancellation)
+    {
+        index = new WordPressIndex(file, options, cancellation);
+        home = index.Home ?? UnknownSite;
+        terms = index.Terms.ListEntries(out var categories);
+        authors = index.Authors.ListEntries(home);
+        Counts = new ArchiveCounts(
+            categories,
+            terms.Count - categories,
+            authors.Count,
+            index.Media.Count,
+            index.Pages.Count,
+            index.Posts.Count
+        );
+        Site = new ArchiveSite
+        {
+            Title = index.Channel.GetValueOrDefault("title"),
+            Description = index.Channel.GetValueOrDefault("description"),
+            Language = index.Channel.GetValueOrDefault("language"),
+            Url = index.Home,
+            Navigation = index.Menu.ListMain(index, home),
+            OldFeedUrls = ArchiveUrl.ToPaths(
+                home,
+                "feed/ feed/rss/ feed/rss2/ feed/atom/ feed/rdf/ ?feed=rss ?feed=rss2 ?feed=atom".Split(' ')
+            ),
+        };
+        posts = new WordPressPosts(
+            index,
+            Site,
+            DateParser.Parse(index.Channel.GetValueOrDefault("pubDate")),
+            new WordPressAccess(options.HarmlessNames)
+        );
+        Notes = [.. ListNotes()];
+    }
+
+    public override ArchiveFormat Format => ArchiveFormat.WordPress;
+
+    public override ArchiveSite Site { get; }
+
+    public override ArchiveCounts Counts { get; }
+
+    public override IReadOnlyList<ArchiveNote> Notes { get; }
+
+    public override ArchivePost? FindPost(string url)
+    {
+        if (WebAddress.Resolve(url, home) is not { } link)
+            return null;
+        var isOwn = WebAddress.GetCanonicalHost(link) == WebAddress.GetCanonicalHost(home);
+        return isOwn && index.ById.TryGetValue(WordPressUrls.FindId(link), out var post)
+                ? posts.Read(post.Range, withBody: false)
+            : ArchiveUrl.ToKey(link) is var key
+            && key != ArchiveUrl.ToKey(home)
+            && index.ByUrl.TryGetValue(ArchiveUrl.Hash(key), out var range)
+                ? posts.Read(range, withBody: false)
+            : null;
+    }
+
+    public override IReadOnlyList<string> ListSources(string mediaUrl) => index.Media.ListSources(mediaUrl);
+
+    private protected override ArchiveTerm ReadTerm(int place) =>
+        place < terms.Count ? terms[place](home) : authors[place - terms.Count];
+
+    private protected override ArchiveAttachment ReadAttachment(int place) =>
+        index.Media.Read(place, withOldUrls: true);
+
+    private protected override ArchivePost ReadPost(int place) =>
+        posts.Read(place < Counts.Pages ? index.Pages[place] : index.Posts[place - Counts.Pages], withBody: true);
+
+    private IEnumerable<ArchiveNote> ListNotes()
+    {
+        if (index.Comments > 0)
+            yield return new("comments", $"Comments do not move ({index.Comments:N0}).", IsLoss: true);
+        if (index.Menu.Count - Site.Navigation.Count is > 0 and var entries)
+            yield return new("menus", $"Entries of submenus and other menus do not move ({entries:N0}).", IsLoss: true);
+        foreach (var (type, count) in index.Skipped)
+            yield return new($"type {type}", $"Items of the type “{type}” do not move ({count:N0}).", IsLoss: true);
+    }
+}

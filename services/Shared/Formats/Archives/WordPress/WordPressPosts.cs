@@ -1,0 +1,156 @@
+using Broadsheet.Contracts;
+using Broadsheet.Formats.Articles;
+using Broadsheet.Formats.Text;
+using Broadsheet.Text;
+using Broadsheet.Text.Html;
+
+namespace Broadsheet.Formats.Archives.WordPress;
+
+/// <summary>Converts the posts and pages of an export.</summary>
+internal sealed class WordPressPosts(
+    WordPressIndex index,
+    ArchiveSite site,
+    DateTimeOffset? exported,
+    WordPressAccess access
+)
+{
+    private const int MaxPageDepth = 20;
+
+    private readonly Uri home = site.Url ?? Archive.UnknownSite;
+
+    public ArchivePost Read(FileRange range, bool withBody)
+    {
+        var (item, report) = (index.Read(range), new PostReport());
+        var published = FindTime(item, "wp:post_date", item.Element.Find("pubDate"));
+        JudgeState(item, published, report);
+        var link = WebAddress.Resolve(item.Element.Find("link"), site.Url);
+        var guid = ChooseGuid(item, range, link, report);
+        var (section, topics) = index.Terms.Classify(item);
+        var draft = new ArticleDraft
+        {
+            Guid = guid,
+            Address = link?.AbsoluteUri,
+            BodyBase = link ?? site.Url,
+            SourceName = site.Title,
+            Language = item.Terms.FirstOrDefault(term => term.Taxonomy == "language").Slug ?? site.Language,
+            Headline = item.Element.FindLine("title"),
+            Slug = GetSlug(item),
+            Bylines = index.Authors.ListNames(item),
+            Section = section,
+            Topics = topics,
+            FirstPublished = published,
+            Updated = FindTime(item, "wp:post_modified", null),
+            Embargo = item.Status == "future" ? published : null,
+        };
+        if (withBody)
+            draft = PostAssembler.ConvertBody(
+                draft with
+                {
+                    Body = item.Element.Find("content:encoded"),
+                    Pictures = FindFeaturedImage(item, report),
+                },
+                written => ConvertTexts(written, item, report),
+                index.Media.FindOriginal,
+                report
+            );
+        return PostAssembler.Finish(guid ?? link?.AbsoluteUri ?? $"item {range.Start}", draft, report) with
+        {
+            IsPage = item.Type == "page",
+            PagePath = item.Type == "page" ? ListPagePath(item) : [],
+            OldUrls = WordPressUrls.ListOldUrls(item, home),
+        };
+    }
+
+    // The ids of stored articles are made of the guid, else of the link, else of the text. That must never change.
+    private string? ChooseGuid(WxrItem item, FileRange range, Uri? link, PostReport report)
+    {
+        if (PlainText.ToLine(item.Element.Find("guid")) is not { } guid)
+            return item.Id == 0 || (item.IsPublished && item.Type == "post") ? null : $"{link ?? home}#{item.Id}";
+        if (index.OwnsGuid(guid, range))
+            return guid;
+        report.Warn("shared guid", "It shares its guid with another post, and is imported as a post of its own.");
+        return item.Id == 0 ? $"{guid}#{link}" : $"{guid}#{item.Id}";
+    }
+
+    private void JudgeState(WxrItem item, DateTimeOffset? published, PostReport report)
+    {
+        if (item.Status == "future")
+            PostAssembler.Schedule(published, exported, report);
+        else if (item.Status != "publish")
+        {
+            var (state, reason) = item.Status switch
+            {
+                "private" => (ArchiveState.Restricted, "It is private."),
+                "trash" => (ArchiveState.Trashed, "It is in the trash."),
+                "draft" or "auto-draft" => (ArchiveState.Draft, "It is a draft."),
+                null => (ArchiveState.Review, "The export does not say whether it is published."),
+                var other => (ArchiveState.Draft, $"Its status is “{PlainText.ToLine(other, 40)}”."),
+            };
+            report.Hold(state, reason);
+        }
+        if (item.HasPassword)
+            report.Hold(ArchiveState.Restricted, "It is protected by a password.");
+        if (item.Type is not ("post" or "page") && !access.IsHarmless(item.Type))
+            report.Hold(
+                ArchiveState.Review,
+                $"The export does not say whether its post type “{PlainText.ToLine(item.Type, 40)}” is public."
+            );
+        foreach (var rule in WordPressTypes.AccessRules.Where(index.Skipped.ContainsKey))
+            if (!access.IsHarmless(rule))
+                report.Hold(ArchiveState.Review, $"The site has membership rules (“{rule}”) that may close it.");
+        access.JudgeMetadata(item, report);
+    }
+
+    private ArticleDraft ConvertTexts(ArticleDraft draft, WxrItem item, PostReport report)
+    {
+        var media = new MediaShortcodes(index.Media, item.Id, report);
+        var blocks = new BlockConverter(FindReusable, media, access, report);
+        var shortcodes = new ShortcodeConverter(media, access, report);
+        if (item.FindValue("_elementor_edit_mode") == "builder")
+            report.Warn("page builder", "It was made with Elementor. Its text moves, its layout does not.");
+        return draft with
+        {
+            Body = ClassicParagraphs.Write(
+                shortcodes.Convert(blocks.Convert(draft.Body ?? "", item.FindValue("footnotes")))
+            ),
+            Standfirst = item.Element.Find("excerpt:encoded") is { } excerpt
+                ? TitleText.Read(shortcodes.Convert(blocks.Convert(excerpt, null)))
+                : HtmlCleaner.ExtractText(item.Element.Find("description")),
+        };
+    }
+
+    private WxrItem? FindReusable(long id) =>
+        index.ReusableBlocks.TryGetValue(id, out var range) ? index.Read(range) : null;
+
+    private Picture[] FindFeaturedImage(WxrItem item, PostReport report)
+    {
+        if (WxrElement.ParseNumber(item.FindValue("_thumbnail_id")) is not (> 0 and var id))
+            return [];
+        if (index.Media.Find(id) is { } image)
+            return [PostAssembler.ToPicture(image.Url, image.Caption, image.Credit, image.Alt)];
+        report.Lose(
+            "missing featured image",
+            $"The export lacks its featured image (attachment {id}). An export of all content has it."
+        );
+        return [];
+    }
+
+    private DateTimeOffset? FindTime(WxrItem item, string name, string? rssDate) =>
+        item.FindTime(name + "_gmt") is { } utc ? new DateTimeOffset(utc, TimeSpan.Zero)
+        : item.FindTime(name) is { } local ? index.ToUtc(local)
+        : DateParser.Parse(rssDate) is { Year: > 1970 } time ? time
+        : null;
+
+    private static string? GetSlug(WxrItem item) => item.Slug?.Replace("__trashed", "");
+
+    private List<string> ListPagePath(WxrItem page)
+    {
+        var (path, seen) = (new List<string>(), new HashSet<long>());
+        for (var item = page; item is not null && path.Count < MaxPageDepth && seen.Add(item.Id); )
+        {
+            path.Insert(0, GetSlug(item) ?? $"page-{item.Id}");
+            item = index.ById.TryGetValue(item.Parent, out var parent) ? index.Read(parent.Range) : null;
+        }
+        return path;
+    }
+}
