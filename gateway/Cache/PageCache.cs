@@ -166,6 +166,8 @@ internal class PageCache(
 
     private PageValidity GetValidity(CacheEntry entry)
     {
+        if (entry.Page.Expires is { } end && end <= time.GetUtcNow())
+            return PageValidity.Withdrawn;
         var now = invalidations.CurrentSequence;
         if (entry.ValidAtSequence == now)
             return PageValidity.Valid;

@@ -106,6 +106,7 @@ internal sealed class RenderedPage
                 : null;
         LastModified = response.Content.Headers.LastModified;
         RenderingETag = response.Headers.ETag;
+        Expires = kind == ContentKind.Picture ? response.Content.Headers.Expires : null;
         // Rendering's tag, which is a hash of the body. Weak, because all compressed bodies share it.
         // A picture has one body, and ranges need a strong tag.
         ETag =
@@ -162,6 +163,9 @@ internal sealed class RenderedPage
 
     /// <summary>Time of the last change of the content, if Rendering names it.</summary>
     public DateTimeOffset? LastModified { get; }
+
+    /// <summary>End of the right to show a picture. The cached copy is not served from then on, even stale.</summary>
+    public DateTimeOffset? Expires { get; }
 
     /// <summary>Whether the page may be cached: a final response that Rendering marks as public.</summary>
     public bool IsCacheable { get; }

@@ -20,6 +20,7 @@ using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Ingestion.Outbound;
 using Broadsheet.Ingestion.Publication;
+using Broadsheet.Ingestion.Publication.Library;
 using Broadsheet.Ingestion.Publication.Settings;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.Admin;
@@ -64,6 +65,7 @@ public static class IngestionService
 
         builder.AddFetching();
         builder.AddIntake();
+        builder.AddLibrary();
         builder.AddSources();
         builder.AddSubscribers();
         builder.Services.AddSingleton<PurgeQueue>();
@@ -172,6 +174,7 @@ public static class IngestionService
         api.MapIntake();
         api.MapKillReport();
         api.MapPictureKill();
+        api.MapLibrary();
         var operators = api.MapGroup("").RequireScope(KeyScope.Operate);
         operators.MapSources();
         operators.MapMirrors();

@@ -9,9 +9,11 @@ using Broadsheet.Rendering.Reads;
 using Broadsheet.Rendering.Redirects;
 using Broadsheet.Rendering.Syndication;
 using Broadsheet.Rendering.Syndication.Tv;
+using Broadsheet.Site;
 using Broadsheet.Stores;
 using Broadsheet.Stores.Documents;
 using MassTransit;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace Broadsheet.Rendering;
 
@@ -32,13 +34,13 @@ public static class RenderingService
         builder.AddSharding("rendering", "articles" + IReadModel.Shape, "livePosts" + IReadModel.Shape);
         builder.AddValidatedOptions<SyndicationOptions>("Syndication");
         if (builder.Configuration.GetMongoConnection() is { } connection)
-            builder.Services.AddSingleton<IReadModel>(services => new MongoReadModel(
+            builder.Services.AddKeyedSingleton<IReadModel>(PictureFilter.StoredKey, (services, _) => new MongoReadModel(
                 MongoDatabase.Open(connection, "rendering"),
                 services.GetRequiredService<TimeProvider>()
             ));
         else
         {
-            builder.Services.AddSingleton<IReadModel>(services => new SqliteReadModel(
+            builder.Services.AddKeyedSingleton<IReadModel>(PictureFilter.StoredKey, (services, _) => new SqliteReadModel(
                 services.GetRequiredService<DataFolder>().GetFilePath($"rendering{IReadModel.Shape}.db"),
                 services.GetRequiredService<TimeProvider>(),
                 services.GetRequiredService<ILogger<SqliteReadModel>>()
@@ -47,6 +49,9 @@ public static class RenderingService
         }
         StoredSiteRecords.AddCopy(builder, "rendering", needsRedirects: true);
         builder.Services.AddSingleton<PageEvictor>();
+        builder.Services.TryAddSingleton<PictureRules>();
+        builder.Services.AddSingleton<IReadModel, PictureFilter>();
+        builder.Services.AddSingleton<ISiteRecordListener, PictureRuleListener>();
         builder.Services.AddSingleton<ReadModelUpdater>();
         builder.Services.AddSingleton<LivePostUpdater>();
         builder.AddExportSync<ReadModelSync, ArticlePublished>("read model");

@@ -137,6 +137,7 @@ public static class StorageService
         routes.MapLivePostEdits();
         routes.MapMedia();
         routes.MapRecordings();
+        routes.MapLibrary();
         routes.MapStorageBackup();
     }
 }

@@ -115,10 +115,11 @@ internal static partial class PageRoutes
     private static async Task<IResult> PreviewAsync(
         Article article,
         ArticlePages pages,
+        PictureRules pictures,
         CancellationToken cancellation
     ) =>
         article is { Path: not null, Section.Count: > 0 }
-            ? await pages.PreviewAsync(article, cancellation)
+            ? await pages.PreviewAsync(pictures.Apply(article), cancellation)
             : Results.Problem("Send the article of a response of POST /api/preview.", statusCode: 400);
 
     private static async ValueTask<object?> ShowErrorPageAsync(

@@ -42,7 +42,7 @@ internal static partial class PictureView
         string format = "jpg"
     ) =>
         HasOwnCopy(picture)
-            ? new Rendition(ratio, Widths(picture!, ratio, widest)[^1], format).GetPath(picture!.MediaId!)
+            ? GetPath(picture!, ratio, Widths(picture!, ratio, widest)[^1], format)
             : null;
 
     /// <summary>
@@ -55,7 +55,7 @@ internal static partial class PictureView
             return SafeHtml.None;
         if (place.Ratio == AspectRatio.Original && IsPortrait(picture))
             place = place.ForPortrait();
-        var (id, widths) = (picture.MediaId!, Widths(picture, place.Ratio, place.MaxWidth));
+        var widths = Widths(picture, place.Ratio, place.MaxWidth);
         var (width, height) = Rendition.GetCropSize(picture.Width!.Value, picture.Height!.Value, place.Ratio);
         var sources = Rendition
             .Formats.SkipLast(1)
@@ -64,11 +64,12 @@ internal static partial class PictureView
                     $"<source type=\"{format.MediaType}\" srcset=\"{Set(format.Extension)}\" sizes=\"{place.Sizes}\">"
                 )
             );
-        var plain = new Rendition(
+        var plain = GetPath(
+            picture,
             place.Ratio,
             widths.Last(width => width <= PlainWidth || width == widths[0]),
             "jpg"
-        ).GetPath(id);
+        );
         var loading = place.IsFirst
             ? SafeHtml.FromTrusted(" fetchpriority=\"high\"")
             : SafeHtml.FromTrusted(" loading=\"lazy\"");
@@ -85,7 +86,7 @@ internal static partial class PictureView
         string Set(string format) =>
             string.Join(
                 ", ",
-                widths.Select(width => $"{new Rendition(place.Ratio, width, format).GetPath(id)} {Actual(width)}w")
+                widths.Select(width => $"{GetPath(picture, place.Ratio, width, format)} {Actual(width)}w")
             );
 
         // The largest rendition may be narrower than its name says.
@@ -104,6 +105,9 @@ internal static partial class PictureView
             )
             : SafeHtml.None;
     }
+
+    private static string GetPath(Picture picture, AspectRatio ratio, int width, string format) =>
+        new Rendition(ratio, width, format) { Focus = picture.ChosenFocus }.GetPath(picture.MediaId!);
 
     private static IReadOnlyList<int> Widths(Picture picture, AspectRatio ratio, int widest)
     {

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Broadsheet.Contracts;
 
 /// <summary>
@@ -39,4 +41,10 @@ public sealed record Picture
 
     /// <summary>The point that no crop may cut off, if known.</summary>
     public FocalPoint? Focus { get; init; }
+
+    /// <summary>
+    /// The focal point from the media library, which the URLs of crops name. It is set for rendering, and never stored.
+    /// </summary>
+    [JsonIgnore]
+    public FocalPoint? ChosenFocus { get; init; }
 }

@@ -1,10 +1,11 @@
 using System.Collections.Frozen;
+using Broadsheet.Contracts;
 
 namespace Broadsheet.Site;
 
 /// <summary>
 /// One size, shape and format of a picture: <c>/media/{id}/640.avif</c>, <c>/media/{id}/640-16x9.webp</c>. A picture
-/// has 72 at most, so requests cannot fill the disk.
+/// has 72, and 54 more for each focal point that editors choose, so requests cannot fill the disk.
 /// </summary>
 /// <param name="Ratio">Its shape.</param>
 /// <param name="Width">Its width in pixels, as in its name. The actual width is smaller if the picture is.</param>
@@ -36,17 +37,39 @@ public sealed record Rendition(AspectRatio Ratio, int Width, string Format)
         select new Rendition(ratio, width, format.Extension)
     ).ToFrozenDictionary(rendition => rendition.Name, StringComparer.Ordinal);
 
+    /// <summary>
+    /// The focal point of a crop in place of the master's, in whole hundredths: <c>640-16x9-30x70.webp</c>. It is in
+    /// the name because browsers keep a rendition for a year.
+    /// </summary>
+    public FocalPoint? Focus { get; init; }
+
     /// <summary>File name.</summary>
     public string Name =>
         Ratio == AspectRatio.Original
             ? $"{Width}.{Format}"
-            : $"{Width}-{Shapes[(int)Ratio].Width}x{Shapes[(int)Ratio].Height}.{Format}";
+            : $"{Width}-{Shapes[(int)Ratio].Width}x{Shapes[(int)Ratio].Height}{FocusSuffix}.{Format}";
+
+    private string FocusSuffix =>
+        Focus is null ? "" : $"-{(int)Math.Round(Focus.X * 100)}x{(int)Math.Round(Focus.Y * 100)}";
 
     /// <summary>Media type.</summary>
     public string MediaType => Formats.Single(format => format.Extension == Format).MediaType;
 
     /// <summary>The rendition with a file name, or null if there is none.</summary>
-    public static Rendition? FindByName(string name) => All.GetValueOrDefault(name);
+    public static Rendition? FindByName(string name) => All.GetValueOrDefault(name) ?? FindFocusedCrop(name);
+
+    // Comparing the names rejects other spellings of the numbers.
+    private static Rendition? FindFocusedCrop(string name) =>
+        name.Split('-', '.') is [var width, var shape, var focus, var format]
+        && All.TryGetValue($"{width}-{shape}.{format}", out var plain)
+        && focus.Split('x') is [var left, var top]
+        && byte.TryParse(left, out var x)
+        && byte.TryParse(top, out var y)
+        && Math.Max(x, y) <= 100
+        && plain with { Focus = new() { X = x / 100.0, Y = y / 100.0 } } is var crop
+        && crop.Name == name
+            ? crop
+            : null;
 
     /// <summary>Address below the site.</summary>
     public string GetPath(string mediumId) => $"/media/{mediumId}/{Name}";

@@ -192,7 +192,8 @@ internal sealed class MongoArticleStore : IArticleStore
 
     public async Task<IReadOnlyList<StoredArticle>> FindByMediumAsync(
         string mediumId,
-        CancellationToken cancellation
+        CancellationToken cancellation,
+        int limit = int.MaxValue
     ) =>
         await articles
             .Find(
@@ -209,6 +210,7 @@ internal sealed class MongoArticleStore : IArticleStore
                     }
                 )
             )
+            .Limit(limit)
             .ToListAsync(cancellation);
 
     public async Task<IReadOnlyList<StoredArticle>> FindByStoryAsync(

@@ -1,9 +1,12 @@
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.S3;
+using Broadsheet.Site;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Stores;
 using Broadsheet.Stores.Documents;
 using Microsoft.AspNetCore.Diagnostics;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 using MongoDB.Driver;
 
 namespace Broadsheet.Storage.Media;
@@ -43,6 +46,8 @@ internal static class MediaRegistration
         var localName = builder.Configuration.GetMongoConnection() is null ? "files" : "GridFS";
         services.AddSingleton(new Backend("media", settings?.Location ?? localName));
 
+        services.TryAddSingleton<PictureRules>();
+        services.AddSingleton<ISiteRecordListener, PictureRightsListener>();
         services.AddSingleton<RenditionService>();
         services.AddSingleton<RenditionQueue>();
         services.AddHostedService(provider => provider.GetRequiredService<RenditionQueue>());

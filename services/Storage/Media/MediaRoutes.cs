@@ -22,7 +22,7 @@ internal static class MediaRoutes
     /// <summary>Largest master in bytes: more than a PNG of 2,560 x 2,560 pixels with transparency can need.</summary>
     private const int MaxMasterBytes = 40 * 1024 * 1024;
 
-    private const string Id = "{id:regex(^[0-9a-f]{{32}}$)}";
+    public const string Id = "{id:regex(^[0-9a-f]{{32}}$)}";
 
     public static void MapMedia(this IEndpointRouteBuilder routes)
     {
@@ -45,6 +45,7 @@ internal static class MediaRoutes
         RenditionService renditions,
         RenditionQueue queue,
         IArticleStore articles,
+        PictureRules rules,
         CancellationToken cancellation
     )
     {
@@ -53,12 +54,18 @@ internal static class MediaRoutes
                 $"There is no rendition {name}. Use one of the widths {string.Join(", ", Rendition.Widths)}, "
                     + "for example /media/{id}/640.avif."
             );
-        if (await articles.MediumUses.IsWithdrawnAsync(id, cancellation))
+        if (rules.HasEnded(id) || await articles.MediumUses.IsWithdrawnAsync(id, cancellation))
             return CreateWithdrawnResult(context.Response);
         if (await store.FindRenditionAsync(id, name, cancellation) is { } existing)
         {
             renditions.Uses.Add(id, name);
             return CreateContentResult(id, rendition, existing, context.Response);
+        }
+        // Only the chosen focal point is cropped, or requests could fill the disk. Old pages may name an earlier one.
+        if (rendition.Focus is not null && rules.Find(id)?.Focus is var chosen && rendition.Focus != chosen)
+        {
+            context.Response.Headers.CacheControl = "no-store";
+            return Results.Redirect((rendition with { Focus = chosen }).GetPath(id));
         }
         if (
             await store.FindAsync(id, cancellation) is not { } medium
@@ -96,7 +103,7 @@ internal static class MediaRoutes
         // The article may be withdrawn, and the CDN purged, while the request waits for its rendition.
         return await renditions.CreateRenditionAsync(medium, quick, client, cancellation) is not { } created
                 ? NotFound("There is no such picture.")
-            : await articles.MediumUses.IsWithdrawnAsync(id, cancellation) ? CreateWithdrawnResult(context.Response)
+            : rules.HasEnded(id) || await articles.MediumUses.IsWithdrawnAsync(id, cancellation) ? CreateWithdrawnResult(context.Response)
             : quick == rendition ? CreateContentResult(id, rendition, created, context.Response)
             : CreateTemporaryResult(id, quick, created, context.Response);
     }
@@ -115,9 +122,20 @@ internal static class MediaRoutes
         response.Headers["Surrogate-Key"] = PictureKill.GetPageTag(id) + " site";
     }
 
+    // Cache-Control for a picture whose right has an end, else null. Gateways drop it at Expires, by their own clock.
+    private static string? LimitToRights(string id, HttpResponse response, TimeSpan longest)
+    {
+        var services = response.HttpContext.RequestServices;
+        if (services.GetRequiredService<PictureRules>().Find(id)?.RightsEnd is not { } end)
+            return null;
+        response.GetTypedHeaders().Expires = end;
+        var left = end - services.GetRequiredService<TimeProvider>().GetUtcNow();
+        return $"public, max-age={(int)Math.Clamp(left.TotalSeconds, 0, longest.TotalSeconds)}, must-revalidate";
+    }
+
     private static IResult CreateTemporaryResult(string id, Rendition rendition, byte[] content, HttpResponse response)
     {
-        response.Headers.CacheControl = "public, max-age=60";
+        response.Headers.CacheControl = LimitToRights(id, response, TimeSpan.FromMinutes(1)) ?? "public, max-age=60";
         AddCdnTags(id, response);
         return Results.Bytes(content, rendition.MediaType);
     }
@@ -125,7 +143,7 @@ internal static class MediaRoutes
     private static IResult CreateContentResult(string id, Rendition rendition, byte[] content, HttpResponse response)
     {
         // The id is derived from the content, so the response never changes.
-        response.Headers.CacheControl = "public, max-age=31536000, immutable";
+        response.Headers.CacheControl = LimitToRights(id, response, TimeSpan.FromDays(1)) ?? "public, max-age=31536000, immutable";
         AddCdnTags(id, response);
         return Results.Bytes(
             content,

@@ -33,7 +33,7 @@ internal static class RenditionEncoder
         using var resized =
             rendition.Ratio == AspectRatio.Original
                 ? Image.ThumbnailBuffer(master, size.Width, height: size.Height, size: Enums.Size.Force)
-                : Crop(medium, master, rendition.Ratio, size);
+                : Crop(medium with { Focus = rendition.Focus ?? medium.Focus }, master, rendition.Ratio, size);
         return EncodeFormat(resized, rendition.Format);
     }
 

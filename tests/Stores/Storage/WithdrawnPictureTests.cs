@@ -1,5 +1,6 @@
 using System.Net;
 using Broadsheet.Contracts;
+using Broadsheet.Site;
 using Broadsheet.Storage;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Storage.Copies;
@@ -55,6 +56,7 @@ public abstract class WithdrawnPictureTests : IAsyncLifetime
             .Services.AddSingleton<IMediaStore>(media)
             .AddSingleton(Store)
             .AddSingleton<TimeProvider>(time)
+            .AddSingleton(new PictureRules(new(), time))
             .AddSingleton<RenditionService>()
             .AddSingleton<RenditionQueue>()
             .AddSingleton(Options.Create(new StorageOptions()));

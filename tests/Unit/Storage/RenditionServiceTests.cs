@@ -56,6 +56,7 @@ public sealed class RenditionServiceTests : IAsyncDisposable
             .AddSingleton<IArticleStore>(_ => new SqliteArticleStore(Path.Combine(folder, "storage.db")))
             .AddSingleton(services => ((SqliteArticleStore)services.GetRequiredService<IArticleStore>()).Journal)
             .AddSingleton(TimeProvider.System)
+            .AddSingleton(new PictureRules(new(), TimeProvider.System))
             .AddSingleton<RenditionService>()
             .AddSingleton<RenditionQueue>()
             .AddSingleton(

@@ -3,6 +3,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Ingestion.Admin.Processes;
 using Broadsheet.Ingestion.Intake.Pictures;
+using Broadsheet.Ingestion.Publication.Library;
 using Broadsheet.Stores.Backup;
 
 namespace Broadsheet.Ingestion.Admin.Backup;
@@ -143,7 +144,10 @@ internal static class BackupApi
         var (method, cancellation) = (new HttpMethod(context.Request.Method), context.RequestAborted);
         using var request = new HttpRequestMessage(method, path + context.Request.QueryString);
         if (method == HttpMethod.Post || method == HttpMethod.Put)
+        {
             request.Content = new StreamContent(context.Request.Body);
+            await context.RequestServices.GetRequiredService<CatalogBackfill>().PostponeAsync(cancellation);
+        }
         using var client = context
             .RequestServices.GetRequiredService<IHttpClientFactory>()
             .CreateClient(service == Newsroom ? nameof(BackupApi) : MediaClient.Client);

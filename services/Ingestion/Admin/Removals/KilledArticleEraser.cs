@@ -2,6 +2,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Ingestion.Admin.Backup;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Api;
+using Broadsheet.Ingestion.Publication.Library;
 using Broadsheet.Stores;
 
 namespace Broadsheet.Ingestion.Admin.Removals;
@@ -10,6 +11,7 @@ namespace Broadsheet.Ingestion.Admin.Removals;
 internal sealed partial class KilledArticleEraser(
     StorageClient storage,
     ErasureCleanup cleanup,
+    MediaLibrary library,
     IAcceptanceStore acceptances,
     PendingWrites pending,
     KillReportReader receipts,
@@ -43,6 +45,8 @@ internal sealed partial class KilledArticleEraser(
         var late = await WaitForProcessesAsync(tombstone);
         // Events that were under way may have left new records.
         var again = await cleanup.DeleteRecordsAsync(ids, [], CancellationToken.None);
+        if (await library.RemoveDeletedAsync(scope.Media, CancellationToken.None) is { } unfinished)
+            return unfinished;
         sqlite?.EmptyLog();
         return again.Then<ErasureReport>(_ => new ErasureReport(scope.Id, late));
     }

@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Ingestion.Access;
 using Broadsheet.Ingestion.Intake.Api;
+using Broadsheet.Ingestion.Publication.Library;
 using Broadsheet.Text;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -41,7 +42,8 @@ internal static class PictureKillApi
         string id,
         HttpRequest request,
         StorageClient storage,
-        PictureRemovals removals
+        PictureRemovals removals,
+        MediaLibrary library
     )
     {
         var order = await RequestBody.ReadOptionalJsonAsync<ReasonRequest>(request);
@@ -54,6 +56,7 @@ internal static class PictureKillApi
         var killed = await storage.KillPictureAsync(id, query, cancellation);
         if (!killed.Ok)
             return killed.Problem.ToHttpResult();
+        await library.RemoveAsync(killed.Value.Id, CancellationToken.None);
         await removals.ConfirmKillAsync(killed.Value.Id, cancellation);
         return TypedResults.Ok(killed.Value);
     }

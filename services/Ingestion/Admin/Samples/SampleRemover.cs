@@ -8,6 +8,7 @@ using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Ingestion.Intake.Files;
+using Broadsheet.Ingestion.Publication.Library;
 using Broadsheet.Site;
 using Broadsheet.Stores;
 using MassTransit;
@@ -23,6 +24,7 @@ internal sealed class SampleRemover(
     StorageClient storage,
     PendingWrites pending,
     ErasureCleanup cleanup,
+    MediaLibrary library,
     KillReportReader receipts,
     SamplePublication publication,
     DataFolder data,
@@ -91,6 +93,8 @@ internal sealed class SampleRemover(
             var erased = await storage.EraseAsync(sample.Id, new(sample.Version, kept.Value), cancellation);
             if (!erased.Ok)
                 return erased.Problem;
+            if (await library.RemoveDeletedAsync(sample.Media, cancellation) is { } unlisted)
+                return unlisted;
             tombstones.Add(erased.Value);
             report = report with { Articles = report.Articles + (sample.IsErased ? 0 : 1) };
         }

@@ -3,6 +3,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Ingestion.Access;
 using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Ingestion.Intake.Pictures;
+using Broadsheet.Ingestion.Publication.Library;
 using Broadsheet.Site;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -29,7 +30,9 @@ internal static class MediaApi
             .WithDescription(
                 "Send the file as the body; its type is detected. The response's id goes in pictures[].mediaId. "
                     + "The parameter focus sets the focal point for crops: fractions from the left and the top, "
-                    + "like 0.5,0.25. Metadata, location included, is stripped. HEIC is rejected: export it as JPEG."
+                    + "like 0.5,0.25. The parameter name is the file's name in the media library, which also gets the "
+                    + "caption and credit from XMP, IPTC or Exif. Metadata, location included, is stripped from the "
+                    + "picture. HEIC is rejected: export it as JPEG."
             )
             .ProducesProblem(400)
             .ProducesProblem(413)
@@ -48,7 +51,8 @@ internal static class MediaApi
     private static async Task<Results<Created<UploadedPicture>, ProblemHttpResult>> PostAsync(
         HttpRequest request,
         string? focus,
-        PictureImporter desk
+        string? name,
+        PictureUploader uploader
     )
     {
         var cancellation = request.HttpContext.RequestAborted;
@@ -64,25 +68,18 @@ internal static class MediaApi
         );
         if (!content.Ok)
             return content.Problem.ToHttpResult();
-        try
-        {
-            var picture = await desk.ImportAsync(content.Value, point, cancellation);
-            return picture.Ok
-                ? TypedResults.Created(
-                    $"/media/{picture.Value.Id}/320.jpg",
-                    new UploadedPicture(
-                        picture.Value.Id,
-                        picture.Value.Width,
-                        picture.Value.Height,
-                        picture.Value.Focus
-                    )
-                )
-                : picture.Problem.ToHttpResult();
-        }
-        catch (Exception exception) when (MediaClient.IsUnavailable(exception, cancellation))
-        {
-            return MediaClient.Unavailable.ToHttpResult();
-        }
+        var uploaded = await uploader.UploadAsync(content.Value, new() { FileName = name }, point, cancellation);
+        if (uploaded.Value is not { } picture)
+            return uploaded.Problem!.ToHttpResult();
+        return TypedResults.Created(
+            $"/media/{picture.Id}/320.jpg",
+            new UploadedPicture(picture.Id, picture.Width!.Value, picture.Height!.Value, picture.Focus!)
+            {
+                Caption = picture.Caption,
+                Credit = picture.Credit,
+                Alt = picture.Alt,
+            }
+        );
     }
 
     private static FocalPoint? ParseFocus(string text) =>

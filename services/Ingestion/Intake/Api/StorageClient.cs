@@ -76,6 +76,14 @@ internal sealed class StorageClient(IHttpClientFactory clients, PendingWrites pe
             explainsOutages: true
         );
 
+    /// <summary>The articles that use a picture, the newest first.</summary>
+    public Task<Result<MediumUse[]>> ListMediumUsesAsync(string id, CancellationToken cancellation) =>
+        GetAsync<MediumUse[]>($"/articles/media/{Uri.EscapeDataString(id)}/uses", cancellation);
+
+    /// <summary>Tells of some pictures whether they are stored, and whether they are withdrawn.</summary>
+    public Task<Result<MediumStatus[]>> ListMediumStatusesAsync(IReadOnlyList<string> ids, CancellationToken cancellation) =>
+        PostAsync<IReadOnlyList<string>, MediumStatus[]>("/articles/media/statuses", ids, cancellation);
+
     /// <summary>The samples among some articles, erased ones included.</summary>
     public Task<Result<StoredSample[]>> ListSamplesAsync(IReadOnlyList<string> ids, CancellationToken cancellation) =>
         PostAsync<IReadOnlyList<string>, StoredSample[]>("/articles/samples", ids, cancellation);

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
+using Broadsheet.Ingestion.Publication.Library;
 using Broadsheet.Site;
 using Microsoft.Extensions.Options;
 
@@ -13,7 +14,8 @@ internal sealed partial class PictureAttacher(
     CaptionImporter captions,
     IOptions<SiteOptions> site,
     IOptions<IngestionOptions> options,
-    TimeProvider time
+    TimeProvider time,
+    PictureCataloguer? cataloguer = null
 )
 {
     // Nobody waits for older articles, and the import of an archive would take much longer.
@@ -70,8 +72,11 @@ internal sealed partial class PictureAttacher(
         {
             Videos = [.. article.Videos.Select(video => VideoCaptions.AddTexts(video, fetched))],
         };
+        var illustrated = WithMedia(WithoutKilled(captioned, killed), media);
+        if (cataloguer is not null)
+            await cataloguer.AddAsync(illustrated, media.Values, cancellation);
         return new PictureAttachResult(
-            WithMedia(WithoutKilled(captioned, killed), media),
+            illustrated,
             all.IsCompleted ? null : all,
             imported.Values.Any(one => one.ShouldRetry)
         )

@@ -7,4 +7,14 @@ namespace Broadsheet.Ingestion.Intake.Pictures;
 /// <param name="Width">Width of the master in pixels.</param>
 /// <param name="Height">Height of the master in pixels.</param>
 /// <param name="Focus">The focal point, which crops keep.</param>
-internal sealed record UploadedPicture(string Id, int Width, int Height, FocalPoint Focus);
+internal sealed record UploadedPicture(string Id, int Width, int Height, FocalPoint Focus)
+{
+    /// <summary>Its caption in the media library, at first from the file's metadata.</summary>
+    public string? Caption { get; init; }
+
+    /// <summary>Its credit in the media library.</summary>
+    public string? Credit { get; init; }
+
+    /// <summary>Its alternative text in the media library; empty if it is decorative.</summary>
+    public string? Alt { get; init; }
+}

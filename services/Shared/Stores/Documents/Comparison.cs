@@ -12,4 +12,7 @@ public enum Comparison
 
     /// <summary>Equal to one of a collection of strings.</summary>
     In,
+
+    /// <summary>A string that has another in it, in the same case. No index helps.</summary>
+    Contains,
 }

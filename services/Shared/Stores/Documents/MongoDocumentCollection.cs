@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using Broadsheet.Stores.Backup;
 using MongoDB.Bson;
 using MongoDB.Bson.Serialization;
@@ -72,6 +73,7 @@ public sealed class MongoDocumentCollection<T> : DocumentCollection<T>
         );
 
     private static BsonDocument ToCondition(Comparison comparison, object? value) =>
+        comparison == Comparison.Contains ? new("$regex", Regex.Escape((string)value!)) :
         new(
             comparison switch
             {

@@ -83,6 +83,7 @@ public sealed class SqliteDocumentCollection<T> : DocumentCollection<T>
         );
 
     private string ToSql((string Property, Comparison Comparison, object? Value) condition, int at) =>
+        condition.Comparison == Comparison.Contains ? $"instr({ToSql(condition.Property)}, $v{at}) > 0" :
         ToSql(condition.Property)
         + condition.Comparison switch
         {

@@ -1,0 +1,105 @@
+using System.Text.Json;
+using Broadsheet.Contracts;
+using Broadsheet.Ingestion.Intake.Api;
+using Broadsheet.Ingestion.Intake.Pictures;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Ingestion.Publication.Library;
+
+/// <summary>
+/// Catalogues the pictures that Storage had before there was a library, with the words of their first article. It runs
+/// once, and again after a restore, because the backup may be of an earlier release. A repetition does no harm.
+/// </summary>
+internal sealed partial class CatalogBackfill(
+    DocumentCollection<CatalogBackfill.State> states,
+    MediaCatalog catalog,
+    StorageClient storage,
+    IHttpClientFactory clients,
+    TimeProvider time,
+    ILogger<CatalogBackfill> logger
+) : BackgroundService
+{
+    private const string StateId = "pictures";
+
+    private static readonly TimeSpan FirstDelay = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan ListingLimit = TimeSpan.FromMinutes(30);
+
+    public static DocumentSchema<State> Schema { get; } = new("mediaBackfills") { IsBackedUp = false };
+
+    /// <summary>Asks for a run when a restore has sent nothing for a while.</summary>
+    public async Task PostponeAsync(CancellationToken cancellation)
+    {
+        var soonest = time.Now() + Interval;
+        if (!((await states.FindAsync(StateId, cancellation))?.DueAt > soonest))
+            await states.SetAsync(new(StateId, soonest + Interval), cancellation);
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stopping)
+    {
+        for (var delay = FirstDelay; ; delay = Interval)
+        {
+            await Task.Delay(delay, time, stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (stopping.IsCancellationRequested)
+                return;
+            try
+            {
+                var state = await states.FindAsync(StateId, stopping);
+                if (state is not null && !(state.DueAt <= time.Now()))
+                    continue;
+                await AddMissingAsync(stopping);
+                await states.UpsertAsync(StateId, known => known == state ? new(StateId, null) : known, stopping);
+            }
+            catch (Exception exception) when (!stopping.IsCancellationRequested)
+            {
+                Log.Failed(logger, exception.Message);
+            }
+        }
+    }
+
+    private async Task AddMissingAsync(CancellationToken stopping)
+    {
+        foreach (var some in (await ListMediaAsync(stopping)).Chunk(4))
+            await Task.WhenAll(some.Select(AddAsync));
+
+        async Task AddAsync(Medium medium)
+        {
+            var known = await catalog.FindAsync(medium.Id, stopping);
+            if (known is not (null or { SearchText: "", IsEdited: false }))
+                return;
+            var uses = await storage.ListMediumUsesAsync(medium.Id, stopping);
+            if (!uses.Ok)
+                throw new IOException(uses.Problem.Detail);
+            foreach (var use in Enumerable.Reverse(uses.Value).DistinctBy(use => use.Section))
+                await catalog.AddAsync(MediaEntry.From(medium, use), stopping);
+            if (uses.Value.Length == 0 && known is null)
+                await catalog.AddAsync(MediaEntry.From(medium), stopping);
+        }
+    }
+
+    // Read whole before the slow work, which would outlast a cursor of the database.
+    private async Task<List<Medium>> ListMediaAsync(CancellationToken stopping)
+    {
+        using var limit = new CancellationTokenSource(ListingLimit, time);
+        using var ending = CancellationTokenSource.CreateLinkedTokenSource(stopping, limit.Token);
+        using var client = clients.CreateClient(MediaClient.Client);
+        client.Timeout = ListingLimit;
+        await using var lines = await client.GetStreamAsync("/backup/" + BackupPartNames.Pictures, ending.Token);
+        return await JsonSerializer
+            .DeserializeAsyncEnumerable<Medium>(lines, topLevelValues: true, JsonDefaults.Options, ending.Token)
+            .Select(medium => medium!)
+            .ToListAsync(ending.Token);
+    }
+
+    /// <summary>The time of the next run; null if the catalogue is complete.</summary>
+    internal sealed record State(string Id, DateTimeOffset? DueAt) : IDocument;
+
+    private static partial class Log
+    {
+        [LoggerMessage(
+            Level = LogLevel.Information,
+            Message = "Could not check that the media library has all stored pictures ({Reason}); trying again"
+        )]
+        public static partial void Failed(ILogger logger, string reason);
+    }
+}

@@ -1,0 +1,26 @@
+namespace Broadsheet.Contracts;
+
+/// <summary>An article that has a picture: in its current version, a scheduled change, a copy or a post.</summary>
+public sealed record MediumUse
+{
+    /// <summary>The most articles that are listed for one picture.</summary>
+    public const int MostListed = 200;
+
+    /// <summary>Id of the article.</summary>
+    public required string ArticleId { get; init; }
+
+    /// <summary>Its headline.</summary>
+    public required string Headline { get; init; }
+
+    /// <summary>Path of its section, as in the limit of a key: <c>news/local</c>.</summary>
+    public required string Section { get; init; }
+
+    /// <summary>Whether it is published or withdrawn.</summary>
+    public required ArticleStatus Status { get; init; }
+
+    /// <summary>Time of its first publication.</summary>
+    public required DateTimeOffset FirstPublished { get; init; }
+
+    /// <summary>The picture with the article's own caption; null if only a change or a copy has it.</summary>
+    public Picture? Picture { get; init; }
+}

@@ -1,0 +1,84 @@
+using Broadsheet.Contracts;
+using Broadsheet.Site;
+using Broadsheet.Storage.Articles;
+using Broadsheet.Storage.LivePosts;
+
+namespace Broadsheet.Storage.Media;
+
+/// <summary>Internal endpoints that tell Ingestion's media library about pictures.</summary>
+internal static class LibraryRoutes
+{
+    private const int PreviewWidth = 960;
+
+    public static void MapLibrary(this IEndpointRouteBuilder routes)
+    {
+        routes.MapPost("/articles/media/statuses", ListStatusesAsync);
+        routes.MapGet($"/articles/media/{MediaRoutes.Id}/uses", ListUsesAsync);
+        routes.MapGet($"/articles/media/{MediaRoutes.Id}/preview", GetPreviewAsync);
+    }
+
+    private static Task<MediumStatus[]> ListStatusesAsync(
+        string[] ids,
+        IMediaStore store,
+        IArticleStore articles,
+        CancellationToken cancellation
+    ) =>
+        Task.WhenAll(
+            ids.Where(Rendition.IsMediumId)
+                .Select(async id => new MediumStatus(
+                    id,
+                    await store.FindAsync(id, cancellation) is not null,
+                    await articles.MediumUses.IsWithdrawnAsync(id, cancellation)
+                ))
+        );
+
+    // One more than are listed, so that the caller can tell whether there are more.
+    private static async Task<List<MediumUse>> ListUsesAsync(
+        string id,
+        IArticleStore articles,
+        ILivePostStore posts,
+        CancellationToken cancellation
+    )
+    {
+        var inPosts = (await posts.FindByMediumAsync(id, cancellation)).ToLookup(stored => stored.Post.ArticleId);
+        var users = await articles.FindByMediumAsync(id, cancellation, MediumUse.MostListed + 1);
+        var blogs = await articles.FindAllAsync([.. inPosts.Select(blog => blog.Key)], cancellation);
+        return
+        [
+            .. users
+                .UnionBy(blogs, stored => stored.Id)
+                .Select(stored => stored.Article)
+                .OrderByDescending(article => article.FirstPublished)
+                .Select(article => new MediumUse
+                {
+                    ArticleId = article.Id,
+                    Headline = article.Headline,
+                    Section = SectionLimit.ToPath(article.Section),
+                    Status = article.Status,
+                    FirstPublished = article.FirstPublished,
+                    Picture = article
+                        .Pictures.Concat(article.Videos.Select(video => video.Still))
+                        .Concat(inPosts[article.Id].SelectMany(stored => stored.Post.Pictures))
+                        .FirstOrDefault(picture => picture?.MediaId == id),
+                }),
+        ];
+    }
+
+    // Editors must also see the pictures that readers may not.
+    private static async Task<IResult> GetPreviewAsync(
+        string id,
+        IMediaStore store,
+        RenditionService renditions,
+        CancellationToken cancellation
+    )
+    {
+        if (await store.FindAsync(id, cancellation) is { } medium)
+        {
+            var widths = Rendition.GetWidths(medium.Width, medium.Height, AspectRatio.Original);
+            var rendition = new Rendition(AspectRatio.Original, widths.Last(width => width <= PreviewWidth), "jpg");
+            if (await renditions.CreateRenditionAsync(medium, rendition, "library", cancellation) is { } content)
+                return Results.Bytes(content, rendition.MediaType);
+        }
+        return Results.Problem($"There is no picture {id}.", statusCode: StatusCodes.Status404NotFound);
+    }
+}
