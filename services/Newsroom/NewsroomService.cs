@@ -9,6 +9,7 @@ using Broadsheet.Newsroom.Guard;
 using Broadsheet.Newsroom.History;
 using Broadsheet.Newsroom.Inbox;
 using Broadsheet.Newsroom.Layout;
+using Broadsheet.Newsroom.Library;
 using Broadsheet.Newsroom.Live;
 using Broadsheet.Newsroom.People;
 using Broadsheet.Newsroom.People.Sessions;
@@ -46,6 +47,7 @@ public static class NewsroomService
         builder.AddDesk();
         builder.AddHistory();
         builder.AddInbox();
+        builder.AddMediaLibrary();
         builder.AddLiveBlogs();
     }
 
@@ -75,6 +77,7 @@ public static class NewsroomService
         pages.MapDesk();
         pages.MapHistory();
         pages.MapInbox();
+        pages.MapMediaLibrary();
         pages.MapLiveBlogs();
     }
 }

@@ -34,17 +34,21 @@ public static class RenderingService
         builder.AddSharding("rendering", "articles" + IReadModel.Shape, "livePosts" + IReadModel.Shape);
         builder.AddValidatedOptions<SyndicationOptions>("Syndication");
         if (builder.Configuration.GetMongoConnection() is { } connection)
-            builder.Services.AddKeyedSingleton<IReadModel>(PictureFilter.StoredKey, (services, _) => new MongoReadModel(
-                MongoDatabase.Open(connection, "rendering"),
-                services.GetRequiredService<TimeProvider>()
-            ));
+            builder.Services.AddKeyedSingleton<IReadModel>(PictureFilter.StoredKey, (services, _) =>
+                new MongoReadModel(
+                    MongoDatabase.Open(connection, "rendering"),
+                    services.GetRequiredService<TimeProvider>()
+                )
+            );
         else
         {
-            builder.Services.AddKeyedSingleton<IReadModel>(PictureFilter.StoredKey, (services, _) => new SqliteReadModel(
-                services.GetRequiredService<DataFolder>().GetFilePath($"rendering{IReadModel.Shape}.db"),
-                services.GetRequiredService<TimeProvider>(),
-                services.GetRequiredService<ILogger<SqliteReadModel>>()
-            ));
+            builder.Services.AddKeyedSingleton<IReadModel>(PictureFilter.StoredKey, (services, _) =>
+                new SqliteReadModel(
+                    services.GetRequiredService<DataFolder>().GetFilePath($"rendering{IReadModel.Shape}.db"),
+                    services.GetRequiredService<TimeProvider>(),
+                    services.GetRequiredService<ILogger<SqliteReadModel>>()
+                )
+            );
             builder.AddStartCheck(services => services.GetRequiredService<IReadModel>());
         }
         StoredSiteRecords.AddCopy(builder, "rendering", needsRedirects: true);

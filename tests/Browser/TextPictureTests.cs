@@ -71,7 +71,7 @@ public sealed class TextPictureTests(BrowserFixture browser) : IClassFixture<Bro
         await Expect(editor.Page.Locator("#toast")).ToContainTextAsync("comet.webm was not uploaded.");
 
         var upload = new TaskCompletionSource<IRoute>();
-        await editor.Page.RouteAsync("**/newsroom/api/media", route => upload.SetResult(route));
+        await editor.Page.RouteAsync("**/newsroom/api/media?*", route => upload.SetResult(route));
         await SendFileAsync(editor, "drop", "owls.webp");
         await Expect(editor.Page.GetByRole(AriaRole.Progressbar, new() { Name = "owls.webp" })).ToBeVisibleAsync();
         await using var other = new TextEditorPage(

@@ -35,7 +35,7 @@ internal sealed class ArticleClient(
     public Task<Result<JsonObject>> SendAsync(HttpMethod method, string url, object? body = null, int version = 0) =>
         SendAsync<JsonObject>(method, url, body, version);
 
-    /// <summary>Sends a request and reads its JSON. An empty response counts as an empty object.</summary>
+    /// <summary>Sends a request and reads its JSON or its bytes. An empty response counts as an empty object.</summary>
     /// <param name="method">The method.</param>
     /// <param name="url">Path and query, like <c>/api/articles?limit=1</c>.</param>
     /// <param name="body">An <see cref="HttpContent"/>, or a value to send as JSON.</param>
@@ -59,6 +59,8 @@ internal sealed class ArticleClient(
                 && actor is { Authorization: null, Sections: not null }
             )
                 return new Problem(text["error.section"], StatusCodes.Status403Forbidden);
+            if (response.IsSuccessStatusCode && typeof(T) == typeof(byte[]))
+                return (T)(object)await response.Content.ReadAsByteArrayAsync(context.RequestAborted);
             var json = await response.Content.ReadAsStringAsync(context.RequestAborted) is { Length: > 0 } content
                 ? content
                 : "{}";

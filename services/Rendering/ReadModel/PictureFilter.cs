@@ -7,7 +7,8 @@ namespace Broadsheet.Rendering.ReadModel;
 /// The read model with <see cref="PictureRules"/> applied to all that it returns, so that no page or feed can forget
 /// them. What is stored and cached below it stays as Storage sent it.
 /// </summary>
-internal sealed class PictureFilter([FromKeyedServices(PictureFilter.StoredKey)] IReadModel stored, PictureRules rules) : IReadModel
+internal sealed class PictureFilter([FromKeyedServices(PictureFilter.StoredKey)] IReadModel stored, PictureRules rules)
+    : IReadModel
 {
     /// <summary>The key under which the unfiltered model is registered.</summary>
     public const string StoredKey = "stored read model";

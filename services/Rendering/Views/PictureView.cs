@@ -40,10 +40,7 @@ internal static partial class PictureView
         int widest,
         AspectRatio ratio = AspectRatio.Original,
         string format = "jpg"
-    ) =>
-        HasOwnCopy(picture)
-            ? GetPath(picture!, ratio, Widths(picture!, ratio, widest)[^1], format)
-            : null;
+    ) => HasOwnCopy(picture) ? GetPath(picture!, ratio, Widths(picture!, ratio, widest)[^1], format) : null;
 
     /// <summary>
     /// Renders the picture; empty if there is no copy of our own. <paramref name="alt"/> is empty if the text beside

@@ -5,8 +5,9 @@ using Broadsheet.Hosting.Messaging;
 namespace Broadsheet.Site;
 
 /// <summary>
-/// Applies the media library's focal points and ended rights to pictures. Articles are never changed for this, so a
-/// picture returns when its right is extended. The result depends on the clock, so it must not be cached.
+/// Applies the media library's focal points and ended rights to pictures, and the latter to recordings too. Articles
+/// are never changed for this, so a file returns when its right is extended. Do not cache a result: it follows the
+/// clock.
 /// </summary>
 public sealed partial class PictureRules(SiteRecords records, TimeProvider time)
 {
@@ -26,7 +27,7 @@ public sealed partial class PictureRules(SiteRecords records, TimeProvider time)
     /// <summary>A text and its pictures as readers get them.</summary>
     public (string Body, IReadOnlyList<Picture> Pictures) Apply(string body, IReadOnlyList<Picture> pictures)
     {
-        if (!pictures.Any(HasRule))
+        if (pictures.All(picture => Find(picture.MediaId) is null))
             return (body, pictures);
         var shown = new List<Picture>();
         foreach (var picture in pictures)
@@ -37,43 +38,48 @@ public sealed partial class PictureRules(SiteRecords records, TimeProvider time)
         return (body, shown);
     }
 
-    /// <summary>The article as readers get it; the same object if none of its pictures has a rule.</summary>
+    /// <summary>The article as readers get it; the same object if none of its files has a rule.</summary>
     public Article Apply(Article article)
     {
-        if (!article.Pictures.Any(HasRule) && !article.Videos.Any(video => HasRule(video.Still)))
+        if (
+            records.GetRevision(SiteRecordKinds.Picture) == 0
+            || ArticlePictures.ListMediaIds(article).All(id => Find(id) is null)
+        )
             return article;
         var (body, pictures) = Apply(article.Body, article.Pictures);
         return article with
         {
             Body = body,
             Pictures = pictures,
+            Audio = [.. article.Audio.Where(audio => !HasEnded(audio.MediaId))],
             Videos =
             [
-                .. article.Videos.Select(video =>
-                    HasEnded(video.Still?.MediaId)
-                        ? video with
-                        {
-                            Still = null,
-                            Poster = null,
-                        }
-                        : video with
-                        {
-                            Still = Apply(video.Still),
-                        }
-                ),
+                .. article
+                    .Videos.Where(video => !HasEnded(video.MediaId))
+                    .Select(video =>
+                        HasEnded(video.Still?.MediaId)
+                            ? video with
+                            {
+                                Still = null,
+                                Poster = null,
+                            }
+                            : video with
+                            {
+                                Still = Apply(video.Still),
+                            }
+                    ),
             ],
         };
     }
-
-    private bool HasRule(Picture? picture) => Find(picture?.MediaId) is not null;
 
     // A caption without its picture would puzzle readers.
     private static string RemoveFromBody(string body, string? address) =>
         BodyPictures.Contains(body, address)
             ? BodyPictures.Remove(
-                FigureOfOnePicture().Replace(body, figure =>
-                    BodyPictures.Contains(figure.Groups[1].Value, address) ? "" : figure.Value
-                ),
+                FigureOfOnePicture()
+                    .Replace(body, figure =>
+                        BodyPictures.Contains(figure.Groups[1].Value, address) ? "" : figure.Value
+                    ),
                 address
             )
             : body;

@@ -66,7 +66,11 @@ public sealed record Rendition(AspectRatio Ratio, int Width, string Format)
         && byte.TryParse(left, out var x)
         && byte.TryParse(top, out var y)
         && Math.Max(x, y) <= 100
-        && plain with { Focus = new() { X = x / 100.0, Y = y / 100.0 } } is var crop
+        && plain with
+        {
+            Focus = new() { X = x / 100.0, Y = y / 100.0 },
+        }
+            is var crop
         && crop.Name == name
             ? crop
             : null;
@@ -86,6 +90,10 @@ public sealed record Rendition(AspectRatio Ratio, int Width, string Format)
                 ? (Math.Max(1, (int)((long)height * shape.Width / shape.Height)), height)
             : (width, Math.Max(1, (int)((long)width * shape.Height / shape.Width)));
     }
+
+    /// <summary>The start of a crop along one side, with its centre as near to the focal point as possible.</summary>
+    public static int GetCropStart(double focus, int length, int cropLength) =>
+        Math.Clamp((int)Math.Round(focus * length - cropLength / 2.0), 0, length - cropLength);
 
     /// <summary>
     /// Available widths of a picture in a shape: all that do not enlarge it, and the next one, which shows it in full.

@@ -79,7 +79,11 @@ internal interface IArticleStore
     Task<IReadOnlyList<StoredArticle>> FindPinnedAsync(CancellationToken cancellation);
 
     /// <summary>All articles that show a medium. Reads every article, so it is for rare orders only.</summary>
-    Task<IReadOnlyList<StoredArticle>> FindByMediumAsync(string mediumId, CancellationToken cancellation, int limit = int.MaxValue);
+    Task<IReadOnlyList<StoredArticle>> FindByMediumAsync(
+        string mediumId,
+        CancellationToken cancellation,
+        int limit = int.MaxValue
+    );
 
     /// <summary>The articles of a story.</summary>
     Task<IReadOnlyList<StoredArticle>> FindByStoryAsync(string story, int limit, CancellationToken cancellation);

@@ -180,7 +180,11 @@ internal sealed class SqliteArticleStore : IArticleStore, IDisposable
             "SELECT json, announced FROM articles WHERE json_extract(json, '$.article.pin') IS NOT NULL"
         );
 
-    public Task<IReadOnlyList<StoredArticle>> FindByMediumAsync(string mediumId, CancellationToken cancellation, int limit = int.MaxValue) =>
+    public Task<IReadOnlyList<StoredArticle>> FindByMediumAsync(
+        string mediumId,
+        CancellationToken cancellation,
+        int limit = int.MaxValue
+    ) =>
         QueryArticlesAsync(
             $"SELECT json, announced FROM articles WHERE {SqliteMediumUses.ArticleHasMedium} LIMIT $limit",
             ("$id", mediumId),

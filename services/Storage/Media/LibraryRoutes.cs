@@ -2,6 +2,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Site;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Storage.LivePosts;
+using Broadsheet.Storage.Recordings;
 
 namespace Broadsheet.Storage.Media;
 
@@ -20,6 +21,7 @@ internal static class LibraryRoutes
     private static Task<MediumStatus[]> ListStatusesAsync(
         string[] ids,
         IMediaStore store,
+        RecordingStore recordings,
         IArticleStore articles,
         CancellationToken cancellation
     ) =>
@@ -27,7 +29,8 @@ internal static class LibraryRoutes
             ids.Where(Rendition.IsMediumId)
                 .Select(async id => new MediumStatus(
                     id,
-                    await store.FindAsync(id, cancellation) is not null,
+                    await store.FindAsync(id, cancellation) is not null
+                        || await recordings.FindAsync(id, cancellation) is not null,
                     await articles.MediumUses.IsWithdrawnAsync(id, cancellation)
                 ))
         );

@@ -103,7 +103,8 @@ internal static class MediaRoutes
         // The article may be withdrawn, and the CDN purged, while the request waits for its rendition.
         return await renditions.CreateRenditionAsync(medium, quick, client, cancellation) is not { } created
                 ? NotFound("There is no such picture.")
-            : rules.HasEnded(id) || await articles.MediumUses.IsWithdrawnAsync(id, cancellation) ? CreateWithdrawnResult(context.Response)
+            : rules.HasEnded(id) || await articles.MediumUses.IsWithdrawnAsync(id, cancellation)
+                ? CreateWithdrawnResult(context.Response)
             : quick == rendition ? CreateContentResult(id, rendition, created, context.Response)
             : CreateTemporaryResult(id, quick, created, context.Response);
     }
@@ -123,7 +124,7 @@ internal static class MediaRoutes
     }
 
     // Cache-Control for a picture whose right has an end, else null. Gateways drop it at Expires, by their own clock.
-    private static string? LimitToRights(string id, HttpResponse response, TimeSpan longest)
+    public static string? LimitToRights(string id, HttpResponse response, TimeSpan longest)
     {
         var services = response.HttpContext.RequestServices;
         if (services.GetRequiredService<PictureRules>().Find(id)?.RightsEnd is not { } end)
@@ -143,7 +144,8 @@ internal static class MediaRoutes
     private static IResult CreateContentResult(string id, Rendition rendition, byte[] content, HttpResponse response)
     {
         // The id is derived from the content, so the response never changes.
-        response.Headers.CacheControl = LimitToRights(id, response, TimeSpan.FromDays(1)) ?? "public, max-age=31536000, immutable";
+        response.Headers.CacheControl = LimitToRights(id, response, TimeSpan.FromDays(1))
+            ?? "public, max-age=31536000, immutable";
         AddCdnTags(id, response);
         return Results.Bytes(
             content,

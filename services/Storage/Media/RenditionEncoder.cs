@@ -60,12 +60,9 @@ internal static class RenditionEncoder
     /// <summary>The top left corner of a crop whose centre is as near to the focal point as possible.</summary>
     public static (int Left, int Top) GetCropCorner(Medium medium, (int Width, int Height) crop) =>
         (
-            GetCropStart(medium.Focus.X, medium.Width, crop.Width),
-            GetCropStart(medium.Focus.Y, medium.Height, crop.Height)
+            Rendition.GetCropStart(medium.Focus.X, medium.Width, crop.Width),
+            Rendition.GetCropStart(medium.Focus.Y, medium.Height, crop.Height)
         );
-
-    private static int GetCropStart(double focus, int length, int cropLength) =>
-        Math.Clamp((int)Math.Round(focus * length - cropLength / 2.0), 0, length - cropLength);
 
     private static Image Crop(Medium medium, byte[] master, AspectRatio ratio, (int Width, int Height) size)
     {

@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
+using Broadsheet.Site;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Storage.Media;
 using MassTransit;
@@ -27,18 +28,20 @@ internal static class RecordingRoutes
         HttpContext context,
         RecordingStore store,
         IArticleStore articles,
+        PictureRules rules,
         CancellationToken cancellation
     )
     {
         if (await store.FindAsync(id, cancellation) is not { } stored || stored.Facts.Url != context.Request.Path)
             return Results.Problem("There is no such recording.", statusCode: StatusCodes.Status404NotFound);
-        if (await articles.MediumUses.IsWithdrawnAsync(id, cancellation))
+        if (rules.HasEnded(id) || await articles.MediumUses.IsWithdrawnAsync(id, cancellation))
         {
             // Not cached, because the recording returns with its article.
             context.Response.Headers.CacheControl = "no-store";
             return Results.Problem("This recording has been taken down.", statusCode: StatusCodes.Status410Gone);
         }
-        context.Response.Headers.CacheControl = "public, max-age=31536000, immutable";
+        context.Response.Headers.CacheControl = MediaRoutes.LimitToRights(id, context.Response, TimeSpan.FromDays(1))
+            ?? "public, max-age=31536000, immutable";
         MediaRoutes.AddCdnTags(id, context.Response);
         return Results.Stream(
             store.Open(stored),

@@ -71,13 +71,15 @@ internal static class MediaApi
         var uploaded = await uploader.UploadAsync(content.Value, new() { FileName = name }, point, cancellation);
         if (uploaded.Value is not { } picture)
             return uploaded.Problem!.ToHttpResult();
+        // Not the words of the library, which a key without the scope read must not learn.
+        var words = picture.WithoutWords().FillFrom(PictureMetadata.Read(content.Value));
         return TypedResults.Created(
             $"/media/{picture.Id}/320.jpg",
             new UploadedPicture(picture.Id, picture.Width!.Value, picture.Height!.Value, picture.Focus!)
             {
-                Caption = picture.Caption,
-                Credit = picture.Credit,
-                Alt = picture.Alt,
+                Caption = words.Caption,
+                Credit = words.Credit,
+                Alt = words.Alt,
             }
         );
     }

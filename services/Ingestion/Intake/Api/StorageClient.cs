@@ -81,8 +81,10 @@ internal sealed class StorageClient(IHttpClientFactory clients, PendingWrites pe
         GetAsync<MediumUse[]>($"/articles/media/{Uri.EscapeDataString(id)}/uses", cancellation);
 
     /// <summary>Tells of some pictures whether they are stored, and whether they are withdrawn.</summary>
-    public Task<Result<MediumStatus[]>> ListMediumStatusesAsync(IReadOnlyList<string> ids, CancellationToken cancellation) =>
-        PostAsync<IReadOnlyList<string>, MediumStatus[]>("/articles/media/statuses", ids, cancellation);
+    public Task<Result<MediumStatus[]>> ListMediumStatusesAsync(
+        IReadOnlyList<string> ids,
+        CancellationToken cancellation
+    ) => PostAsync<IReadOnlyList<string>, MediumStatus[]>("/articles/media/statuses", ids, cancellation);
 
     /// <summary>The samples among some articles, erased ones included.</summary>
     public Task<Result<StoredSample[]>> ListSamplesAsync(IReadOnlyList<string> ids, CancellationToken cancellation) =>

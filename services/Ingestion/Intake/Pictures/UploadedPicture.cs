@@ -9,12 +9,12 @@ namespace Broadsheet.Ingestion.Intake.Pictures;
 /// <param name="Focus">The focal point, which crops keep.</param>
 internal sealed record UploadedPicture(string Id, int Width, int Height, FocalPoint Focus)
 {
-    /// <summary>Its caption in the media library, at first from the file's metadata.</summary>
+    /// <summary>The caption in the file's metadata.</summary>
     public string? Caption { get; init; }
 
-    /// <summary>Its credit in the media library.</summary>
+    /// <summary>The credit in the file's metadata.</summary>
     public string? Credit { get; init; }
 
-    /// <summary>Its alternative text in the media library; empty if it is decorative.</summary>
+    /// <summary>The alternative text in the file's metadata.</summary>
     public string? Alt { get; init; }
 }

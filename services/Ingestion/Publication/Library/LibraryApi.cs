@@ -50,7 +50,7 @@ internal static class LibraryApi
             .ProducesProblem(400)
             .ProducesProblem(404);
         api.MapGet(FilePath + "/uses", ListUsesAsync)
-            .WithSummary("List the articles, fronts and pages that use a picture")
+            .WithSummary("List the articles, fronts and pages that use a file")
             .Produces<MediaUseReport>()
             .ProducesProblem(404)
             .ProducesProblem(503);
@@ -90,6 +90,8 @@ internal static class LibraryApi
         var found = await FindAsync(id, request, library);
         if (parsed.Value is not { } patch || !found.Ok)
             return (found.Problem ?? parsed.Problem!).ToHttpResult();
+        if (patch.Focus is not null && found.Value.Kind != MediaKind.Picture)
+            return new Problem("focus: only a picture has one. Leave it out.").ToHttpResult();
         if (patch.ChangesRule() && await CheckRuleChangeAsync(found.Value, request, library) is { } refusal)
             return refusal.ToHttpResult();
 
@@ -111,8 +113,6 @@ internal static class LibraryApi
     // A rule changes every page with the picture, so the key must be allowed to change all of them.
     private static async Task<Problem?> CheckRuleChangeAsync(MediaItem item, HttpRequest request, MediaLibrary library)
     {
-        if (item.Kind != MediaKind.Picture)
-            return new Problem("Only a picture has focus and rightsEnd. Leave them out.");
         if (RequestActor.GetPolicy(request).Policy == SourcePolicy.ReviewAll)
             return new Problem("All that this key sends is reviewed, so it cannot change focus or rightsEnd.", 403);
         if (RequestActor.GetSections(request) is not { } sections)

@@ -47,7 +47,8 @@ internal sealed class MediaCatalog(DocumentCollection<MediaEntry> entries, TimeP
             cancellation
         );
         return stored is null ? DescribeMissing(id)
-            : isOutdated ? new Problem("Somebody else has changed this file. Read it again, then repeat the change.", 412)
+            : isOutdated
+                ? new Problem("Somebody else has changed this file. Read it again, then repeat the change.", 412)
             : stored;
     }
 
@@ -89,7 +90,12 @@ internal sealed class MediaCatalog(DocumentCollection<MediaEntry> entries, TimeP
             offered.ArticleId is not null
             && offered.ArticleId != known.ArticleId
             && (known.ArticleId ?? known.Caption ?? known.Credit ?? known.Alt) is not null;
-        if (!known.IsEdited && !isFromOtherArticle && known.FillFrom(offered.GetWords()) is var filled && filled != known)
+        if (
+            !known.IsEdited
+            && !isFromOtherArticle
+            && known.FillFrom(offered.GetWords()) is var filled
+            && filled != known
+        )
             next = filled with { ArticleId = known.ArticleId ?? offered.ArticleId, Version = known.Version + 1 };
         if (known.Sections is { } sections)
             if (offered.Sections is null)

@@ -164,7 +164,7 @@ internal sealed class MediaLibrary(
         IEnumerable<MediaEntry> some,
         CancellationToken cancellation
     ) =>
-        some.Where(entry => entry.Kind == MediaKind.Picture).Select(entry => entry.Id).ToList() is { Count: > 0 } ids
+        some.Select(entry => entry.Id).ToList() is { Count: > 0 } ids
         && (await storage.ListMediumStatusesAsync(ids, cancellation)).Value is { } statuses
             ? statuses.ToDictionary(status => status.Id)
             : [];

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
-using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Layout;
+using Broadsheet.Newsroom.Library;
 using Broadsheet.Newsroom.People;
 using Broadsheet.Site;
 using Broadsheet.Text;
@@ -15,7 +15,6 @@ namespace Broadsheet.Newsroom.Drafts.Api;
 /// <summary>The endpoints that only the editor's script needs. Programs have the same in the article API.</summary>
 internal static class EditorApi
 {
-    private const int MaxPictureMegabytes = 16;
     private static readonly TimeSpan CleaningBudget = TimeSpan.FromSeconds(5);
 
     public static void MapEditorApi(this RouteGroupBuilder api)
@@ -66,25 +65,23 @@ internal static class EditorApi
 
     private static async Task<IResult> UploadAsync(
         HttpRequest request,
-        ArticleClient articles,
-        Actor actor,
+        string? name,
+        LibraryEditor library,
         UiText text
     )
     {
-        var file = await LimitedBody.ReadAsync(request, MaxPictureMegabytes << 20, "");
+        var file = await LimitedBody.ReadAsync(request, LibraryEditor.MaxPictureMegabytes << 20, "");
         if (!file.Ok)
             return (
                 file.Problem.Status == StatusCodes.Status413PayloadTooLarge
                     ? file.Problem with
                     {
-                        Detail = text["error.tooLarge", MaxPictureMegabytes],
+                        Detail = text["error.tooLarge", LibraryEditor.MaxPictureMegabytes],
                     }
                     : file.Problem
             ).ToResult();
-        using var content = new ByteArrayContent(file.Value) { Headers = { ContentType = new("image/*") } };
-        // The article API has one scope for uploading and publishing, and writers may only upload.
-        var uploader = articles.For(actor with { Permissions = Permissions.Publish });
-        return (await uploader.SendAsync(HttpMethod.Post, "/api/media", content)).ToResult();
+        using var content = new ByteArrayContent(file.Value);
+        return (await library.UploadAsync(content, name)).ToResult();
     }
 
     private static IResult Clean(string? html, SiteOptions site) =>

@@ -13,6 +13,7 @@ import { bindReview } from './draft/review';
 import { Saver } from './draft/saver';
 import { attempt, notify, Session, setText, type Start } from './draft/session';
 import { searchArticles, suggestSections } from './draft/site';
+import { pickMedia } from './library/picker';
 import { find } from './page/dom';
 import { request } from './page/request';
 import { t } from './page/text';
@@ -35,7 +36,8 @@ async function openEditor(): Promise<void> {
     host: {
       t,
       notify,
-      upload: file => request('POST', '/media', file),
+      upload: file => request('POST', `/media?name=${encodeURIComponent(file.name)}`, file),
+      pickPicture: () => pickMedia('picture'),
       cleanHtml: html => request('POST', '/clean', { html }),
       searchArticles: words => searchArticles(start.siteUrl, words),
       comment: (from, to) => comments.begin(from, to),

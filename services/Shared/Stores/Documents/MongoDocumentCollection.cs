@@ -73,27 +73,28 @@ public sealed class MongoDocumentCollection<T> : DocumentCollection<T>
         );
 
     private static BsonDocument ToCondition(Comparison comparison, object? value) =>
-        comparison == Comparison.Contains ? new("$regex", Regex.Escape((string)value!)) :
-        new(
-            comparison switch
-            {
-                Comparison.Equal => "$eq",
-                Comparison.NotEqual => "$ne",
-                Comparison.Less => "$lt",
-                Comparison.AtMost => "$lte",
-                Comparison.Greater => "$gt",
-                Comparison.AtLeast => "$gte",
-                _ => "$in",
-            },
-            BsonValue.Create(
-                value switch
+        comparison == Comparison.Contains
+            ? new("$regex", Regex.Escape((string)value!))
+            : new(
+                comparison switch
                 {
-                    DateTimeOffset time => time.UtcDateTime,
-                    Enum name => name.ToString(),
-                    _ => value,
-                }
-            )
-        );
+                    Comparison.Equal => "$eq",
+                    Comparison.NotEqual => "$ne",
+                    Comparison.Less => "$lt",
+                    Comparison.AtMost => "$lte",
+                    Comparison.Greater => "$gt",
+                    Comparison.AtLeast => "$gte",
+                    _ => "$in",
+                },
+                BsonValue.Create(
+                    value switch
+                    {
+                        DateTimeOffset time => time.UtcDateTime,
+                        Enum name => name.ToString(),
+                        _ => value,
+                    }
+                )
+            );
 
     private static string ToField(string property) =>
         property == nameof(IDocument.Id) ? "_id" : JsonNamingPolicy.CamelCase.ConvertName(property);

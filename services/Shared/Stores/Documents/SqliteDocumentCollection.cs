@@ -83,18 +83,19 @@ public sealed class SqliteDocumentCollection<T> : DocumentCollection<T>
         );
 
     private string ToSql((string Property, Comparison Comparison, object? Value) condition, int at) =>
-        condition.Comparison == Comparison.Contains ? $"instr({ToSql(condition.Property)}, $v{at}) > 0" :
-        ToSql(condition.Property)
-        + condition.Comparison switch
-        {
-            Comparison.Equal => $" IS $v{at}",
-            Comparison.NotEqual => $" IS NOT $v{at}",
-            Comparison.Less => $" < $v{at}",
-            Comparison.AtMost => $" <= $v{at}",
-            Comparison.Greater => $" > $v{at}",
-            Comparison.AtLeast => $" >= $v{at}",
-            _ => $" IN (SELECT value FROM json_each($v{at}))",
-        };
+        condition.Comparison == Comparison.Contains
+            ? $"instr({ToSql(condition.Property)}, $v{at}) > 0"
+            : ToSql(condition.Property)
+                + condition.Comparison switch
+                {
+                    Comparison.Equal => $" IS $v{at}",
+                    Comparison.NotEqual => $" IS NOT $v{at}",
+                    Comparison.Less => $" < $v{at}",
+                    Comparison.AtMost => $" <= $v{at}",
+                    Comparison.Greater => $" > $v{at}",
+                    Comparison.AtLeast => $" >= $v{at}",
+                    _ => $" IN (SELECT value FROM json_each($v{at}))",
+                };
 
     private string ToSql(string property) =>
         columns.Any(column => column.Name == property)

@@ -1,8 +1,20 @@
+/** A stored picture, with the words from its file or from the media library. */
+export interface StoredPicture {
+  id: string;
+  width?: number;
+  height?: number;
+  caption?: string;
+  credit?: string;
+  alt?: string;
+}
+
 /** The services that the editor needs from the page around it. A rejection's `message` is shown to the user. */
 export interface TextHost {
   /** The UI text of a key, with {0}, {1} and so on replaced. */
   t(key: string, ...values: (string | number)[]): string;
-  upload(file: File): Promise<{ id: string; width: number; height: number }>;
+  upload(file: File): Promise<StoredPicture>;
+  /** Lets the user choose from the media library; null if they cancel. */
+  pickPicture(): Promise<StoredPicture | null>;
   /** The site's own articles; the latest if there are no words. */
   searchArticles(words: string): Promise<{ headline: string; url: string }[]>;
   /** Converts foreign HTML to the subset of a body. `changes` says what was left out. */

@@ -1,7 +1,7 @@
 import type { Node } from 'prosemirror-model';
 import type { EditorView } from 'prosemirror-view';
 import { create } from '../dom';
-import type { TextHost } from '../host';
+import type { StoredPicture, TextHost } from '../host';
 import { findCopy } from '../model/media';
 import { findDepth, findPart } from '../model/parts';
 import { schema } from '../model/schema';
@@ -9,7 +9,8 @@ import { createEmpty, insertBlock } from './blocks';
 import { focusField } from './focus';
 import { awaitAt } from './pending';
 
-type Upload = Awaited<ReturnType<TextHost['upload']>>;
+/** A file to upload, or a picture that the site has already. */
+type Source = File | StoredPicture;
 const { nodes } = schema;
 
 /** Lets the user choose picture files. */
@@ -23,14 +24,21 @@ export function choosePictures(view: EditorView, isMultiple: boolean, use: (file
   input.click();
 }
 
+/** Lets the user choose a picture from the media library. */
+export function chooseFromLibrary(host: TextHost, use: (pictures: StoredPicture[]) => void): void {
+  host.pickPicture().then(
+    picture => picture && use([picture]),
+    (error: Error) => host.notify(error.message),
+  );
+}
+
 /** Adds pictures to the body: as one gallery, or each by itself. */
-export function addPictures(view: EditorView, host: TextHost, files: File[], pos: number, isGallery: boolean): void {
+export function addPictures(view: EditorView, host: TextHost, files: Source[], pos: number, isGallery: boolean): void {
   upload(view, host, files, pos, (uploads, at) => {
     const { tr } = view.state;
-    const pictures = uploads.map(createPicture);
     let first: number | undefined;
-    for (const group of isGallery ? [pictures] : pictures.map(picture => [picture])) {
-      const figure = createEmpty(nodes.figure, ...group);
+    for (const group of isGallery ? [uploads] : uploads.map(picture => [picture])) {
+      const figure = createEmpty(nodes.figure, ...group.map(createPicture), createCaption(group));
       const start = insertBlock(tr, at, figure);
       first ??= start;
       at = start + figure.nodeSize;
@@ -55,39 +63,61 @@ export function addToFigure(view: EditorView, host: TextHost, files: File[], fig
   });
 }
 
-/** Sets the lead picture. A replaced picture's caption and credit stay in sight, but its alt text is asked anew. */
-export function setLead(view: EditorView, host: TextHost, files: File[]): void {
+/**
+ * Sets the lead picture. A replaced picture's caption and credit stay in sight unless the new one brings its own, but
+ * its alt text is asked anew.
+ */
+export function setLead(view: EditorView, host: TextHost, files: Source[]): void {
   upload(view, host, files, findPart(view.state.doc, 'lead').start, uploads => {
     const { tr } = view.state;
     const { node: lead, start } = findPart(tr.doc, 'lead');
-    const pictures = uploads.map(({ id, width, height }) => ({ mediaId: id, width, height }));
-    if (lead.childCount > 0)
-      tr.setNodeAttribute(start, 'picture', pictures.shift()).setNodeAttribute(start, 'alt', null);
-    const photos = pictures.flatMap(picture => nodes.photo.createAndFill({ picture }) ?? []);
+    const photos = uploads.map(createPhoto);
+    const replacement = lead.firstChild && photos.shift();
+    if (replacement?.textContent) tr.replaceWith(start, start + lead.child(0).nodeSize, replacement);
+    else if (replacement)
+      for (const name of ['picture', 'alt']) tr.setNodeAttribute(start, name, replacement.attrs[name]);
     view.dispatch(tr.insert(findPart(tr.doc, 'lead').end, photos));
     return start;
   });
 }
 
-function createPicture({ id, width, height }: Upload): Node {
+function createPhoto({ id, width, height, caption, credit, alt }: StoredPicture): Node {
+  return nodes.photo.create({ picture: { mediaId: id, width, height }, alt: alt ?? null }, [
+    nodes.photoCaption.create(null, caption ? schema.text(caption) : null),
+    nodes.photoCredit.create(null, credit ? schema.text(credit) : null),
+  ]);
+}
+
+// A figure in the body has no field for a credit, so credits follow the captions, as they do in feeds.
+function createCaption(pictures: StoredPicture[]): Node {
+  const texts = pictures.map(({ caption, credit }) => `${caption ?? ''}${credit ? ` (${credit})` : ''}`.trim());
+  const text = [...new Set(texts)].filter(Boolean).join(' ');
+  return nodes.caption.create(null, nodes.paragraph.create(null, text ? schema.text(text) : null));
+}
+
+function createPicture({ id, width, height, alt }: StoredPicture): Node {
   const media = findCopy({ mediaId: id, width });
-  return nodes.picture.create({ src: `/media/${id}`, width: `${width}`, height: `${height}`, media });
+  return nodes.picture.create({ src: `/media/${id}`, alt: alt ?? null, width: `${width}`, height: `${height}`, media });
 }
 
 /** Uploads files. `place` puts those that arrived into the document and returns the position of the first. */
 function upload(
   view: EditorView,
   host: TextHost,
-  files: File[],
+  files: Source[],
   pos: number,
-  place: (uploads: Upload[], pos: number) => number,
+  place: (uploads: StoredPicture[], pos: number) => number,
 ): void {
   if (files.length === 0 || !view.editable) return;
   const failures: string[] = [];
   // One at a time, because the server converts each while the request waits.
   const uploadAll = async () => {
-    const uploads: Upload[] = [];
+    const uploads: StoredPicture[] = [];
     for (const file of files) {
+      if (!(file instanceof File)) {
+        uploads.push(file);
+        continue;
+      }
       try {
         uploads.push(await host.upload(file));
       } catch (error) {
@@ -99,7 +129,7 @@ function upload(
   let hasTyped = false;
   const typing = new AbortController();
   document.addEventListener('beforeinput', () => (hasTyped = true), { signal: typing.signal });
-  const label = host.t('text.uploading', files.map(file => file.name).join(', '));
+  const label = host.t('text.uploading', files.map(file => (file instanceof File ? file.name : '')).join(', '));
   void awaitAt(view, pos, label, uploadAll(), (uploads, at) => {
     typing.abort();
     if (failures.length > 0) host.notify(failures.join(' '));

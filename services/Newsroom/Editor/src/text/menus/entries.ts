@@ -6,7 +6,7 @@ import { createEmpty, createTable, insert, isHeading, isQuote, toggleHeading, to
 import { insertFootnote } from '../editing/footnotes';
 import { removeLink } from '../editing/links';
 import { tableCommands } from '../editing/tables';
-import { addPictures, choosePictures } from '../editing/uploads';
+import { addPictures, chooseFromLibrary, choosePictures } from '../editing/uploads';
 import type { TextHost } from '../host';
 import type { Icon } from '../icons';
 import { schema } from '../model/schema';
@@ -37,11 +37,16 @@ export function listInsertEntries(host: TextHost): Entry[] {
         choosePictures(view, true, files => addPictures(view, host, files, view.state.selection.to, isGallery));
       return true;
     };
+  const library: Command = (_, dispatch, view) => {
+    if (dispatch && view) chooseFromLibrary(host, one => addPictures(view, host, one, view.state.selection.to, false));
+    return true;
+  };
   const entry = (name: Icon, command: Command, hint?: string): Entry => ({ name, icon: name, command, hint });
   const definitions = () => createEmpty(nodes.definitions, nodes.term.create(), createEmpty(nodes.definition));
   return [
     entry('picture', pictures(false)),
     entry('gallery', pictures(true)),
+    entry('library', library),
     entry('heading', toggleHeading(2), '##'),
     entry('subheading', toggleHeading(3), '###'),
     entry('bulletList', wrapInList(nodes.bulletList), '-'),

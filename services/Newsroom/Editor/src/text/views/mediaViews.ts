@@ -2,7 +2,7 @@ import type { Node } from 'prosemirror-model';
 import { NodeSelection } from 'prosemirror-state';
 import type { NodeView, NodeViewConstructor } from 'prosemirror-view';
 import { create, createButton } from '../dom';
-import { addToFigure, choosePictures, setLead } from '../editing/uploads';
+import { addToFigure, chooseFromLibrary, choosePictures, setLead } from '../editing/uploads';
 import type { TextHost } from '../host';
 import { createIcon } from '../icons';
 import { findCopy, isCopy, type Picture } from '../model/media';
@@ -70,7 +70,10 @@ function leadView({ view, host }: Owner): MediaView {
   const add = createButton({ class: 'text-button' }, [createIcon('picture'), host.t('text.addLead')], () =>
     choosePictures(view, false, files => setLead(view, host, files)),
   );
-  const invitation = create('div', fixed('text-add-lead'), add);
+  const pick = createButton({ class: 'text-button' }, [createIcon('library'), host.t('text.library')], () =>
+    chooseFromLibrary(host, one => setLead(view, host, one)),
+  );
+  const invitation = create('div', fixed('text-add-lead'), add, pick);
   const dom = create('div', { class: 'text-lead' }, invitation, contentDOM);
   const show = (node: Node) => {
     invitation.hidden = node.childCount > 0;

@@ -1,0 +1,23 @@
+using Broadsheet.Contracts;
+using Broadsheet.Site;
+
+namespace Broadsheet.Newsroom.Library;
+
+/// <summary>The URLs and the name by which pages show a file of the media library.</summary>
+internal static class MediaItemViews
+{
+    public static string GetPageUrl(this MediaItem item) => "/newsroom/media/" + item.Id;
+
+    /// <summary>A rendition of a picture, or the editors' own copy if readers cannot load it.</summary>
+    public static string GetImageUrl(this MediaItem item, int widest) =>
+        item.IsOffline
+            ? item.GetPageUrl() + "/preview"
+            : new Rendition(
+                AspectRatio.Original,
+                Rendition.GetWidths(item.Width ?? 1, item.Height ?? 1, AspectRatio.Original).Last(one => one <= widest),
+                "webp"
+            ).GetPath(item.Id);
+
+    public static string? FindName(this MediaItem item) =>
+        item.Caption ?? item.FileName ?? (item.Alt is { Length: > 0 } ? item.Alt : item.Keywords);
+}
