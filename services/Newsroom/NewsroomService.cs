@@ -13,6 +13,7 @@ using Broadsheet.Newsroom.Library;
 using Broadsheet.Newsroom.Live;
 using Broadsheet.Newsroom.People;
 using Broadsheet.Newsroom.People.Sessions;
+using Broadsheet.Newsroom.Settings;
 using Broadsheet.Stores.Documents;
 using MassTransit;
 
@@ -74,6 +75,7 @@ public static class NewsroomService
         routes.MapPeople(pages);
         routes.MapAudit(pages);
         pages.MapSetup();
+        pages.MapSettings();
         pages.MapDesk();
         pages.MapHistory();
         pages.MapInbox();

@@ -2,7 +2,7 @@ using Broadsheet.Site;
 
 namespace Broadsheet.Ingestion.Publication.Settings;
 
-/// <summary>Checks the settings that editors have set. Each error message begins with the name of its setting.</summary>
+/// <summary>Checks the settings that editors have set. Each error message begins with the setting's name.</summary>
 internal static class SettingsCheck
 {
     private const int MaxName = 120;

@@ -31,7 +31,7 @@ internal sealed class SettingsRules(SiteSettings configured, FixedSettings fixed
 
     /// <summary>
     /// The values to store after a request. A field replaces its setting whole, and null resets it. A value that
-    /// applies already is not stored, so that a form does not adopt the sample's values. Status 409: a setting is fixed.
+    /// applies already is not stored, so that a form does not adopt the sample's values. Status 409: it is fixed.
     /// </summary>
     public Result<SiteSettings> Apply(SiteSettings stored, JsonObject patch)
     {

@@ -1,0 +1,92 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Broadsheet.Contracts;
+using Broadsheet.Newsroom.People;
+using Broadsheet.Site;
+using LinkOptions = Broadsheet.Site.LinkOptions;
+
+namespace Broadsheet.Newsroom.Settings;
+
+/// <summary>Reads the form of the settings, and finds what a person has changed in it.</summary>
+internal static class SettingsForm
+{
+    /// <summary>The values in the form. An empty row of a list is no entry.</summary>
+    public static SiteSettings Read(IFormCollection form) =>
+        new()
+        {
+            Name = form.GetText("name"),
+            Description = form.GetText("description"),
+            Language = form.GetText("language"),
+            TimeZone = form.GetText("timeZone"),
+            Logo = form.ContainsKey("logo.remove") ? "" : form.GetText("logo"),
+            Icon = form.ContainsKey("icon.remove") ? "" : form.GetText("icon"),
+            Colour = new() { Light = ReadCell(form, "colour.light", 0), Dark = ReadCell(form, "colour.dark", 0) },
+            Typeface = form.GetText("typeface"),
+            Css = form.GetText("css").Replace("\r\n", "\n", StringComparison.Ordinal),
+            Footer = form.GetText("footer").Replace("\r\n", "\n", StringComparison.Ordinal),
+            Rights = form.GetText("rights"),
+            AiTraining = form.ContainsKey("aiTraining"),
+            Menu = ReadLinks(form, "menu"),
+            Links = ReadLinks(form, "links"),
+            Editions =
+            [
+                .. Enumerable
+                    .Range(0, form["editions.language"].Count)
+                    .Select(row => new EditionOptions
+                    {
+                        Language = ReadCell(form, "editions.language", row) ?? "",
+                        Name = ReadCell(form, "editions.name", row),
+                        Description = ReadCell(form, "editions.description", row),
+                    })
+                    .Where(edition => edition is not { Language: "", Name: null, Description: null }),
+            ],
+        };
+
+    /// <summary>The settings that differ from a version and are not fixed.</summary>
+    public static JsonObject FindChanges(SettingsVersion basis, SiteSettings wanted)
+    {
+        var before = ToJson(basis.Settings);
+        return new(
+            ToJson(wanted)
+                .Where(field =>
+                    !basis.Fixed.ContainsKey(field.Key) && !JsonNode.DeepEquals(field.Value, before[field.Key])
+                )
+                .Select(field => KeyValuePair.Create(field.Key, field.Value?.DeepClone()))
+        );
+    }
+
+    /// <summary>The settings with these changes.</summary>
+    public static SiteSettings Overlay(SiteSettings settings, JsonObject changes)
+    {
+        var json = ToJson(settings);
+        foreach (var (field, value) in changes)
+            json[field] = value?.DeepClone();
+        return json.Deserialize<SiteSettings>(JsonDefaults.Options)!;
+    }
+
+    private static JsonObject ToJson(SiteSettings settings) =>
+        JsonSerializer.SerializeToNode(settings, JsonDefaults.Options)!.AsObject();
+
+    private static List<LinkOptions> ReadLinks(IFormCollection form, string list)
+    {
+        var prefix = list + ".names.";
+        return
+        [
+            .. Enumerable
+                .Range(0, form[list + ".name"].Count)
+                .Select(row => new LinkOptions
+                {
+                    Name = ReadCell(form, list + ".name", row) ?? "",
+                    Address = ReadCell(form, list + ".address", row) ?? "",
+                    Names = form
+                        .Keys.Where(key => key.StartsWith(prefix, StringComparison.Ordinal))
+                        .Where(key => ReadCell(form, key, row) is not null)
+                        .ToDictionary(key => key[prefix.Length..], key => ReadCell(form, key, row)!),
+                })
+                .Where(link => link is not { Name: "", Address: "" }),
+        ];
+    }
+
+    private static string? ReadCell(IFormCollection form, string name, int row) =>
+        form[name].ElementAtOrDefault(row)?.Trim() is { Length: > 0 } text ? text : null;
+}

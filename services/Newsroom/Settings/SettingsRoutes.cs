@@ -1,0 +1,233 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using Broadsheet.Contracts;
+using Broadsheet.Newsroom.Access;
+using Broadsheet.Newsroom.Articles;
+using Broadsheet.Newsroom.Audit;
+using Broadsheet.Newsroom.Layout;
+using Broadsheet.Site;
+
+namespace Broadsheet.Newsroom.Settings;
+
+/// <summary>The pages of the site's settings, their preview and their history. Only administrators get them.</summary>
+internal static class SettingsRoutes
+{
+    /// <summary>The endpoint of the settings.</summary>
+    public const string ApiUrl = "/api/site/settings";
+
+    /// <summary>Versions on a page of the history.</summary>
+    public const int PageSize = 20;
+
+    private const string PageUrl = "/newsroom/settings";
+
+    // Thirty links in two lists, each with a name for thirty editions.
+    private const int MaxFields = 4096;
+
+    // Both pictures stay in memory, because a container's disk may be read-only.
+    private const int MaxInMemory = 16 * 1024 * 1024;
+
+    public static void MapSettings(this RouteGroupBuilder pages)
+    {
+        var settings = pages
+            .MapGroup("/settings")
+            .WithFormOptions(memoryBufferThreshold: MaxInMemory, valueCountLimit: MaxFields);
+        settings.MapGet("", (string? done, ArticleClient api) => ShowAsync(api, [], done: done));
+        settings.MapPost("", SaveAsync);
+        settings.MapGet("/preview", PreviewVersionAsync);
+        settings.MapPost("/preview", PreviewFormAsync);
+        settings.MapGet("/history", (int? before, ArticleClient api) => ShowHistoryAsync(api, before));
+        settings.MapPost("/history/{earlier:int}", RestoreAsync);
+        pages.MapPost("/api/settings/pictures", async (HttpRequest request, ArticleClient api) =>
+            (await UploadAsync(api, request.Body)).ToResult()
+        );
+    }
+
+    private static async Task<IResult> ShowAsync(
+        ArticleClient api,
+        JsonObject typed,
+        Problem? problem = null,
+        string? done = null,
+        int? basis = null
+    )
+    {
+        var current = await api.GetAsync<SettingsVersion>(ApiUrl);
+        if (!current.Ok)
+            return PageResults.Error(problem ?? current.Problem);
+        var values = SettingsForm.Overlay(current.Value.Settings, typed);
+        return PageResults.Render<SettingsPage>(
+            new
+            {
+                Current = current.Value,
+                Values = values,
+                Error = problem?.Detail,
+                IsOutdated = basis is not null && basis != current.Value.Version,
+                Done = done,
+            },
+            problem?.Status ?? StatusCodes.Status200OK
+        );
+    }
+
+    private static async Task<IResult> SaveAsync(
+        IFormCollection form,
+        ArticleClient api,
+        Actor actor,
+        AuditLog audit,
+        UiText text
+    )
+    {
+        var read = await ReadChangesAsync(form, api);
+        if (read.Value is not var (basis, changes, uploadProblem))
+            return PageResults.Error(read.Problem!);
+        var saved = uploadProblem is not null
+            ? uploadProblem
+            : await api.SendAsync<SettingsVersion>(HttpMethod.Patch, ApiUrl, changes, basis);
+        if (!saved.Ok)
+            return await ShowAsync(api, changes, Translate(saved.Problem, text), basis: basis);
+        if (saved.Value.Version == basis)
+            return Results.Redirect(PageUrl + "?done=unchanged");
+        await audit.RecordAsync(actor, "settings.changed", ListFields(saved.Value), PageUrl + "/history");
+        return Results.Redirect(PageUrl + "?done=saved");
+    }
+
+    private static async Task<IResult> PreviewFormAsync(
+        IFormCollection form,
+        ArticleClient api,
+        HttpResponse response,
+        UiText text
+    )
+    {
+        var read = await ReadChangesAsync(form, api);
+        return (read.Problem ?? read.Value!.UploadProblem) is { } problem
+            ? ShowPreviewError(problem, text)
+            : await PreviewAsync(read.Value!.Changes, form["path"], api, response, text);
+    }
+
+    private static async Task<IResult> PreviewVersionAsync(
+        int? version,
+        ArticleClient api,
+        HttpResponse response,
+        UiText text
+    )
+    {
+        if (version is null)
+            return await PreviewAsync([], null, api, response, text);
+        var (current, earlier) = (await api.GetAsync<SettingsVersion>(ApiUrl), await FindAsync(api, version.Value));
+        return current.Ok && earlier.Ok
+            ? await PreviewAsync(
+                SettingsForm.FindChanges(current.Value, earlier.Value.Settings),
+                null,
+                api,
+                response,
+                text
+            )
+            : ShowPreviewError(current.Problem ?? earlier.Problem!, text);
+    }
+
+    private static async Task<IResult> PreviewAsync(
+        JsonObject changes,
+        string? path,
+        ArticleClient api,
+        HttpResponse response,
+        UiText text
+    )
+    {
+        var url = $"{ApiUrl}/preview{QueryString.Create("path", path ?? "/")}";
+        var preview = await api.SendAsync<SettingsPreview>(HttpMethod.Post, url, changes);
+        if (preview.Value is not { } page)
+            return ShowPreviewError(preview.Problem!, text);
+        response.Headers[PageHeaderNames.InlineStyles] = string.Join(' ', page.Styles);
+        response.Headers[PageHeaderNames.InlineScripts] = string.Join(' ', page.Scripts);
+        response.Headers[PageHeaderNames.InlineFrames] = string.Join(' ', page.Frames);
+        return Results.Content(page.Html, "text/html; charset=utf-8");
+    }
+
+    private static IResult ShowPreviewError(Problem problem, UiText text) =>
+        PageResults.Render<PreviewError>(new { Message = Translate(problem, text).Detail }, problem.Status);
+
+    private static async Task<IResult> ShowHistoryAsync(ArticleClient api, int? before, Problem? problem = null)
+    {
+        var current = await api.GetAsync<SettingsVersion>(ApiUrl);
+        var versions = await api.GetAsync<List<SettingsVersion>>(
+            FormattableString.Invariant($"{ApiUrl}/versions?limit={PageSize}&before={before ?? int.MaxValue}")
+        );
+        return current.Ok && versions.Ok
+            ? PageResults.Render<SettingsHistoryPage>(
+                new
+                {
+                    Versions = versions.Value,
+                    Current = current.Value.Version,
+                    Error = problem?.Detail,
+                },
+                problem?.Status ?? StatusCodes.Status200OK
+            )
+            : PageResults.Error(problem ?? current.Problem ?? versions.Problem!);
+    }
+
+    private static async Task<IResult> RestoreAsync(
+        int earlier,
+        IFormCollection form,
+        ArticleClient api,
+        Actor actor,
+        AuditLog audit,
+        UiText text
+    )
+    {
+        var (url, basis) = (FormattableString.Invariant($"{ApiUrl}/versions/{earlier}/restore"), ReadVersion(form));
+        var saved = await api.SendAsync<SettingsVersion>(HttpMethod.Post, url, version: basis);
+        if (!saved.Ok)
+            return await ShowHistoryAsync(api, null, Translate(saved.Problem, text));
+        if (saved.Value.Version == basis)
+            return Results.Redirect(PageUrl + "?done=unchanged");
+        await audit.RecordAsync(actor, "settings.restored", ListFields(saved.Value), PageUrl + "/history");
+        return Results.Redirect(PageUrl + "?done=restored");
+    }
+
+    // Only what differs from the version that the form showed is sent, so that nobody undoes another's change.
+    private static async Task<Result<FormChanges>> ReadChangesAsync(IFormCollection form, ArticleClient api)
+    {
+        var basis = await FindAsync(api, ReadVersion(form));
+        if (!basis.Ok)
+            return basis.Problem;
+        var changes = SettingsForm.FindChanges(basis.Value, SettingsForm.Read(form));
+        Problem? problem = null;
+        foreach (var field in (string[])["logo", "icon"])
+            if (form.Files[field + ".file"] is { Length: > 0 } file)
+            {
+                var picture = await UploadAsync(api, file.OpenReadStream());
+                if (picture.Ok)
+                    changes[field] = picture.Value.Id;
+                else
+                    problem = picture.Problem with { Detail = $"{field}: {picture.Problem.Detail}" };
+            }
+        return new FormChanges(basis.Value.Version, changes, problem);
+    }
+
+    private static async Task<Result<SitePicture>> UploadAsync(ArticleClient api, Stream file)
+    {
+        using var content = new StreamContent(file) { Headers = { ContentType = new("application/octet-stream") } };
+        return await api.SendAsync<SitePicture>(HttpMethod.Post, ApiUrl + "/pictures", content);
+    }
+
+    private static Task<Result<SettingsVersion>> FindAsync(ArticleClient api, int version) =>
+        api.GetAsync<SettingsVersion>(FormattableString.Invariant($"{ApiUrl}/versions/{version}"));
+
+    private static int ReadVersion(IFormCollection form) =>
+        int.TryParse(form["version"], NumberStyles.None, CultureInfo.InvariantCulture, out var version) && version > 0
+            ? version
+            : 1;
+
+    private static string ListFields(SettingsVersion saved) =>
+        string.Join(", ", saved.Changes.Select(change => change.Field));
+
+    // The API's messages begin with the name of a field, for which the page has a label.
+    private static Problem Translate(Problem problem, UiText text) =>
+        problem.Status == StatusCodes.Status412PreconditionFailed ? problem with { Detail = text["settings.outdated"] }
+        : problem.Detail.Split(':', ',')[0] is var field && FixedSettings.Fields.Contains(field)
+            ? problem with
+            {
+                Detail = text["settings.field." + field] + problem.Detail[field.Length..],
+            }
+        : problem;
+
+    private sealed record FormChanges(int Basis, JsonObject Changes, Problem? UploadProblem);
+}

@@ -1,0 +1,75 @@
+using Microsoft.Playwright;
+using Xunit;
+using static Microsoft.Playwright.Assertions;
+
+namespace Broadsheet.Tests.Browser;
+
+/// <summary>The page of the site's settings, with its preview and history.</summary>
+public sealed class NewsroomSettingsTests
+{
+    private static readonly FilePayload Logo = new()
+    {
+        Name = "logo.svg",
+        MimeType = "image/svg+xml",
+        Buffer =
+            """
+            <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 90 30">
+            <path d="M0 30 30 0l15 15L60 0l30 30z" fill="#38a"/></svg>
+            """u8.ToArray(),
+    };
+
+    [Fact]
+    public async Task A_new_administrator_brands_the_sample_with_a_preview_and_restores_it()
+    {
+        await using var browser = new BrowserFixture
+        {
+            Site = new() { HasSamples = true, Settings = { ["Site__TimeZone"] = "Europe/London" } },
+        };
+        await browser.InitializeAsync();
+        await using var tab = await NewsroomPage.OpenAsync(browser, "administrator", width: 1360);
+        var page = tab.Page;
+        await page.GetByText("Name your publication").ClickAsync();
+        var preview = page.FrameLocator("#preview-stage iframe:first-child");
+        await Expect(preview.Locator(".masthead .name")).ToHaveTextAsync("The Oster Courier");
+        await Expect(page.Locator("[name=timeZone]")).ToBeDisabledAsync();
+
+        await page.GetByLabel("Light design", new() { Exact = true }).FillAsync("blue");
+        await Expect(preview.Locator("#failure")).ToContainTextAsync("Colour: blue is not a colour");
+        await page.GetByLabel("Light design", new() { Exact = true }).FillAsync("#1d5a8c");
+        await page.GetByLabel("Name", new() { Exact = true }).FillAsync("Harbour Post");
+        await page.GetByLabel("Choose a logo").SetInputFilesAsync(Logo);
+        await page.GetByLabel("Custom CSS").Last.FillAsync("/* </style> */\n.masthead { padding-top: 7px }");
+        await page.GetByText("Add a menu link").ClickAsync();
+        await page.Keyboard.TypeAsync("Who we are\t/about");
+        await preview.Locator(".sections > ul").GetByText("Who we are").ClickAsync();
+        await Expect(preview.Locator("main h1")).ToContainTextAsync("About");
+        await Expect(preview.Locator(".masthead")).ToHaveCSSAsync("padding-top", "7px");
+        await Expect(preview.GetByAltText("Harbour Post")).ToHaveJSPropertyAsync("complete", true);
+        Assert.DoesNotContain("Harbour Post", await browser.Site.GetTextAsync("/"));
+        await tab.CheckAsync("settings");
+
+        await page.GetByText("Save and publish").ClickAsync();
+        await Expect(page.GetByText("The settings were saved.")).ToBeVisibleAsync();
+        var reader = await page.Context.NewPageAsync();
+        await reader.GotoAsync("/");
+        await Expect(reader.GetByAltText("Harbour Post")).ToBeVisibleAsync();
+        await Expect(reader.Locator(".masthead")).ToHaveCSSAsync("padding-top", "7px");
+        Assert.Empty(await BrowserFixture.FindViolationsAsync(reader));
+        await reader.CloseAsync();
+
+        await using (
+            var phone = await NewsroomPage.OpenAsync(browser, tab.Person, "/newsroom/settings", 390, language: "fa")
+        )
+        {
+            await phone.CheckAsync("settings");
+            await phone.Page.GotoAsync("/newsroom/settings/history");
+            await phone.CheckAsync("settings-history");
+        }
+
+        await page.GetByText("Version history").ClickAsync();
+        await Expect(page.Locator("dt")).ToHaveTextAsync(["Name", "Logo", "Colour", "Custom CSS", "Menu links"]);
+        await tab.CheckAsync("settings-history");
+        await page.GetByLabel("Restore version 1").ClickAsync();
+        await Expect(page.GetByLabel("Name", new() { Exact = true })).ToHaveValueAsync("The Oster Courier");
+    }
+}
