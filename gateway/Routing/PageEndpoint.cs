@@ -79,7 +79,7 @@ internal sealed class PageEndpoint(
             }
             result = await cache.GetPageAsync(target, context.RequestAborted);
         }
-        if (!isMissing && !isNamedByQuery && HasNoPage(result) && await FollowFormerUrlAsync(context))
+        if (!isNamedByQuery && HasNoPage(result) && await FollowFormerUrlAsync(context, withPath: isMissing))
             return;
         if (isMissing && result.Page is not { Status: StatusCodes.Status404NotFound })
             await GatewayResponses.WriteNotFoundPageAsync(context, site.Value);
@@ -110,13 +110,14 @@ internal sealed class PageEndpoint(
     }
 
     // Answers if Rendering knows the URL with its query. No such response is cached, so queries cannot fill the cache.
-    private async Task<bool> FollowFormerUrlAsync(HttpContext context)
+    // A path that is never forwarded, such as /articles/old-slug, is looked up here too.
+    private async Task<bool> FollowFormerUrlAsync(HttpContext context, bool withPath = false)
     {
         var request = context.Request;
         if (
-            !request.QueryString.HasValue
+            !(withPath || request.QueryString.HasValue)
             || FormerUrl.ToKey(request.Path.ToUriComponent() + request.QueryString) is not { } key
-            || !key.Contains('?', StringComparison.Ordinal)
+            || !(withPath || key.Contains('?', StringComparison.Ordinal))
         )
             return false;
         if (!limits.Allows(context, RateLimitKind.ColdPage))
@@ -125,7 +126,7 @@ internal sealed class PageEndpoint(
             return true;
         }
         var result = await cache.GetPageAsync(
-            $"{FormerUrl.LookupPath}?url={Uri.EscapeDataString(key)}",
+            $"{FormerUrl.LookupPath}?url={Uri.EscapeDataString(key)}{(withPath ? "&withPath" : "")}",
             context.RequestAborted
         );
         if (!LeadsOn(result) && !(result.Page?.Status == StatusCodes.Status404NotFound && request.Path == "/"))

@@ -21,6 +21,8 @@ using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Ingestion.Outbound;
 using Broadsheet.Ingestion.Publication;
 using Broadsheet.Ingestion.Publication.Library;
+using Broadsheet.Ingestion.Publication.Pages;
+using Broadsheet.Ingestion.Publication.Redirects;
 using Broadsheet.Ingestion.Publication.Settings;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.Admin;
@@ -88,6 +90,8 @@ public static class IngestionService
         builder.Services.AddSiteRecords(IngestionBackup.Service);
         builder.AddSiteSettings();
         builder.Services.AddSingleton<SubscriberStore>().AddSingleton<MirrorStore>();
+        builder.Services.AddRedirects();
+        builder.Services.AddStaticPages();
         builder.Services.AddSingleton<SiteStatusReader>();
         builder.Services.AddSingleton(services =>
         {
@@ -172,6 +176,7 @@ public static class IngestionService
             .RequireScope(ScopePolicy.AnyScope)
             .WithSummary("Read the name and the rights of the key");
         api.MapIntake();
+        api.MapStaticPages();
         api.MapKillReport();
         api.MapPictureKill();
         api.MapLibrary();
@@ -179,6 +184,7 @@ public static class IngestionService
         operators.MapSources();
         operators.MapMirrors();
         operators.MapSiteSettings();
+        operators.MapRedirects();
         operators.MapKeys();
         operators.MapWebhooks();
         operators.MapFailedMessages();

@@ -69,7 +69,10 @@ public static class RenderingService
         builder.Services.AddSingleton<MostReadArticles>();
         builder.Services.AddSingleton<ArticlePages>();
         builder.Services.AddSingleton<SitePages>();
-        builder.Services.AddSingleton<RedirectResolver>();
+        builder.Services.AddSingleton<RedirectResolver>().AddSingleton<StaticPageCatalog>();
+        builder.Services.AddSingleton<ISiteRecordListener>(services =>
+            services.GetRequiredService<StaticPageCatalog>()
+        );
         builder.Services.AddSingleton<SearchPages>();
         builder.Services.AddSingleton<FeedPages>();
         builder.Services.AddSingleton<ArticleFiles>();

@@ -7,4 +7,20 @@ namespace Broadsheet.Rendering.Branding;
 /// <param name="Path">Encoded address below the site.</param>
 /// <param name="Title">Its heading.</param>
 /// <param name="Body">The text below the heading.</param>
-internal sealed record HousePage(Edition Edition, string Path, string Title, SafeHtml Body);
+internal sealed record HousePage(Edition Edition, string Path, string Title, SafeHtml Body)
+{
+    /// <summary>Language of the text.</summary>
+    public string Language { get; init; } = Edition.Language;
+
+    /// <summary>One or two sentences under the heading.</summary>
+    public string? Standfirst { get; init; }
+
+    /// <summary>Whether the footer leaves it out.</summary>
+    public bool IsHidden { get; init; }
+
+    /// <summary>Time of the last change; null for a Markdown file.</summary>
+    public DateTimeOffset? Updated { get; init; }
+
+    /// <summary>Frames that the page may load: see <see cref="WebPage.Frames"/>.</summary>
+    public IReadOnlyList<string> Frames { get; init; } = [];
+}

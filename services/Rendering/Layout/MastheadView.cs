@@ -6,6 +6,9 @@ namespace Broadsheet.Rendering.Layout;
 /// <summary>Header and footer of every page.</summary>
 internal static class MastheadView
 {
+    // An archive may bring hundreds, and the footer is part of every page.
+    private const int MaxPagesInFooter = 50;
+
     private static readonly SafeHtml SearchIcon = SafeHtml.FromTrusted(
         """<svg viewBox="0 0 24 24" aria-hidden="true"><circle cx="10.5" cy="10.5" r="6.5"/><path d="m15.5 15.5 5 5"/></svg>"""
     );
@@ -83,7 +86,7 @@ internal static class MastheadView
     // A page of the house at this address is among those that are linked anyway.
     private static SafeHtml Corrections(PageContext context, UiStrings strings) =>
         context.GetPath(ReservedPaths.Corrections) is var path
-        && context.Publication.Pages.Any(page => page.Path == path)
+        && context.Pages.Any(page => page.Path == path && !page.IsHidden)
             ? SafeHtml.None
             : SafeHtml.Format($"<li><a href=\"{path}\">{strings.Corrections}</a></li>");
 
@@ -91,7 +94,8 @@ internal static class MastheadView
     private static SafeHtml OwnLinks(PageContext context)
     {
         var pages = context
-            .Publication.Pages.Where(other => other.Edition == context.Edition)
+            .Pages.Where(other => other.Edition.Segment == context.Edition.Segment && !other.IsHidden)
+            .Take(MaxPagesInFooter)
             .Select(other => SafeHtml.Format($"<li><a href=\"{other.Path}\">{other.Title}</a></li>"));
         var links = pages.Concat(ListLinks(context, context.Site.Links)).ToList();
         return links.Count == 0 ? SafeHtml.None : SafeHtml.Format($"<ul>{links}</ul>");

@@ -20,6 +20,9 @@ internal sealed record PageContext(SiteOptions Site, IReadOnlyList<Section> Navi
     /// <summary>The edition that the page belongs to.</summary>
     public Edition Edition { get; init; } = PublicationProfile.For(Site).First;
 
+    /// <summary>The published static pages of all editions, in the order of the footer.</summary>
+    public IReadOnlyList<HousePage> Pages { get; init; } = PublicationProfile.For(Site).Pages;
+
     /// <summary>The time at which the page is rendered; decides whether ages are shown.</summary>
     public DateTimeOffset Now { get; init; }
 

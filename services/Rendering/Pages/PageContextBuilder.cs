@@ -12,6 +12,7 @@ namespace Broadsheet.Rendering.Pages;
 internal sealed class PageContextBuilder(
     IReadModel model,
     MirrorAddresses mirrors,
+    StaticPageCatalog staticPages,
     IOptions<SiteOptions> site,
     IOptions<RenderingOptions> options,
     TimeProvider time
@@ -60,6 +61,7 @@ internal sealed class PageContextBuilder(
             Edition = edition,
             IsPreview = IsPreview,
             AllSections = Publication.OrderSections(outermost, MostInMenu),
+            Pages = staticPages.List(),
             OtherAddresses = mirrors.Addresses,
             Now = time.GetUtcNow(),
             Breaking = breaking.FirstOrDefault(article => time.GetUtcNow() - article.FirstPublished < MaxAgeOfBreaking),

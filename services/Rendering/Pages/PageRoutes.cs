@@ -57,6 +57,9 @@ internal static partial class PageRoutes
         // For the site's own services: the gateway forwards only GET and HEAD to Rendering.
         routes.MapPost("/render", PreviewAsync).ExcludeFromDescription();
         routes.MapPost("/render/settings", SettingsPreviewer.RenderAsync).ExcludeFromDescription();
+        routes
+            .MapGet(StaticPage.FilesPath, (StaticPageCatalog catalog) => catalog.ListFiles())
+            .ExcludeFromDescription();
 
         // Revalidated each time, so that a new worker takes over at once.
         pages.MapMethods(PageScript.Worker.Path, Reading, () =>

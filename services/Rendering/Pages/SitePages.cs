@@ -12,6 +12,7 @@ internal sealed class SitePages(
     IReadModel model,
     ReadModelUpdater updater,
     ArticlePages articles,
+    StaticPageCatalog staticPages,
     MostReadArticles mostRead,
     PageContextBuilder contexts,
     MessagePages messages,

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Site;
@@ -9,7 +10,7 @@ namespace Broadsheet.Rendering.Redirects;
 /// Finds where an old URL leads: by the redirect table, else by the former URLs of articles. Both are read from disk,
 /// and no response may be cached, so a change counts at once.
 /// </summary>
-internal sealed class RedirectResolver(IReadModel model, SitePages site, MessagePages messages)
+internal sealed class RedirectResolver(IReadModel model, SiteRecords records, SitePages site, MessagePages messages)
 {
     // The browser asks for the rest of a longer chain.
     private const int MaxSteps = 50;
@@ -66,6 +67,8 @@ internal sealed class RedirectResolver(IReadModel model, SitePages site, Message
     {
         foreach (var key in keys)
         {
+            if (await records.FindStoredAsync<RedirectRule>(SiteRecordKinds.Redirect, key, cancellation) is { } rule)
+                return PageResponse.Redirect(rule.To, rule.Status == StatusCodes.Status301MovedPermanently);
             // With bodies, because other lists are cached and lack the former URLs.
             var claims = await model.ListArticlesAsync(
                 ListNames.ForFormerUrl(key),

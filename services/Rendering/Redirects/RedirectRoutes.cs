@@ -20,10 +20,13 @@ internal static class RedirectRoutes
     )
     {
         var (context, result) = (invocation.HttpContext, await next(invocation));
+        if (result is PageResponse own && context.Request.Headers.ContainsKey(PageHeaderNames.WithoutRedirects))
+            return own.Status >= StatusCodes.Status500InternalServerError
+                ? own
+                : TypedResults.Ok(new UrlState(!RedirectResolver.GivesWay(own), own.Location));
         if (
             result is not PageResponse page
             || !RedirectResolver.GivesWay(page)
-            || context.Request.Headers.ContainsKey(PageHeaderNames.WithoutRedirects)
             || FormerUrl.ToKey(context.Request.Path.ToUriComponent()) is not { } key
         )
             return result;
@@ -48,6 +51,13 @@ internal static class RedirectRoutes
             return await messages.NotFoundAsync(cancellation);
         if (await resolver.ResolveAsync(key, cancellation) is { } found)
             return found;
+        // The gateway has not asked for the page at this path, and so no filter has seen it.
+        if (
+            request.Query.ContainsKey("withPath")
+            && FormerUrl.Split(key) is (var path, [_, ..])
+            && await resolver.ResolveAsync(path, cancellation) is { } byPath
+        )
+            return byPath;
         // The link to a post that did not move in is dead, and must not pass for the home page.
         return
             FormerUrl.Split(key) is ("/", var parameters)

@@ -1,5 +1,7 @@
+using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Site;
 
 namespace Broadsheet.Rendering.Views;
 
@@ -14,25 +16,57 @@ internal static class HousePageView
         {
             Strings = context.Strings,
             Title = page.Title,
-            Description = BodyView.Excerpt(page.Body.ToString(), DescriptionLength),
+            Description = page.Standfirst is { } summary
+                ? BodyView.Truncate(summary, DescriptionLength)
+                : BodyView.Excerpt(page.Body.ToString(), DescriptionLength),
+            Frames = page.Frames,
             Path = page.Path,
             Translations = FindTranslations(context, page),
             Main = SafeHtml.Format(
                 $"""
-                <article class="story">
+                <article class="story"{PageLayout.LangAttributes(page.Language, context.Strings)}>
                 <h1>{page.Title}</h1>
-                <div class="body">
+                {FormatStandfirst(page)}<div class="body">
                 {page.Body}</div>
                 </article>
                 """
             ),
         };
 
+    /// <summary>Gives a page the text of its record, with the site's own copies of the pictures.</summary>
+    public static HousePage AddContent(HousePage page, StaticPage stored, SiteOptions site, bool isAlone)
+    {
+        var strings = page.Edition.Strings;
+        var embeds = isAlone ? new EmbedView(strings, stored.Pictures) : null;
+        var body = BodyView.Render(
+            BodyView.WithRelativeLinks(stored.Body, site),
+            strings,
+            stored.Pictures,
+            stored.Language,
+            embeds
+        );
+        var apart = stored
+            .Pictures.Where(picture =>
+                isAlone && PictureView.HasOwnCopy(picture) && !BodyPictures.Contains(stored.Body, picture.Address)
+            )
+            .ToList();
+        if (apart is [var lead, .. var others])
+            body = SafeHtml.Join([
+                MediaView.Lead(lead, others, strings),
+                body,
+                MediaView.Pictures(lead, others, strings),
+            ]);
+        return page with { Standfirst = stored.Standfirst, Body = body, Frames = embeds?.Frames ?? [] };
+    }
+
+    private static SafeHtml FormatStandfirst(HousePage page) =>
+        page.Standfirst is null ? SafeHtml.None : SafeHtml.Format($"<p class=\"standfirst\">{page.Standfirst}</p>\n");
+
     private static IReadOnlyList<(string Language, string Path)> FindTranslations(PageContext context, HousePage page)
     {
         var name = page.Path[page.Edition.PathPrefix.Length..];
         var same = context
-            .Publication.Pages.Where(other => other.Path == other.Edition.PathPrefix + name)
+            .Pages.Where(other => other.Path == other.Edition.PathPrefix + name)
             .Select(other => (other.Edition.Language, other.Path))
             .ToList();
         return same.Count < 2 ? [] : same;

@@ -18,6 +18,6 @@ public static class PageHeaderNames
     /// <summary>Frames of other sites that a reader can open on the page, for the Content-Security-Policy.</summary>
     public const string InlineFrames = "Inline-Frames";
 
-    /// <summary>In a service's request: asks what is at a URL apart from the redirect table and former URLs.</summary>
+    /// <summary>In a service's request: asks for the state of a URL as JSON, apart from all redirect rules.</summary>
     public const string WithoutRedirects = "Without-Redirects";
 }

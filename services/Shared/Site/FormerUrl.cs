@@ -118,7 +118,9 @@ public static partial class FormerUrl
     private static string Escape(string text, string special)
     {
         var escaped = new StringBuilder();
-        foreach (var character in StreamSafeText.Normalise(text, NormalizationForm.FormC))
+        // Normalising throws at half a surrogate pair and at the noncharacter U+FFFE.
+        var isText = !text.EnumerateRunes().Any(rune => rune.Value is 0xFFFD or 0xFFFE);
+        foreach (var character in isText ? StreamSafeText.Normalise(text, NormalizationForm.FormC) : text)
             if (
                 special.Contains(character, StringComparison.Ordinal)
                 || char.IsControl(character)

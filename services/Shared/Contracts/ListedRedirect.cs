@@ -1,0 +1,13 @@
+namespace Broadsheet.Contracts;
+
+/// <summary>A rule of the redirect table, as the API gives it.</summary>
+/// <param name="Id">Names it in the API. It changes with <paramref name="From"/>.</param>
+/// <param name="From">The old URL: decoded, without a trailing slash or tracking parameters.</param>
+/// <param name="To">A path on this site, or the URL of another.</param>
+/// <param name="Status">301 (permanent) or 302 (temporary).</param>
+/// <param name="Version">Its <c>ETag</c>.</param>
+public sealed record ListedRedirect(string Id, string From, string To, int Status, int Version)
+{
+    /// <summary>Whether a live page has the old URL, so that the rule does not apply. Null if that is unknown.</summary>
+    public bool? IsShadowed { get; init; }
+}

@@ -1,0 +1,20 @@
+namespace Broadsheet.Contracts;
+
+/// <summary>The outcome of an import of redirects.</summary>
+public sealed record RedirectImportReport
+{
+    /// <summary>Number of new rules.</summary>
+    public int Added { get; init; }
+
+    /// <summary>Number of rules that got another target or status.</summary>
+    public int Changed { get; init; }
+
+    /// <summary>Number of rules that were left as they are.</summary>
+    public int Unchanged { get; init; }
+
+    /// <summary>The rules that were not stored.</summary>
+    public IReadOnlyList<RedirectNote> Rejected { get; init; } = [];
+
+    /// <summary>Old URLs at which a live page answers. Only the first 200 rules of a file are checked.</summary>
+    public IReadOnlyList<string> Shadowed { get; init; } = [];
+}

@@ -1,0 +1,50 @@
+namespace Broadsheet.Contracts;
+
+/// <summary>A static page, as the API gives it. Lists leave out its body and pictures.</summary>
+public sealed record StaticPageReport
+{
+    /// <summary>Names it in the API: its path with dots, <c>about.team</c>.</summary>
+    public required string Id { get; init; }
+
+    /// <summary>Its decoded path without the first slash: <c>about/team</c>.</summary>
+    public required string Path { get; init; }
+
+    /// <summary>Its percent-encoded path on the site.</summary>
+    public required string Url { get; init; }
+
+    /// <summary>Its heading.</summary>
+    public required string Title { get; init; }
+
+    /// <summary>One or two sentences under the title.</summary>
+    public string? Standfirst { get; init; }
+
+    /// <summary>The text as cleaned HTML.</summary>
+    public string? Body { get; init; }
+
+    /// <summary>Language of the text as a BCP 47 tag.</summary>
+    public required string Language { get; init; }
+
+    /// <summary>Its pictures. The first that is not in the body leads.</summary>
+    public IReadOnlyList<Picture>? Pictures { get; init; }
+
+    /// <summary>Whether it is unpublished.</summary>
+    public bool IsDraft { get; init; }
+
+    /// <summary>Whether the footer leaves it out.</summary>
+    public bool IsHidden { get; init; }
+
+    /// <summary>Its place in the footer; lower numbers come first.</summary>
+    public int Order { get; init; }
+
+    /// <summary>Whether it is a Markdown file, which the API cannot change.</summary>
+    public bool IsFile { get; init; }
+
+    /// <summary>Its <c>ETag</c>; 0 for a file.</summary>
+    public int Version { get; init; }
+
+    /// <summary>Time of the last change; null for a file.</summary>
+    public DateTimeOffset? Updated { get; init; }
+
+    /// <summary>After a change: what was left out or done besides, one sentence each.</summary>
+    public IReadOnlyList<string>? Changes { get; init; }
+}

@@ -1,0 +1,48 @@
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Site;
+
+/// <summary>
+/// A static page that editors keep. Its record's key is its decoded path without the first slash: <c>fa/about/team</c>.
+/// </summary>
+public sealed record StaticPage
+{
+    /// <summary>Rendering's list of the pages that Markdown files make. The gateway does not forward it.</summary>
+    public const string FilesPath = "/api/inner/page-files";
+
+    /// <summary>Its heading.</summary>
+    public required string Title { get; init; }
+
+    /// <summary>One or two sentences under the title.</summary>
+    public string? Standfirst { get; init; }
+
+    /// <summary>The text, cleaned like <see cref="Article.Body"/>.</summary>
+    public required string Body { get; init; }
+
+    /// <summary>Language of the text as a BCP 47 tag.</summary>
+    public required string Language { get; init; }
+
+    /// <summary>Pictures, as in <see cref="Article.Pictures"/>.</summary>
+    public IReadOnlyList<Picture> Pictures { get; init; } = [];
+
+    /// <summary>Whether readers must see nothing of it.</summary>
+    public bool IsDraft { get; init; }
+
+    /// <summary>Whether readers have had its URL, which must then redirect after a rename.</summary>
+    public bool WasPublished { get; init; }
+
+    /// <summary>Whether the footer leaves it out.</summary>
+    public bool IsHidden { get; init; }
+
+    /// <summary>Its place in the footer; lower numbers come first.</summary>
+    public int Order { get; init; }
+
+    /// <summary>Old URLs of a draft. They become redirects when it is published, and reveal nothing before.</summary>
+    public IReadOnlyList<string>? FormerUrls { get; init; }
+
+    /// <summary>Time of the last change of its text or state.</summary>
+    public DateTimeOffset Updated { get; init; }
+
+    /// <summary>The percent-encoded path of the page with a key.</summary>
+    public static string GetUrl(string key) => "/" + string.Join('/', key.Split('/').Select(Uri.EscapeDataString));
+}
