@@ -5,7 +5,7 @@ using Broadsheet.Contracts;
 namespace Broadsheet.Rendering.Pages;
 
 /// <summary>
-/// Resolves addresses of articles. Former addresses are not stored: the id at the end identifies the article. What
+/// Resolves addresses of articles. Its earlier paths are not kept: the id at the end identifies the article. What
 /// follows the id is ignored, because programs that make links of text often take the next signs of the sentence too.
 /// </summary>
 internal static partial class ArticleUrls

@@ -14,7 +14,7 @@ internal static class PageTags
     public const string Home = "home";
     public const string Feed = "feed";
 
-    /// <summary>Tag of the pages of the house. They change only when the site starts anew.</summary>
+    /// <summary>Tag of the pages of the house. An edit evicts them by <see cref="Navigation"/>.</summary>
     public const string House = "house";
 
     /// <summary>Tag of all pages with the navigation. It changes when there is a new outermost section.</summary>

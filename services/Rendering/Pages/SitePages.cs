@@ -95,7 +95,7 @@ internal sealed class SitePages(
         var builtIn = await FindBuiltInAsync(edition, rest, cancellation);
         // A static page stands above the list of corrections, or of a section, that has the same URL.
         if (
-            Publication.Pages.FirstOrDefault(page => Uri.UnescapeDataString(page.Path) == address) is { } housePage
+            staticPages.Find(address, isAlone: true) is { } housePage
             && rest != ReservedPaths.Corrections
             && await model.FindSectionAsync(address[1..], cancellation) is null
         )
@@ -146,7 +146,7 @@ internal sealed class SitePages(
         return name == rest && await model.CountArticlesAsync(older, cancellation) > 0 ? null : name;
     }
 
-    private HousePage? FindStaticPage(string path) => Publication.Pages.FirstOrDefault(page => page.Path == path);
+    private HousePage? FindStaticPage(string path) => staticPages.Find(Uri.UnescapeDataString(path), isAlone: false);
 
     /// <summary>The names that the list at a decoded address may have, even if it is empty.</summary>
     public static IEnumerable<string> FindListNames(Edition edition, string rest) =>

@@ -15,6 +15,7 @@ internal sealed partial class SitemapPages(
     IReadModel model,
     ReadModelUpdater updater,
     MessagePages messages,
+    StaticPageCatalog staticPages,
     IOptions<SiteOptions> site,
     TimeProvider time
 )
@@ -134,7 +135,10 @@ internal sealed partial class SitemapPages(
                 found.Add(("/" + SectionAddresses.Encode(section.Address), section.Latest));
                 open.Enqueue(section.Address);
             }
-        return found;
+        return
+        [
+            .. found.UnionBy(staticPages.List().Select(page => (page.Path, Changed: page.Updated)), page => page.Path),
+        ];
     }
 
     private static int FilesOf(int count, int length) => (count + length - 1) / length;

@@ -31,7 +31,7 @@ internal static class ListView
         var introduction = SafeHtml.None;
         if (number is null && list.Introduction is { } page)
         {
-            list = list with { Name = page.Title, Language = page.Edition.Language };
+            list = list with { Name = page.Title, Language = page.Language };
             introduction = SafeHtml.Format($"<div class=\"body block\">\n{page.Body}</div>\n");
         }
         return new WebPage
