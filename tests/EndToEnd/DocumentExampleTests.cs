@@ -50,6 +50,7 @@ public sealed partial class DocumentExampleTests(OneProcessSite site)
     [InlineData("docs/api.md", 15)]
     [InlineData("docs/newsroom.md", 3)]
     [InlineData("docs/publication.md", 2)]
+    [InlineData("docs/redirects.md", 11)]
     [InlineData("docs/sources.md", 4)]
     public async Task Every_curl_example_of_a_document_succeeds(string document, int minimum)
     {
