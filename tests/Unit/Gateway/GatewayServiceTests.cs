@@ -80,6 +80,18 @@ public sealed class GatewayServiceTests(GatewayFixture edge) : IClassFixture<Gat
     }
 
     [Fact]
+    public async Task Queries_that_may_name_a_former_page_add_no_cached_page()
+    {
+        foreach (var query in new[] { "", "?p=1", "?cat=2&utm_source=x", "?ref=3" })
+            (await edge.Client.GetAsync("/queried" + query)).EnsureSuccessStatusCode().Dispose();
+        Assert.Equal(
+            ["/queried", "/_former?url=%2Fqueried%3Fp%3D1", "/_former?url=%2Fqueried%3Fcat%3D2"],
+            edge.ServiceRequests.Select(asked => asked.Target)
+                .Where(target => target.Contains("queried", StringComparison.Ordinal))
+        );
+    }
+
+    [Fact]
     public async Task A_superfluous_slash_redirects_only_within_the_site()
     {
         using var answer = await edge.Client.GetAsync("/news/?page=2");

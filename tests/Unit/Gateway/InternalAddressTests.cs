@@ -69,10 +69,12 @@ public sealed class InternalAddressTests(GatewayFixture edge) : IClassFixture<Ga
             Assert.DoesNotContain(GatewayFixture.InternalContent, answer, StringComparison.Ordinal);
             Assert.Matches("^HTTP/1.1 4[0-9][0-9] ", answer);
         }
-        // And no service receives the request.
-        Assert.DoesNotContain(edge.ServiceRequests, asked =>
-            asked.Target.Contains("export", StringComparison.OrdinalIgnoreCase)
-            || asked.Target.Contains("versions", StringComparison.OrdinalIgnoreCase)
+        // And no service receives the request. Rendering only gets its URL as a value, to look for a redirect.
+        Assert.DoesNotContain(
+            edge.ServiceRequests.Where(asked => !asked.Target.StartsWith("/_former?url=", StringComparison.Ordinal)),
+            asked =>
+                asked.Target.Contains("export", StringComparison.OrdinalIgnoreCase)
+                || asked.Target.Contains("versions", StringComparison.OrdinalIgnoreCase)
         );
     }
 

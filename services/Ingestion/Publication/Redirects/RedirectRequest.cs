@@ -48,7 +48,7 @@ internal sealed record RedirectRequest
         var isPath = text.StartsWith('/');
         if (
             text.Length > FormerUrl.MaxLength
-            || text.Any(char.IsControl)
+            || text.Any(character => char.IsControl(character) || character == '\\')
             || !(isPath ? Uri.TryCreate(Root, text, out var url) : Uri.TryCreate(text, UriKind.Absolute, out url))
             || url is not { Scheme: "http" or "https", UserInfo: "" }
             || (isPath && url.Host != Root.Host)
