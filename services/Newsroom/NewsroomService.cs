@@ -13,7 +13,9 @@ using Broadsheet.Newsroom.Library;
 using Broadsheet.Newsroom.Live;
 using Broadsheet.Newsroom.People;
 using Broadsheet.Newsroom.People.Sessions;
+using Broadsheet.Newsroom.Redirects;
 using Broadsheet.Newsroom.Settings;
+using Broadsheet.Newsroom.StaticPages;
 using Broadsheet.Stores.Documents;
 using MassTransit;
 
@@ -47,6 +49,7 @@ public static class NewsroomService
         builder.AddDrafts();
         builder.AddDesk();
         builder.AddHistory();
+        builder.Services.AddScoped<RedirectPages>().AddScoped<StaticPageForms>();
         builder.AddInbox();
         builder.AddMediaLibrary();
         builder.AddLiveBlogs();
@@ -78,6 +81,8 @@ public static class NewsroomService
         pages.MapSettings();
         pages.MapDesk();
         pages.MapHistory();
+        RedirectPages.Map(pages);
+        StaticPageForms.Map(pages);
         pages.MapInbox();
         pages.MapMediaLibrary();
         pages.MapLiveBlogs();

@@ -75,6 +75,10 @@ internal sealed class ArticleClient(
         }
     }
 
+    /// <summary>Gives the actor's rights to a request that the caller sends itself, as for a download.</summary>
+    public void Authorize(HttpRequestMessage request) =>
+        Authorize(request, Substitute ?? context.Features.Get<Actor>()!);
+
     private void Authorize(HttpRequestMessage request, Actor actor)
     {
         request.Headers.TryAddWithoutValidation(

@@ -8,7 +8,7 @@ using Microsoft.Extensions.Options;
 namespace Broadsheet.Rendering.Pages;
 
 /// <summary>
-/// The published static pages: the Markdown files, then those that editors keep. A file wins over a record with its path.
+/// The published static pages: the Markdown files, then those that editors keep. Of two at a path, the file wins.
 /// </summary>
 internal sealed class StaticPageCatalog(SiteRecords records, PageEvictor evictor, IOptions<SiteOptions> site)
     : ISiteRecordListener

@@ -8,6 +8,6 @@ namespace Broadsheet.Contracts;
 /// <param name="Version">Its <c>ETag</c>.</param>
 public sealed record ListedRedirect(string Id, string From, string To, int Status, int Version)
 {
-    /// <summary>Whether a live page has the old URL, so that the rule does not apply. Null if that is unknown.</summary>
+    /// <summary>Whether a live page has the old URL, so that the rule does not apply. Null if unknown.</summary>
     public bool? IsShadowed { get; init; }
 }

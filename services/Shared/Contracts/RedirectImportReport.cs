@@ -12,6 +12,9 @@ public sealed record RedirectImportReport
     /// <summary>Number of rules that were left as they are.</summary>
     public int Unchanged { get; init; }
 
+    /// <summary>Number of rules at the end for which time ran out. Send the same file again to store them.</summary>
+    public int Remaining { get; init; }
+
     /// <summary>The rules that were not stored.</summary>
     public IReadOnlyList<RedirectNote> Rejected { get; init; } = [];
 

@@ -161,7 +161,8 @@ public abstract class RedirectTests(TestSite site)
         await site.CallAsync(204, $"DELETE {Api}/{gone}");
         await AddAsync($"/{name}/known", "/a");
         var report = await ImportAsync(
-            $"from,to,status\n/{name}/gone,/b\n/{name}/known,/b,302\n\"/{name}/x,پ y\",/c\nnonsense,/d\n/{name}/gone,/e\n/search,/f\n"
+            $"from,to,status\n/{name}/gone,/b\n/{name}/known,/b,302\n"
+                + $"\"/{name}/x,پ y\",/c\nnonsense,/d\n/{name}/gone,/e\n/search,/f\n"
         );
         Assert.Equal(
             ("3", "1", "4", "5", "/search"),

@@ -5,7 +5,7 @@ using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Ingestion.Publication.Pages;
 
-/// <summary>Adds the static pages of an archive. A page that exists, or was renamed or deleted, is left alone.</summary>
+/// <summary>Adds the static pages of an archive. A path that has or had a page is left alone.</summary>
 internal sealed class PageImporter(
     SiteRecordStore store,
     PageCleaner cleaner,
@@ -34,7 +34,7 @@ internal sealed class PageImporter(
         return outcomes;
     }
 
-    /// <summary>Redirects old URLs to a published page, unless they have or had a rule. Returns the rejections.</summary>
+    /// <summary>Redirects old URLs to a published page, unless they have or had a rule. Returns the faults.</summary>
     public async Task<IEnumerable<string>> AddRedirectsAsync(
         string key,
         IReadOnlyList<string>? urls,

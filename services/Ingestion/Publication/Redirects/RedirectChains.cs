@@ -4,8 +4,8 @@ using Broadsheet.Site;
 namespace Broadsheet.Ingestion.Publication.Redirects;
 
 /// <summary>
-/// Finds loops in the redirect table, with the rules that are about to be stored. A rule that a live page shadows counts
-/// too, because it applies as soon as that page goes.
+/// Finds loops in the redirect table, with the rules that are about to be stored. A rule that a live page shadows
+/// counts too, because it applies as soon as that page goes.
 /// </summary>
 /// <param name="store">The stored rules.</param>
 /// <param name="probe">Adds the redirects that the site makes itself; null to leave them out.</param>

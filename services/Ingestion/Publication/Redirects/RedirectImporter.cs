@@ -10,7 +10,8 @@ internal sealed class RedirectImporter(
     SiteRecordStore store,
     RedirectTable table,
     RenderingProbe probe,
-    IOptions<SiteOptions> site
+    IOptions<SiteOptions> site,
+    TimeProvider time
 )
 {
     private const string Kind = SiteRecordKinds.Redirect;
@@ -18,8 +19,11 @@ internal sealed class RedirectImporter(
     private const int MaxProbed = 200;
     private const int MaxQuoted = 200;
 
+    // The gateway waits 30 s for a response. Rows that are stored cost little when the file is sent again.
+    private static readonly TimeSpan MaxFileTime = TimeSpan.FromSeconds(15);
+
     /// <summary>
-    /// Adds the rules of an archive. A rule that exists or was deleted is left alone, and so is a URL that stays the same.
+    /// Adds the rules of an archive. A rule that exists or was deleted is left alone, as is a URL that stays.
     /// </summary>
     public Task<RedirectImportReport> AddMissingAsync(
         IReadOnlyList<RedirectRequest> rules,
@@ -56,8 +60,12 @@ internal sealed class RedirectImporter(
             0,
             0
         );
+        var (start, done) = (time.GetTimestamp(), 0);
         foreach (var batch in rules.Index().Chunk(BatchSize))
         {
+            if (overwrites && time.GetElapsedTime(start) > MaxFileTime)
+                break;
+            done += batch.Length;
             var counts = await table.WriteAsync(() => StoreBatchAsync(batch), cancellation);
             (added, changed) = (added + counts.Added, changed + counts.Changed);
         }
@@ -65,7 +73,8 @@ internal sealed class RedirectImporter(
         {
             Added = added,
             Changed = changed,
-            Unchanged = rules.Count - added - changed - rejected.Count,
+            Unchanged = done - added - changed - rejected.Count,
+            Remaining = rules.Count - done,
             Rejected = rejected,
         };
 

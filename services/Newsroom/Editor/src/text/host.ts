@@ -19,7 +19,7 @@ export interface TextHost {
   searchArticles(words: string): Promise<{ headline: string; url: string }[]>;
   /** Converts foreign HTML to the subset of a body. `changes` says what was left out. */
   cleanHtml(html: string): Promise<{ html: string; changes: string[] }>;
-  /** Starts a comment on a passage. */
-  comment(from: number, to: number): void;
+  /** Starts a comment on a passage. A page without comments leaves it out. */
+  comment?(from: number, to: number): void;
   notify(message: string): void;
 }

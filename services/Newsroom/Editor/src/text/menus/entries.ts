@@ -84,6 +84,7 @@ export interface Tools {
 
 export function listTools(host: TextHost): Record<'text' | 'link' | 'table', Tools> {
   const link: Entry = { ...markEntry('link', marks.link), icon: 'link', command: askForLink(host), hint: keys('K') };
+  const comment: Entry = { name: 'comment', icon: 'comment', command: askForComment(host), hint: keys('Alt+M') };
   const table = Object.entries(tableCommands).map(([name, command]) => ({ name, command }));
   return {
     text: {
@@ -95,7 +96,7 @@ export function listTools(host: TextHost): Record<'text' | 'link' | 'table', Too
         { name: 'heading', icon: 'heading', command: toggleHeading(2), isActive: state => isHeading(state, 2) },
         { name: 'subheading', icon: 'subheading', command: toggleHeading(3), isActive: state => isHeading(state, 3) },
         { name: 'quote', icon: 'quote', command: toggleQuote, isActive: isQuote },
-        { name: 'comment', icon: 'comment', command: askForComment(host), hint: keys('Alt+M') },
+        ...('comment' in host ? [comment] : []),
       ],
       more: [
         { name: 'footnote', command: insertFootnote, hint: keys('Alt+F') },

@@ -109,7 +109,7 @@ export function askForComment(host: TextHost): Command {
   return ({ selection: { $from, empty, from, to }, doc }, dispatch) => {
     const [start, end] = empty ? [$from.start(), $from.end()] : [from, to];
     if ((empty && !$from.parent.isTextblock) || !doc.textBetween(start, end)) return false;
-    if (dispatch) host.comment(start, end);
-    return true;
+    if (dispatch) host.comment?.(start, end);
+    return 'comment' in host;
   };
 }
