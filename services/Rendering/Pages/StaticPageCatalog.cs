@@ -10,8 +10,12 @@ namespace Broadsheet.Rendering.Pages;
 /// <summary>
 /// The published static pages: the Markdown files, then those that editors keep. Of two at a path, the file wins.
 /// </summary>
-internal sealed class StaticPageCatalog(SiteRecords records, PageEvictor evictor, IOptions<SiteOptions> site)
-    : ISiteRecordListener
+internal sealed class StaticPageCatalog(
+    SiteRecords records,
+    PictureRules rules,
+    PageEvictor evictor,
+    IOptions<SiteOptions> site
+) : ISiteRecordListener
 {
     private volatile Listing? listing;
 
@@ -26,7 +30,9 @@ internal sealed class StaticPageCatalog(SiteRecords records, PageEvictor evictor
         var known = GetListing();
         if (known.ByPath.GetValueOrDefault(path) is not { Updated: not null } page)
             return known.ByPath.GetValueOrDefault(path);
-        return HousePageView.AddContent(page, known.Records[path[1..]], site.Value, isAlone);
+        var stored = known.Records[path[1..]];
+        var (body, pictures) = rules.Apply(stored.Body, stored.Pictures);
+        return HousePageView.AddContent(page, stored with { Body = body, Pictures = pictures }, site.Value, isAlone);
     }
 
     /// <summary>The Markdown files, for Ingestion's list of all pages.</summary>

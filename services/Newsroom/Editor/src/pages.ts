@@ -1,5 +1,6 @@
 // Puts the articles' editor on the form of a static page. The form is sent as it would be without this script.
 import { searchArticles } from './draft/site';
+import { pickMedia } from './library/picker';
 import { find, h } from './page/dom';
 import { request } from './page/request';
 import { t } from './page/text';
@@ -38,7 +39,8 @@ const view = createTextEditor(place, {
   host: {
     t: (key, ...values) => t(ownTexts[key] ?? key, ...values),
     notify,
-    upload: file => request('POST', '/media', file),
+    upload: file => request('POST', `/media?name=${encodeURIComponent(file.name)}`, file),
+    pickPicture: () => pickMedia('picture'),
     cleanHtml: html => request('POST', '/clean', { html }),
     searchArticles: words => searchArticles(place.dataset['site'] ?? '', words),
   },
