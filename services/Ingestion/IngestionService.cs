@@ -20,6 +20,7 @@ using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Ingestion.Outbound;
 using Broadsheet.Ingestion.Publication;
+using Broadsheet.Ingestion.Publication.Fronts;
 using Broadsheet.Ingestion.Publication.Library;
 using Broadsheet.Ingestion.Publication.Pages;
 using Broadsheet.Ingestion.Publication.Redirects;
@@ -73,6 +74,7 @@ public static class IngestionService
         builder.Services.AddSingleton<PurgeQueue>();
         builder.Services.AddSingleton<KillReportReader>().AddSingleton<KilledArticleEraser>();
         builder.Services.AddSingleton<PictureRemovals>();
+        builder.AddFronts(IngestionBackup.Service);
         builder.Services.AddSingleton<ErasureCleanup>().AddSingleton<SamplePublication>().AddSingleton<SampleRemover>();
         builder.Services.AddSingleton<FailedMessageService>();
         builder.Services.AddHostedService(services => services.GetRequiredService<FailedMessageService>());
@@ -162,6 +164,7 @@ public static class IngestionService
         bus.AddConsumer<RecordRemovals>();
         bus.AddConsumerPerProcess<RecordProcessState>();
         bus.AddConsumer<QueuePurges>();
+        bus.AddConsumer<DropFrontPictures>();
         bus.AddSubscriberConsumers();
     }
 
@@ -178,6 +181,7 @@ public static class IngestionService
         api.MapIntake();
         api.MapStaticPages();
         api.MapKillReport();
+        api.MapFronts();
         api.MapPictureKill();
         api.MapLibrary();
         var operators = api.MapGroup("").RequireScope(KeyScope.Operate);

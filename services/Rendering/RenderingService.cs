@@ -3,6 +3,7 @@ using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Rendering.Branding;
+using Broadsheet.Rendering.Fronts;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Reads;
@@ -73,6 +74,7 @@ public static class RenderingService
         builder.Services.AddSingleton<ISiteRecordListener>(services =>
             services.GetRequiredService<StaticPageCatalog>()
         );
+        builder.Services.AddFronts();
         builder.Services.AddSingleton<SearchPages>();
         builder.Services.AddSingleton<FeedPages>();
         builder.Services.AddSingleton<ArticleFiles>();

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.Rendering.Branding;
+using Broadsheet.Rendering.Fronts;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Redirects;
 using Broadsheet.Rendering.Syndication;
@@ -56,6 +57,7 @@ internal static partial class PageRoutes
         pages.MapRedirects();
         // For the site's own services: the gateway forwards only GET and HEAD to Rendering.
         routes.MapPost("/render", PreviewAsync).ExcludeFromDescription();
+        routes.MapFronts();
         routes.MapPost("/render/settings", SettingsPreviewer.RenderAsync).ExcludeFromDescription();
         routes
             .MapGet(StaticPage.FilesPath, (StaticPageCatalog catalog) => catalog.ListFiles())

@@ -1,8 +1,10 @@
 using Broadsheet.Rendering.Branding;
+using Broadsheet.Rendering.Fronts;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
+using Broadsheet.Site.Fronts;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Rendering.Pages;
@@ -14,6 +16,7 @@ internal sealed class SitePages(
     ArticlePages articles,
     StaticPageCatalog staticPages,
     MostReadArticles mostRead,
+    FrontReader fronts,
     PageContextBuilder contexts,
     MessagePages messages,
     IOptions<SiteOptions> site,
@@ -29,16 +32,21 @@ internal sealed class SitePages(
     private const int MostInDirectory = 100;
 
     // The newest articles among which the most important are chosen.
-    private const int CandidatesForHome = 60;
-    private const int MaxPins = 20;
+    public const int CandidatesForHome = 60;
+    public const int MaxPins = 20;
 
     private PublicationProfile Publication => PublicationProfile.For(site.Value);
 
-    /// <summary>The home page of an edition.</summary>
-    public async Task<PageResponse> GetHomeAsync(Edition edition, CancellationToken cancellation)
+    /// <summary>The home page of an edition, with its launched front or with that of a preview.</summary>
+    public async Task<PageResponse> GetHomeAsync(
+        Edition edition,
+        CancellationToken cancellation,
+        CuratedFront? front = null
+    )
     {
         if (!updater.IsComplete)
             return messages.Unavailable();
+        front ??= await fronts.ReadLiveAsync(FrontId.ForHome(edition.Segment), cancellation);
         // Each section's list can fill its block even if all articles of the front are from that section.
         var (subsections, lists) = await model.GetHomeContentAsync(
             edition.Root,
@@ -58,18 +66,29 @@ internal sealed class SitePages(
             contexts.Build(edition, subsections, lists[2]) with
             {
                 MostRead = await mostRead.FindAsync(edition, cancellation),
-                LiveUpdates = await LiveBlogUpdates.FindAsync(model, lists.SelectMany(list => list), cancellation),
+                LiveUpdates = await LiveBlogUpdates.FindAsync(
+                    model,
+                    front.Articles.Concat(lists.SelectMany(list => list)),
+                    cancellation
+                ),
+                IsPreview = front.IsPreview,
             },
             lists[0],
             lists[1],
             lists.Skip(3).ToList()
         );
         var ranked = HomeRanking.Rank(pinned.Concat(newest), Publication.WeightOf);
-        var page = HomeView.Render(context, ranked, context.Navigation.Zip(sectionArticles).ToList(), LatestOnHome);
+        var page = HomeView.Render(
+            context,
+            ranked,
+            context.Navigation.Zip(sectionArticles).ToList(),
+            LatestOnHome,
+            front
+        );
         var shown = ((PageSubject.HomePage)page.Subject!).Articles;
         return PageResponse.FromPage(context, page) with
         {
-            Tags = [PageTags.Home, .. PageTags.ForList(shown, context)],
+            Tags = [PageTags.Home, .. front.Tags, .. PageTags.ForList(shown, context)],
         };
     }
 
@@ -263,12 +282,14 @@ internal sealed class SitePages(
         );
     }
 
-    private async Task<PageResponse> GetListAsync(
+    /// <summary>A page of a list. A section's first page has its launched front, or that of a preview.</summary>
+    public async Task<PageResponse> GetListAsync(
         Edition edition,
         string list,
         ListPage page,
         int? number,
-        CancellationToken cancellation
+        CancellationToken cancellation,
+        CuratedFront? front = null
     )
     {
         if (PageRange.Create(await model.CountArticlesAsync(list, cancellation), number) is not { } range)
@@ -293,13 +314,19 @@ internal sealed class SitePages(
         var articles = await model.ListArticlesAsync(list, range.Skip, range.Take, bodies: false, cancellation);
         if (articles.Count == 0)
             return await messages.NotFoundAsync(edition, cancellation);
+        front ??=
+            number is null && page.Section is { } section
+                ? await fronts.ReadLiveAsync(FrontId.ForSection(section.Address), cancellation)
+                : CuratedFront.None;
+        var shown = front.Articles.Concat(articles);
         var context = await contexts.BuildAsync(edition, cancellation) with
         {
-            LiveUpdates = await LiveBlogUpdates.FindAsync(model, articles, cancellation),
+            LiveUpdates = await LiveBlogUpdates.FindAsync(model, shown, cancellation),
+            IsPreview = front.IsPreview,
         };
-        return PageResponse.FromPage(context, ListView.Render(context, page, articles, range)) with
+        return PageResponse.FromPage(context, ListView.Render(context, page, articles, range, front)) with
         {
-            Tags = [page.Tag, .. page.OtherTags, .. PageTags.ForList(articles, context)],
+            Tags = [page.Tag, .. page.OtherTags, .. front.Tags, .. PageTags.ForList(shown, context)],
         };
     }
 

@@ -15,6 +15,9 @@ internal sealed record Band(BandLayout Layout, Section? Section, IReadOnlyList<A
     /// <summary>The band continues the one above it and has no heading of its own.</summary>
     public bool IsContinued { get; init; }
 
+    /// <summary>The band continues the top stories with further slots, and has no heading of its own.</summary>
+    public bool IsOfSlots { get; init; }
+
     /// <summary>The bands that stand side by side in <see cref="BandLayout.Columns"/>; else empty.</summary>
     public IReadOnlyList<Band> Columns { get; init; } = [];
 }

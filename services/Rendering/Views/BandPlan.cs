@@ -85,6 +85,21 @@ internal static class BandPlan
         return bands;
     }
 
+    /// <summary>
+    /// The rows for the slots that the top of a page has no room for. Backfill completes the last row.
+    /// </summary>
+    /// <param name="order">The articles in the order of the front.</param>
+    /// <param name="shown">Number of those at the top.</param>
+    /// <param name="chosen">Number of those that the page must show.</param>
+    public static IReadOnlyList<Band> CreateFurtherSlots(IEnumerable<Article> order, int shown, int chosen) =>
+        [
+            .. order
+                .Skip(shown)
+                .Chunk(MostInRow)
+                .Take((chosen - shown + MostInRow - 1) / MostInRow)
+                .Select(row => new Band(BandLayout.Row, null, row) { IsOfSlots = true }),
+        ];
+
     // Full rows of articles with pictures, then all others as headlines.
     private static void AddGathered(List<Article> gathered, List<Band> bands)
     {

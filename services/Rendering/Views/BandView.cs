@@ -107,7 +107,7 @@ internal static class BandView
         {
             BandLayout.Opinion => SafeHtml.Format($"<h2>{strings.Opinion}</h2>"),
             BandLayout.Strip or BandLayout.Gallery => SafeHtml.Format($"<h2>{strings.Watch}</h2>"),
-            _ when band.IsContinued => SafeHtml.None,
+            _ when band.IsContinued || band.IsOfSlots => SafeHtml.None,
             _ => SafeHtml.Format(
                 $"<h2><a href=\"{context.GetPath(ReservedPaths.Latest)}\">{strings.MoreNews}</a></h2>"
             ),

@@ -10,7 +10,7 @@ internal static class FrontColumns
 {
     private const int FewestBeside = 2;
     private const int FewestHeadlines = 6;
-    private const int MostHeadlines = 14;
+    private const int MostHeadlines = 12;
 
     // A list may end a headline lower than the lead.
     private const int Slack = 50;
@@ -27,17 +27,21 @@ internal static class FrontColumns
 
     /// <summary>
     /// The articles beside the lead, which are the first of <paramref name="candidates"/>, and whether each is shown
-    /// with its picture or, if it has none, its standfirst.
+    /// with its picture or, if it has none, its standfirst. Those that <paramref name="needsPicture"/> names always are.
     /// </summary>
     public static IReadOnlyList<(Article Article, bool IsFull)> ChooseBeside(
         IReadOnlyList<Article> candidates,
-        int height
+        int height,
+        Func<Article, bool> needsPicture
     )
     {
+        var needed = candidates.Select((article, place) => needsPicture(article) ? 1 << place : 0).Sum();
         var (best, bestForms, bestCount) = (int.MaxValue, 0, 0);
         for (var count = Math.Min(FewestBeside, candidates.Count); count <= candidates.Count; count++)
         for (var forms = 0; forms < 1 << count; forms++)
         {
+            if ((needed & ~forms & ((1 << count) - 1)) != 0)
+                continue;
             var (total, pictures) = (0, 0);
             for (var place = 0; place < count; place++)
             {
@@ -62,7 +66,7 @@ internal static class FrontColumns
         var (count, total) = (0, 30);
         foreach (var article in latest.Take(MostHeadlines))
         {
-            total += 12 + 19 * CountLines(article.Headline, 28);
+            total += 30 + 19 * CountLines(article.Headline, 35);
             if (total > height + Slack && count >= FewestHeadlines)
                 break;
             count++;

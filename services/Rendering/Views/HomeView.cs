@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Rendering.Fronts;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
@@ -21,7 +22,7 @@ internal static class HomeView
     private const int MostSublinks = 3;
 
     // A lead without a picture is not as high.
-    private const int LatestBesideText = 8;
+    private const int LatestBesideText = 6;
     private const int BandsBeforeMostRead = 2;
     private const int MostReadHeadlines = 10;
 
@@ -33,41 +34,45 @@ internal static class HomeView
     /// <summary>
     /// Renders the page. <paramref name="ranked"/> are the newest and the pinned articles, the most important first
     /// (<see cref="HomeRanking"/>). <paramref name="sections"/> are the newest articles of each section, in the order
-    /// of the navigation. The <paramref name="latest"/> newest articles are all on the page.
+    /// of the navigation. The <paramref name="latest"/> newest articles are all on the page. The slots of
+    /// <paramref name="curated"/> take the first places.
     /// </summary>
     public static WebPage Render(
         PageContext context,
         IReadOnlyList<Article> ranked,
         IReadOnlyList<(Section Section, IReadOnlyList<Article> Articles)> sections,
-        int latest = int.MaxValue
+        int latest = int.MaxValue,
+        CuratedFront? curated = null
     )
     {
         var newest = ranked.OrderByDescending(article => article.FirstPublished).Take(latest).ToList();
         var hasLatest = newest.Count >= FewestForLatest;
-        // The front has one article for each story, and prefers articles in the edition's own language.
-        var candidates = ranked
-            .OrderByDescending(article =>
-                article.Pin is not null || context.FindStrings(article.Language) == context.Strings
-            )
-            .DistinctBy(article => article.Story ?? article.Id)
-            .Take(1 + MostBeside + PicturesBeside)
-            .ToList();
+        curated ??= CuratedFront.None;
+        var order = curated.ArrangeHome(ranked, context);
+        var top = order.Select(place => curated.Present(place.Article));
+        var candidates = top.Take(1 + MostBeside + PicturesBeside).ToList();
         var sublinks = candidates is [{ Story: { } story } lead, ..]
             ? ranked
                 .Where(article => article.Story == story && article.Id != lead.Id && article.Language == lead.Language)
+                .Where(article => !curated.Pins(article))
                 .Take(MostSublinks)
                 .ToList()
             : [];
-        var beside = ChooseBeside(candidates, sublinks, hasLatest);
-        List<Article> front = [.. candidates.Take(1), .. beside.Select(card => card.Article), .. sublinks];
-        var shown = front.Select(article => article.Id).ToHashSet();
-        var others = newest.Where(article => !shown.Contains(article.Id));
+        var beside = ChooseBeside(candidates, sublinks, hasLatest, curated);
+        var further = BandPlan.CreateFurtherSlots(top, 1 + beside.Count, CuratedFront.CountFixed(order));
+        List<Article> front =
+        [
+            .. candidates.Take(1),
+            .. beside.Select(card => card.Article),
+            .. sublinks,
+            .. further.SelectMany(band => band.Articles),
+        ];
         var headlines =
             !hasLatest ? []
             : CardView.HasPicture(candidates[0])
-                ? others.Take(FrontColumns.CountHeadlines(others, HeightOf(candidates[0], sublinks, beside))).ToList()
-            : others.Take(LatestBesideText).ToList();
-        var plan = BandPlan.Create(sections, newest, shown);
+                ? newest.Take(FrontColumns.CountHeadlines(newest, HeightOf(candidates[0], sublinks, beside))).ToList()
+            : newest.Take(LatestBesideText).ToList();
+        var plan = BandPlan.Create(sections, newest, front.Concat(headlines).Select(article => article.Id).ToHashSet());
         var bands = plan.Select(band => BandView.Render(band, context)).ToList();
         return new WebPage
         {
@@ -76,8 +81,7 @@ internal static class HomeView
             Description = context.Edition.Description,
             IsHome = true,
             Subject = new PageSubject.HomePage([
-                .. front,
-                .. headlines,
+                .. front.UnionBy(headlines, article => article.Id),
                 .. plan.SelectMany(band => band.Articles),
                 .. context.MostRead,
             ]),
@@ -85,11 +89,15 @@ internal static class HomeView
                 context.Publication.Editions.Count < 2
                     ? []
                     : [.. context.Publication.Editions.Select(edition => (edition.Language, edition.Home))],
-            Subscription = LiveSubscription.Create(ListNames.PageTagOf(context.Edition.ListName)!, context.Edition),
+            Subscription = context.IsPreview
+                ? null
+                : LiveSubscription.Create(ListNames.PageTagOf(context.Edition.ListName)!, context.Edition),
             Main = SafeHtml.Format(
                 $"""
                 {Front(candidates.FirstOrDefault(), beside, sublinks, headlines, context)}
-                {bands.Take(BandsBeforeMostRead)}{MostRead(context)}{bands.Skip(BandsBeforeMostRead)}
+                {further.Select(band => BandView.Render(band, context))}{bands.Take(BandsBeforeMostRead)}{MostRead(
+                    context
+                )}{bands.Skip(BandsBeforeMostRead)}
                 """
             ),
         };
@@ -100,7 +108,8 @@ internal static class HomeView
     private static IReadOnlyList<(Article Article, CardStyle Style)> ChooseBeside(
         List<Article> candidates,
         List<Article> sublinks,
-        bool hasLatest
+        bool hasLatest,
+        CuratedFront curated
     )
     {
         var others = candidates.Skip(1).ToList();
@@ -110,7 +119,7 @@ internal static class HomeView
             ?
             [
                 .. FrontColumns
-                    .ChooseBeside(others, FrontColumns.EstimateLead(candidates[0], sublinks))
+                    .ChooseBeside(others, FrontColumns.EstimateLead(candidates[0], sublinks), curated.HasOwnPicture)
                     .Select(card => (card.Article, card.IsFull ? CardStyle.Beside : CardStyle.Line)),
             ]
             : [.. others.Take(MostBeside).Select(article => (article, CardStyle.Beside))];
@@ -155,7 +164,7 @@ internal static class HomeView
         );
     }
 
-    // Headlines in the order of time. The articles may also be in the bands below, with their pictures.
+    // The newest articles, top stories included. The bands below leave them out.
     private static SafeHtml Latest(List<Article> headlines, PageContext context) =>
         headlines.Count == 0
             ? SafeHtml.None
@@ -177,8 +186,9 @@ internal static class HomeView
             : SafeHtml.Format($"<section class=\"block ranking\">{headlines}</section>\n");
     }
 
+    // Only the link has the article's direction, so that all lines begin at the same edge.
     private static SafeHtml Headline(Article article, PageContext context) =>
         SafeHtml.Format(
-            $"<li{PageLayout.LangAttributes(article.Language, context.Strings)}>{CardView.ClockOfToday(article.FirstPublished, context)}<a href=\"{article.Path}\">{article.Headline}</a></li>\n"
+            $"<li>{CardView.ClockOrDay(article.FirstPublished, context)}<a href=\"{article.Path}\"{PageLayout.LangAttributes(article.Language, context.Strings)}>{article.Headline}</a></li>\n"
         );
 }

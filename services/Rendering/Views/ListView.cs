@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
+using Broadsheet.Rendering.Fronts;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
@@ -16,18 +17,26 @@ internal static class ListView
     // With fewer articles a day, headings of days would take more room than the articles.
     private const int FewestInDay = 3;
 
-    /// <summary>Renders the <paramref name="articles"/> of one page of the list.</summary>
-    public static WebPage Render(PageContext context, ListPage list, IReadOnlyList<Article> articles, PageRange leaf)
+    /// <summary>Renders the <paramref name="articles"/> of one page of the list, below the slots of its front.</summary>
+    public static WebPage Render(
+        PageContext context,
+        ListPage list,
+        IReadOnlyList<Article> articles,
+        PageRange leaf,
+        CuratedFront? front = null
+    )
     {
         var strings = context.Strings;
         var number = leaf.Number is { } given
             ? strings.Page.Replace("{page}", strings.FormatNumber(given), StringComparison.Ordinal)
             : null;
-        var leading =
-            number is null && !list.IsByTime && articles.Count >= FewestForLead ? articles.Take(Leading).ToList() : [];
-        // An article with a picture may stand before newer ones.
-        if (leading.Find(CardView.HasPicture) is { } first)
-            leading = [first, .. leading.Where(article => article != first)];
+        front ??= CuratedFront.None;
+        var order = front.ArrangeList(articles);
+        var (top, chosen) = (order.Select(place => front.Present(place.Article)), CuratedFront.CountFixed(order));
+        var hasLead = number is null && !list.IsByTime && (order.Count >= FewestForLead || chosen > 0);
+        var leading = hasLead ? top.Take(Leading).ToList() : [];
+        var further = BandPlan.CreateFurtherSlots(top, leading.Count, chosen);
+        var shown = leading.Concat(further.SelectMany(band => band.Articles)).Select(article => article.Id);
         var introduction = SafeHtml.None;
         if (number is null && list.Introduction is { } page)
         {
@@ -44,7 +53,8 @@ internal static class ListView
             Path = leaf.OwnAddress(list.Path),
             Feed = list.Path + "/feed.xml",
             Section = list.Section?.Address,
-            Subscription = leaf.Number is null ? LiveSubscription.Create(list.Tag, context.Edition) : null,
+            Subscription =
+                leaf.Number is null && !context.IsPreview ? LiveSubscription.Create(list.Tag, context.Edition) : null,
             Subject = new PageSubject.CollectionPage(list.Name, list.Language, Steps(list, context), articles),
             Main = SafeHtml.Format(
                 $"""
@@ -54,7 +64,7 @@ internal static class ListView
                     number is null ? SafeHtml.None : SafeHtml.Format($"<p class=\"meta\">{number}</p>")
                 )}
                 </header>
-                {introduction}{Lead(leading, context)}{Days([.. articles.Skip(leading.Count)], list, context)}
+                {introduction}{Lead(leading, further, chosen > 0, context)}{Days([.. articles.ExceptBy(shown, article => article.Id)], list, context)}
                 {PageLinks(leaf.NewerAddress(list.Path), leaf.OlderAddress(list.Path), strings.Newer, strings.Older, strings)}
                 """
             ),
@@ -86,15 +96,25 @@ internal static class ListView
                 $"<div class=\"byline\"{PageLayout.LangAttributes(context.Site.Language, context.Strings)}>{CardView.Portrait(author.Photo)}<p><b>{author.Role}</b> {author.About}</p></div>\n"
             );
 
-    private static SafeHtml Lead(List<Article> articles, PageContext context)
+    private static SafeHtml Lead(
+        List<Article> articles,
+        IReadOnlyList<Band> further,
+        bool isCurated,
+        PageContext context
+    )
     {
         if (articles.Count == 0)
             return SafeHtml.None;
-        var band = new Band(BandLayout.Feature, null, articles) { IsOpening = true };
+        var band = new Band(articles.Count < FewestForLead ? BandLayout.Row : BandLayout.Feature, null, articles)
+        {
+            IsOpening = true,
+        };
         return SafeHtml.Format(
             $"""
-            <section class="opening"><h2 class="unseen">{context.Strings.Latest}</h2>
-            {BandView.Cards(band, context)}</section>
+            <section class="opening"><h2 class="unseen">{(
+                isCurated ? context.Strings.TopStories : context.Strings.Latest
+            )}</h2>
+            {BandView.Cards(band, context)}{further.Select(row => BandView.Render(row, context))}</section>
 
             """
         );

@@ -33,16 +33,16 @@ public sealed partial class ViewTests
 
     [Theory]
     [InlineData("UTC", "2026-12-24T00:10:00Z", "00:10")]
-    [InlineData("UTC", "2026-12-23T23:50:00Z", "")]
+    [InlineData("UTC", "2026-12-23T23:50:00Z", "23 December 2026")]
     [InlineData("Europe/Helsinki", "2026-12-23T23:50:00Z", "01:50")]
-    public void Only_the_latest_headlines_of_today_have_a_time(string zone, string at, string text)
+    public void The_latest_headlines_of_today_have_a_time_and_others_a_day(string zone, string at, string text)
     {
         var site = new SiteOptions { Address = "https://site.example/", TimeZone = zone };
         var context = new PageContext(site, [News])
         {
             Now = DateTimeOffset.Parse("2026-12-24T08:00:00Z", CultureInfo.InvariantCulture),
         };
-        var time = CardView.ClockOfToday(DateTimeOffset.Parse(at, CultureInfo.InvariantCulture), context).ToString();
+        var time = CardView.ClockOrDay(DateTimeOffset.Parse(at, CultureInfo.InvariantCulture), context).ToString();
         Assert.Equal(text, Tag().Replace(time, ""));
     }
 

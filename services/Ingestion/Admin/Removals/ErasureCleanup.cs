@@ -6,6 +6,7 @@ using Broadsheet.Ingestion.Admin.FailedMessages;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Ingestion.Outbound;
+using Broadsheet.Ingestion.Publication.Fronts;
 using Broadsheet.Ingestion.Publication.Library;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Stores.Documents;
@@ -25,6 +26,7 @@ internal sealed class ErasureCleanup(
     IFailedMessageStore failedMessages,
     IAcceptanceStore acceptances,
     ISourceStore sources,
+    FrontStore fronts,
     MediaLibrary library,
     IHttpClientFactory clients,
     IConfiguration configuration
@@ -59,6 +61,7 @@ internal sealed class ErasureCleanup(
         await DeleteFromSourcesAsync(ids, cancellation);
 
         var used = inDrafts.Value.ToHashSet();
+        used.UnionWith(await fronts.EraseAsync(ids, media, cancellation));
         used.UnionWith(await library.PrepareErasureAsync(ids, media, cancellation));
         var inReview = await reviews.ListAsync(
             new((nameof(ReviewItem.State), Comparison.Equal, ReviewItem.Waiting)),

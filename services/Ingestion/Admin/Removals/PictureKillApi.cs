@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Ingestion.Access;
 using Broadsheet.Ingestion.Intake.Api;
+using Broadsheet.Ingestion.Publication.Fronts;
 using Broadsheet.Ingestion.Publication.Library;
 using Broadsheet.Text;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -42,6 +43,7 @@ internal static class PictureKillApi
         string id,
         HttpRequest request,
         StorageClient storage,
+        FrontStore fronts,
         PictureRemovals removals,
         MediaLibrary library
     )
@@ -54,6 +56,9 @@ internal static class PictureKillApi
             .Add("reason", PlainText.ToLine(order.Value.Reason, MaxReason) ?? "");
         var cancellation = request.HttpContext.RequestAborted;
         var killed = await storage.KillPictureAsync(id, query, cancellation);
+        // Status 503 may mean that the kill took effect, but did not finish.
+        if (killed.Ok || killed.Problem.Status == StatusCodes.Status503ServiceUnavailable)
+            await fronts.RemovePictureAsync(killed.Value?.Id ?? id, null, CancellationToken.None);
         if (!killed.Ok)
             return killed.Problem.ToHttpResult();
         await library.RemoveAsync(killed.Value.Id, CancellationToken.None);

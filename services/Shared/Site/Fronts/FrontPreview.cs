@@ -1,0 +1,16 @@
+namespace Broadsheet.Site.Fronts;
+
+/// <summary>A front as it would be with some slots.</summary>
+/// <param name="Name">Name of the edition or the section.</param>
+/// <param name="Places">Its first articles, with backfill.</param>
+public sealed record FrontPreview(string Name, IReadOnlyList<FrontPlace> Places)
+{
+    /// <summary>The whole page.</summary>
+    public string? Html { get; init; }
+
+    /// <summary>Hashes of the page's style elements, for a Content-Security-Policy.</summary>
+    public IReadOnlyList<string> Styles { get; init; } = [];
+
+    /// <summary>Hashes of the page's script elements.</summary>
+    public IReadOnlyList<string> Scripts { get; init; } = [];
+}

@@ -1,0 +1,41 @@
+namespace Broadsheet.Site.Fronts;
+
+/// <summary>A front with its draft and launches, as the API returns it.</summary>
+public sealed record FrontReport
+{
+    /// <summary>See <see cref="FrontId"/>.</summary>
+    public required string Id { get; init; }
+
+    /// <summary>Path of its page.</summary>
+    public required string Path { get; init; }
+
+    /// <summary>Name of the edition or the section; null if Rendering does not respond or has no such page.</summary>
+    public string? Name { get; init; }
+
+    /// <summary>1 for an untouched front, and one more for each change. It is also the ETag.</summary>
+    public required int Version { get; init; }
+
+    /// <summary>The person or key that made this version.</summary>
+    public string? ChangedBy { get; init; }
+
+    /// <summary>The slots of the draft, the lead first.</summary>
+    public required IReadOnlyList<FrontSlot> Draft { get; init; }
+
+    /// <summary>Whether the draft has the slots that readers get.</summary>
+    public bool IsDraftLive { get; init; }
+
+    /// <summary>Whether there is an earlier draft to return to.</summary>
+    public bool CanUndoDraft { get; init; }
+
+    /// <summary>The launch that readers get; null if the page is wholly automatic.</summary>
+    public FrontLaunch? Live { get; init; }
+
+    /// <summary>Scheduled launches, the earliest first.</summary>
+    public required IReadOnlyList<FrontLaunch> Planned { get; init; }
+
+    /// <summary>Replaced and undone launches, the latest first.</summary>
+    public required IReadOnlyList<FrontLaunch> History { get; init; }
+
+    /// <summary>The first articles that the draft would show now, with backfill; null when the name is.</summary>
+    public IReadOnlyList<FrontPlace>? Places { get; init; }
+}

@@ -1,0 +1,18 @@
+namespace Broadsheet.Site.Fronts;
+
+/// <summary>A front in the list of all.</summary>
+/// <param name="Id">See <see cref="FrontId"/>.</param>
+/// <param name="Path">Path of its page.</param>
+/// <param name="Name">Name of the edition, or those of the section and its parents.</param>
+/// <param name="Edition">Language of its edition; null if the page is not known.</param>
+public sealed record ListedFront(string Id, string Path, string Name, string? Edition)
+{
+    /// <summary>Time of the launch that readers get; null if the page is wholly automatic.</summary>
+    public DateTimeOffset? LaunchedAt { get; init; }
+
+    /// <summary>Whether its draft is neither launched nor scheduled.</summary>
+    public bool HasDraft { get; init; }
+
+    /// <summary>Times of its scheduled launches, the earliest first.</summary>
+    public IReadOnlyList<DateTimeOffset> Planned { get; init; } = [];
+}
