@@ -5,6 +5,7 @@ using Broadsheet.Newsroom.Desk;
 using Broadsheet.Newsroom.Drafts;
 using Broadsheet.Newsroom.Drafts.Api;
 using Broadsheet.Newsroom.FirstRun;
+using Broadsheet.Newsroom.Fronts;
 using Broadsheet.Newsroom.Guard;
 using Broadsheet.Newsroom.History;
 using Broadsheet.Newsroom.Inbox;
@@ -51,6 +52,7 @@ public static class NewsroomService
         builder.AddHistory();
         builder.Services.AddScoped<RedirectPages>().AddScoped<StaticPageForms>();
         builder.AddInbox();
+        builder.AddFronts();
         builder.AddMediaLibrary();
         builder.AddLiveBlogs();
     }
@@ -84,6 +86,7 @@ public static class NewsroomService
         RedirectPages.Map(pages);
         StaticPageForms.Map(pages);
         pages.MapInbox();
+        pages.MapFronts();
         pages.MapMediaLibrary();
         pages.MapLiveBlogs();
     }

@@ -2,12 +2,13 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
+using Broadsheet.Site;
 using Broadsheet.Site.Fronts;
 
 namespace Broadsheet.Rendering.Fronts;
 
 /// <summary>Reads the slots of fronts with their articles. Launches and ends follow this process's clock.</summary>
-internal sealed class FrontReader(SiteRecords records, IReadModel model, TimeProvider time)
+internal sealed class FrontReader(SiteRecords records, IReadModel model, PictureRules pictures, TimeProvider time)
 {
     /// <summary>Tag of a front's page.</summary>
     public static string GetTag(string id) => "front:" + Uri.EscapeDataString(id);
@@ -35,7 +36,7 @@ internal sealed class FrontReader(SiteRecords records, IReadModel model, TimePro
         var articles = ids.Count == 0 ? [] : await model.FindAsync(ids, cancellation);
         // Every change of an article evicts the tag of home pages. The tag of a hidden article would give away its id.
         var isWaiting = articles.Count(article => article.Status == ArticleStatus.Published) < ids.Count;
-        return new(slots, articles, now)
+        return new([.. slots.Select(slot => slot with { Picture = pictures.Apply(slot.Picture) })], articles, now)
         {
             IsPreview = isPreview,
             Tags = isWaiting ? [GetTag(id), PageTags.Home] : [GetTag(id)],

@@ -71,7 +71,7 @@ internal sealed class SitePages(
                     front.Articles.Concat(lists.SelectMany(list => list)),
                     cancellation
                 ),
-                IsPreview = front.IsPreview,
+                IsPreview = contexts.IsPreview || front.IsPreview,
             },
             lists[0],
             lists[1],
@@ -322,7 +322,7 @@ internal sealed class SitePages(
         var context = await contexts.BuildAsync(edition, cancellation) with
         {
             LiveUpdates = await LiveBlogUpdates.FindAsync(model, shown, cancellation),
-            IsPreview = front.IsPreview,
+            IsPreview = contexts.IsPreview || front.IsPreview,
         };
         return PageResponse.FromPage(context, ListView.Render(context, page, articles, range, front)) with
         {

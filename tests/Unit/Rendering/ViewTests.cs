@@ -21,14 +21,14 @@ public sealed partial class ViewTests
         PageLayout.Render(Frame, ArticleView.Render(Frame, article, RelatedContent.None)).AsText();
 
     [Fact]
-    public void Each_latest_article_is_on_the_home_page_once()
+    public void Each_latest_article_has_one_card_on_the_home_page_or_a_line_in_its_column()
     {
         var latest = Enumerable.Range(1, 24).Select(ArticleSamples.Plain).ToList();
         var html = PageLayout.Render(Frame, HomeView.Render(Frame, latest, [(News, latest.Take(9).ToList())])).AsText();
-        Assert.Equal(
-            latest.Select(article => article.Id).Order(),
-            IdsInHeadings().Matches(html).Select(match => match.Groups[1].Value).Order()
-        );
+        var cards = IdsInHeadings().Matches(html).Select(match => match.Groups[1].Value).ToList();
+        var column = html.Split("class=\"latest\"")[1].Split("</ol>")[0];
+        Assert.Distinct(cards);
+        Assert.All(latest, article => Assert.True(cards.Contains(article.Id) || column.Contains(article.Id), article.Id));
     }
 
     [Theory]

@@ -1,0 +1,135 @@
+using Broadsheet.Contracts;
+using Broadsheet.Newsroom.Access;
+using Broadsheet.Newsroom.Articles;
+using Broadsheet.Newsroom.Layout;
+using Broadsheet.Site.Fronts;
+
+namespace Broadsheet.Newsroom.Fronts;
+
+/// <summary>The pages of fronts. Every action is a form; the script only sends it without leaving the page.</summary>
+internal static class FrontRoutes
+{
+    public static void AddFronts(this WebApplicationBuilder builder) =>
+        builder.Services.AddScoped<FrontOverviews>().AddScoped<FrontActions>();
+
+    public static void MapFronts(this RouteGroupBuilder pages)
+    {
+        var fronts = pages.MapGroup("/fronts").Require(Permissions.Publish);
+        fronts.MapGet("", ShowListAsync);
+        fronts.MapGet("/{id}", ShowFrontAsync);
+        fronts.MapPost("/{id}", ActAsync);
+        fronts.MapGet("/{id}/slots/{article}", ShowSlotAsync);
+        fronts.MapGet("/{id}/preview", PreviewAsync);
+    }
+
+    private static async Task<IResult> ShowListAsync(FrontOverviews overviews)
+    {
+        var list = await overviews.ListAsync();
+        return list.Ok ? PageResults.Render<FrontListPage>(new { List = list.Value }) : PageResults.Error(list.Problem);
+    }
+
+    private static async Task<IResult> ShowFrontAsync(
+        string id,
+        string? q,
+        string? done,
+        string? article,
+        FrontOverviews overviews
+    )
+    {
+        var front = await overviews.ReadAsync(id, q ?? "");
+        return front.Ok
+            ? PageResults.Render<FrontPage>(
+                new
+                {
+                    Overview = front.Value,
+                    Done = done,
+                    DoneArticle = article,
+                }
+            )
+            : PageResults.Error(front.Problem);
+    }
+
+    private static async Task<IResult> ShowSlotAsync(string id, string article, FrontOverviews overviews, UiText text)
+    {
+        var front = await overviews.ReadAsync(id, null);
+        return front.Value?.FindRow(article)?.Slot is not null
+            ? PageResults.Render<FrontSlotPage>(new { Overview = front.Value, ArticleId = article })
+            : PageResults.Error(front.Problem ?? new(text["fronts.error.noSlot"], StatusCodes.Status404NotFound));
+    }
+
+    private static async Task<IResult> ActAsync(
+        string id,
+        IFormCollection fields,
+        FrontActions actions,
+        FrontOverviews overviews
+    )
+    {
+        var form = FrontForm.Read(fields);
+        var done = await actions.ExecuteAsync(id, form);
+        if (done.Problem is not { } problem)
+        {
+            (string Name, string Value)[] values =
+            [
+                ("done", form.Action),
+                ("article", form.Article),
+                ("q", form.Words),
+            ];
+            var query = values
+                .Where(pair => pair.Value.Length > 0)
+                .ToDictionary(pair => pair.Name, string? (pair) => pair.Value);
+            return Results.Redirect(FrontOverview.GetUrl(id) + QueryString.Create(query));
+        }
+        var isEdit = form.Action == "edit";
+        var front = await overviews.ReadAsync(id, isEdit ? null : form.Words);
+        if (isEdit && (front.Ok || front.Problem.Status >= StatusCodes.Status500InternalServerError))
+            return PageResults.Render<FrontSlotPage>(
+                new
+                {
+                    Overview = front.Value ?? CreateUnread(id, form),
+                    ArticleId = form.Article,
+                    Rejected = form,
+                    Problem = problem,
+                },
+                problem.Status
+            );
+        return front.Ok
+            ? PageResults.Render<FrontPage>(
+                new
+                {
+                    Overview = front.Value,
+                    Rejected = form,
+                    Problem = problem,
+                },
+                problem.Status
+            )
+            : PageResults.Error(front.Problem);
+    }
+
+    // During an outage the form comes back with what was typed, and with the version that its editor has seen.
+    private static FrontOverview CreateUnread(string id, FrontForm form) =>
+        new(
+            new()
+            {
+                Id = id,
+                Path = FrontId.GetPath(id),
+                Version = form.Version,
+                Draft = [],
+                Planned = [],
+                History = [],
+            },
+            "/" + FrontId.GetAddress(id),
+            []
+        );
+
+    private static async Task<IResult> PreviewAsync(string id, int? launch, ArticleClient api, HttpResponse response)
+    {
+        var preview = await api.GetAsync<FrontPreview>(
+            FrontOverviews.GetApiUrl(id) + (launch is null ? "/preview" : $"/preview?launch={launch}")
+        );
+        if (!preview.Ok)
+            return PageResults.Error(preview.Problem);
+        response.Headers[PageHeaderNames.InlineStyles] = string.Join(' ', preview.Value.Styles);
+        response.Headers[PageHeaderNames.InlineScripts] = string.Join(' ', preview.Value.Scripts);
+        return Results.Content(preview.Value.Html, "text/html; charset=utf-8");
+    }
+}
