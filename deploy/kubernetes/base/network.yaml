@@ -81,7 +81,7 @@ spec:
         - { port: http, protocol: TCP }
   egress:
     - to:
-        - podSelector: { matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [storage] }] }
+        - podSelector: { matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [storage, ingestion] }] }
       ports:
         - { port: http, protocol: TCP }
 ---
@@ -94,7 +94,7 @@ spec:
   policyTypes: [Ingress, Egress]
   ingress:
     - from:
-        - podSelector: { matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [gateway, rendering, newsroom] }] }
+        - podSelector: { matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [gateway, rendering, newsroom, storage, search] }] }
       ports:
         - { port: http, protocol: TCP }
   egress:
@@ -119,7 +119,12 @@ metadata:
   name: storage
 spec:
   podSelector: { matchLabels: { app.kubernetes.io/name: storage } }
-  policyTypes: [Ingress]
+  policyTypes: [Ingress, Egress]
+  egress:
+    - to:
+        - podSelector: { matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [ingestion] }] }
+      ports:
+        - { port: http, protocol: TCP }
   ingress:
     - from:
         - podSelector: { matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [gateway, rendering, search, ingestion] }] }

@@ -51,6 +51,8 @@ public sealed class EventFormatTests
             new Video
             {
                 Address = "https://example.org/a.mp4",
+                MediaId = "7c2e",
+                Size = 4_000_000,
                 Type = "video/mp4",
                 Title = "Her words",
                 Caption = "She speaks.",
@@ -82,6 +84,7 @@ public sealed class EventFormatTests
             new AudioFile
             {
                 Address = "https://example.org/a.mp3",
+                MediaId = "8d3f",
                 Type = "audio/mpeg",
                 Title = "The whole speech",
                 Duration = 61.5,
@@ -295,6 +298,22 @@ public sealed class EventFormatTests
                 ],
                 Secret = "0123",
                 Revision = 7,
+                ChangedAt = Noon,
+            },
+            new SiteRecordsChanged
+            {
+                Records =
+                [
+                    new SiteRecord
+                    {
+                        Kind = SiteRecordKinds.Topic,
+                        Key = "ferry",
+                        Version = 2,
+                        Stamp = 1_777_809_600_125_000,
+                        Json = "{}",
+                        ChangedAt = Noon,
+                    },
+                ],
                 ChangedAt = Noon,
             },
             new RebuildRequested { Service = "search", RequestedAt = Noon },
