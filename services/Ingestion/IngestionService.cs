@@ -184,6 +184,7 @@ public static class IngestionService
         api.MapFronts();
         api.MapPictureKill();
         api.MapLibrary();
+        api.MapRecordings();
         var operators = api.MapGroup("").RequireScope(KeyScope.Operate);
         operators.MapSources();
         operators.MapMirrors();

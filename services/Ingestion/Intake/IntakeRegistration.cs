@@ -94,6 +94,5 @@ internal static class IntakeRegistration
         changes.MapLivePosts();
         api.MapDocuments();
         api.MapMedia();
-        api.MapRecordings();
     }
 }

@@ -25,8 +25,17 @@ internal sealed class ArticleClient(
 
     private Actor? Substitute { get; init; }
 
+    private TimeSpan? Limit { get; init; }
+
     /// <summary>A client that acts for another actor than the request's.</summary>
     public ArticleClient For(Actor actor) => new(clients, configuration, context, text) { Substitute = actor };
+
+    /// <summary>A client that gives up sooner, for a part of a page that the page can do without.</summary>
+    public ArticleClient Within(TimeSpan limit) =>
+        new(clients, configuration, context, text) { Substitute = Substitute, Limit = limit };
+
+    /// <summary>Makes a request of another client to Ingestion act for the request's actor.</summary>
+    public void Authorize(HttpRequestMessage request) => Authorize(request, context.Features.Get<Actor>()!);
 
     public Task<Result<T>> GetAsync<T>(string url)
         where T : class => SendAsync<T>(HttpMethod.Get, url);
@@ -52,7 +61,9 @@ internal sealed class ArticleClient(
         Authorize(request, actor);
         try
         {
-            using var response = await clients.CreateClient(ClientName).SendAsync(request, context.RequestAborted);
+            var client = clients.CreateClient(ClientName);
+            client.Timeout = Limit ?? client.Timeout;
+            using var response = await client.SendAsync(request, context.RequestAborted);
             // The API speaks of keys. A person's role was checked before, so the section is the reason.
             if (
                 response.StatusCode == System.Net.HttpStatusCode.Forbidden

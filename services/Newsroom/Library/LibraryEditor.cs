@@ -80,6 +80,19 @@ internal sealed class LibraryEditor(
         return uploaded;
     }
 
+    /// <summary>Streams a video or an audio file on, however long that takes. The gateway ends a stalled one.</summary>
+    public async Task<Result<JsonObject>> UploadRecordingAsync(HttpRequest request, string? name)
+    {
+        if (request.ContentLength > Recording.MaxBytes)
+            return Recording.TooLarge;
+        using var content = new StreamContent(request.Body) { Headers = { ContentType = new("video/mp4") } };
+        var url = "/api/recordings" + QueryString.Create("name", name ?? "");
+        var uploaded = await Librarian.Within(Recording.UploadTimeout).SendAsync(HttpMethod.Post, url, content);
+        if (uploaded.Ok)
+            await RecordAsync("uploaded", (string)uploaded.Value["id"]!);
+        return uploaded;
+    }
+
     /// <summary>Saves a form, unless the file has changed since it was opened.</summary>
     public async Task<Problem?> SaveAsync(string id, MediaForm form)
     {

@@ -28,6 +28,12 @@ internal static class LibraryRoutes
         reading.MapGet("/api/media", ShowPartAsync<MediaGrid>);
         reading.MapGet("/api/media/picker", ShowPartAsync<MediaPicker>);
         pages.MapPost("/media", UploadFormAsync).Require(Permissions.Write);
+        pages
+            .MapPost("/recordings", async (HttpRequest request, string? name, LibraryEditor editor) =>
+                (await editor.UploadRecordingAsync(request, name)).ToResult()
+            )
+            .WithMetadata(new Microsoft.AspNetCore.Mvc.DisableRequestSizeLimitAttribute())
+            .Require(Permissions.Write);
         pages.MapPost(FilePath, SaveAsync).Require(Permissions.Write);
         pages.MapPost(FilePath + "/kill", KillAsync).Require(Permissions.Kill);
         pages.MapPost(FilePath + "/delete", DeleteAsync).Require(Permissions.Publish);

@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Site;
+using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Rendering.ReadModel;
 
@@ -7,8 +8,11 @@ namespace Broadsheet.Rendering.ReadModel;
 /// The read model with <see cref="PictureRules"/> applied to all that it returns, so that no page or feed can forget
 /// them. What is stored and cached below it stays as Storage sent it.
 /// </summary>
-internal sealed class PictureFilter([FromKeyedServices(PictureFilter.StoredKey)] IReadModel stored, PictureRules rules)
-    : IReadModel
+internal sealed class PictureFilter(
+    [FromKeyedServices(PictureFilter.StoredKey)] IReadModel stored,
+    PictureRules rules,
+    IOptions<SiteOptions> site
+) : IReadModel
 {
     /// <summary>The key under which the unfiltered model is registered.</summary>
     public const string StoredKey = "stored read model";
@@ -20,7 +24,7 @@ internal sealed class PictureFilter([FromKeyedServices(PictureFilter.StoredKey)]
     }
 
     public async Task<Article?> FindAsync(string id, CancellationToken cancellation) =>
-        await stored.FindAsync(id, cancellation) is { } article ? rules.Apply(article) : null;
+        await stored.FindAsync(id, cancellation) is { } article ? Apply(article) : null;
 
     public async Task<(Article? Article, IReadOnlyList<Article> Others)> FindAsync(
         string id,
@@ -29,7 +33,7 @@ internal sealed class PictureFilter([FromKeyedServices(PictureFilter.StoredKey)]
     )
     {
         var found = await stored.FindAsync(id, others, cancellation);
-        return (found.Article is null ? null : rules.Apply(found.Article), Apply(found.Others));
+        return (found.Article is null ? null : Apply(found.Article), Apply(found.Others));
     }
 
     public async Task<IReadOnlyList<Article>> FindAsync(IReadOnlyList<string> ids, CancellationToken cancellation) =>
@@ -130,7 +134,9 @@ internal sealed class PictureFilter([FromKeyedServices(PictureFilter.StoredKey)]
     public Task SaveProgressAsync(string? progress, CancellationToken cancellation) =>
         stored.SaveProgressAsync(progress, cancellation);
 
-    private IReadOnlyList<Article> Apply(IReadOnlyList<Article> articles) => [.. articles.Select(rules.Apply)];
+    private IReadOnlyList<Article> Apply(IReadOnlyList<Article> articles) => [.. articles.Select(Apply)];
+
+    private Article Apply(Article article) => RecordingUrls.Apply(site.Value, rules.Apply(article));
 
     private LivePost ApplyToPost(LivePost post)
     {

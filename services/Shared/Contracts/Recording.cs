@@ -6,6 +6,9 @@ public sealed record Recording
     /// <summary>Largest file in bytes.</summary>
     public const long MaxBytes = 8L << 30;
 
+    /// <summary>Time for an upload: enough for the largest file at 3 Mbit/s.</summary>
+    public static readonly TimeSpan UploadTimeout = TimeSpan.FromHours(7);
+
     /// <summary>The answer to a larger file.</summary>
     public static readonly Problem TooLarge = new(
         "The file is larger than 8 GB. Export it with a lower bit rate.",

@@ -7,9 +7,6 @@ namespace Broadsheet.Ingestion.Intake.Pictures;
 /// <summary>Streams video and audio files to Storage, and deletes them there.</summary>
 internal sealed class RecordingUploader(IHttpClientFactory clients)
 {
-    // Enough for the largest file at 3 Mbit/s. The gateway ends an upload that stalls.
-    private static readonly TimeSpan UploadTimeout = TimeSpan.FromHours(6);
-
     private static readonly Problem Unavailable = new(
         "Storage, which keeps recordings, is not answering just now: send the same request again in a few seconds.",
         StatusCodes.Status503ServiceUnavailable
@@ -19,7 +16,7 @@ internal sealed class RecordingUploader(IHttpClientFactory clients)
     public async Task<Result<Recording>> UploadAsync(Stream content, CancellationToken cancellation)
     {
         using var client = clients.CreateClient(MediaClient.Client);
-        client.Timeout = UploadTimeout;
+        client.Timeout = Recording.UploadTimeout;
         try
         {
             using var body = new StreamContent(content);

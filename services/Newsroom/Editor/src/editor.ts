@@ -8,6 +8,7 @@ import { Panel } from './draft/panel';
 import { cursors, showColleagues } from './draft/presence';
 import { bindPreview } from './draft/preview';
 import { PublishDialog } from './draft/publish';
+import { bindRecordings } from './draft/recordings';
 import { Confirmed, Replica, unsentSteps } from './draft/replica';
 import { bindReview } from './draft/review';
 import { Saver } from './draft/saver';
@@ -66,7 +67,8 @@ async function openEditor(): Promise<void> {
   const panel = new Panel(session);
   const comments: Comments = new Comments(session, panel);
   const publishing = new PublishDialog(session, panel);
-  const showFields = bindFields(view);
+  const displays = [bindFields(view), bindRecordings(view, session.start.siteUrl)];
+  const showFields = () => displays.forEach(display => display());
   find('#publish').onclose = () => bar.showState(session.draft);
   bindReview(session, panel);
   bindPreview(session);

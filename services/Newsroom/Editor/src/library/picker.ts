@@ -14,6 +14,7 @@ export interface PickedMedia {
   width?: number;
   height?: number;
   type?: string;
+  size?: number;
   duration?: number;
 }
 

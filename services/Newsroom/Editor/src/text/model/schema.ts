@@ -13,6 +13,8 @@ export const panelFields = [
   'kind',
   'dateline',
   'urgency',
+  'videos',
+  'audio',
 ] as const;
 
 const direction = ['dir', 'lang'];

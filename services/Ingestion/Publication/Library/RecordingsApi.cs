@@ -4,7 +4,7 @@ using Broadsheet.Ingestion.Intake.Pictures;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
-namespace Broadsheet.Ingestion.Intake.Api;
+namespace Broadsheet.Ingestion.Publication.Library;
 
 /// <summary>Endpoints for video and audio files. A client uploads one, and uses its URL in articles.</summary>
 internal static class RecordingsApi
@@ -25,7 +25,6 @@ internal static class RecordingsApi
             .ProducesProblem(422)
             .ProducesProblem(503);
         api.MapDelete("/recordings/{id}", DeleteAsync)
-            .RequireScope(KeyScope.Kill)
             .WithSummary("Delete a video or an audio file, also if articles use it")
             .ProducesProblem(404)
             .ProducesProblem(503);
@@ -34,19 +33,49 @@ internal static class RecordingsApi
     private static async Task<Results<Created<Recording>, ProblemHttpResult>> PostAsync(
         HttpRequest request,
         string? name,
-        RecordingUploader uploader
+        RecordingUploader uploader,
+        MediaCatalog catalog
     )
     {
         if (request.ContentLength > Recording.MaxBytes)
             return Recording.TooLarge.ToHttpResult();
         var stored = await uploader.UploadAsync(request.Body, request.HttpContext.RequestAborted);
-        return stored.Ok ? TypedResults.Created(stored.Value.Url, stored.Value) : stored.Problem.ToHttpResult();
+        if (stored.Value is not { } recording)
+            return stored.Problem!.ToHttpResult();
+        await catalog.AddAsync(
+            new()
+            {
+                Id = recording.Id,
+                Kind = recording.Type.StartsWith("video/", StringComparison.Ordinal)
+                    ? MediaKind.Video
+                    : MediaKind.Audio,
+                FileName = name,
+                Url = recording.Url,
+                Type = recording.Type,
+                Size = recording.Size,
+                Duration = recording.Duration,
+                Width = recording.Width,
+                Height = recording.Height,
+            },
+            request.HttpContext.RequestAborted
+        );
+        return TypedResults.Created(recording.Url, recording);
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> DeleteAsync(
         string id,
         RecordingUploader uploader,
+        MediaCatalog catalog,
         CancellationToken cancellation
-    ) =>
-        await uploader.DeleteAsync(id, cancellation) is { } problem ? problem.ToHttpResult() : TypedResults.NoContent();
+    )
+    {
+        var problem = await uploader.DeleteAsync(id, cancellation);
+        // After a crash the entry may have outlived its file.
+        if (
+            problem is null or { Status: StatusCodes.Status404NotFound }
+            && await catalog.FindAsync(id, cancellation) is { Kind: not MediaKind.Picture }
+        )
+            await catalog.RemoveAsync(id, cancellation);
+        return problem is null ? TypedResults.NoContent() : problem.ToHttpResult();
+    }
 }

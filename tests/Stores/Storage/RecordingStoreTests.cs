@@ -1,0 +1,107 @@
+using Broadsheet.S3;
+using Broadsheet.Storage.Recordings;
+using Broadsheet.Stores;
+using Broadsheet.Stores.Documents;
+using Microsoft.Extensions.Time.Testing;
+using Xunit;
+
+namespace Broadsheet.Tests.Stores.Storage;
+
+/// <summary>Recordings in S3, and uploads that do not end. The end-to-end tests cover files and MongoDB.</summary>
+public sealed class RecordingStoreTests : IAsyncLifetime
+{
+    private readonly TemporaryBucket s3 = new();
+    private readonly TemporaryFolder folder = new();
+    private readonly FakeTimeProvider time = new();
+    private readonly SqliteDatabase sqlite;
+    private readonly SqliteDocumentCollection<LooseChunks> loose;
+
+    public RecordingStoreTests()
+    {
+        sqlite = new(folder.GetFilePath("test.db"), "SELECT 1");
+        loose = new(sqlite, LooseChunks.Schema);
+    }
+
+    public async ValueTask InitializeAsync() => await s3.CreateAsync();
+
+    public async ValueTask DisposeAsync()
+    {
+        sqlite.Dispose();
+        folder.Dispose();
+        await s3.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task New_recordings_go_to_S3_and_earlier_ones_are_still_served()
+    {
+        var (earlier, later) = (CreateMp3(10), CreateMp3(6_000));
+        var earlierId = (await Open(null).SaveAsync(new MemoryStream(earlier), default)).Value!.Id;
+        var store = Open(s3.Bucket);
+
+        var laterId = (await store.SaveAsync(new MemoryStream(later), default)).Value!.Id;
+
+        Assert.Equal(3, (await s3.ListAsync()).Count);
+        Assert.Equal(earlier, await ReadAsync(store, earlierId));
+        Assert.Equal(later, await ReadAsync(store, laterId));
+        await Assert.ThrowsAsync<S3Exception>(() => ReadAsync(Open(null), laterId));
+        Assert.True(await store.DeleteAsync(laterId, default));
+        Assert.Empty(await s3.ListAsync());
+    }
+
+    [Fact]
+    public async Task A_broken_upload_leaves_nothing()
+    {
+        var pipe = new System.IO.Pipelines.Pipe();
+        var saving = Open(s3.Bucket).SaveAsync(pipe.Reader.AsStream(), default);
+        await pipe.Writer.WriteAsync(CreateMp3(6_000));
+
+        await pipe.Writer.CompleteAsync(new IOException("The client went away."));
+
+        await Assert.ThrowsAsync<IOException>(() => saving);
+        Assert.Empty(await s3.ListAsync());
+        Assert.Empty(await loose.ListAsync(default));
+    }
+
+    [Fact]
+    public async Task Chunks_that_a_crash_left_are_deleted_after_a_day_unless_a_recording_has_them()
+    {
+        var store = Open(s3.Bucket);
+        var id = (await store.SaveAsync(new MemoryStream(CreateMp3(10)), default)).Value!.Id;
+        await new S3ChunkStore(s3.Bucket).WriteAsync("crashed", 0, [1], default);
+        foreach (var file in new[] { "crashed", (await store.FindAsync(id, default))!.File })
+            await loose.SetAsync(new(file, true, time.GetUtcNow()), default);
+
+        await store.SaveAsync(new MemoryStream(CreateMp3(11)), default);
+        Assert.Contains("recordings/crashed/00000", await s3.ListAsync());
+        time.Advance(TimeSpan.FromHours(25));
+        await store.SaveAsync(new MemoryStream(CreateMp3(12)), default);
+
+        Assert.DoesNotContain("recordings/crashed/00000", await s3.ListAsync());
+        Assert.Equal(CreateMp3(10), await ReadAsync(store, id));
+    }
+
+    private RecordingStore Open(S3Bucket? bucket) =>
+        new(
+            new SqliteDocumentCollection<StoredRecording>(sqlite, StoredRecording.Schema),
+            loose,
+            new FileChunkStore(folder.GetFilePath("recordings")),
+            time,
+            bucket
+        );
+
+    private static async Task<byte[]> ReadAsync(RecordingStore store, string id)
+    {
+        using var copy = new MemoryStream();
+        await using var file = store.Open((await store.FindAsync(id, default))!);
+        await file.CopyToAsync(copy);
+        return copy.ToArray();
+    }
+
+    // Frames of 128 kbit/s at 44.1 kHz, each filled with its number.
+    private static byte[] CreateMp3(int frames) =>
+        [
+            .. Enumerable
+                .Range(0, frames)
+                .SelectMany(frame => new byte[] { 0xFF, 0xFB, 0x90, 0 }.Concat(Enumerable.Repeat((byte)frame, 413))),
+        ];
+}
