@@ -94,7 +94,13 @@ public abstract partial class Archive
     {
         var head = text[..Math.Min(text.Length, DetectionBytes)];
         var first = head.IndexOfAny('<', '{');
-        if (first >= 0 && head[first] == '{' && GhostStart().IsMatch(head[first..]))
+        // Only a byte order mark or a Markdown fence may come before JSON.
+        if (
+            first >= 0
+            && head[first] == '{'
+            && head[..first].Trim().Length <= "\uFEFF```json".Length
+            && GhostStart().IsMatch(head[first..])
+        )
             return ArchiveFormat.Ghost;
         // A feed's article may quote an export, so only the head of the channel counts.
         var channel = head.IndexOf("<item") is var item and >= 0 ? head[..item] : head;

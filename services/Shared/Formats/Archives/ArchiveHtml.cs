@@ -38,13 +38,13 @@ internal static partial class ArchiveHtml
             : null;
 
     /// <summary>The first words of a text, without the cost of parsing it.</summary>
-    public static string? ExtractStart(string html, int length) =>
-        PlainText.ToLine(
-            WebUtility.HtmlDecode(
-                Tag().Replace(html[..Math.Min(html.Length, 8 * length)], tag => tag.Groups["inline"].Success ? "" : " ")
-            ),
-            length
-        );
+    public static string? ExtractStart(string html, int length)
+    {
+        var text = Tag()
+            .Replace(html[..Math.Min(html.Length, 8 * length)], tag => tag.Groups["inline"].Success ? "" : " ")
+            .TrimStart();
+        return PlainText.ToLine(WebUtility.HtmlDecode(text[..Math.Min(text.Length, length)]));
+    }
 
     [GeneratedRegex(
         """(?<![\w:-])(?<name>[\w:-]+)\s*=\s*(?:"(?<value>[^"]*)"|'(?<value>[^']*)'|(?<value>[^\s"'>]+))""",
@@ -54,7 +54,7 @@ internal static partial class ArchiveHtml
     private static partial Regex AttributePattern();
 
     [GeneratedRegex(
-        @"<(script|style)\b.*?(?:</\1>|\z)|<!--.*?(?:-->|\z)"
+        @"<(?:script|style)\b.*?(?:</s(?:cript|tyle)>|\z)|<!--.*?(?:-->|\z)"
             + @"|</?(?:(?<inline>a|b|i|em|strong|span)\b|[a-z])[^<>]*(?:>|\z)",
         RegexOptions.IgnoreCase | RegexOptions.Singleline,
         RegexTimeout.Milliseconds

@@ -113,7 +113,7 @@ internal static partial class PostAssembler
         PostReport report
     )
     {
-        var (videos, audio) = (new List<Video>(), new List<AudioFile>());
+        var (videos, audio) = (draft.Videos.ToList(), draft.Audio.ToList());
         var body = MediaTag()
             .Replace(draft.Body ?? "", match => match.Groups["player"].Success ? ReplacePlayer(match)
                 : match.Groups["script"].Success ? ReportScript(match.Value)
@@ -167,7 +167,7 @@ internal static partial class PostAssembler
 
     [GeneratedRegex(
         """<img\s(?>[^<>"]+|"[^"]*")*>|<(?<script>script|form)\b|<(?<player>video|audio)\b[^<>]*>"""
-            + @"(?:(?:(?!<(?:video|audio)\b).){0,3000}?</\k<player>>)?",
+            + @"(?:(?:(?!<(?:video|audio)\b).){0,3000}?</(?:video|audio)>)?",
         RegexOptions.IgnoreCase | RegexOptions.Singleline,
         RegexTimeout.Milliseconds
     )]

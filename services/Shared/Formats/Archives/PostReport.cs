@@ -44,6 +44,17 @@ internal sealed class PostReport
         Warn(subject, text);
     }
 
+    /// <summary>Keeps the settings of an unknown shortcode or block that are sentences, and not ids or names.</summary>
+    public void WithholdProse(IEnumerable<string> settings, string label)
+    {
+        foreach (
+            var text in settings.Where(text =>
+                text.Count(char.IsWhiteSpace) >= 5 || text.Count(letter => letter > '\u0E00') > 10
+            )
+        )
+            Withhold($"<div>{text}</div>", label, $"The text in the settings of the {label} was kept for editors.");
+    }
+
     private void Add(ArchiveNote note)
     {
         if (notes.Count < MaxNotes && !notes.Contains(note))

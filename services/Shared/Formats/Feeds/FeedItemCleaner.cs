@@ -120,7 +120,7 @@ internal static partial class FeedItemCleaner
         RegexOptions.IgnoreCase,
         RegexTimeout.Milliseconds
     )]
-    private static partial Regex NoAuthor();
+    internal static partial Regex NoAuthor();
 
     // Names that blog software gives to articles without a category, and ids and URLs for programs.
     [GeneratedRegex(

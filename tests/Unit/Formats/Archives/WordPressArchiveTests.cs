@@ -195,6 +195,18 @@ public sealed class WordPressArchiveTests
         Assert.Equal([Uploads + "x.png", Uploads + "x-9x9.png"], archive.ListSources(Uploads + "x-9x9.png"));
     }
 
+    [Fact]
+    public void A_subtitle_and_an_episode_move_and_other_custom_fields_are_reported()
+    {
+        var fields =
+            Meta("subtitle", "Low water") + Meta("enclosure", $"{Uploads}1.mp3\n9\naudio/mpeg") + Meta("mood", "Calm");
+        var archive = Open(Wxr(Item(1, more: fields + Meta("_edit_last", "1") + "<dc:creator>admin</dc:creator>")));
+        var draft = Assert.Single(archive.List<ArchivePost>()).Draft;
+        Assert.Equal(("Low water", Uploads + "1.mp3"), (draft.Standfirst, Assert.Single(draft.Audio).Address));
+        Assert.Empty(draft.Bylines);
+        Assert.Equal("Custom fields do not move: mood.", Assert.Single(archive.Notes).Text);
+    }
+
     private static string Category(int id, string slug, string name, string parent) =>
         Wp(
             "category",

@@ -33,6 +33,11 @@ public sealed class WordPressBodyTests
     [InlineData("[dropcap]T[/dropcap]ide", "<p>Tide</p>")]
     [InlineData("[toggle title=\"Why?\"]So.[/toggle]", "<details><summary>Why?</summary><p>So.</p></details>")]
     [InlineData("[code]<b>\n\na[i][/code]", "<pre>&lt;b&gt;\n\na[i]</pre>")]
+    [InlineData("High[mfn]At noon.[/mfn]", "<p>High (At noon.)</p>")]
+    [InlineData(
+        $$"""<!-- wp:cover {"url":"{{Uploads}}dune.jpg"} --><p>Hi</p><!-- /wp:cover -->""",
+        "<figure><img src=\"dune.jpg\" alt=\"Sand\"></figure><p>Hi</p>"
+    )]
     [InlineData("Write [[gallery]].", "<p>Write [gallery].</p>")]
     public void Markup_is_converted(string content, string expected)
     {
@@ -64,6 +69,26 @@ public sealed class WordPressBodyTests
         var post = Read("Text.\n\n" + content);
         Assert.Equal("<p>Text.</p>", post.Clean());
         Assert.Contains(words, Assert.Single(post.Notes, note => note.IsLoss).Text);
+    }
+
+    [Theory]
+    [InlineData("[claim id=\"1\" text=\"The tide is higher than ever.\"]")]
+    [InlineData("""<!-- wp:acf/claim {"id":"1","data":{"text":"The tide is higher than ever."}} /-->""")]
+    public void Sentences_in_unknown_settings_are_kept_for_editors(string content) =>
+        Assert.Equal("<div>The tide is higher than ever.</div>\n", Read(content).WithheldHtml);
+
+    [Fact]
+    public void A_posts_own_text_replaces_that_of_a_reusable_block()
+    {
+        const string Block = """<!-- wp:paragraph {"metadata":{"name":"a"}} --><p>Sample</p><!-- /wp:paragraph -->""";
+        var post = Item(
+            1,
+            """<!-- wp:block {"ref":2,"content":{"a":{"content":"Own"}}} /--><!-- wp:block {"ref":2} /-->"""
+        );
+        Assert.Equal(
+            "<p>Own</p><p>Sample</p>",
+            ReadPost(Wxr(post, Item(2, Block, Wp("post_type", "wp_block")))).Clean()
+        );
     }
 
     [Fact]

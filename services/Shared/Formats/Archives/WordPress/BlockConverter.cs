@@ -22,9 +22,11 @@ internal sealed partial class BlockConverter(
     private int expanded;
 
     /// <summary>Converts a text, and adds its footnotes, which are JSON in a custom field.</summary>
-    public string Convert(string content, string? footnotes) => Convert(content) + WriteFootnotes(footnotes);
+    public string Convert(string content, string? footnotes) =>
+        ConvertBlocks(content, default) + WriteFootnotes(footnotes);
 
-    private string Convert(string content)
+    // Overrides are a post's own contents for the named blocks of a reusable one.
+    private string ConvertBlocks(string content, JsonElement overrides)
     {
         content = content.Replace("\r\n", "\n").Replace('\r', '\n');
         access.JudgeMarkup(content, report);
@@ -73,15 +75,39 @@ internal sealed partial class BlockConverter(
                 html.Insert(block.Start, Mark(block.Name)).Append(Mark("/" + block.Name));
             else if (block.Name is "query" or "comments" or "jetpack/contact-form")
                 ReportLoss(block.Name);
-            else if (block.Name == "file")
+            else if (
+                overrides.Get(block.Settings.Get("metadata").Text("name") ?? "") is var own
+                && (own.ValueKind == JsonValueKind.Object || block.Name is "file" or "cover" or "cover-image")
+            )
             {
-                // The preview and the button repeat the link.
-                var file = FileExtras().Replace(html.ToString(block.Start, html.Length - block.Start), "");
-                if (file.Contains("<a ", StringComparison.Ordinal))
-                    html.Remove(block.Start, html.Length - block.Start).Append(file);
+                var saved = html.ToString(block.Start, html.Length - block.Start);
+                html.Remove(block.Start, saved.Length).Append(Rewrite(block.Name, block.Settings, own, saved));
             }
         }
     }
+
+    private static string Rewrite(string name, JsonElement settings, JsonElement own, string saved) =>
+        name switch
+        {
+            "heading" when own.Text("content") is { } text => $"<h2>{text}</h2>",
+            _ when own.Text("content") is { } text => $"<p>{text}</p>",
+            "image" when own.Text("url") is { } url => ArchiveHtml.Figure(
+                ArchiveHtml.Image(url, own.Text("alt")),
+                own.Text("caption")
+            ),
+            "button" when own.Text("text") is { } text => "<p><a"
+                + ArchiveHtml.Attribute("href", own.Text("url") ?? ArchiveHtml.FindAttribute(saved, "href"))
+                + $">{text}</a></p>",
+            // The preview and the button repeat the link.
+            "file" when FileExtras().Replace(saved, "") is var file && file.Contains("<a ", StringComparison.Ordinal) =>
+                file,
+            // Early covers have their picture in a style only.
+            "cover"
+            or "cover-image"
+                when settings.Text("url") is { } url && !saved.Contains(" src=", StringComparison.Ordinal) =>
+                ArchiveHtml.Figure(ArchiveHtml.Image(url, settings.Text("alt")), null) + saved,
+            _ => saved,
+        };
 
     // Shows an editor where a guard stood.
     private static string Mark(string name) => $"<p>&#91;{name}&#93;</p>";
@@ -117,20 +143,29 @@ internal sealed partial class BlockConverter(
     private string WriteEmptyBlock(string name, JsonElement settings)
     {
         if (name == "block")
-            return WriteReusable(WxrElement.ParseNumber(settings.Text("ref")));
+            return WriteReusable(WxrElement.ParseNumber(settings.Text("ref")), settings.Get("content"));
         if (name == "gallery" || (name.EndsWith("gallery", StringComparison.Ordinal) && settings.List("ids").Any()))
             return media.WriteFiles(settings.List("ids").Select(id => id.ToString()));
         if (name is "embed" or "social-link" || name.StartsWith("core-embed/", StringComparison.Ordinal))
             return settings.Text("url") is { } url ? $"<p>{ArchiveHtml.Link(url)}</p>" : "";
         if (name is not ("footnotes" or "more" or "nextpage" or "spacer" or "separator" or "paragraph"))
             ReportLoss(name);
+        report.WithholdProse(ListTexts(settings), $"block {name}");
         return "";
     }
+
+    private static IEnumerable<string> ListTexts(JsonElement value) =>
+        value.ValueKind switch
+        {
+            JsonValueKind.Object => value.EnumerateObject().SelectMany(setting => ListTexts(setting.Value)),
+            JsonValueKind.Array => value.EnumerateArray().SelectMany(ListTexts),
+            _ => value.Text() is { } text ? [text] : [],
+        };
 
     private void ReportLoss(string name) =>
         report.Lose($"block {name}", $"The block “{name}” is made by WordPress on each request, and is not shown.");
 
-    private string WriteReusable(long id)
+    private string WriteReusable(long id, JsonElement overrides)
     {
         if (findReusable(id) is not { } block)
             report.Lose("missing reusable block", $"The export lacks the reusable block {id}.");
@@ -144,7 +179,7 @@ internal sealed partial class BlockConverter(
             report.Lose("repeated reusable block", $"The reusable block {id} contains itself, or is used too often.");
         else
         {
-            var html = Convert(block.Element.Find("content:encoded") ?? "");
+            var html = ConvertBlocks(block.Element.Find("content:encoded") ?? "", overrides);
             expanding.Remove(id);
             return html;
         }

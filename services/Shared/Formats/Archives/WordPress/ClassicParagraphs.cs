@@ -59,7 +59,7 @@ internal static partial class ClassicParagraphs
 
     // Line ends in these elements are part of their content.
     [GeneratedRegex(
-        @"<(?<name>pre|script|style|svg|textarea)\b.*?(?:</\k<name>>|\z)|<!--.*?(?:-->|\z)"
+        @"<(?<name>pre|script|style|textarea)\b.*?(?:</(?:pre|script|style|textarea)>|\z)|<!--.*?(?:-->|\z)"
             + @"|</?(?<name>[a-z][\w-]*)[^<>]*>",
         RegexOptions.IgnoreCase | RegexOptions.Singleline,
         RegexTimeout.Milliseconds

@@ -75,6 +75,8 @@ internal sealed partial class ShortcodeConverter(MediaShortcodes media, WordPres
             return ($"[{code.Name}]", $"[/{code.Name}]", code.End);
         if (isEmpty && !Spacing().IsMatch(code.Name))
             report.Lose(label, $"The shortcode {Describe(code)} has no equivalent, and is not shown.");
+        if (isEmpty)
+            report.WithholdProse(code.Settings.Select(one => one.Value), label);
         var (open, close) = isEmpty ? ("", "") : Wrap(code, html);
         return (open, close, code.End);
     }
@@ -91,6 +93,7 @@ internal sealed partial class ShortcodeConverter(MediaShortcodes media, WordPres
             "quote" or "blockquote" => ("<blockquote>", "</blockquote>"),
             "pullquote" => ("<blockquote class=\"pullquote\">", "</blockquote>"),
             "toggle" or "spoiler" when title is not null => ($"<details><summary>{title}</summary>", "</details>"),
+            _ when code.Name is "footnote" or "efn_note" or "mfn" or "ref" => (" (", ")"),
             "dropcap" or "highlight" or "tooltip" => ("", ""),
             _ when title is not null => ($"<div><h3>{title}</h3>", "</div>"),
             // Columns stand side by side, so their words must not be joined.
@@ -106,8 +109,7 @@ internal sealed partial class ShortcodeConverter(MediaShortcodes media, WordPres
         return access.Judge(code.Name, $"shortcode [{code.Name}]", !isKnown, null, report) ? code.Markup : "";
     }
 
-    // "[sic]", "[the judges]" and "[where n=30]" are prose.
-    // So is "[paywall]" behind a link to another paper.
+    // "[sic]", "[the judges]" and "[where n=30]" are prose. So is "[paywall]" behind a link.
     private static bool IsCode(Shortcode code, string html)
     {
         var isTechnical = code.Name.Contains('_') && char.IsAsciiLetterLower(code.Markup[1]);
@@ -147,10 +149,11 @@ internal sealed partial class ShortcodeConverter(MediaShortcodes media, WordPres
 
     // Page builders by their prefixes, and the names that themes commonly give to columns, boxes and type.
     [GeneratedRegex(
-        @"\A(?:(?:vc|et_pb|fusion|av|su|mk|x|cs|ux|td|tdb|tdm)_.+|(?:one|two|three|four|five)[_-](?:half|third|fourth"
-            + @"|fifth|sixth|quarter)s?(?:[_-]last)?|row|col|columns?|section|container|tabs?|accordion|toggles?"
-            + @"|dropcap|highlight|button|(?:pull|block)?quote|(?:info|fact)?box|callout|alert|center|list|tooltip"
-            + @"|spoiler|b|i|u|raw|latex)\z",
+        @"\A(?!vc_raw_|fusion_code)"
+            + @"(?:(?:vc|et_pb|fusion|av|su|mk|x|cs|ux|td|tdb|tdm)_.+|(?:one|two|three|four|five)[_-](?:half|third"
+            + @"|fourth|fifth|sixth|quarter)s?(?:[_-]last)?|row|col|columns?|section|container|tabs?|accordion"
+            + @"|toggles?|dropcap|highlight|button|(?:pull|block)?quote|(?:info|fact)?box|callout|alert|center|list|tooltip"
+            + @"|footnote|efn_note|mfn|ref|spoiler|b|i|u|raw|latex)\z",
         RegexOptions.None,
         RegexTimeout.Milliseconds
     )]

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
 using Broadsheet.Text;
@@ -13,6 +14,12 @@ internal sealed partial class WordPressAccess(IEnumerable<string> harmlessNames)
     private readonly HashSet<string> harmless = new(
         harmlessNames.Select(name => name.Trim().Trim('[', ']', '“', '”', '"')),
         StringComparer.OrdinalIgnoreCase
+    );
+
+    // Searching for these is many times faster than for the marks that contain them.
+    private static readonly SearchValues<string> MarkWords = SearchValues.Create(
+        ["paywall", "-only", "_only", "paid-", "paid_", "premium", "restricted"],
+        StringComparison.OrdinalIgnoreCase
     );
 
     public bool IsHarmless(string name) => harmless.Contains(name);
@@ -80,6 +87,8 @@ internal sealed partial class WordPressAccess(IEnumerable<string> harmlessNames)
     /// <summary>Judges comments and classes, by which themes and plugins also mark closed text.</summary>
     public void JudgeMarkup(string html, PostReport report)
     {
+        if (!html.AsSpan().ContainsAny(MarkWords))
+            return;
         foreach (Match mark in ClosingMark().Matches(html))
             if (mark.Groups["name"].Value is var name && !IsHarmless(name))
                 report.Hold(ArchiveState.Review, $"The mark “{name}” in its HTML may keep text from the public.");

@@ -86,6 +86,12 @@ internal sealed class WordPressArchive : Archive
             yield return new("comments", $"Comments do not move ({index.Comments:N0}).", IsLoss: true);
         if (index.Menu.Count - Site.Navigation.Count is > 0 and var entries)
             yield return new("menus", $"Entries of submenus and other menus do not move ({entries:N0}).", IsLoss: true);
+        if (index.UnusedFields.Count > 0)
+            yield return new(
+                "custom fields",
+                $"Custom fields do not move: {string.Join(", ", index.UnusedFields)}.",
+                IsLoss: true
+            );
         foreach (var (type, count) in index.Skipped)
             yield return new($"type {type}", $"Items of the type “{type}” do not move ({count:N0}).", IsLoss: true);
     }

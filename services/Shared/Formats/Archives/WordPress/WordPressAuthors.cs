@@ -1,4 +1,5 @@
 using System.Net.Mail;
+using Broadsheet.Formats.Feeds;
 using Broadsheet.Formats.Text;
 using Broadsheet.Text;
 
@@ -13,7 +14,8 @@ internal sealed class WordPressAuthors
     /// <summary>Taxonomies in which Co-Authors Plus, PublishPress Authors and Byline keep a post's authors.</summary>
     public static readonly string[] Taxonomies = ["author", "byline"];
 
-    private static readonly string[] NameFields =
+    /// <summary>Custom fields that hold the name of a guest.</summary>
+    public static readonly string[] NameFields =
     [
         "guest_author",
         "guest-author",
@@ -138,7 +140,7 @@ internal sealed class WordPressAuthors
         slug.StartsWith("cap-", StringComparison.Ordinal) ? slug[4..] : slug;
 
     private static string? ChooseName(params string?[] names) =>
-        names.FirstOrDefault(name => name is not null && !IsMail(name));
+        names.FirstOrDefault(name => name is not null && !IsMail(name) && !FeedItemCleaner.NoAuthor().IsMatch(name));
 
     private static bool IsMail(string text) => text.Contains('@') && MailAddress.TryCreate(text, out _);
 

@@ -63,6 +63,9 @@ internal sealed class WordPressIndex
     /// <summary>Numbers of the items that are no entries, by their type.</summary>
     public Dictionary<string, int> Skipped { get; } = [];
 
+    /// <summary>Names of the custom fields that editors see and that nothing here reads.</summary>
+    public SortedSet<string> UnusedFields { get; } = new(StringComparer.Ordinal);
+
     public int Comments { get; private set; }
 
     public Uri? Home =>
@@ -79,11 +82,16 @@ internal sealed class WordPressIndex
     public DateTimeOffset ToUtc(DateTime local)
     {
         var day = DateOnly.FromDateTime(local);
-        var at = Array.BinarySearch(days, day) is var found and >= 0 ? found : ~Array.BinarySearch(days, day);
-        var offset =
-            days.Length == 0
-                ? options.TimeZone?.GetUtcOffset(local) ?? TimeSpan.Zero
-                : offsets[days.Skip(at - 1).Take(2).MinBy(other => Math.Abs(other.DayNumber - day.DayNumber))];
+        var at = Array.BinarySearch(days, day) is var found && found >= 0 ? found : ~found;
+        var zone = options.TimeZone ?? TimeZoneInfo.Utc;
+        var offset = zone.GetUtcOffset(local);
+        if (days.Length > 0)
+        {
+            var near = days.Skip(at - 1).Take(2).MinBy(other => Math.Abs(other.DayNumber - day.DayNumber));
+            // A zone that agrees with the export also knows when its clocks change.
+            if (offsets[near] != zone.GetUtcOffset(near.ToDateTime(new TimeOnly(12, 0))))
+                offset = offsets[near];
+        }
         return new DateTimeOffset(local - offset, TimeSpan.Zero);
     }
 
@@ -141,6 +149,9 @@ internal sealed class WordPressIndex
         foreach (var (position, url) in WordPressUrls.ListPermalinks(item, Home ?? Archive.UnknownSite).Index())
             if (url.Query.Length == 0 && ArchiveUrl.Hash(ArchiveUrl.ToKey(url)) is var key)
                 ByUrl[key] = position == 0 && item.IsPublished ? range : ByUrl.GetValueOrDefault(key, range);
+        foreach (var name in item.Fields.Select(field => field.Key).Where(WordPressPosts.IsUnusedField))
+            if (UnusedFields.Count < MaxSkippedTypes && item.FindValue(name) is not null)
+                UnusedFields.Add(PlainText.Truncate(name, 60));
         if (item.Type != "page")
         {
             Terms.Use(item);

@@ -16,7 +16,21 @@ internal sealed class WordPressPosts(
 {
     private const int MaxPageDepth = 20;
 
+    private static readonly string[] SubtitleFields =
+    [
+        "newspack_post_subtitle",
+        "wps_subtitle",
+        "subtitle",
+        "_subtitle",
+    ];
+
     private readonly Uri home = site.Url ?? Archive.UnknownSite;
+
+    /// <summary>Whether a custom field is lost. WordPress hides those that begin with an underscore.</summary>
+    public static bool IsUnusedField(string name) =>
+        name is not ("" or ['_', ..] or "footnotes" or "enclosure" or "rank_math_primary_category")
+        && !SubtitleFields.Contains(name)
+        && !WordPressAuthors.NameFields.Contains(name);
 
     public ArchivePost Read(FileRange range, bool withBody)
     {
@@ -48,6 +62,16 @@ internal sealed class WordPressPosts(
                 {
                     Body = item.Element.Find("content:encoded"),
                     Pictures = FindFeaturedImage(item, report),
+                    Videos =
+                    [
+                        .. ListEnclosures(item, "video")
+                            .Select(url => new Video { Address = url, Type = ArchiveUrl.GetMediaType(url) }),
+                    ],
+                    Audio =
+                    [
+                        .. ListEnclosures(item, "audio")
+                            .Select(url => new AudioFile { Address = url, Type = ArchiveUrl.GetMediaType(url) }),
+                    ],
                 },
                 written => ConvertTexts(written, item, report),
                 index.Media.FindOriginal,
@@ -113,11 +137,18 @@ internal sealed class WordPressPosts(
             Body = ClassicParagraphs.Write(
                 shortcodes.Convert(blocks.Convert(draft.Body ?? "", item.FindValue("footnotes")))
             ),
-            Standfirst = item.Element.Find("excerpt:encoded") is { } excerpt
+            Standfirst = (item.Element.Find("excerpt:encoded") ?? item.FindValue(SubtitleFields)) is { } excerpt
                 ? TitleText.Read(shortcodes.Convert(blocks.Convert(excerpt, null)))
                 : HtmlCleaner.ExtractText(item.Element.Find("description")),
         };
     }
+
+    // Podcast plugins name an episode's file in the first line of this field, and not in the text.
+    private static IEnumerable<string> ListEnclosures(WxrItem item, string kind) =>
+        item.ListValues("enclosure")
+            .Select(lines => WebAddress.ResolveToText(lines.Split('\n')[0]))
+            .OfType<string>()
+            .Where(url => ArchiveUrl.IsKind(url, kind));
 
     private WxrItem? FindReusable(long id) =>
         index.ReusableBlocks.TryGetValue(id, out var range) ? index.Read(range) : null;
@@ -137,8 +168,11 @@ internal sealed class WordPressPosts(
 
     private DateTimeOffset? FindTime(WxrItem item, string name, string? rssDate) =>
         item.FindTime(name + "_gmt") is { } utc ? new DateTimeOffset(utc, TimeSpan.Zero)
+        // For a missing time, WordPress writes the year -0001 or 1970 into pubDate.
+        : rssDate?.Contains("-0001", StringComparison.Ordinal) == false
+        && DateParser.Parse(rssDate) is { Year: > 1970 } time
+            ? time
         : item.FindTime(name) is { } local ? index.ToUtc(local)
-        : DateParser.Parse(rssDate) is { Year: > 1970 } time ? time
         : null;
 
     private static string? GetSlug(WxrItem item) => item.Slug?.Replace("__trashed", "");

@@ -23,6 +23,11 @@ internal sealed record WxrElement(
     {
         get
         {
+            var whole = Content.Span;
+            if (!whole.ContainsAny('<', '&'))
+                return whole.ToString();
+            if (whole.StartsWith("<![CDATA[") && whole.IndexOf("]]>") == whole.Length - "]]>".Length)
+                return whole["<![CDATA[".Length..^"]]>".Length].ToString();
             var text = new StringBuilder();
             for (var rest = Content.Span; !rest.IsEmpty; )
             {
@@ -44,8 +49,8 @@ internal sealed record WxrElement(
     /// <summary>The trimmed text of a child; null if it is missing or empty.</summary>
     public string? Find(string name)
     {
-        foreach (var child in Children)
-            if (child.Name == name && child.Text.Trim() is { Length: > 0 } text)
+        for (var at = 0; at < Children.Count; at++)
+            if (Children[at].Name == name && Children[at].Text.Trim() is { Length: > 0 } text)
                 return text;
         return null;
     }
