@@ -25,6 +25,7 @@ using Broadsheet.Ingestion.Publication.Library;
 using Broadsheet.Ingestion.Publication.Pages;
 using Broadsheet.Ingestion.Publication.Redirects;
 using Broadsheet.Ingestion.Publication.Settings;
+using Broadsheet.Ingestion.Publication.Terms;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.Admin;
 using Broadsheet.Ingestion.Sources.Polling;
@@ -71,6 +72,7 @@ public static class IngestionService
         builder.AddLibrary();
         builder.AddSources();
         builder.AddSubscribers();
+        builder.AddTerms();
         builder.Services.AddSingleton<PurgeQueue>();
         builder.Services.AddSingleton<KillReportReader>().AddSingleton<KilledArticleEraser>();
         builder.Services.AddSingleton<PictureRemovals>();
@@ -180,6 +182,7 @@ public static class IngestionService
             .WithSummary("Read the name and the rights of the key");
         api.MapIntake();
         api.MapStaticPages();
+        api.MapTerms();
         api.MapKillReport();
         api.MapFronts();
         api.MapPictureKill();

@@ -17,6 +17,7 @@ using Broadsheet.Newsroom.People.Sessions;
 using Broadsheet.Newsroom.Redirects;
 using Broadsheet.Newsroom.Settings;
 using Broadsheet.Newsroom.StaticPages;
+using Broadsheet.Newsroom.Terms;
 using Broadsheet.Stores.Documents;
 using MassTransit;
 
@@ -51,6 +52,7 @@ public static class NewsroomService
         builder.AddDesk();
         builder.AddHistory();
         builder.Services.AddScoped<RedirectPages>().AddScoped<StaticPageForms>();
+        builder.AddTerms();
         builder.AddInbox();
         builder.AddFronts();
         builder.AddMediaLibrary();
@@ -85,6 +87,7 @@ public static class NewsroomService
         pages.MapHistory();
         RedirectPages.Map(pages);
         StaticPageForms.Map(pages);
+        pages.MapTerms();
         pages.MapInbox();
         pages.MapFronts();
         pages.MapMediaLibrary();

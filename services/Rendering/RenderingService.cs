@@ -76,6 +76,7 @@ public static class RenderingService
         );
         builder.Services.AddFronts();
         builder.Services.AddSingleton<SearchPages>();
+        builder.Services.AddSingleton<TermUsageReader>().AddSingleton<ISiteRecordListener, TopicListener>();
         builder.Services.AddSingleton<FeedPages>();
         builder.Services.AddSingleton<ArticleFiles>();
         builder.Services.AddSingleton<SitemapPages>();

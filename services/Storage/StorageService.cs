@@ -134,6 +134,7 @@ public static class StorageService
         routes.MapGet("/status", StorageStatus.ReadAsync);
         routes.MapDesk();
         routes.MapErasure();
+        routes.MapRefiling();
         routes.MapLivePostEdits();
         routes.MapMedia();
         routes.MapRecordings();

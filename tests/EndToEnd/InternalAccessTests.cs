@@ -14,6 +14,8 @@ public abstract partial class InternalAccessTests
         ("POST", "/api/inner/purges"),
         ("POST", "/articles/previews"),
         ("POST", "/render"),
+        ("POST", "/terms/usage"),
+        ("POST", "/articles/refilings"),
         ("GET", "/articles/export"),
         ("GET", "/articles/0123456789abcdef/versions"),
         ("GET", "/backup/articles"),

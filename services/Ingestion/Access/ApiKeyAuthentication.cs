@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
+using Broadsheet.Site;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.Extensions.Options;
 
@@ -9,7 +10,8 @@ namespace Broadsheet.Ingestion.Access;
 internal sealed class ApiKeyAuthentication(
     IOptionsMonitor<AuthenticationSchemeOptions> options,
     ApiKeyVerifier keys,
-    IConfiguration configuration
+    IConfiguration configuration,
+    IOptions<SiteOptions> site
 ) : ScopeAuthentication(options)
 {
     public const string Policy = "api-key";
@@ -22,6 +24,9 @@ internal sealed class ApiKeyAuthentication(
         var newsroom = person is null ? null : FindNewsroomKey();
         if ((newsroom ?? await keys.FindAsync(Request.Headers.Authorization, Context.RequestAborted)) is not { } key)
             return AuthenticateResult.NoResult();
+        var taxonomy = site.Value.GetTaxonomy();
+        key = key with { Sections = taxonomy.FollowRenames(key.Sections) };
+        person = person is null ? null : person with { Sections = taxonomy.FollowRenames(person.Sections) };
         var caller = OnBehalfOf.FindProblem(Request)
             ?? (person is null ? Result.Success(key) : Delegation.Apply(key, person, isVerified: newsroom is not null));
         refusal = caller.Problem;

@@ -33,6 +33,9 @@ internal sealed partial class FeedClient(IHttpClientFactory clients, IOptions<Si
         using var response = await clients
             .CreateClient("rendering")
             .GetAsync(new Uri(page == 1 ? path : $"{path}?page={page}", UriKind.Relative), cancellation);
+        // The feed of a renamed or merged list. Rendering redirects straight to the last name.
+        if (response is { StatusCode: HttpStatusCode.MovedPermanently, Headers.Location: { } moved })
+            return await ReadAsync(moved.OriginalString.Split('?')[0], page, cancellation);
         if (response.StatusCode == HttpStatusCode.NotFound)
             return null;
         response.EnsureSuccessStatusCode();

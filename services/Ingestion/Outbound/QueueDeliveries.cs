@@ -14,16 +14,13 @@ internal sealed class QueueDeliveries(SubscriberStore store, IOptions<SiteOption
         IConsumer<EventBatch<ArticleWithdrawn>>
 {
     public Task Consume(ConsumeContext<ArticlePublished> context) =>
-        QueueAsync([(context.Message.Article, context.Message.FirstPublicVersion)], context.CancellationToken);
+        QueueAsync(SelectNews([context.Message]), context.CancellationToken);
 
     public Task Consume(ConsumeContext<ArticleWithdrawn> context) =>
         QueueAsync([(context.Message.Article, null)], context.CancellationToken);
 
     public Task Consume(ConsumeContext<EventBatch<ArticlePublished>> context) =>
-        QueueAsync(
-            context.Message.Events.Select(message => (message.Article, message.FirstPublicVersion)),
-            context.CancellationToken
-        );
+        QueueAsync(SelectNews(context.Message.Events), context.CancellationToken);
 
     public Task Consume(ConsumeContext<EventBatch<ArticleWithdrawn>> context) =>
         QueueAsync(context.Message.Events.Select(message => (message.Article, (int?)null)), context.CancellationToken);
@@ -59,6 +56,11 @@ internal sealed class QueueDeliveries(SubscriberStore store, IOptions<SiteOption
             webhook => TakesPosts(webhook) ? [WebhookMessage.Create(webhook, post, site.Value, time.Now())] : [],
             cancellation
         );
+
+    private static IEnumerable<(Article, int?)> SelectNews(IEnumerable<ArticlePublished> messages) =>
+        messages
+            .Where(message => message.IsRefiled != true)
+            .Select(message => (message.Article, message.FirstPublicVersion));
 
     private static bool TakesPosts(Subscriber webhook) => webhook.Types?.Any(WebhookMessage.PostTypes.Contains) == true;
 

@@ -17,9 +17,7 @@ internal sealed class PublicationProfile
     // Probable sections of a publication that configures none.
     private static readonly SectionOptions[] DefaultSections =
     [
-        .. new[] { "News", "World", "Politics", "Business", "Science", "Culture", "Sport" }.Select(
-            name => new SectionOptions { Name = name }
-        ),
+        .. Taxonomy.UsualSections.Select(name => new SectionOptions { Name = name }),
     ];
 
     // Classes that no home page has. They are a third of the stylesheet.
@@ -82,17 +80,10 @@ internal sealed class PublicationProfile
             if (section.Names.TryGetValue(edition.Language, out var name))
                 AddSection(edition, name, index);
         }
-        foreach (var author in site.Authors)
-            authors.TryAdd(
-                NameKey.Create(author.Name),
-                new AuthorProfile(
-                    author.Role,
-                    author.About,
-                    author.Photo is { Length: > 0 } photo
-                        ? LoadPicture("author-" + Slug.Create(author.Name), photo).File
-                        : null
-                )
-            );
+        SectionTerms = new(site, Editions);
+        foreach (var (key, author) in site.GetTaxonomy().List(TermKind.Author))
+            if (CreateAuthor(author) is not { Role: null, About: null, Photo: null } and var profile)
+                authors.Add(key, profile);
         Pages = Disk.Read("pages", site.Pages, () => HousePageReader.Read(site.Pages, Editions));
         RootFiles = Disk.Read("root", site.RootFiles, () => RootFileReader.Read(site.RootFiles, site.Language));
         Logo = ChoosePicture("logo", site.Logo, site.GetUploads().Logo);
@@ -113,6 +104,9 @@ internal sealed class PublicationProfile
 
     /// <summary>All editions; the first is at <c>/</c>.</summary>
     public IReadOnlyList<Edition> Editions { get; }
+
+    /// <summary>The editors' decisions about sections.</summary>
+    public SectionTerms SectionTerms { get; }
 
     /// <summary>The edition at <c>/</c>.</summary>
     public Edition First => Editions[0];
@@ -191,7 +185,7 @@ internal sealed class PublicationProfile
     /// The configured name of the section at <paramref name="address"/>, else <paramref name="fallback"/>.
     /// </summary>
     public string NameOf(string address, string fallback) =>
-        FindConfigured(address) is not { } index ? fallback
+        FindConfigured(address) is not { } index ? SectionTerms.FindEditionName(address) ?? fallback
         : EditionIn(address).Edition is { Segment.Length: > 0 } edition
             ? sections[index].Names.GetValueOrDefault(edition.Language, fallback)
         : sections[index].Name;
@@ -212,16 +206,17 @@ internal sealed class PublicationProfile
     }
 
     /// <summary>
-    /// Sections in the order of the configuration, then by name; at most <paramref name="length"/>. <paramref
+    /// The shown sections in the editors' order, then by name; at most <paramref name="length"/>. <paramref
     /// name="found"/> begins with the section that has the newest article, so the most recent of the unconfigured ones
     /// are kept.
     /// </summary>
     public IReadOnlyList<Section> OrderSections(IReadOnlyList<Section> found, int length) =>
         [
-            .. found
-                .OrderBy(section => FindConfigured(section.Address) ?? int.MaxValue)
+            .. SectionTerms
+                .SelectShown(found)
+                .OrderBy(SectionTerms.GetRank)
                 .Take(length)
-                .OrderBy(section => FindConfigured(section.Address) ?? int.MaxValue)
+                .OrderBy(SectionTerms.GetRank)
                 .ThenBy(NameOf, StringComparer.InvariantCulture),
         ];
 
@@ -240,6 +235,21 @@ internal sealed class PublicationProfile
         : Logo.FromUpload(name, upload);
 
     private Logo LoadPicture(string name, string path) => Disk.Read(name, path, () => Logo.Load(name, path));
+
+    private AuthorProfile CreateAuthor(Term author)
+    {
+        var file = "author-" + Slug.Create(author.Name);
+        return new(
+            author.Role is "" ? null : author.Role,
+            author.Description is "" ? null : author.Description,
+                // The name is ASCII, so that the URL needs no encoding.
+                author.Photo
+                    is { Length: > 0 } photo
+                    ? Asset.Create((Ascii.IsValid(file) ? file : "author") + ".webp", "image/webp", photo)
+                : author.PhotoFile is { Length: > 0 } path ? LoadPicture(file, path).File
+                : null
+        );
+    }
 
     private Edition CreateEdition(string segment, string language, string name, string? description) =>
         new(segment, language, name, description, FindStrings(language) ?? FindStrings("en")!);

@@ -11,8 +11,11 @@ namespace Broadsheet.Rendering.Layout;
 /// <param name="Navigation">The edition's outermost sections, in the order of the navigation.</param>
 internal sealed record PageContext(SiteOptions Site, IReadOnlyList<Section> Navigation)
 {
-    /// <summary>Sections of the menu: all outermost ones, in the same order.</summary>
+    /// <summary>Sections of the menu: all outermost ones that are shown, in the same order.</summary>
     public IReadOnlyList<Section> AllSections { get; init; } = Navigation;
+
+    /// <summary>All outermost sections with articles, also hidden and unlisted ones.</summary>
+    public IReadOnlyList<Section> KnownSections { get; init; } = Navigation;
 
     /// <summary>Values derived from the configuration.</summary>
     public PublicationProfile Publication { get; } = PublicationProfile.For(Site);
@@ -54,7 +57,7 @@ internal sealed record PageContext(SiteOptions Site, IReadOnlyList<Section> Navi
     public string GetPath(string page)
     {
         var address = SectionAddresses.ForPath(Edition.Segment, page);
-        return Edition.PathPrefix + (AllSections.Any(section => section.Address == address) ? "/_" : "/") + page;
+        return Edition.PathPrefix + (KnownSections.Any(section => section.Address == address) ? "/_" : "/") + page;
     }
 
     /// <summary>Texts in the language, with times in the publication's zone; null if there are none.</summary>

@@ -127,6 +127,7 @@ internal sealed class ArticlePages(
             .Concat(newest.Concat(context.MostRead).Select(PageTags.ForHeadline))
             .Distinct();
         var posts = await postsTask;
+        article = site.Value.GetTaxonomy().RemoveHiddenTopics(article);
         return PageResponse.FromPage(
             context,
             ArticleView.Render(

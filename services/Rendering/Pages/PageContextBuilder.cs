@@ -62,6 +62,7 @@ internal sealed class PageContextBuilder(
             IsPreview = IsPreview,
             AllSections = Publication.OrderSections(outermost, MostInMenu),
             Pages = staticPages.List(),
+            KnownSections = outermost,
             OtherAddresses = mirrors.Addresses,
             Now = time.GetUtcNow(),
             Breaking = breaking.FirstOrDefault(article => time.GetUtcNow() - article.FirstPublished < MaxAgeOfBreaking),

@@ -7,6 +7,7 @@ using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Redirects;
 using Broadsheet.Rendering.Syndication;
 using Broadsheet.Site;
+using Microsoft.AspNetCore.Mvc;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Rendering.Pages;
@@ -61,6 +62,13 @@ internal static partial class PageRoutes
         routes.MapPost("/render/settings", SettingsPreviewer.RenderAsync).ExcludeFromDescription();
         routes
             .MapGet(StaticPage.FilesPath, (StaticPageCatalog catalog) => catalog.ListFiles())
+            .ExcludeFromDescription();
+        routes
+            .MapPost(
+                TermUsageQuery.Path,
+                (TermUsageQuery query, [FromServices] TermUsageReader usage, CancellationToken cancellation) =>
+                    usage.ReadAsync(query, cancellation)
+            )
             .ExcludeFromDescription();
 
         // Revalidated each time, so that a new worker takes over at once.

@@ -51,7 +51,11 @@ internal sealed partial class SearchPages(
             );
         if (ParseQuery(query) is not { } search)
             return await messages.BadRequestAsync(edition, cancellation);
-        search = search with { Ideas = ideas };
+        search = search with
+        {
+            Ideas = ideas,
+            Section = search.Section is null ? null : TermAddress.ResolveSection(context.Site, search.Section),
+        };
 
         // Not linked to the request's token, which an outage of the database cancels.
         using var timeout = new CancellationTokenSource(SearchTimeout);
@@ -130,6 +134,7 @@ internal sealed partial class SearchPages(
                 .Navigation.Select(section => section.Name)
                 .Concat(
                     articles
+                        .Select(context.Site.GetTaxonomy().RemoveHiddenTopics)
                         .SelectMany(article => article.Topics.Concat(article.Bylines.Select(byline => byline.Name)))
                         .CountBy(name => name)
                         .OrderByDescending(name => name.Value)

@@ -27,10 +27,6 @@ internal sealed class SitePages(
     private const string TopicsPath = "topics";
     private const string AuthorsPath = "authors";
 
-    // The newest articles whose topics and authors are listed, and the length of these lists.
-    private const int ArticlesForDirectory = 500;
-    private const int MostInDirectory = 100;
-
     // The newest articles among which the most important are chosen.
     public const int CandidatesForHome = 60;
     public const int MaxPins = 20;
@@ -245,7 +241,11 @@ internal sealed class SitePages(
             );
         if (SplitNamedList(rest) is not var (kind, name))
             return await GetSectionAsync(edition, rest, cancellation);
-        if (await NamedLists.FindAsync(model, kind, edition.Segment, name, cancellation) is not var (list, page))
+        var taxonomy = site.Value.GetTaxonomy();
+        if (
+            await TermLists.FindAsync(model, taxonomy, kind, edition.Segment, name, cancellation)
+            is not var (list, page)
+        )
             return null;
         return kind == ListNames.TopicPrefix
             ? (list, page with { Kind = strings.Topic })
@@ -259,11 +259,14 @@ internal sealed class SitePages(
     )
     {
         var address = SectionAddresses.ForPath(edition.Segment, path);
-        if (await model.FindSectionAsync(address, cancellation) is not { } section)
+        // A former name leads to the new one as soon as that has an article.
+        var target = TermAddress.ResolveSection(site.Value, address);
+        var moved = target == address ? null : await model.FindSectionAsync(target, cancellation);
+        if ((moved ?? await model.FindSectionAsync(address, cancellation)) is not { } section)
             return null;
         var subsections = await model.ListSubsectionsAsync(
             section.Address,
-            options.Value.NavigationLength,
+            PageContextBuilder.OutermostSections,
             cancellation
         );
         return (
@@ -277,7 +280,9 @@ internal sealed class SitePages(
             {
                 Section = section,
                 Introduction = FindStaticPage("/" + SectionAddresses.Encode(section.Address)),
-                Below = [.. subsections.OrderBy(section => section.Name, StringComparer.InvariantCulture)],
+                Below = Publication.OrderSections(subsections, options.Value.NavigationLength),
+                Description = Publication.SectionTerms.Find(section.Address)?.Description,
+                IsMoved = moved is not null,
             }
         );
     }
@@ -330,33 +335,11 @@ internal sealed class SitePages(
         };
     }
 
-    // The topics or authors of the newest articles, those with the most articles first chosen, then by name.
     private async Task<PageResponse> GetDirectoryAsync(Edition edition, string name, CancellationToken cancellation)
     {
         var context = await contexts.BuildAsync(edition, cancellation);
-        var articles = await model.ListArticlesAsync(
-            edition.ListName,
-            0,
-            ArticlesForDirectory,
-            bodies: false,
-            cancellation
-        );
-        var names =
-            name == TopicsPath
-                ? articles
-                    .SelectMany(article => article.Topics)
-                    .Select(topic => (Name: topic, List: ListNames.Topic(edition.Segment, topic)))
-                : articles
-                    .SelectMany(article => article.Bylines)
-                    .Select(byline => (byline.Name, List: ListNames.Author(edition.Segment, byline.Name)));
-        var entries = names
-            .Where(entry => entry.List is not null)
-            .GroupBy(entry => entry.List!)
-            .OrderByDescending(entry => entry.Count())
-            .Take(MostInDirectory)
-            .Select(entry => (entry.First().Name, ListNames.PathOf(entry.Key)))
-            .OrderBy(entry => entry.Name, StringComparer.InvariantCultureIgnoreCase)
-            .ToList();
+        var kind = name == TopicsPath ? ListNames.TopicPrefix : ListNames.AuthorPrefix;
+        var entries = await TermLists.ListDirectoryAsync(model, site.Value.GetTaxonomy(), kind, edition, cancellation);
         var path = $"{edition.PathPrefix}/{name}";
         return PageResponse.FromPage(
             context,

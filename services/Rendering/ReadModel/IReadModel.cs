@@ -79,6 +79,9 @@ internal interface IReadModel
     /// <summary>Number of articles in a list.</summary>
     Task<int> CountArticlesAsync(string list, CancellationToken cancellation);
 
+    /// <summary>All lists with a prefix that ends in a colon, and their numbers of articles.</summary>
+    Task<IReadOnlyList<(string List, int Count)>> CountListsAsync(string prefix, CancellationToken cancellation);
+
     /// <summary>The section, or null if no published article is in it.</summary>
     Task<Section?> FindSectionAsync(string address, CancellationToken cancellation);
 

@@ -71,6 +71,32 @@ internal sealed class MongoDayCounts(
         return stored is null ? [] : await UpdateAsync(list, stored, earlierWrites, cancellation);
     }
 
+    /// <summary>The lists with a prefix that ends in a colon. It reads every article of these lists.</summary>
+    public async Task<IReadOnlyList<(string List, int Count)>> CountListsAsync(
+        string prefix,
+        CancellationToken cancellation
+    )
+    {
+        // The semicolon is the character after the colon.
+        var range = new BsonDocument { ["$gt"] = prefix, ["$lt"] = prefix[..^1] + ";" };
+        BsonDocument[] steps =
+        [
+            new("$match", new BsonDocument("lists", new BsonDocument("$elemMatch", range))),
+            new("$unwind", "$lists"),
+            new("$match", new BsonDocument("lists", range)),
+            new("$group", new BsonDocument { ["_id"] = "$lists", ["count"] = new BsonDocument("$sum", 1) }),
+        ];
+        using var cursor = await articles.AggregateAsync<BsonDocument>(
+            steps,
+            new() { AllowDiskUse = true },
+            cancellation
+        );
+        return
+        [
+            .. (await cursor.ToListAsync(cancellation)).Select(row => (row["_id"].AsString, row["count"].ToInt32())),
+        ];
+    }
+
     private async Task<(BsonDocument? Stored, BsonValue EarlierWrites)> FindAsync(
         string list,
         CancellationToken cancellation

@@ -134,6 +134,11 @@ internal sealed class MongoReadModel : IReadModel, IDisposable
     public async Task<int> CountArticlesAsync(string list, CancellationToken cancellation) =>
         (await dayCounts.ReadAsync(list, cancellation)).Sum(day => day.Count);
 
+    public Task<IReadOnlyList<(string List, int Count)>> CountListsAsync(
+        string prefix,
+        CancellationToken cancellation
+    ) => dayCounts.CountListsAsync(prefix, cancellation);
+
     public async Task<IReadOnlyList<MonthSummary>> ListMonthsAsync(CancellationToken cancellation) =>
         DayCount.SumByMonth(await dayCounts.ReadAsync(ListNames.All, cancellation));
 

@@ -102,6 +102,11 @@ internal sealed class PictureFilter(
     public Task<int> CountArticlesAsync(string list, CancellationToken cancellation) =>
         stored.CountArticlesAsync(list, cancellation);
 
+    public Task<IReadOnlyList<(string List, int Count)>> CountListsAsync(
+        string prefix,
+        CancellationToken cancellation
+    ) => stored.CountListsAsync(prefix, cancellation);
+
     public Task<Section?> FindSectionAsync(string address, CancellationToken cancellation) =>
         stored.FindSectionAsync(address, cancellation);
 

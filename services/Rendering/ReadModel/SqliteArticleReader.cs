@@ -66,6 +66,15 @@ internal static class SqliteArticleReader
             )
             .Single();
 
+    /// <summary>The lists with a prefix that ends in a colon. The semicolon is the next character.</summary>
+    public static IReadOnlyList<(string List, int Count)> CountLists(SqliteConnection connection, string prefix) =>
+        connection.Query(
+            row => (row.GetString(0), row.GetInt32(1)),
+            "SELECT list, sum(count) FROM listed_days WHERE list > $from AND list < $to GROUP BY list",
+            ("$from", prefix),
+            ("$to", prefix[..^1] + ";")
+        );
+
     /// <summary>The days on which a list has articles, newest first.</summary>
     public static IReadOnlyList<DayCount> CountByDay(SqliteConnection connection, string list) =>
         connection.Query(

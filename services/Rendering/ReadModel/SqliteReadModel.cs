@@ -126,6 +126,11 @@ internal sealed class SqliteReadModel : IReadModel, IDisposable
                 .Single()
         );
 
+    public Task<IReadOnlyList<(string List, int Count)>> CountListsAsync(
+        string prefix,
+        CancellationToken cancellation
+    ) => Task.FromResult(file.Read(connection => SqliteArticleReader.CountLists(connection, prefix)));
+
     public Task<Section?> FindSectionAsync(string address, CancellationToken cancellation) =>
         Task.FromResult(file.Read(connection => SqliteArticleReader.FindSection(connection, address)));
 

@@ -23,6 +23,7 @@ internal sealed class ArticleFiles(
             || article.IsForgotten()
         )
             return await messages.NotFoundAsync(cancellation);
+        article = site.Value.GetTaxonomy().RemoveHiddenTopics(article);
         var feed = await FeedPosts.AddAsync(CreateFeed(article), model, cancellation);
         return ArticleUrls.Resolve(page, article) switch
         {

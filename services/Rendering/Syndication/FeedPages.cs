@@ -36,6 +36,11 @@ internal sealed class FeedPages(
             return await messages.BadRequestAsync(cancellation);
         if (await FindListAsync(list, cancellation) is not { } found)
             return await messages.NotFoundAsync(cancellation);
+        if (found.IsMoved)
+            return PageResponse.Redirect(
+                format.PathFor(found.Path) + (number > 1 ? $"?page={number}" : ""),
+                permanent: true
+            );
         // One extra article shows whether there is a next page.
         var (skip, take) = ((number - 1) * PageSize, PageSize + 1);
         var isCorrections = ListNames.IsCorrections(found.Address);
@@ -55,8 +60,11 @@ internal sealed class FeedPages(
             Path = found.Path,
             Language = found.Language,
             Articles = isCorrections
-                ? CorrectionEntries.Create(articles.Take(PageSize), found.Language)
-                : [.. articles.Take(PageSize)],
+                ? CorrectionEntries.Create(
+                    articles.Take(PageSize).Select(site.Value.GetTaxonomy().RemoveHiddenTopics),
+                    found.Language
+                )
+                : [.. articles.Take(PageSize).Select(site.Value.GetTaxonomy().RemoveHiddenTopics)],
             Withdrawn = isCorrections
                 ? CorrectionEntries.Create(withdrawn.Take(PageSize), found.Language)
                 : [.. withdrawn.Take(PageSize)],
@@ -76,7 +84,8 @@ internal sealed class FeedPages(
         string Language,
         string Address,
         IReadOnlyList<string> Tags,
-        bool HasPage = true
+        bool HasPage = true,
+        bool IsMoved = false
     );
 
     private async Task<FeedList?> FindListAsync(string list, CancellationToken cancellation)
@@ -87,7 +96,14 @@ internal sealed class FeedPages(
         if (inside.Length == 0)
             return new(edition.Name, edition.Home, edition.Language, edition.ListName, [PageTags.Feed]);
         if (await pages.GetListAsync(edition, inside, cancellation) is var (name, page))
-            return new($"{page.Name} | {edition.Name}", page.Path, page.Language, name, [page.Tag, .. page.OtherTags]);
+            return new(
+                $"{page.Name} | {edition.Name}",
+                page.Path,
+                page.Language,
+                name,
+                [page.Tag, .. page.OtherTags],
+                IsMoved: page.IsMoved
+            );
         // A list loses its page with its last article, but its subscribers still need the deletion mark.
         foreach (var emptied in SitePages.FindListNames(edition, inside))
             if (

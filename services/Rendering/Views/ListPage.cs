@@ -17,6 +17,12 @@ internal sealed record ListPage(string Name, string Language, string Path, strin
     /// <summary>The static page at the same URL, which stands above the list; null if there is none.</summary>
     public HousePage? Introduction { get; init; }
 
+    /// <summary>The editors' words about it, in the site's language; null or empty if there are none.</summary>
+    public string? Description { get; init; }
+
+    /// <summary>Whether it was asked for by the name that it had before a rename or a merge.</summary>
+    public bool IsMoved { get; init; }
+
     /// <summary>Sections directly below it.</summary>
     public IReadOnlyList<Section> Below { get; init; } = [];
 

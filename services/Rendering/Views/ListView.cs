@@ -47,9 +47,12 @@ internal static class ListView
         {
             Strings = strings,
             Title = number is null ? list.Name : $"{list.Name}, {number}",
-            Description = strings
-                .ListOf.Replace("{name}", list.Name, StringComparison.Ordinal)
-                .Replace("{site}", context.Edition.Name, StringComparison.Ordinal),
+            Description =
+                list.Description is { Length: > 0 } description && context.Edition.Segment.Length == 0
+                    ? description
+                    : strings
+                        .ListOf.Replace("{name}", list.Name, StringComparison.Ordinal)
+                        .Replace("{site}", context.Edition.Name, StringComparison.Ordinal),
             Path = leaf.OwnAddress(list.Path),
             Feed = list.Path + "/feed.xml",
             Section = list.Section?.Address,
@@ -60,7 +63,7 @@ internal static class ListView
                 $"""
                 <header class="heading">
                 {Above(list, context)}<h1{PageLayout.LangAttributes(list.Language, strings)}>{list.Name}</h1>
-                {Profile(list.Author, context)}{Below(list.Below, context)}{Similar(list)}{(
+                {Profile(list.Author, context)}{Describe(list, context)}{Below(list.Below, context)}{Similar(list)}{(
                     number is null ? SafeHtml.None : SafeHtml.Format($"<p class=\"meta\">{number}</p>")
                 )}
                 </header>
@@ -88,6 +91,14 @@ internal static class ListView
         static SafeHtml Link(string relation, string? address, string text) =>
             address is null ? SafeHtml.None : SafeHtml.Format($"<a rel=\"{relation}\" href=\"{address}\">{text}</a>");
     }
+
+    // An author's description is in the profile.
+    private static SafeHtml Describe(ListPage list, PageContext context) =>
+        list is { Author: null, Description.Length: > 0 }
+            ? SafeHtml.Format(
+                $"<p class=\"standfirst\"{PageLayout.LangAttributes(context.Site.Language, context.Strings)}>{list.Description}</p>\n"
+            )
+            : SafeHtml.None;
 
     private static SafeHtml Profile(AuthorProfile? author, PageContext context) =>
         author is null
@@ -194,7 +205,7 @@ internal static class ListView
             return SafeHtml.None;
         var links = below.Select(section =>
             SafeHtml.Format(
-                $"<li><a href=\"/{SectionAddresses.Encode(section.Address)}\"{PageLayout.LangAttributes(section.Language, context.Strings)}>{section.Name}</a></li>"
+                $"<li><a href=\"/{SectionAddresses.Encode(section.Address)}\"{PageLayout.LangAttributes(section.Language, context.Strings)}>{context.Publication.NameOf(section)}</a></li>"
             )
         );
         return SafeHtml.Format(

@@ -1,8 +1,8 @@
 using Broadsheet.Search.Engines;
 using Broadsheet.Search.Indexing;
 using Broadsheet.Site;
-using Lucene.Net.Index;
 using Lucene.Net.Search;
+using Term = Lucene.Net.Index.Term;
 
 namespace Broadsheet.Search.Queries;
 

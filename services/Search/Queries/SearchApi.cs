@@ -2,7 +2,9 @@ using System.Diagnostics;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.Search.Engines;
+using Broadsheet.Site;
 using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Search.Queries;
 
@@ -25,6 +27,7 @@ internal static class SearchApi
     private static async Task<Results<Ok<SearchResponse>, ProblemHttpResult>> FindAsync(
         HttpContext context,
         ISearchEngine engine,
+        IOptions<SiteOptions> site,
         TimeProvider time
     )
     {
@@ -37,7 +40,10 @@ internal static class SearchApi
         {
             var start = Stopwatch.GetTimestamp();
             using var index = engine.OpenView(context.RequestAborted);
-            var response = await index.FindAsync(request.Value, time.GetUtcNow());
+            var section = request.Value.Section is { } asked
+                ? TermAddress.ResolveSection(site.Value, Uri.UnescapeDataString(asked).Trim('/'))
+                : null;
+            var response = await index.FindAsync(request.Value with { Section = section }, time.GetUtcNow());
             SiteMetrics.SearchDuration.Record(
                 Stopwatch.GetElapsedTime(start).TotalSeconds,
                 new KeyValuePair<string, object?>("found", response.Total > 0 ? "some" : "none")

@@ -16,6 +16,12 @@ public sealed record ArticlePublished
     public int? FirstPublicVersion { get; init; }
 
     /// <summary>
+    /// True if the version differs from the one before only by a renamed or merged section, topic or author. It is no
+    /// news for subscribers.
+    /// </summary>
+    public bool? IsRefiled { get; init; }
+
+    /// <summary>
     /// Posts of the live blog, in Storage's export only. It repeats the article for each group of posts. On the bus,
     /// each post is a <see cref="LivePostChanged"/>.
     /// </summary>

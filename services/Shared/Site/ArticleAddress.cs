@@ -24,10 +24,24 @@ public static class ArticleAddress
     public static Article Assign(Article article, SiteOptions site)
     {
         var edition = site.EditionFor(article.Language)?.Segment ?? "";
+        var sectionPath = CreateSectionPath(article.Section, edition, site);
+        var path = new StringBuilder();
+        foreach (var segment in sectionPath.Split('/', StringSplitOptions.RemoveEmptyEntries))
+            path.Append('/').Append(Uri.EscapeDataString(segment));
+        var published = TimeZoneInfo.ConvertTime(article.FirstPublished, site.FindZone());
+        path.Append(CultureInfo.InvariantCulture, $"/{published:yyyy'/'MM'/'dd}/");
+        var words = article.Slug ?? Slug.Create(article.Headline, SlugLength);
+        path.Append(Uri.EscapeDataString(words.Length > 0 ? words : "article")).Append('-').Append(article.Id);
+        return article with { Path = path.ToString(), Edition = edition, SectionPath = sectionPath };
+    }
+
+    /// <summary>The decoded address of the section with these names, in the edition with a segment.</summary>
+    public static string CreateSectionPath(IReadOnlyList<string> section, string edition, SiteOptions site)
+    {
         var segments = new List<string>();
         if (edition.Length > 0)
             segments.Add(edition);
-        foreach (var (depth, name) in article.Section.Index())
+        foreach (var (depth, name) in section.Index())
         {
             var slug = Slug.Create(name) is { Length: > 0 } segment ? segment : "section";
             if (depth == 0)
@@ -36,14 +50,7 @@ public static class ArticleAddress
                     : ReservedPaths.GetSectionSegment(slug);
             segments.Add(slug);
         }
-        var path = new StringBuilder();
-        foreach (var segment in segments)
-            path.Append('/').Append(Uri.EscapeDataString(segment));
-        var published = TimeZoneInfo.ConvertTime(article.FirstPublished, site.FindZone());
-        path.Append(CultureInfo.InvariantCulture, $"/{published:yyyy'/'MM'/'dd}/");
-        var words = article.Slug ?? Slug.Create(article.Headline, SlugLength);
-        path.Append(Uri.EscapeDataString(words.Length > 0 ? words : "article")).Append('-').Append(article.Id);
-        return article with { Path = path.ToString(), Edition = edition, SectionPath = string.Join('/', segments) };
+        return string.Join('/', segments);
     }
 
     /// <summary>The address of a post of a live blog: a page that begins with it.</summary>

@@ -10,6 +10,8 @@ namespace Broadsheet.Site;
 /// </summary>
 public sealed partial class SiteOptions : IValidatableObject
 {
+    private Taxonomy? taxonomy;
+
     /// <summary>Name of the publication, as on the masthead.</summary>
     [Required]
     public string Name { get; set; } = "Broadsheet";
@@ -74,7 +76,7 @@ public sealed partial class SiteOptions : IValidatableObject
     public ColourOptions Colour { get; set; } = new();
 
     /// <summary>
-    /// Top-level sections in the order of the navigation. Sections that only articles name follow alphabetically.
+    /// Top-level sections in the order of the navigation. If there are any, the navigation shows no others.
     /// </summary>
     public List<SectionOptions> Sections { get; set; } = [];
 
@@ -132,6 +134,18 @@ public sealed partial class SiteOptions : IValidatableObject
     /// <summary>The zone of <see cref="TimeZone"/>; UTC if the system does not know it.</summary>
     public TimeZoneInfo FindZone() =>
         TimeZoneInfo.TryFindSystemTimeZoneById(TimeZone, out var zone) ? zone : TimeZoneInfo.Utc;
+
+    /// <summary>The sections, topics and authors, with the editors' latest changes.</summary>
+    public Taxonomy GetTaxonomy() =>
+        taxonomy ?? new(this, _ => System.Collections.ObjectModel.ReadOnlyDictionary<string, Term>.Empty);
+
+    /// <summary>Lays the editors' records over the terms of the file, and changes the sections to match.</summary>
+    public void UseTermRecords(Func<TermKind, IReadOnlyDictionary<string, Term>> readRecords)
+    {
+        taxonomy = new(this, readRecords);
+        if (readRecords(TermKind.Section).Count > 0)
+            Sections = taxonomy.CreateSectionOptions();
+    }
 
     /// <summary>The absolute address of a path below the site.</summary>
     public string AddressOf(string path) => Address.TrimEnd('/') + path;

@@ -26,6 +26,7 @@ public static class SiteRegistration
                         .Find<StoredSettings>(SiteRecordKinds.Settings, StoredSettings.Key)
                         ?.ApplyTo(site, fixedSettings)
             );
+        builder.Services.AddTaxonomy();
         return builder;
     }
 

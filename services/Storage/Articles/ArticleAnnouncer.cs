@@ -46,6 +46,7 @@ internal sealed class ArticleAnnouncer(IArticleStore store, IBus bus)
                     Article = stored.Article,
                     StoredAt = stored.StoredAt,
                     FirstPublicVersion = stored.FirstPublicVersion,
+                    IsRefiled = stored.RefiledVersion == stored.Article.Version ? true : null,
                 },
                 cancellation
             );

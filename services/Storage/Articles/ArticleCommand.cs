@@ -48,6 +48,9 @@ internal abstract record ArticleCommand
     /// <summary>Editors have added or removed the editions in these languages.</summary>
     public sealed record MoveToEdition(IReadOnlyList<string> Languages) : ArticleCommand;
 
+    /// <summary>Editors have renamed or merged a section, a topic or an author.</summary>
+    public sealed record Refile : ArticleCommand;
+
     /// <summary>An earlier release stored the article.</summary>
     public sealed record Upgrade(IReadOnlyList<StoredArticle> Versions) : ArticleCommand;
 

@@ -25,6 +25,8 @@ internal static class ArticleDecision
         // Ingestion repeats a copy or an order until it has a receipt, so these two are ignored and not refused.
         if (current is not null && current.Article.IsErased())
             return command is Erase or Receive or Order ? current : DescribeErased(current);
+        var taxonomy = site.GetTaxonomy();
+        command = ArticleRefiling.Rename(command, taxonomy);
         if (current is null)
             return command switch
             {
@@ -60,7 +62,10 @@ internal static class ArticleDecision
         if (command is Edit or TakeProposal && current.Article.Kill is not null)
             return DescribeKilled(current);
 
-        var before = current.Unmask();
+        if (command is Refile)
+            return ArticleRefiling.Apply(current, site, now);
+
+        var before = ArticleRefiling.Rename(current.Unmask(), taxonomy);
         return ApplyRule(before, command, site, now)
             .Then<StoredArticle>(wanted =>
                 ReferenceEquals(wanted, before)

@@ -22,6 +22,9 @@ internal static class SectionGuard
         // A withdrawal need not repeat the section of its article.
         var sent = copy?.Article.Status == ArticleStatus.Published ? copy.Article : null;
         var next = decision.Value ?? current;
+        // A new article follows its section, also if editors have merged that into one beyond the limit.
+        if (current is null && sent is not null && SectionLimit.Includes(sections, sent))
+            return decision;
         Article?[] touched = [current?.Article, sent, next?.Article];
         return
             touched.OfType<Article>().All(article => SectionLimit.Includes(sections, article))

@@ -219,6 +219,7 @@ public sealed class EventFormatTests
             new ArticlePublished
             {
                 FirstPublicVersion = 1,
+                IsRefiled = true,
                 Article = Article,
                 StoredAt = Noon,
                 Posts = [Post],

@@ -187,7 +187,7 @@ public sealed class PageTagsTests
     }
 
     [Fact]
-    public void Configured_sections_always_come_first_in_the_navigation()
+    public void A_configured_navigation_has_its_own_sections_and_any_other_has_all()
     {
         Section[] sections =
         [
@@ -198,9 +198,11 @@ public sealed class PageTagsTests
                 ArticleSamples.Noon
             )),
         ];
-        var publication = PublicationProfile.For(
-            new SiteOptions { Sections = [new() { Name = "News" }, new() { Name = "Sport" }] }
+        var configured = PublicationProfile.For(
+            new SiteOptions { Sections = [new() { Name = "Sport" }, new() { Name = "News" }] }
         );
+        Assert.Equal(["sport", "news"], configured.OrderSections(sections, 9).Select(section => section.Address));
+        var publication = PublicationProfile.For(new SiteOptions());
         Assert.Equal(
             ["news", "sport", "arts", "many", "zoo"],
             publication.OrderSections(sections, 9).Select(section => section.Address)

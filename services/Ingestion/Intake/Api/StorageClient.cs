@@ -86,6 +86,10 @@ internal sealed class StorageClient(IHttpClientFactory clients, PendingWrites pe
         CancellationToken cancellation
     ) => PostAsync<IReadOnlyList<string>, MediumStatus[]>("/articles/media/statuses", ids, cancellation);
 
+    /// <summary>Gives the next articles of a term their new names. Status 409: Storage lacks the rename yet.</summary>
+    public Task<Result<RefileProgress>> RefileAsync(RefileRequest request, CancellationToken cancellation) =>
+        PostAsync<RefileRequest, RefileProgress>(RefileRequest.Path, request, cancellation);
+
     /// <summary>The samples among some articles, erased ones included.</summary>
     public Task<Result<StoredSample[]>> ListSamplesAsync(IReadOnlyList<string> ids, CancellationToken cancellation) =>
         PostAsync<IReadOnlyList<string>, StoredSample[]>("/articles/samples", ids, cancellation);

@@ -50,7 +50,10 @@ internal static class DraftRoutes
         };
         if (actor.Sections?.Split(' ')[0] is { } path)
             article["section"] = new JsonArray([
-                .. path.Split('/').Select(slug => (JsonNode)NameSection(slug, site.Value)),
+                .. site
+                    .Value.GetTaxonomy()
+                    .Resolve(TermKind.Section, [.. path.Split('/').Select(slug => NameSection(slug, site.Value))])
+                    .Select(name => (JsonNode)name),
             ]);
         return Open(await workflow.CreateAsync(article, request.HttpContext.RequestAborted));
     }

@@ -1,5 +1,7 @@
 using Broadsheet.Contracts;
+using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
+using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Newsroom.People.Sessions;
 
@@ -11,6 +13,7 @@ internal sealed class SessionManager(
     DocumentCollection<Session> sessions,
     DocumentCollection<Person> people,
     HttpContext context,
+    IOptions<SiteOptions> site,
     TimeProvider time
 )
 {
@@ -46,7 +49,12 @@ internal sealed class SessionManager(
             await sessions.ChangeAsync(session.Id, known => known with { LastSeen = time.Now() }, default);
         context.Features.Set(session);
         context.Features.Set(person);
-        context.Features.Set(person.ToActor());
+        context.Features.Set(
+            person.ToActor() with
+            {
+                Sections = site.Value.GetTaxonomy().FollowRenames(person.Sections),
+            }
+        );
     }
 
     /// <summary>Signs a person in, in place of the request's session.</summary>

@@ -30,11 +30,7 @@ internal sealed class TvPages(
         var updated = articles.Count > 0 ? articles.Max(article => article.Updated) : DateTimeOffset.UnixEpoch;
         return ToResponse(
             "application/json",
-            RokuChannelWriter.Write(
-                site.Value,
-                articles.SelectMany(article => TvVideo.ListPlayable(site.Value, article)),
-                updated
-            )
+            RokuChannelWriter.Write(site.Value, articles.SelectMany(ListPlayable), updated)
         );
     }
 
@@ -87,9 +83,12 @@ internal sealed class TvPages(
         );
         if (articles.Count == 0 && number > 1)
             return await messages.NotFoundAsync(cancellation);
-        var videos = articles.Take(PageSize).SelectMany(article => TvVideo.ListPlayable(site.Value, article)).ToList();
+        var videos = articles.Take(PageSize).SelectMany(ListPlayable).ToList();
         return ToResponse(mediaType, write(videos, number, articles.Count > PageSize));
     }
+
+    private IEnumerable<TvVideo> ListPlayable(Contracts.Article article) =>
+        TvVideo.ListPlayable(site.Value, site.Value.GetTaxonomy().RemoveHiddenTopics(article));
 
     private string AddressOf(string path, int number) =>
         site.Value.AddressOf(path + (number == 1 ? "" : $"?page={number}"));
