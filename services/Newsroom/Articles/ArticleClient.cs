@@ -34,9 +34,6 @@ internal sealed class ArticleClient(
     public ArticleClient Within(TimeSpan limit) =>
         new(clients, configuration, context, text) { Substitute = Substitute, Limit = limit };
 
-    /// <summary>Makes a request of another client to Ingestion act for the request's actor.</summary>
-    public void Authorize(HttpRequestMessage request) => Authorize(request, context.Features.Get<Actor>()!);
-
     public Task<Result<T>> GetAsync<T>(string url)
         where T : class => SendAsync<T>(HttpMethod.Get, url);
 
