@@ -129,7 +129,7 @@ public sealed class GatewayOptions
     [Range(0, 1_000_000)]
     public int LiveConnectionsPerClient { get; set; } = 500;
 
-    /// <summary>Time between reports of the most read articles to Rendering.</summary>
+    /// <summary>Time between reports of the reads, for the most read articles and the overview.</summary>
     [Range(typeof(TimeSpan), "00:00:01", "01:00:00")]
     public TimeSpan ReadCountInterval { get; set; } = TimeSpan.FromMinutes(1);
 

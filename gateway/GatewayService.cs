@@ -96,7 +96,7 @@ public static class GatewayService
         builder.Services.AddSingleton<ServiceOutages>();
         builder.Services.AddSingleton<WarmPages>();
         builder.Services.AddHostedService(services => services.GetRequiredService<WarmPages>());
-        builder.Services.AddSingleton<ReadCounter>();
+        builder.Services.AddSingleton<ReadCounter>().AddSingleton<DailyReadCounter>();
         builder.Services.AddHostedService<ReadReporter>();
         builder.Services.AddSingleton<FirstPageCheck>();
         builder.AddReadiness("pages", (services, cancellation) =>

@@ -8,7 +8,7 @@ namespace Broadsheet.Gateway.Reads;
 /// Counts the requests for each article in the last 24 hours, for the list of the most read. It counts requests, not
 /// readers: no cookie is set, and no address is looked at.
 /// </summary>
-internal sealed class ReadCounter(TimeProvider time)
+internal sealed class ReadCounter(TimeProvider time, DailyReadCounter? days = null)
 {
     /// <summary>Largest number of articles that <see cref="GetMostRead"/> returns.</summary>
     public const int MaxReported = 500;
@@ -28,8 +28,10 @@ internal sealed class ReadCounter(TimeProvider time)
     /// <summary>Counts a request that was answered with the page. Pages that are no article's are ignored.</summary>
     public void Count(RenderedPage page)
     {
-        if (page.ArticleId is { } id)
-            Interlocked.Increment(ref current.GetOrAdd(id, static _ => new StrongBox<int>()).Value);
+        if (page.ArticleId is not { } id)
+            return;
+        Interlocked.Increment(ref current.GetOrAdd(id, static _ => new StrongBox<int>()).Value);
+        days?.Count(id);
     }
 
     /// <summary>

@@ -5,15 +5,18 @@ using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Gateway.Reads;
 
-/// <summary>Sends the counts of this process to Rendering, which adds those of all gateways.</summary>
+/// <summary>Sends the counts of this process to Rendering and Ingestion, which add those of all gateways.</summary>
 internal sealed partial class ReadReporter(
     ReadCounter reads,
+    DailyReadCounter days,
     IBus bus,
     IOptions<GatewayOptions> options,
     TimeProvider time,
     ILogger<ReadReporter> logger
-) : BackgroundService
+) : BackgroundService, IHostedLifecycleService
 {
+    private static readonly TimeSpan LastReportLimit = TimeSpan.FromSeconds(1);
+
     private readonly string gateway = Guid.NewGuid().ToString("N");
 
     /// <inheritdoc />
@@ -21,24 +24,41 @@ internal sealed partial class ReadReporter(
     {
         using var timer = new PeriodicTimer(options.Value.ReadCountInterval, time);
         while (await timer.WaitForNextTickAsync(stopping))
-            await ReportAsync(stopping);
+            await ReportAsync(options.Value.ReadCountInterval, stopping);
     }
 
-    private async Task ReportAsync(CancellationToken stopping)
+    /// <summary>Reports a last time while the bus still runs, so that a restart loses no reads.</summary>
+    public async Task StoppingAsync(CancellationToken cancellationToken)
     {
-        var requests = reads.GetMostRead();
-        if (requests.Count == 0)
+        await StopAsync(cancellationToken);
+        await ReportAsync(LastReportLimit, CancellationToken.None);
+    }
+
+    /// <inheritdoc />
+    public Task StartingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    /// <inheritdoc />
+    public Task StartedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    /// <inheritdoc />
+    public Task StoppedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    private async Task ReportAsync(TimeSpan timeout, CancellationToken stopping)
+    {
+        var (requests, daily) = (reads.GetMostRead(), days.Report());
+        if (requests.Count == 0 && daily.Count == 0)
             return;
         try
         {
             using var limit = CancellationTokenSource.CreateLinkedTokenSource(stopping);
-            limit.CancelAfter(options.Value.ReadCountInterval);
+            limit.CancelAfter(timeout);
             await bus.PublishCancellableAsync(
                 new ArticlesRead
                 {
                     Gateway = gateway,
                     Requests = requests,
                     CountedAt = time.GetUtcNow(),
+                    Days = daily,
                 },
                 limit.Token
             );

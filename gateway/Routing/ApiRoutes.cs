@@ -22,6 +22,7 @@ internal static class ApiRoutes
         ("/api/preview", "ingestion"),
         ("/api/export", "ingestion"),
         ("/api/me", "ingestion"),
+        ("/api/reads", "ingestion"),
         ("/api/sources/{**rest}", "ingestion"),
         ("/api/sources.opml", "ingestion"),
         ("/api/media/{**rest}", "ingestion"),

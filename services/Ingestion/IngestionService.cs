@@ -26,6 +26,7 @@ using Broadsheet.Ingestion.Publication.Pages;
 using Broadsheet.Ingestion.Publication.Redirects;
 using Broadsheet.Ingestion.Publication.Settings;
 using Broadsheet.Ingestion.Publication.Terms;
+using Broadsheet.Ingestion.Reads;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.Admin;
 using Broadsheet.Ingestion.Sources.Polling;
@@ -96,6 +97,7 @@ public static class IngestionService
         builder.Services.AddSingleton<SubscriberStore>().AddSingleton<MirrorStore>();
         builder.Services.AddRedirects();
         builder.Services.AddStaticPages();
+        ReadsApi.Add(builder);
         builder.Services.AddSingleton<SiteStatusReader>();
         builder.Services.AddSingleton(services =>
         {
@@ -167,6 +169,7 @@ public static class IngestionService
         bus.AddConsumerPerProcess<RecordProcessState>();
         bus.AddConsumer<QueuePurges>();
         bus.AddConsumer<DropFrontPictures>();
+        bus.AddConsumer<RecordReads>();
         bus.AddSubscriberConsumers();
     }
 
@@ -183,6 +186,7 @@ public static class IngestionService
         api.MapIntake();
         api.MapStaticPages();
         api.MapTerms();
+        ReadsApi.Map(api);
         api.MapKillReport();
         api.MapFronts();
         api.MapPictureKill();

@@ -14,4 +14,7 @@ public sealed record ArticlesRead
 
     /// <summary>Time of the count.</summary>
     public required DateTimeOffset CountedAt { get; init; }
+
+    /// <summary>The counts of today and of yesterday; null from a gateway of an earlier release.</summary>
+    public IReadOnlyList<DailyReads>? Days { get; init; }
 }

@@ -218,6 +218,8 @@ public sealed class SampleRemovalTests
             // The audit log is never changed, so it still says that somebody worked on a sample.
             Assert.Contains((string)drafted["id"]!, outputs["newsroom-audit"]);
             outputs.Remove("newsroom-audit");
+            // The counts of reads have only ids.
+            outputs.Remove("reads");
             Assert.Empty(outputs["publication"]);
             foreach (var path in Files)
                 outputs[path] = await site.Operator.GetStringAsync(path);

@@ -347,6 +347,15 @@ public sealed class EventFormatTests
                 Gateway = "gateway-1/1",
                 Requests = new Dictionary<string, int> { [Article.Id] = 12 },
                 CountedAt = Noon,
+                Days =
+                [
+                    new DailyReads
+                    {
+                        Day = new(2026, 5, 3),
+                        Total = 9,
+                        Requests = new Dictionary<string, long> { [Article.Id] = 7 },
+                    },
+                ],
             },
             new MessageFailed
             {

@@ -1,0 +1,72 @@
+using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
+using Broadsheet.Contracts;
+using Broadsheet.Site;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Gateway.Reads;
+
+/// <summary>Counts the requests for each article by the day in the publication's time zone.</summary>
+internal sealed class DailyReadCounter(IOptions<SiteOptions> site, TimeProvider time)
+{
+    // Crawlers request every article of an archive. Beyond this number, the least requested are forgotten.
+    private const int MaxCounted = 50_000;
+    private const int KeptOfMany = 10_000;
+
+    // In every zone a day begins at a full quarter of an hour. So a request need not convert its time.
+    private const long QuarterTicks = 15 * TimeSpan.TicksPerMinute;
+
+    private readonly ConcurrentDictionary<DateOnly, Counts> days = new();
+    private volatile Quarter? current;
+
+    public void Count(string articleId)
+    {
+        var now = time.GetUtcNow();
+        if (current is not { } quarter || quarter.Number != now.UtcTicks / QuarterTicks)
+            current = quarter = new(now.UtcTicks / QuarterTicks, days.GetOrAdd(GetDay(now), static _ => new()));
+        Interlocked.Increment(ref quarter.Counts.Articles.GetOrAdd(articleId, static _ => new()).Value);
+        // Last, so that the report with a day's final total has all its articles' requests.
+        Interlocked.Increment(ref quarter.Counts.Total.Value);
+    }
+
+    /// <summary>The counts of today and of yesterday. Must not be called concurrently.</summary>
+    public IReadOnlyList<DailyReads> Report()
+    {
+        // The zone may have been changed.
+        current = null;
+        var yesterday = GetDay(time.GetUtcNow()).AddDays(-1);
+        foreach (var day in days.Keys.Where(day => day < yesterday))
+            days.TryRemove(day, out _);
+        return [.. days.Select(day => Summarize(day.Key, day.Value))];
+    }
+
+    private static DailyReads Summarize(DateOnly day, Counts counts)
+    {
+        var total = Volatile.Read(ref counts.Total.Value);
+        var articles = counts
+            .Articles.Select(article => (Id: article.Key, Requests: Volatile.Read(ref article.Value.Value)))
+            .OrderByDescending(article => article.Requests)
+            .ToList();
+        if (articles.Count > MaxCounted)
+            foreach (var (id, _) in articles.Skip(KeptOfMany))
+                counts.Articles.TryRemove(id, out _);
+        return new()
+        {
+            Day = day,
+            Total = total,
+            Requests = articles.Take(DailyReads.MaxArticles).ToDictionary(),
+        };
+    }
+
+    private DateOnly GetDay(DateTimeOffset now) =>
+        DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(now, site.Value.FindZone()).DateTime);
+
+    private sealed record Quarter(long Number, Counts Counts);
+
+    private sealed class Counts
+    {
+        public StrongBox<long> Total { get; } = new();
+
+        public ConcurrentDictionary<string, StrongBox<long>> Articles { get; } = new(StringComparer.Ordinal);
+    }
+}
