@@ -12,6 +12,8 @@ using Broadsheet.Newsroom.Inbox;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.Library;
 using Broadsheet.Newsroom.Live;
+using Broadsheet.Newsroom.Operations;
+using Broadsheet.Newsroom.Overview;
 using Broadsheet.Newsroom.People;
 using Broadsheet.Newsroom.People.Sessions;
 using Broadsheet.Newsroom.Redirects;
@@ -50,6 +52,7 @@ public static class NewsroomService
         builder.Services.AddScoped<AuditLog>();
         builder.AddDrafts();
         builder.AddDesk();
+        OpsForwarder.Add(builder);
         builder.AddHistory();
         builder.Services.AddScoped<RedirectPages>().AddScoped<StaticPageForms>();
         builder.AddTerms();
@@ -84,6 +87,8 @@ public static class NewsroomService
         pages.MapSetup();
         pages.MapSettings();
         pages.MapDesk();
+        pages.MapOverview();
+        OpsForwarder.Map(pages);
         pages.MapHistory();
         RedirectPages.Map(pages);
         StaticPageForms.Map(pages);

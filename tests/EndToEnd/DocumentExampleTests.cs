@@ -49,6 +49,7 @@ public sealed partial class DocumentExampleTests(OneProcessSite site)
     [InlineData("README.md", 3)]
     [InlineData("docs/api.md", 15)]
     [InlineData("docs/newsroom.md", 3)]
+    [InlineData("docs/overview.md", 1)]
     [InlineData("docs/publication.md", 2)]
     [InlineData("docs/redirects.md", 11)]
     [InlineData("docs/sources.md", 4)]

@@ -3,6 +3,7 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
+using Broadsheet.Tool.Backup.Targets;
 
 namespace Broadsheet.Tool.Backup;
 
@@ -10,9 +11,15 @@ namespace Broadsheet.Tool.Backup;
 /// One backup: adds a generation and tells the site. Of the parts that grow with the archive it reads only the changes,
 /// unless the site or the target needs a full run.
 /// </summary>
-internal sealed class BackupRun(SiteClient site, string location, Action<string> showProgress, Action<string> warn)
+internal sealed class BackupRun(
+    SiteClient site,
+    string location,
+    Action<string> showProgress,
+    Action<string> warn,
+    TarTarget? tar = null
+)
 {
-    private readonly BackupFolder folder = new(location);
+    private readonly BackupFolder folder = tar is null ? new(location) : new(tar);
 
     private readonly Dictionary<string, BackupPartHeader> headers = [];
 
@@ -105,6 +112,7 @@ internal sealed class BackupRun(SiteClient site, string location, Action<string>
         CancellationToken cancellation
     )
     {
+        tar?.KeepsSegments = name is BackupPartNames.Pictures or BackupPartNames.KilledPictures;
         await using var response = BackupCommand
             .ReadLinesAsync(site, name, cancellation, since?.BackupMark ?? "")
             .GetAsyncEnumerator(cancellation);

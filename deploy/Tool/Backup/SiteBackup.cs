@@ -1,3 +1,4 @@
+using System.Formats.Tar;
 using Broadsheet.Tool.Backup.Targets;
 using Broadsheet.Tool.Discovery;
 
@@ -32,12 +33,36 @@ public static class SiteBackup
     /// <param name="keep">Number of generations to keep.</param>
     /// <param name="warn">Gets each problem that does not end the run.</param>
     /// <param name="cancellation">Ends the run.</param>
-    public static async Task<long> RunAsync(
+    public static Task<long> RunAsync(
         SiteAccess api,
         string siteUrl,
         string target,
         int keep,
         Action<string> warn,
+        CancellationToken cancellation
+    ) => RunAsync(api, siteUrl, target, keep, warn, null, cancellation);
+
+    /// <summary>Writes a complete backup as a tar file with one folder. A failure leaves it without its end.</summary>
+    public static async Task WriteTarAsync(
+        SiteAccess api,
+        string siteUrl,
+        Stream output,
+        string folder,
+        CancellationToken cancellation
+    )
+    {
+        var writer = new TarWriter(output, leaveOpen: true);
+        await RunAsync(api, siteUrl, folder + ".tar", 1, _ => { }, new TarTarget(writer, folder), cancellation);
+        await writer.DisposeAsync();
+    }
+
+    private static async Task<long> RunAsync(
+        SiteAccess api,
+        string siteUrl,
+        string target,
+        int keep,
+        Action<string> warn,
+        TarTarget? tar,
         CancellationToken cancellation
     )
     {
@@ -47,7 +72,7 @@ public static class SiteBackup
         // Nobody watches this run, and one that hangs would hold up all later ones.
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         limit.CancelAfter(LongestSilence);
-        var run = new BackupRun(site, target, _ => limit.CancelAfter(LongestSilence), warn);
+        var run = new BackupRun(site, target, _ => limit.CancelAfter(LongestSilence), warn, tar);
         try
         {
             await run.RunAsync(siteUrl, keep, limit.Token);

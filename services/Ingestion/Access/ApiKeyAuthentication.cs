@@ -21,7 +21,7 @@ internal sealed class ApiKeyAuthentication(
     protected override async Task<AuthenticateResult> HandleAuthenticateAsync()
     {
         var person = OnBehalfOf.Read(Request);
-        var newsroom = person is null ? null : FindNewsroomKey();
+        var newsroom = person is null ? null : FindNewsroomKey(Request, configuration);
         if ((newsroom ?? await keys.FindAsync(Request.Headers.Authorization, Context.RequestAborted)) is not { } key)
             return AuthenticateResult.NoResult();
         var taxonomy = site.Value.GetTaxonomy();
@@ -36,10 +36,10 @@ internal sealed class ApiKeyAuthentication(
 
     // Newsroom calls this service directly. Its key counts for nothing through the gateway, which sets this header, so
     // that a leaked service token opens nothing from outside.
-    private ApiKeyRecord? FindNewsroomKey() =>
-        !Request.Headers.ContainsKey("X-Forwarded-Host")
+    public static ApiKeyRecord? FindNewsroomKey(HttpRequest request, IConfiguration configuration) =>
+        !request.Headers.ContainsKey("X-Forwarded-Host")
         && ServiceToken.DeriveNewsroomKey(configuration) is { } key
-        && ApiKeyVerifier.Hash(Request.Headers.Authorization.ToString()) == ApiKeyVerifier.Hash($"Bearer {key}")
+        && ApiKeyVerifier.Hash(request.Headers.Authorization.ToString()) == ApiKeyVerifier.Hash($"Bearer {key}")
             ? new() { Hash = ApiKeyVerifier.Hash(key), MadeAt = DateTimeOffset.UnixEpoch }
             : null;
 

@@ -9,6 +9,7 @@ internal static class SubscriberRegistration
     public static void AddSubscribers(this WebApplicationBuilder builder)
     {
         builder.AddServiceClient("rendering");
+        builder.Services.AddSingleton<WebhookService>();
         builder.Services.AddSingleton<FeedClient>();
         builder.Services.AddSingleton<DeliverySender>();
         builder.Services.AddSingleton<OutsideHub>();

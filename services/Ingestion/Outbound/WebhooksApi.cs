@@ -1,6 +1,5 @@
 using Broadsheet.Contracts;
 using Broadsheet.Ingestion.Access;
-using Broadsheet.Text;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Broadsheet.Ingestion.Outbound;
@@ -8,9 +7,6 @@ namespace Broadsheet.Ingestion.Outbound;
 /// <summary>Endpoints for webhooks: list, add, remove, read the log, send again.</summary>
 internal static class WebhooksApi
 {
-    private const int MaxMessages = 200;
-    private const int MaxLabel = 100;
-
     public static void MapWebhooks(this RouteGroupBuilder api)
     {
         api.MapGet("/webhooks", ListAsync).WithSummary("List the webhooks");
@@ -30,99 +26,54 @@ internal static class WebhooksApi
     }
 
     private static async Task<Ok<List<WebhookReport>>> ListAsync(
-        SubscriberStore store,
+        WebhookService webhooks,
         CancellationToken cancellation
-    ) =>
-        TypedResults.Ok(
-            (await store.ListByTagAsync([Subscriber.WebhookTag], cancellation))
-                .OrderBy(webhook => webhook.Created)
-                .Select(webhook => WebhookReport.Create(webhook))
-                .ToList()
-        );
+    ) => TypedResults.Ok(await webhooks.ListAsync(cancellation));
 
     private static async Task<Results<Created<WebhookReport>, ProblemHttpResult>> AddAsync(
         HttpRequest request,
-        SubscriberStore store,
-        TimeProvider time
+        WebhookService webhooks
     )
     {
         var settings = await RequestBody.ReadJsonAsync<WebhookSettings>(request);
-        if (!settings.Ok)
-            return settings.Problem.ToHttpResult();
-        if (WebAddress.Resolve(settings.Value.Address) is not { } address)
-            return new Problem("address: give the http or https address that takes the messages.").ToHttpResult();
-        if (settings.Value.Types?.Except(WebhookMessage.Types).FirstOrDefault() is { } unknown)
-            return new Problem(
-                $"types: “{PlainText.Truncate(unknown, 40)}” is none of {string.Join(", ", WebhookMessage.Types)}."
-            ).ToHttpResult();
-        var webhook = new Subscriber
-        {
-            Id = Guid.NewGuid().ToString("N"),
-            Address = address.AbsoluteUri,
-            Secret = WebhookSecret.Create(),
-            Created = time.Now(),
-            Tag = Subscriber.WebhookTag,
-            Label = PlainText.ToLine(settings.Value.Label, MaxLabel),
-            Types = settings.Value.Types is { Count: > 0 } types ? types : null,
-        };
-        await store.Subscribers.SetAsync(webhook, request.HttpContext.RequestAborted);
+        var added = settings.Ok
+            ? await webhooks.AddAsync(settings.Value, request.HttpContext.RequestAborted)
+            : settings.Problem;
         request.HttpContext.Response.Headers.CacheControl = "no-store";
-        return TypedResults.Created($"/api/webhooks/{webhook.Id}", WebhookReport.Create(webhook, withSecret: true));
+        return added.Ok
+            ? TypedResults.Created($"/api/webhooks/{added.Value.Id}", added.Value)
+            : added.Problem.ToHttpResult();
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> RemoveAsync(
         string id,
-        SubscriberStore store,
+        WebhookService webhooks,
         CancellationToken cancellation
-    )
-    {
-        if (await FindAsync(id, store, cancellation) is null)
-            return Missing();
-        await store.RemoveAsync(id, cancellation);
-        return TypedResults.NoContent();
-    }
+    ) =>
+        (await webhooks.RemoveAsync(id, cancellation)).Problem is { } problem
+            ? problem.ToHttpResult()
+            : TypedResults.NoContent();
 
     private static async Task<Results<Ok<List<WebhookMessageReport>>, ProblemHttpResult>> ListMessagesAsync(
         string id,
-        SubscriberStore store,
+        WebhookService webhooks,
         CancellationToken cancellation
-    ) =>
-        await FindAsync(id, store, cancellation) is null
-            ? Missing()
-            : TypedResults.Ok(
-                (await store.ListDeliveriesAsync(id, MaxMessages, cancellation))
-                    .Select(WebhookMessageReport.Create)
-                    .ToList()
-            );
+    )
+    {
+        var messages = await webhooks.ListMessagesAsync(id, cancellation);
+        return messages.Ok ? TypedResults.Ok(messages.Value) : messages.Problem.ToHttpResult();
+    }
 
     private static async Task<Results<Ok<ReplayReport>, ProblemHttpResult>> ReplayAsync(
         string id,
         HttpRequest request,
-        SubscriberStore store,
-        TimeProvider time
+        WebhookService webhooks
     )
     {
-        var cancellation = request.HttpContext.RequestAborted;
         var replay = await RequestBody.ReadJsonAsync<ReplayRequest>(request);
-        if (!replay.Ok)
-            return replay.Problem.ToHttpResult();
-        if (await FindAsync(id, store, cancellation) is null)
-            return Missing();
-        await store.Subscribers.ChangeAsync(id, webhook => webhook with { IsPaused = false }, cancellation);
-        return TypedResults.Ok(
-            new ReplayReport(await new WebhookOrder(store, time).ReplayAsync(id, replay.Value, cancellation))
-        );
+        var report = replay.Ok
+            ? await webhooks.ReplayAsync(id, replay.Value, request.HttpContext.RequestAborted)
+            : replay.Problem;
+        return report.Ok ? TypedResults.Ok(report.Value) : report.Problem.ToHttpResult();
     }
-
-    private static async Task<Subscriber?> FindAsync(
-        string id,
-        SubscriberStore store,
-        CancellationToken cancellation
-    ) => await store.Subscribers.FindAsync(id, cancellation) is { Tag: Subscriber.WebhookTag } webhook ? webhook : null;
-
-    private static ProblemHttpResult Missing() =>
-        new Problem(
-            "There is no such webhook; GET /api/webhooks lists them.",
-            StatusCodes.Status404NotFound
-        ).ToHttpResult();
 }

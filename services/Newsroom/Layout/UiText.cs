@@ -55,6 +55,14 @@ public sealed class UiText(HttpContext context, IOptions<SiteOptions> site)
                 )
         );
 
+    /// <summary>A whole number with the language's digits and group separator.</summary>
+    public string FormatNumber(long number) =>
+        string.Concat(
+            number
+                .ToString("N0", Culture)
+                .Select(sign => char.IsAsciiDigit(sign) ? Culture.NumberFormat.NativeDigits[sign - '0'] : $"{sign}")
+        );
+
     private static Dictionary<string, Dictionary<string, string>> ReadCatalogues() =>
         StaticAssets
             .ReadResources("Text/")

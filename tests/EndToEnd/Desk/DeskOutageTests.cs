@@ -44,6 +44,9 @@ public sealed class DeskOutageTests
         Assert.Equal([draft], DeskForms.ReadRowIds(page));
         Assert.Contains("Stored articles cannot be read right now", page);
         Assert.DoesNotContain("Nothing is published", await editor.GetPageAsync("/newsroom?view=published"));
+        var overview = await editor.GetPageAsync("/newsroom/overview");
+        foreach (var part in (string[])["The reads cannot be shown", "The schedule cannot be read", "<b>0</b>"])
+            Assert.Contains(part, overview);
         var (status, retry) = await editor.SendFormAsync(
             $"/newsroom/articles/{kept.Id}/note",
             ("seen", seen),

@@ -213,13 +213,14 @@ public sealed class OperatorSessionTests : IDisposable
             Format = "RSS <2>",
             Language = "en\" onfocus=\"alert(1)",
         };
+        var page = new OpsPage(time.GetUtcNow());
         var pages =
-            SourcesView.SourceDetails(source, "proof", null, null, time.GetUtcNow()).ToString()
-            + SourcesView.List([source], "proof", null, null, time.GetUtcNow())
+            SourceView.Details(page, source).ToString()
+            + SourcesView.List(page, [source])
             + SourcesView.FeedCandidates(
+                page,
                 "\"><script>",
-                [new FeedCandidate("https://a.example/\"x", "<script>", "<i>", "<i>", 1, ["<script>"])],
-                "proof"
+                [new FeedCandidate("https://a.example/\"x", "<script>", "<i>", "<i>", 1, ["<script>"])]
             );
         Assert.DoesNotContain("<script", pages);
         Assert.DoesNotContain("<img", pages);

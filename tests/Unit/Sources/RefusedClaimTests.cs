@@ -74,12 +74,12 @@ public sealed class RefusedClaimTests : IDisposable
         );
         Assert.Equal(2, report.Conflicts.Count);
         Assert.Empty(report.PicturesLeftOut);
-        var page = SourcesView.SourceDetails(report, "proof", null, null, time.GetUtcNow()).ToString()!;
+        var page = SourceView.Details(new(time.GetUtcNow()), report).ToString()!;
         Assert.Contains("Rejected attempts to replace articles of other sources", page);
         Assert.Contains("“Mayor &lt;goes&gt;” (article bcdefgh234567772)", page);
         Assert.Contains(
             "2 attempts to replace articles of other sources rejected",
-            SourcesView.List([report], "proof", null, null, time.GetUtcNow()).ToString()
+            SourcesView.List(new(time.GetUtcNow()), [report]).ToString()
         );
     }
 

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
+using Broadsheet.Ingestion.Access;
 using Broadsheet.Ingestion.Admin.Processes;
 using Broadsheet.Ingestion.Intake.Pictures;
 using Broadsheet.Ingestion.Publication.Library;
@@ -42,6 +43,9 @@ internal static class BackupApi
         );
         backup.MapPost("/restore-log", SetRestoreLogAsync).WithMetadata(BackupRoutes.BodyLimit);
         backup.MapPost("/runs", RecordRunAsync);
+        backup.MapGet("/archive.tar", async (HttpContext context, BackupDownload download) =>
+            (await download.SendAsync(context))?.ToHttpResult() ?? Results.Empty
+        );
         backup.MapDelete("/{part}", HandlePartAsync);
         backup.MapGet("/{part}", HandlePartAsync);
         backup.MapPost("/{part}", HandlePartAsync).WithMetadata(BackupRoutes.BodyLimit);

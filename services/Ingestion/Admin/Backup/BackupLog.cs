@@ -25,7 +25,10 @@ internal sealed class BackupLog(
         var state = await ReadAsync(cancellation);
         return options.Value.Target is null
             ? new(state.LastAt, state.LastTarget, null, null, null)
-            : new(state.LastAt, state.LastTarget, GetDueTime(state), state.FailedAt, state.Failure);
+            : new(state.LastAt, state.LastTarget, GetDueTime(state), state.FailedAt, state.Failure)
+            {
+                SucceededAt = state.SucceededAt,
+            };
     }
 
     public async Task RecordMetricsAsync(CancellationToken cancellation)

@@ -1,10 +1,5 @@
-using Broadsheet.Hosting;
 using Broadsheet.Site;
 using Broadsheet.Tool.Backup;
-using Broadsheet.Tool.Discovery;
-using Microsoft.AspNetCore.Hosting.Server;
-using Microsoft.AspNetCore.Hosting.Server.Features;
-using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Ingestion.Admin.Backup;
@@ -16,8 +11,7 @@ internal sealed partial class BackupScheduler(
     BackupLog backups,
     IOptions<BackupOptions> options,
     IOptions<SiteOptions> site,
-    IConfiguration configuration,
-    IServer server,
+    OwnApi self,
     IHostApplicationLifetime lifetime,
     TimeProvider time,
     ILogger<BackupScheduler> logger
@@ -59,13 +53,8 @@ internal sealed partial class BackupScheduler(
     private async Task RunAsync(CancellationToken stopping)
     {
         var target = options.Value.Target!;
-        var self = new SiteAccess(
-            FindOwnUrl(),
-            ServiceToken.DeriveNewsroomKey(configuration),
-            ServiceToken.FromConfiguration(configuration)
-        );
         var run = SiteBackup.RunAsync(
-            self,
+            self.GetAccess(),
             site.Value.Address,
             target,
             options.Value.Keep,
@@ -92,16 +81,6 @@ internal sealed partial class BackupScheduler(
             Log.Failed(logger, target, failure);
         }
         await backups.CompleteAsync(failure, stopping);
-    }
-
-    // In all-in-one mode the services have one of several ports. Otherwise every port is this service's.
-    private string FindOwnUrl()
-    {
-        var urls = server.Features.GetRequiredFeature<IServerAddressesFeature>().Addresses;
-        var own = BindingAddress.Parse(
-            urls.FirstOrDefault(url => url == configuration["Services:Ingestion"]) ?? urls.Min(StringComparer.Ordinal)!
-        );
-        return $"{own.Scheme}://{(own.Host is "[::]" or "0.0.0.0" ? "127.0.0.1" : own.Host)}:{own.Port}";
     }
 
     private static partial class Log

@@ -12,4 +12,8 @@ internal sealed record BackupStatus(
     DateTimeOffset? NextAt,
     DateTimeOffset? FailedAt,
     string? Failure
-);
+)
+{
+    /// <summary>End of the last scheduled backup that succeeded.</summary>
+    public DateTimeOffset? SucceededAt { get; init; }
+}

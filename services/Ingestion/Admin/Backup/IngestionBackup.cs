@@ -31,7 +31,7 @@ internal static class IngestionBackup
     {
         builder.AddValidatedOptions<BackupOptions>("Backup");
         builder.Services.AddDocuments(Service, BackupState.Schema);
-        builder.Services.AddSingleton<BackupLog>();
+        builder.Services.AddSingleton<BackupLog>().AddSingleton<OwnApi>().AddSingleton<BackupDownload>();
         builder.AddMeasurement("reported backups", (services, cancellation) =>
             services.GetRequiredService<BackupLog>().RecordMetricsAsync(cancellation)
         );

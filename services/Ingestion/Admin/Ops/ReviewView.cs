@@ -1,4 +1,3 @@
-using System.Globalization;
 using Broadsheet.Contracts;
 using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Ingestion.Policy;
@@ -10,14 +9,7 @@ namespace Broadsheet.Ingestion.Admin.Ops;
 internal static class ReviewView
 {
     /// <summary>A page of the waiting or the rejected items, the oldest first.</summary>
-    public static SafeHtml List(
-        string state,
-        IReadOnlyList<ReviewItem> items,
-        string? next,
-        string? notice,
-        string? problem,
-        DateTimeOffset now
-    )
+    public static SafeHtml List(OpsPage page, string state, IReadOnlyList<ReviewItem> items, string? next)
     {
         var isWaiting = state == ReviewItem.Waiting;
         var summary =
@@ -29,8 +21,8 @@ internal static class ReviewView
             $"""
             <div class="heading"><h1>{(isWaiting ? "Review" : "Rejected items")}</h1>
             <p class="quiet">{summary} <a href="/ops/review{otherPath}">{other}</a></p></div>
-            {OpsPage.Notice(problem, bad: true)}{OpsPage.Notice(notice)}
-            <ul class="sources keys queue">{items.Select(item => Row(item, now))}</ul>
+            {OpsPage.Notice(page.Problem?.Detail, bad: true)}{OpsPage.Notice(page.Done)}
+            <ul class="sources">{items.Select(item => Row(page, item))}</ul>
             {SafeHtml.If(next is not null, () =>
                 SafeHtml.Format($"""<p><a href="/ops/review?state={state}&amp;after={next}">More items</a></p>""")
             )}
@@ -39,14 +31,7 @@ internal static class ReviewView
     }
 
     /// <summary>One item with its reasons, its text and the forms to decide.</summary>
-    public static SafeHtml Details(
-        ReviewItem item,
-        bool isUpdate,
-        TimeZoneInfo zone,
-        string formToken,
-        string? problem,
-        DateTimeOffset now
-    )
+    public static SafeHtml Details(OpsPage page, ReviewItem item, bool isUpdate)
     {
         var (pending, article) = (item.Pending!, item.Pending!.Article);
         var paragraphs = TextBlocks
@@ -60,8 +45,8 @@ internal static class ReviewView
         return SafeHtml.Format(
             $"""
             <div class="heading"><h1 lang="{article.Language}" dir="auto">{article.Headline}</h1>
-            <p class="quiet">{Facts(item, now)}</p></div>
-            {OpsPage.Notice(problem, bad: true)}
+            <p class="quiet">{Facts(page, item)}</p></div>
+            {OpsPage.Notice(page.Problem?.Detail, bad: true)}
             {OpsPage.Notice(item.Decision is null ? null : "Rejected. " + item.Decision)}
             {Section("Reasons for the review", pending.Doubts.Select(Line))}
             {Section("Notes to editors", notes.Select(Line))}
@@ -79,58 +64,55 @@ internal static class ReviewView
                 """
             ))}
             {Section("Removed or changed", pending.Changes.Select(Line))}
-            <section class="prose"><h2>Text</h2><div class="panel" lang="{article.Language}" dir="auto">
+            <section class="prose"><h2>Text</h2><div class="card panel" lang="{article.Language}" dir="auto">
             {paragraphs.Select(text => SafeHtml.Format($"<p>{text}</p>"))}</div></section>
             {Section("Pictures, video and audio", ListMedia(article).Select(Line))}
-            {SafeHtml.If(!item.IsSuperseded, () => Forms(item, zone, formToken, now))}
+            {SafeHtml.If(!item.IsSuperseded, () => Forms(page, item))}
             """
         );
     }
 
-    private static SafeHtml Forms(ReviewItem item, TimeZoneInfo zone, string formToken, DateTimeOffset now)
+    private static SafeHtml Forms(OpsPage page, ReviewItem item)
     {
-        var hidden = SafeHtml.Format(
-            $"""{OpsPage.FormTokenField(formToken)}<input type="hidden" name="tag" value="{item.Tag}">"""
-        );
         var release =
-            item.Pending!.Article.Embargo is { } end && end > now
-                ? string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"Release for {TimeZoneInfo.ConvertTime(end, zone):d MMM yyyy, HH:mm}, when its embargo ends"
-                )
+            item.Pending!.Article.Embargo is { } end && end > page.Now
+                ? $"Release for {page.Date(end)}, when its embargo ends"
                 : "Release now";
         return SafeHtml.Format(
             $"""
             <section class="prose"><h2>Decide</h2>
-            <form method="post" action="/ops/review/{item.Id}/release">{hidden}
-            <button class="{(item.Candidates is null ? "" : "plain")}">{release}</button></form>
-            <form class="line" method="post" action="/ops/review/{item.Id}/release">{hidden}
-            <label>Or at a time ({zone.Id})<input type="datetime-local" name="time" required></label>
-            <button class="plain">Schedule</button></form>
-            {SafeHtml.If(item.State == ReviewItem.Waiting, () => SafeHtml.Format(
+            {Form("release", SafeHtml.Format(
+                $"""<button class="{(item.Candidates is null ? "primary" : "")}">{release}</button>"""
+            ))}
+            {Form("release", SafeHtml.Format(
                 $"""
-                <form class="line" method="post" action="/ops/review/{item.Id}/reject">{hidden}
-                <label>Reason to reject it (optional)<input name="reason" maxlength="1000"></label>
-                <button class="plain">Reject</button></form>
+                <label class="field">Or at a time ({page.Zone.Id})<input type="datetime-local" name="time" required>
+                </label><button>Schedule</button>
                 """
             ))}
+            {SafeHtml.If(item.State == ReviewItem.Waiting, () => Form("reject", SafeHtml.FromTrusted(
+                """
+                <label class="field">Reason to reject it (optional)<input name="reason" maxlength="1000"></label>
+                <button>Reject</button>
+                """
+            )))}
             </section>
             """
         );
+
+        SafeHtml Form(string action, SafeHtml fields) =>
+            page.Form($"review/{item.Id}/{action}", "line", SafeHtml.Join([OpsPage.Hidden("tag", item.Tag), fields]));
     }
 
-    private static SafeHtml Row(ReviewItem item, DateTimeOffset now) =>
-        SafeHtml.Format(
-            $"""
-            <li><h2 dir="auto"><a href="/ops/review/{item.Id}">{item.Pending!.Article.Headline}</a></h2>
-            <p class="wait">{item.Decision ?? item.Pending.Doubts[0]}</p>
-            <p class="quiet">{Facts(item, now)}</p></li>
-            """
+    private static SafeHtml Row(OpsPage page, ReviewItem item) =>
+        OpsPage.Entry(
+            page.Link($"review/{item.Id}", item.Pending!.Article.Headline),
+            [OpsPage.Line(item.Decision ?? item.Pending.Doubts[0], "wait"), OpsPage.Line(Facts(page, item))]
         );
 
-    private static string Facts(ReviewItem item, DateTimeOffset now) =>
+    private static string Facts(OpsPage page, ReviewItem item) =>
         $"{item.Pending!.Article.Source.Name} · {string.Join(" / ", item.Pending.Article.Section)} · "
-        + OpsPage.Time(item.Since, now);
+        + page.Time(item.Since);
 
     private static IEnumerable<string> ListMedia(Article article) =>
         article

@@ -5,21 +5,20 @@ namespace Broadsheet.Ingestion.Admin.Ops;
 /// <summary>The fields for a review policy and an agency profile, in the forms of sources and keys.</summary>
 internal static class SourcePolicyFields
 {
-    public static SafeHtml Render(string? policy, string? profile) =>
-        SafeHtml.Format(
+    public static SafeHtml Render(OpsPage page, string? policy = null, string? profile = null)
+    {
+        var policies = SourcePolicy.Names.Select(name => (name, GetPolicyLabel(page, name)));
+        var profiles = AgencyProfile
+            .Names.Select(name => (name, GetProfileLabel(page, name)))
+            .Prepend(("", page["profile.none"]));
+        return SafeHtml.Format(
             $"""
-            <div class="fields">
-            <label>Review policy<select name="policy">
-            {SourcePolicy.Names.Select(name => Option(name, GetPolicyLabel(name), name == policy))}
-            </select></label>
-            <label>Agency profile<select name="profile"><option value="">None: decided by the format</option>
-            {AgencyProfile.Names.Select(name => Option(name, GetProfileLabel(name), name == profile))}
-            </select></label>
-            </div>
-            <p class="quiet">Only “Review everything” is safe for embargoes written in free text. With a profile, that
-            agency's slugs, advisories and sign-offs are recognised.</p>
+            <div class="fields">{page.Select("policy", "policy", policy, policies)}
+            {page.Select("profile", "profile", profile, profiles)}</div>
+            {OpsPage.Line(page["policy.about"])}
             """
         );
+    }
 
     /// <summary>The chosen values; null for none.</summary>
     public static SourcePolicy Read(IFormCollection form) =>
@@ -28,26 +27,24 @@ internal static class SourcePolicyFields
             form["profile"] == "" ? null : (string?)form["profile"]
         );
 
-    public static string Describe(string? policy, string? profile) =>
-        GetPolicyLabel(policy) + (profile is null ? "" : $" · agency profile: {GetProfileLabel(profile)}");
+    public static string Describe(OpsPage page, string? policy, string? profile) =>
+        GetPolicyLabel(page, policy)
+        + (profile is null ? "" : $" · {page["profile"]}: {GetProfileLabel(page, profile)}");
 
-    private static SafeHtml Option(string value, string label, bool isSelected) =>
-        SafeHtml.Format($"""<option value="{value}"{(isSelected ? " selected" : "")}>{label}</option>""");
-
-    private static string GetPolicyLabel(string? policy) =>
+    private static string GetPolicyLabel(OpsPage page, string? policy) =>
         policy switch
         {
-            SourcePolicy.ReviewAll => "Review everything",
-            SourcePolicy.ExplicitOnly => "Trust explicit fields only",
-            _ => "Review doubtful items",
+            SourcePolicy.ReviewAll => page["policy.all"],
+            SourcePolicy.ExplicitOnly => page["policy.explicit"],
+            _ => page["policy.doubtful"],
         };
 
-    private static string GetProfileLabel(string profile) =>
+    private static string GetProfileLabel(OpsPage page, string profile) =>
         profile switch
         {
             "afp" or "ansa" or "ap" => profile.ToUpperInvariant(),
             "reuters" => "Reuters",
-            "wire" => "Another news agency",
+            "wire" => page["profile.wire"],
             _ => profile,
         };
 }

@@ -1,0 +1,57 @@
+using System.Net.Http.Json;
+using System.Text.Json.Nodes;
+using Broadsheet.Tests.EndToEnd.Shapes;
+using Microsoft.Playwright;
+using Xunit;
+using static Microsoft.Playwright.Assertions;
+
+namespace Broadsheet.Tests.Browser;
+
+/// <summary>An administrator looks at the overview, and goes through the operators' pages by the sidebar.</summary>
+public sealed class NewsroomOverviewTests
+{
+    [Fact]
+    public async Task The_charts_have_tables_and_the_sidebar_fits_a_laptop()
+    {
+        await using var browser = new BrowserFixture
+        {
+            Site = new() { Settings = { ["Gateway__ReadCountInterval"] = "00:00:01" } },
+        };
+        await browser.InitializeAsync();
+        var story = new TestStory(browser.Site);
+        await story.PostAsync(new { headline = "Ferry runs again" });
+        await browser.Site.Reader.GetStringAsync(await browser.Site.WaitForPathAsync(story.Id));
+        await TestSite.WaitUntilAsync("the read", async () =>
+            (int)(await browser.Site.Operator.GetFromJsonAsync<JsonNode>("/api/reads"))!["total"]! == 1
+        );
+        await using var tab = await NewsroomPage.OpenAsync(browser, "administrator", "/newsroom/overview");
+        var page = tab.Page;
+
+        await OpenAsync("7 days");
+        await Expect(page.Locator(".chart rect")).ToBeVisibleAsync();
+        await page.GetByText("Show as a table").ClickAsync();
+        await Expect(page.Locator("details td")).ToHaveTextAsync(["1", "0", "0", "0", "0", "0", "0"]);
+        await tab.CheckAsync("overview");
+        await page.SetViewportSizeAsync(390, 844);
+        await tab.CheckAsync("overview");
+        await OpenAsync("Ferry runs again");
+        await Expect(page.Locator("#reads dd")).ToHaveTextAsync(["1", "1", "0"]);
+
+        await page.SetViewportSizeAsync(1366, 660);
+        await page.Locator("#menu").GetByText("Administration").ClickAsync();
+        foreach (var name in (string[])["Sources", "API keys", "Webhooks", "Mirrors", "Backups"])
+        {
+            await OpenAsync(name);
+            await Expect(page.Locator("#menu [aria-current]")).ToHaveTextAsync(name);
+            Assert.Equal(660, await page.Locator(".sidebar").EvaluateAsync<int>("sidebar => sidebar.scrollHeight"));
+            await tab.CheckAsync(name.Replace(' ', '-'));
+        }
+        var download = await page.RunAndWaitForDownloadAsync(() =>
+            page.GetByRole(AriaRole.Button, new() { Name = "Download a backup" }).ClickAsync()
+        );
+        Assert.Null(await download.FailureAsync());
+        Assert.EndsWith(".tar", download.SuggestedFilename);
+
+        Task OpenAsync(string link) => page.GetByRole(AriaRole.Link, new() { Name = link, Exact = true }).ClickAsync();
+    }
+}
