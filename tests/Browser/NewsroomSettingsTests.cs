@@ -40,7 +40,9 @@ public sealed class NewsroomSettingsTests
         await page.GetByLabel("Choose a logo").SetInputFilesAsync(Logo);
         await page.GetByLabel("Custom CSS").Last.FillAsync("/* </style> */\n.masthead { padding-top: 7px }");
         await page.GetByText("Add a menu link").ClickAsync();
-        await page.Keyboard.TypeAsync("Who we are\t/about");
+        await page.Keyboard.TypeAsync("Who we are");
+        await page.Keyboard.PressAsync("Tab");
+        await page.Keyboard.TypeAsync("/about");
         await preview.Locator(".sections > ul").GetByText("Who we are").ClickAsync();
         await Expect(preview.Locator("main h1")).ToContainTextAsync("About");
         await Expect(preview.Locator(".masthead")).ToHaveCSSAsync("padding-top", "7px");

@@ -10,10 +10,8 @@ internal sealed class PublicationFiles
 {
     private static readonly ConcurrentDictionary<(string Name, string? Path), object> LastRead = [];
 
-    private readonly List<string> problems = [];
-
-    /// <summary>Error messages of the files whose last content is used.</summary>
-    public IReadOnlyList<string> Problems => problems;
+    /// <summary>Error messages of the files that could not be used.</summary>
+    public List<string> Problems { get; } = [];
 
     /// <summary>Reads a file or folder. Throws only if this process has never been able to read it.</summary>
     public T Read<T>(string name, string? path, Func<T> read)
@@ -28,7 +26,7 @@ internal sealed class PublicationFiles
                 && LastRead.TryGetValue((name, path), out var last)
             )
         {
-            problems.Add(exception.Message);
+            Problems.Add(exception.Message);
             return (T)last;
         }
     }

@@ -89,7 +89,7 @@ internal sealed class PublicationProfile
         Logo = ChoosePicture("logo", site.Logo, site.GetUploads().Logo);
         var ownIcon = ChoosePicture("icon", site.Icon, site.GetUploads().Icon)?.File;
         Icon = ownIcon ?? EmbeddedAssets.Icon;
-        Icons = (ownIcon ?? Logo?.File) is { } picture ? IconSet.For(picture) : IconSet.Default;
+        Icons = (ownIcon ?? Logo?.File) is { } picture ? DrawIcons(picture) : IconSet.Default;
         Style = (AccentColours.BuildCss(site) + Typefaces.BuildCss(site.Typeface)) is { Length: > 0 } rules
             ? InlineStyle.Create(InlineStyle.Site.Text + rules)
             : InlineStyle.Site;
@@ -228,6 +228,20 @@ internal sealed class PublicationProfile
 
     /// <summary>Weight of a source, from -5 to 5.</summary>
     public int WeightOf(string source) => site.Sources.GetValueOrDefault(source);
+
+    // A file that cannot be drawn ends the start. An upload must not, because only a running site can replace it.
+    private IconSet DrawIcons(Asset picture)
+    {
+        try
+        {
+            return IconSet.For(picture);
+        }
+        catch (InvalidDataException exception) when (site.GetUploads() is not (null, null))
+        {
+            Disk.Problems.Add(exception.Message);
+            return IconSet.Default;
+        }
+    }
 
     private Logo? ChoosePicture(string name, string? path, SitePicture? upload) =>
         path is { Length: > 0 } ? LoadPicture(name, path)

@@ -38,7 +38,7 @@ internal sealed partial class SiteChangeListener(
 
     private static partial class Log
     {
-        [LoggerMessage(Level = LogLevel.Warning, Message = "Kept the earlier content of a file: {Problem}")]
+        [LoggerMessage(Level = LogLevel.Warning, Message = "Could not use a file of the publication: {Problem}")]
         public static partial void Unreadable(ILogger logger, string problem);
     }
 }

@@ -320,7 +320,7 @@ internal static class ArticleView
     {
         var source = article.Source;
         var rights = Paragraph("small", source.Rights == source.Name ? null : source.Rights);
-        if (source.Address is null && (source.Name == context.Site.Name || source.Name == context.Edition.Name))
+        if (source.Address is null && (context.Site.IsOwnName(source.Name) || source.Name == context.Edition.Name))
             return rights;
         var name = SafeUrl.RequireHttp(source.Address) is { } address
             ? SafeHtml.Format($"<a href=\"{address}\" rel=\"external noopener\">{source.Name}</a>")

@@ -117,6 +117,11 @@ public sealed partial class SiteOptions : IValidatableObject
 
     internal (SitePicture? Logo, SitePicture? Icon) Uploads { get; set; }
 
+    internal IReadOnlyList<string> FormerNames { get; set; } = [];
+
+    /// <summary>Whether a source is the publication itself, under its name or one that editors replaced.</summary>
+    public bool IsOwnName(string? source) => source == Name || FormerNames.Contains(source);
+
     /// <summary>The logo and icon that were uploaded, in place of <see cref="Logo"/> and <see cref="Icon"/>.</summary>
     public (SitePicture? Logo, SitePicture? Icon) GetUploads() => Uploads;
 

@@ -18,6 +18,9 @@ public sealed record StoredSettings(SiteSettings Values)
     /// <summary>Languages whose edition any version has changed. Storage moves their articles.</summary>
     public IReadOnlyList<string> MovedLanguages { get; init; } = [];
 
+    /// <summary>Earlier names of the publication, which its older articles have as their source.</summary>
+    public IReadOnlyList<string> FormerNames { get; init; } = [];
+
     /// <summary>The person or key that made this version.</summary>
     public string? ChangedBy { get; init; }
 
@@ -31,6 +34,7 @@ public sealed record StoredSettings(SiteSettings Values)
     public void ApplyTo(SiteOptions site, FixedSettings fixedSettings)
     {
         var values = fixedSettings.RemoveFrom(Values);
+        site.FormerNames = [site.Name, .. site.FormerNames, .. FormerNames];
         site.Name = values.Name ?? site.Name;
         site.Description = ChooseText(values.Description, site.Description);
         site.Colour = values.Colour ?? site.Colour;

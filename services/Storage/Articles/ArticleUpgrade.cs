@@ -82,5 +82,5 @@ internal static class ArticleUpgrade
         current.Article is { Status: ArticleStatus.Withdrawn, Kill: null, Version: > 1 }
         && versions.All(version => version.ChangedBy is null)
         && (current.Newest.ReceivedAt - current.Newest.Updated).Duration() <= MaxTimeToAccept
-        && (current.Article.Source.Name != site.Name || current.Names.Count > 0);
+        && (!site.IsOwnName(current.Article.Source.Name) || current.Names.Count > 0);
 }

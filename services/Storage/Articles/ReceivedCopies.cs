@@ -122,7 +122,7 @@ internal static class ReceivedCopies
         var copy = received.Article;
         // The desk's own copy may lead in place of the source that brought the article.
         var mayOrder =
-            copy.Id == current.ShownId || (copy.Id == current.Id && current.Article.Source.Name == site.Name);
+            copy.Id == current.ShownId || (copy.Id == current.Id && site.IsOwnName(current.Article.Source.Name));
         var next = CopyProposals.KeepBeside(current, received);
         // The desk's own article must not pass for the source's last copy, or the source could lift its embargo.
         var isKnown = !current.IsKeptByDesk || current.Others.Any(other => other.Article.Id == copy.Id);

@@ -61,6 +61,7 @@ public sealed class SettingsTests(SettingsTests.OwnSite own) : IClassFixture<Set
             await TestSite.WaitUntilAsync($"a new {path}", async () => await site.GetTextAsync(path) != before[path]);
         foreach (var path in named)
             Assert.Contains("Times", await site.GetTextAsync(path));
+        Assert.DoesNotContain("Source:", await site.GetTextAsync(article));
         using var home = await site.Reader.GetAsync("/");
         var html = await home.Content.ReadAsStringAsync();
         Assert.Contains("<title>Tide &amp; &lt;Times&gt;</title>", html);

@@ -47,7 +47,7 @@ internal static class PendingArticleFactory
                         By = by,
                         Note = sent.Note,
                         // An article without a source is the site's own, and GET names the site as its source.
-                        IsDesk = string.IsNullOrWhiteSpace(sent.Source?.Name) || sent.Source.Name == site.Name,
+                        IsDesk = string.IsNullOrWhiteSpace(sent.Source?.Name) || site.IsOwnName(sent.Source.Name),
                         IsUndated = sent.Updated is null,
                     },
                 }
@@ -63,7 +63,7 @@ internal static class PendingArticleFactory
             Key = "api",
             Name = site.Name,
             Address =
-                string.IsNullOrWhiteSpace(source) || source == site.Name ? WebAddress.Resolve(site.Address) : null,
+                string.IsNullOrWhiteSpace(source) || site.IsOwnName(source) ? WebAddress.Resolve(site.Address) : null,
         };
 
     /// <summary>The normalised article of a draft, within the time limit for one document.</summary>

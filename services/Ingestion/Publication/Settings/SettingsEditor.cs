@@ -113,6 +113,7 @@ internal sealed class SettingsEditor(
                 [
                     .. current.Stored.MovedLanguages.Union(rules.ListMovedLanguages(before, values.Value)),
                 ],
+                FormerNames = [.. current.Stored.FormerNames.Union([rules.GetEffective(before).Name!])],
                 ChangedBy = by,
                 RestoredFrom = restoredFrom,
                 Changes = rules.ListChanges(before, values.Value),

@@ -19,6 +19,11 @@ export function setUpColours(form: HTMLFormElement): void {
       if (text.validity.valid) picker.value = text.value || text.placeholder;
     };
   }
+  // The default for the dark design belongs to the default colour. Without it, the site derives one.
+  const dark = find<HTMLInputElement>("[name='colour.dark']", form);
+  find(".settings-colour", form).addEventListener("input", () => {
+    if (dark.value === dark.placeholder) dark.value = "";
+  });
 }
 
 /** Uploads a chosen picture at once, so that previews need to send only its id. */
