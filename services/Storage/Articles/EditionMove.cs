@@ -40,6 +40,9 @@ internal static class EditionMove
                 !current.Announced && current.FirstPublicVersion == before.Version
                     ? version
                     : current.FirstPublicVersion,
+            // Webhooks skip this version, unless it also brings one that they have not had.
+            RefiledVersion =
+                current.Announced || current.RefiledVersion == before.Version ? version : current.RefiledVersion,
             ChangedBy = null,
             ChangeNote = "Moved with a change of the editions",
         };
