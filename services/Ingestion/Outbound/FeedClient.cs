@@ -28,14 +28,19 @@ internal sealed partial class FeedClient(IHttpClientFactory clients, IOptions<Si
 
     /// <summary>A page of a feed; null if there is none.</summary>
     /// <exception cref="HttpRequestException">Rendering does not answer.</exception>
-    public async Task<FeedSnapshot?> ReadAsync(string path, int page, CancellationToken cancellation)
+    public Task<FeedSnapshot?> ReadAsync(string path, int page, CancellationToken cancellation) =>
+        ReadAsync(path, page, mayFollow: true, cancellation);
+
+    private async Task<FeedSnapshot?> ReadAsync(string path, int page, bool mayFollow, CancellationToken cancellation)
     {
         using var response = await clients
             .CreateClient("rendering")
             .GetAsync(new Uri(page == 1 ? path : $"{path}?page={page}", UriKind.Relative), cancellation);
         // The feed of a renamed or merged list. Rendering redirects straight to the last name.
         if (response is { StatusCode: HttpStatusCode.MovedPermanently, Headers.Location: { } moved })
-            return await ReadAsync(moved.OriginalString.Split('?')[0], page, cancellation);
+            return mayFollow && moved.OriginalString.Split('?')[0] is var target && FeedPath().IsMatch(target)
+                ? await ReadAsync(target, page, mayFollow: false, cancellation)
+                : null;
         if (response.StatusCode == HttpStatusCode.NotFound)
             return null;
         response.EnsureSuccessStatusCode();

@@ -77,6 +77,18 @@ public abstract class ReadModelTests : IAsyncLifetime
         );
 
     [Fact]
+    public async Task The_lists_of_one_kind_are_counted_without_withdrawn_articles()
+    {
+        await AddVersionAsync(Article(1) with { Topics = ["Owls", "Öl"] });
+        await AddVersionAsync(Article(2_000) with { Topics = ["owls"] });
+        await AddVersionAsync(Article(3, status: ArticleStatus.Withdrawn) with { Topics = ["Owls", "Gone"] });
+        Assert.Equal(
+            [("topic:owls", 2), ("topic:öl", 1)],
+            (await model.CountListsAsync(ListNames.TopicPrefix, None)).OrderByDescending(list => list.Count)
+        );
+    }
+
+    [Fact]
     public async Task A_stored_article_is_read_back_unchanged()
     {
         var article = Article(1);
