@@ -12,6 +12,9 @@ public sealed record TermReport
     /// <summary>Names of a section's parents, outermost first.</summary>
     public IReadOnlyList<string> Parents { get; init; } = [];
 
+    /// <summary>Id of a subsection's top-level section, of which it may have the name in another edition.</summary>
+    public string? TopLevel { get; init; }
+
     /// <summary>Path of its page, which exists once it has a published article.</summary>
     public required string Url { get; init; }
 

@@ -51,6 +51,29 @@ public sealed class SectionTermsTests
         Assert.Empty(Show("", "Monde"));
     }
 
+    [Fact]
+    public void Subsections_below_a_translated_name_are_listed_with_their_section()
+    {
+        records["world"] = new()
+        {
+            Names = ["World"],
+            Position = 1,
+            EditionNames = new Dictionary<string, string> { ["fr"] = "Monde" },
+        };
+        TermUsage[] usage =
+        [
+            new("arts", "", 1, ["Arts"]),
+            new("world", "", 1, ["World"]),
+            new("monde", "fr", 2, ["Monde"]),
+            new("monde/asie", "fr", 2, ["Monde", "Asie"]),
+        ];
+        var set = new TermSet(CreateSite(), TermKind.Section, usage);
+        Assert.Equal(
+            [("world", null, 3), ("monde~asie", "world", 2), ("arts", null, 1)],
+            set.Entries.Select(set.ToReport).Select(term => (term.Id, term.TopLevel, term.Articles))
+        );
+    }
+
     private SiteOptions CreateSite()
     {
         var site = new SiteOptions { Editions = [new() { Language = "fr" }] };

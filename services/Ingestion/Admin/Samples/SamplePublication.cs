@@ -95,8 +95,13 @@ internal sealed class SamplePublication(IConfiguration configuration)
             .Where(field =>
                 JsonNode.DeepEquals(field.Value, own[field.Key])
                 || (field.Key == "rights" && own[field.Key]?.ToString() == FixedSettings.FormerSampleRights)
+                || (field.Key == "sections" && JsonNode.DeepEquals(RemoveLast(field.Value!), own[field.Key]))
             )
             .Select(field => field.Key);
+
+    // The file of earlier releases lacks the last section.
+    private static JsonArray RemoveLast(JsonNode sections) =>
+        [.. sections.AsArray().SkipLast(1).Select(section => section?.DeepClone())];
 
     private static JsonObject ReadSampleSettings() =>
         Parse(Encoding.UTF8.GetString(ReadSample(PublicationFile.FileName)), default);

@@ -7,6 +7,7 @@ namespace Broadsheet.Ingestion.Publication.Terms;
 internal sealed class TermSet
 {
     private readonly Dictionary<string, TermEntry> entries;
+    private readonly Dictionary<string, string> translatedKeys = [];
     private readonly Lazy<IReadOnlyList<TermEntry>> sorted;
     private readonly Lazy<ILookup<string, string>> ordered;
     private readonly Lazy<ILookup<string, string>> formerNames;
@@ -27,6 +28,8 @@ internal sealed class TermSet
             )
                 continue;
             var key = translated.GetValueOrDefault((used.Edition, used.Key), used.Key);
+            if (key != used.Key)
+                translatedKeys[used.Key] = key;
             var entry = entries.GetValueOrDefault(key) ?? CreateEntry(key, new() { Names = used.Names ?? [key] });
             entries[key] = entry with { Usage = [.. entry.Usage, used] };
         }
@@ -82,6 +85,7 @@ internal sealed class TermSet
             Id = TermReport.ToId(entry.Key),
             Name = term.Name,
             Parents = [.. term.Names.SkipLast(1)],
+            TopLevel = entry.ParentKey.Length == 0 ? null : FindTopLevel(entry.Key),
             Url = TermAddress.GetPath(Site, Kind, shown?.Names ?? term.Names, shown?.Edition ?? ""),
             Articles = entry.Articles,
             Description = term.Description is "" ? null : term.Description,
@@ -112,12 +116,7 @@ internal sealed class TermSet
 
     private IReadOnlyList<TermEntry> Sort() =>
         Kind == TermKind.Section
-            ?
-            [
-                .. Taxonomy
-                    .OrderSections(entries.Select(entry => KeyValuePair.Create(entry.Key, entry.Value.Term)))
-                    .Select(section => entries[section.Key]),
-            ]
+            ? SortSections()
             :
             [
                 .. entries
@@ -125,6 +124,24 @@ internal sealed class TermSet
                     .ThenByDescending(entry => entry.Articles)
                     .ThenBy(entry => entry.Key, StringComparer.Ordinal),
             ];
+
+    // Subsections below a section's name in another edition follow those below its own name.
+    private List<TermEntry> SortSections()
+    {
+        var tree = Taxonomy.OrderSections(entries.Select(entry => KeyValuePair.Create(entry.Key, entry.Value.Term)));
+        var places = tree.Index().ToDictionary(section => section.Item.Key, section => section.Index);
+        return
+        [
+            .. tree.Select(section => entries[section.Key])
+                .OrderBy(entry => places.GetValueOrDefault(FindTopLevel(entry.Key), int.MaxValue))
+                .ThenBy(entry => !SectionLimit.Includes(FindTopLevel(entry.Key), entry.Key)),
+        ];
+    }
+
+    private string FindTopLevel(string key) =>
+        key.Split('/')[0] is var first && entries.ContainsKey(first)
+            ? first
+            : translatedKeys.GetValueOrDefault(first, first);
 
     // Every subsection has a place, and so has every section that a navigation shows by itself.
     private ILookup<string, string> FindOrdered()
