@@ -41,7 +41,7 @@ internal sealed partial class DeliveryWorker(
     public void MarkChanged(PagesChanged changed)
     {
         var articles = changed.Tags.Count(tag => ArticleTag.TryGetId(tag, out _));
-        foreach (var tag in changed.Tags)
+        foreach (var tag in changed.Tags.Except(changed.QuietTags ?? []))
             if (!ArticleTag.TryGetId(tag, out _))
                 changedTags.AddOrUpdate(tag, Math.Max(1, articles), (_, count) => count + articles);
     }

@@ -35,6 +35,7 @@ internal sealed class QueueDeliveries(SubscriberStore store, IOptions<SiteOption
         AddAsync(
             webhook =>
                 versions
+                    .Where(version => !version.Article.IsAsImported())
                     .Select(version =>
                         WebhookMessage.Create(
                             webhook,

@@ -93,6 +93,7 @@ internal static class PageTags
         new()
         {
             Tags = [.. stored.SelectMany(GetChanges).Distinct()],
+            QuietTags = FindQuietTags(stored.ToLookup(version => version.Article.IsAsImported())),
             Gone =
             [
                 .. stored
@@ -118,6 +119,7 @@ internal static class PageTags
     ) =>
         stored.Article.Version != article.Version
         || stored.IsSilent
+        || article.IsAsImported()
         || now - storedAt > MaxNewsAge
         || article.Embargo > now
         || (
@@ -143,6 +145,11 @@ internal static class PageTags
                         ? [.. GetChanges(stored), ForUrgent(SectionAddresses.EditionOf(article))]
                         : GetChanges(stored),
             };
+
+    private static List<string>? FindQuietTags(ILookup<bool, StoredVersion> isImported) =>
+        isImported.Contains(true)
+            ? [.. isImported[true].SelectMany(GetChanges).Except(isImported[false].SelectMany(GetChanges))]
+            : null;
 
     private static ArticleNote? FindNote(Article article) =>
         article.Notes.LastOrDefault(note => note.Version == article.Version && note.Language == article.Language);

@@ -110,6 +110,11 @@ public sealed record Article
     /// </summary>
     public string? Story { get; init; }
 
+    /// <summary>
+    /// The version that the import of an archive wrote; null if it came another way. See <see cref="ArchiveVersion"/>.
+    /// </summary>
+    public int? ImportedVersion { get; init; }
+
     /// <summary>The source.</summary>
     public required Source Source { get; init; }
 

@@ -24,6 +24,12 @@ public sealed record PagesChanged
     /// </summary>
     public IReadOnlyList<PageChange> Changes { get; init; } = [];
 
+    /// <summary>
+    /// Those of the <see cref="Tags"/> that only the import of an archive has changed; null if there are none.
+    /// Subscribers of their feeds are not notified.
+    /// </summary>
+    public IReadOnlyList<string>? QuietTags { get; init; }
+
     /// <summary>Changed posts of live blogs, for open pages of their articles.</summary>
     public IReadOnlyList<PostChange> Posts { get; init; } = [];
 

@@ -29,6 +29,7 @@ internal static class ArticleMerge
         "alsoFrom",
         "alsoAs",
         "names",
+        "importedVersion",
         "path",
         "edition",
         "sectionPath",

@@ -108,6 +108,8 @@ internal static class ReceivedCopies
                 Updated =
                     ArticleComparison.HasSameSourceContent(stored.Article, content, isRedated) ? stored.Article.Updated
                     : copy.Updated > stored.Article.Updated ? copy.Updated
+                    // A repeated import that brings the pictures has not changed the post.
+                    : content.IsAsImported() ? stored.Article.Updated
                     : copy.ReceivedAt,
             },
         };

@@ -51,7 +51,8 @@ internal sealed class TextSignature
     private HashSet<ulong> Shingles => shingles ??= MakeShingles();
 
     /// <summary>The signature of an article's body.</summary>
-    public static TextSignature FromArticle(Article article) => FromHtml(article.Body);
+    /// <remarks>Similar posts of an archive, such as a weekly diary, are no copies of each other.</remarks>
+    public static TextSignature FromArticle(Article article) => FromHtml(article.IsAsImported() ? "" : article.Body);
 
     /// <summary>The signature of an HTML fragment.</summary>
     public static TextSignature FromHtml(string html)

@@ -115,6 +115,9 @@ internal sealed partial class Outbox(
     {
         if (acceptance.Article is not { } article || !PictureAttacher.NeedsPictures(article))
             return false;
+        // An import has stored or reported each picture, and may have been told not to download any.
+        if (article.ImportedVersion is not null && acceptance.Origin?.Edit is null)
+            return false;
         if (
             queuedIds.TryAdd(acceptance.Id, true)
             && !pictureQueue.TryAdd(PictureImporter.GetParty(article.Source), acceptance)

@@ -112,6 +112,7 @@ internal sealed class ArticleIntake(
             State = ReviewItem.Waiting,
             Since = time.Now(),
             Pending = update,
+            IsKept = pending.Article.ImportedVersion is null ? null : true,
             PostponedFrom = end == EmbargoHold.UntilDecided ? earlier?.PostponedFrom : end,
             Candidates = await FindCandidatesAsync(pending, receipts, cancellation),
         };

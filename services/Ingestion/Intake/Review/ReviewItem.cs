@@ -43,6 +43,9 @@ internal sealed record ReviewItem : IDocument
     /// <summary>Whether its source has withdrawn or replaced it, so that it must not be released.</summary>
     public bool IsSuperseded { get; init; }
 
+    /// <summary>True if it waits without a time limit, because it may be the only copy of an archive's post.</summary>
+    public bool? IsKept { get; init; }
+
     /// <summary>The time that a person chose for its release.</summary>
     public DateTimeOffset? ReleaseAt { get; init; }
 

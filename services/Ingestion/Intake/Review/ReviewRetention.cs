@@ -19,11 +19,15 @@ internal sealed partial class ReviewRetention(
     private const string Since = nameof(ReviewItem.Since);
 
     private static readonly DocumentQuery WaitingItems = new((State, Comparison.Equal, ReviewItem.Waiting));
+    private static readonly DocumentQuery ExpiringItems = new([
+        .. WaitingItems.Conditions,
+        (nameof(ReviewItem.IsKept), Comparison.Equal, null),
+    ]);
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
 
     public async Task RecordMetricsAsync(CancellationToken cancellation)
     {
-        var oldest = await reviews.ListAsync(WaitingItems with { OrderBy = Since, Limit = 1 }, cancellation);
+        var oldest = await reviews.ListAsync(ExpiringItems with { OrderBy = Since, Limit = 1 }, cancellation);
         SiteMetrics.ReviewItems.Record(await reviews.CountAsync(WaitingItems, cancellation));
         SiteMetrics.OldestReviewAge.Record(
             oldest is [var item] ? Math.Max(0, (time.Now() - item.Since).TotalSeconds) : 0
@@ -52,7 +56,7 @@ internal sealed partial class ReviewRetention(
     {
         var (now, retention) = (time.Now(), options.Value.ReviewRetention);
 
-        var expired = new DocumentQuery([.. WaitingItems.Conditions, (Since, Comparison.Less, now - retention)]);
+        var expired = new DocumentQuery([.. ExpiringItems.Conditions, (Since, Comparison.Less, now - retention)]);
         foreach (var item in await reviews.ListAsync(expired with { Limit = BatchSize }, cancellation))
         {
             await reviews.ChangeAsync(
