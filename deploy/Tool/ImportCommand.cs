@@ -19,7 +19,7 @@ internal static class ImportCommand
         {
             Description =
                 "Files and folders. Articles as for POST /api/articles and ninjs (.json .ndjson .jsonl), "
-                + "NewsML-G2 and NITF (.xml .nitf), saved pages (.html .htm .txt)",
+                + "NewsML-G2 and NITF (.xml .nitf), saved pages (.html .htm .txt), exports of WordPress and Ghost",
             Arity = ArgumentArity.OneOrMore,
         };
         var failed = new Option<string>("--failed")
@@ -34,7 +34,8 @@ internal static class ImportCommand
             HelpName = "FILE",
             DefaultValueFactory = _ => "broadsheet-import.journal",
         };
-        return new Command(
+        var export = new ExportOptions();
+        var command = new Command(
             "import",
             "Import files and folders of articles into a site; exit code 1 if any file was rejected"
         )
@@ -42,24 +43,58 @@ internal static class ImportCommand
             paths,
             failed,
             journal,
-        }.WithAction(
+        };
+        export.AddTo(command);
+        return command.WithAction(
             (site, parsed, cancellation) =>
                 ImportAsync(
                     site,
                     new Arguments(parsed.GetValue(paths)!, parsed.GetValue(failed)!, parsed.GetValue(journal)!),
+                    export.Read(parsed),
                     cancellation
                 )
         );
     }
 
-    private static async Task<int> ImportAsync(SiteClient site, Arguments arguments, CancellationToken cancellation)
+    private static async Task<int> ImportAsync(
+        SiteClient site,
+        Arguments arguments,
+        ExportOptions.Choices choices,
+        CancellationToken cancellation
+    )
+    {
+        var files = arguments.Paths.SelectMany(path => FindFiles(path, arguments.Failed)).ToList();
+        var exports = files.Select(file => file.Path).Where(ExportSender.IsExport).ToList();
+        // A key without the scope operate can still send a small export as a document.
+        if (exports.Count > 0 && !choices.IsAnyGiven && !await ExportSender.MayImportAsync(site, cancellation))
+            exports.Clear();
+        if (exports.Count == 0 && choices.IsAnyGiven || exports.Count < files.Count && choices.IsDryRun)
+            throw new CommandException(
+                "--dry-run, --media, --download, --old-site and --harmless are for exports of WordPress and Ghost "
+                    + "only. Nothing was imported."
+            );
+        // Exports need no journal: the site remembers what it has imported.
+        var isComplete = true;
+        foreach (var path in exports)
+            isComplete &= await new ExportSender(site, choices).SendAsync(path, cancellation);
+        files.RemoveAll(file => exports.Contains(file.Path));
+        var code =
+            exports.Count > 0 && files.Count == 0 ? 0 : await ImportFilesAsync(site, arguments, files, cancellation);
+        return isComplete ? code : 1;
+    }
+
+    private static async Task<int> ImportFilesAsync(
+        SiteClient site,
+        Arguments arguments,
+        List<(string Path, string Name)> files,
+        CancellationToken cancellation
+    )
     {
         // A notice is printed at once, because a later run skips its file. It starts below the progress bar.
         var sender = new ImportSender(site.Http, TimeProvider.System, notice =>
             Console.WriteLine(Console.IsOutputRedirected ? notice : Environment.NewLine + notice)
         );
 
-        var files = arguments.Paths.SelectMany(path => FindFiles(path, arguments.Failed)).ToList();
         var done = File.Exists(arguments.Journal)
             ? new HashSet<string>(await File.ReadAllLinesAsync(arguments.Journal, cancellation))
             : [];

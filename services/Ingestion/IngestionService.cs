@@ -15,6 +15,7 @@ using Broadsheet.Ingestion.Admin.Samples;
 using Broadsheet.Ingestion.Admin.Status;
 using Broadsheet.Ingestion.Api;
 using Broadsheet.Ingestion.Fetching;
+using Broadsheet.Ingestion.Imports;
 using Broadsheet.Ingestion.Intake;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Review;
@@ -71,6 +72,7 @@ public static class IngestionService
         builder.AddFetching();
         builder.AddIntake();
         builder.AddLibrary();
+        builder.AddImports();
         builder.AddSources();
         builder.AddSubscribers();
         builder.AddTerms();
@@ -204,6 +206,7 @@ public static class IngestionService
         operators.MapStatus();
         operators.MapSamples();
         operators.MapErasure();
+        operators.MapImports();
         routes.MapMirrorsForServices();
         routes.MapSiteRecords();
         routes

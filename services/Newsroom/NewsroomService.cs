@@ -8,6 +8,7 @@ using Broadsheet.Newsroom.FirstRun;
 using Broadsheet.Newsroom.Fronts;
 using Broadsheet.Newsroom.Guard;
 using Broadsheet.Newsroom.History;
+using Broadsheet.Newsroom.Imports;
 using Broadsheet.Newsroom.Inbox;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.Library;
@@ -82,6 +83,7 @@ public static class NewsroomService
         routes.MapDrafts(pages);
         routes.MapBackup();
         routes.MapDraftErasure();
+        routes.MapDraftImport();
         routes.MapPeople(pages);
         routes.MapAudit(pages);
         pages.MapSetup();
@@ -93,6 +95,7 @@ public static class NewsroomService
         RedirectPages.Map(pages);
         StaticPageForms.Map(pages);
         pages.MapTerms();
+        pages.MapImports();
         pages.MapInbox();
         pages.MapFronts();
         pages.MapMediaLibrary();

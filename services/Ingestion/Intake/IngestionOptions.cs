@@ -104,6 +104,10 @@ internal sealed class IngestionOptions : IValidatableObject
     [Range(typeof(TimeSpan), "01:00:00", "3650.00:00:00")]
     public TimeSpan ReceiptRetention { get; set; } = TimeSpan.FromDays(90);
 
+    /// <summary>Largest export of WordPress or Ghost that is imported, in bytes.</summary>
+    [Range(1_024, 20_000_000_000)]
+    public long LargestExport { get; set; } = 2_000_000_000;
+
     /// <summary>Subscriptions to hubs, which push the changes of feeds.</summary>
     public WebSubOptions WebSub { get; set; } = new();
 

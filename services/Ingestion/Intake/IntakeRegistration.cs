@@ -44,7 +44,7 @@ internal static class IntakeRegistration
         builder.Services.AddHostedService<ReceiptRetention>();
         builder.Services.AddHostedService<SampleLoader>();
         builder.Services.AddHostedService<IntakeWarmUp>();
-        builder.Services.AddHostedService<DropFolderWatcher>();
+        builder.Services.AddSingleton<DroppedExports>().AddHostedService<DropFolderWatcher>();
         builder
             .Services.AddHttpClient(MediaClient.Client, client =>
             {

@@ -1,5 +1,7 @@
 using Broadsheet.Contracts;
+using Broadsheet.Formats;
 using Broadsheet.Formats.Agency;
+using Broadsheet.Formats.Archives;
 using Broadsheet.Formats.Text;
 using Broadsheet.Ingestion.Access;
 using Broadsheet.Ingestion.Intake.Acceptances;
@@ -8,6 +10,7 @@ using Broadsheet.Ingestion.Intake.Pictures;
 using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Site;
 using Broadsheet.Text;
+using Broadsheet.Web;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
 
@@ -25,7 +28,8 @@ internal static class DocumentsApi
             .WithDescription(
                 "The format is detected from the content. Agency formats: NewsML 1 and G2, NITF, ninjs, AP Media API, "
                     + "dpa-digitalwires, Ritzau, Europa Press, Jimi, IPTC 7901 and ANPA 1312. "
-                    + "Also RSS, Atom, JSON Feed and WordPress exports, news by e-mail, and pages as a browser saves "
+                    + "Also RSS, Atom, JSON Feed, small exports of WordPress and Ghost (see /api/imports), "
+                    + "news by e-mail, and pages as a browser saves "
                     + "them; the URL of an HTML page may be given as the parameter address. "
                     + "The same uri or guid is the same article. Canceled, withheld and expired items leave the site; "
                     + "notice says so if an order matches no article. A doubtful item gets the state review. A "
@@ -41,6 +45,7 @@ internal static class DocumentsApi
     private static async Task<Results<Accepted<AcceptedDocument>, ProblemHttpResult>> PostAsync(
         HttpRequest request,
         string? address,
+        IExportIntake exports,
         ArticleIntake intake,
         DeliveryNotices deliveries,
         AttachedPictures attachedPictures,
@@ -50,7 +55,18 @@ internal static class DocumentsApi
     )
     {
         var cancellation = request.HttpContext.RequestAborted;
-        var body = await RequestBody.ReadBytesAsync(request);
+        var body = await LimitedBody.ReadAsync(
+            request,
+            ArticleFile.MaxBytes,
+            "Refer to pictures and videos by their URL. Send an export of WordPress or Ghost to /api/imports."
+        );
+        if (body.Ok && Archive.Detect(body.Value) is { } format)
+        {
+            var export = await exports.AcceptAsync(request, body.Value, format, WebAddress.Resolve(address));
+            return export.Ok
+                ? TypedResults.Accepted(export.Value.Receipts, export.Value)
+                : export.Problem.ToHttpResult();
+        }
         var document = ReadingBudget.Run(options.Value.ReadingBudget, () =>
             body.Then(content =>
                     PublicationZone.Assume(site.Value.TimeZone, () =>

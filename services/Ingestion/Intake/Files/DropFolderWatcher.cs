@@ -23,6 +23,7 @@ internal sealed partial class DropFolderWatcher(
     DataFolder data,
     AttachedPictures attachedPictures,
     DeliveryNotices deliveries,
+    DroppedExports exports,
     IOptions<IngestionOptions> options,
     IOptions<SiteOptions> site,
     TimeProvider time,
@@ -88,6 +89,7 @@ internal sealed partial class DropFolderWatcher(
             .Where(part =>
                 part.Name is not ("done" or "failed")
                 && part.Name[0] != '.'
+                && !DroppedExports.IsMediaFolder(part)
                 && (part.Attributes & FileAttributes.ReparsePoint) == 0
             )
             .SelectMany(part => ListFolders(part.FullName))
@@ -97,7 +99,9 @@ internal sealed partial class DropFolderWatcher(
     internal async Task<int> ProcessFilesAsync(string folder, CancellationToken stopping)
     {
         Directory.CreateDirectory(folder);
+        var policy = options.Value.FindDropPolicy(Path.GetRelativePath(FindRoot(), folder));
         var files = new DirectoryInfo(folder).EnumerateFiles().Where(IsWhole).ToList();
+        files.RemoveAll(file => exports.TryTake(file, policy));
         if (files.Count == 0)
             return 0;
         progress.Found = Math.Max(progress.Found, progress.Done + progress.Failed + files.Count);

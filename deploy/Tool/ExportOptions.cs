@@ -1,0 +1,57 @@
+using System.CommandLine;
+
+namespace Broadsheet.Tool;
+
+/// <summary>The options of <c>broadsheet import</c> for exports of WordPress and Ghost.</summary>
+internal sealed class ExportOptions
+{
+    private readonly Option<bool> dryRun = new("--dry-run")
+    {
+        Description = "Read an export and list what would be lost; change nothing",
+    };
+
+    private readonly Option<string?> media = new("--media")
+    {
+        Description = "Copy of the old site's uploads (wp-content or content). Without it, media are downloaded",
+        HelpName = "FOLDER",
+    };
+
+    private readonly Option<bool?> download = new("--download")
+    {
+        Description = "Whether to download media that are not in the folder; true by default without --media",
+    };
+
+    private readonly Option<string?> oldSite = new("--old-site")
+    {
+        Description = "URL of the old site, which a Ghost export lacks",
+        HelpName = "URL",
+    };
+
+    private readonly Option<string?> harmless = new("--harmless")
+    {
+        Description = "Unknown shortcodes and blocks that guard no text, with commas between them",
+        HelpName = "NAMES",
+    };
+
+    public void AddTo(Command command)
+    {
+        foreach (var option in new Option[] { dryRun, media, download, oldSite, harmless })
+            command.Options.Add(option);
+    }
+
+    public Choices Read(ParseResult parsed) =>
+        parsed.GetValue(media) is { } folder && !Directory.Exists(folder)
+            ? throw new CommandException($"--media: there is no folder {folder}. If it is a ZIP file, unpack it.")
+            : new(
+                parsed.GetValue(dryRun),
+                parsed.GetValue(media),
+                parsed.GetValue(download),
+                parsed.GetValue(oldSite),
+                parsed.GetValue(harmless)
+            );
+
+    internal sealed record Choices(bool IsDryRun, string? Media, bool? Downloads, string? OldSite, string? Harmless)
+    {
+        public bool IsAnyGiven => IsDryRun || Downloads is not null || (Media ?? OldSite ?? Harmless) is not null;
+    }
+}

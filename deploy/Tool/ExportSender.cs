@@ -1,0 +1,148 @@
+using System.Net;
+using System.Text.Json;
+using Broadsheet.Contracts;
+using Broadsheet.Formats.Archives;
+
+namespace Broadsheet.Tool;
+
+/// <summary>Uploads an export of WordPress or Ghost and its media, follows the job and prints the report.</summary>
+internal sealed class ExportSender(SiteClient site, ExportOptions.Choices choices)
+{
+    private const int FilesAtOnce = 2;
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
+
+    // Longer than a restart, after which the job goes on by itself.
+    private static readonly TimeSpan MaxOutage = TimeSpan.FromMinutes(2);
+
+    private readonly ProgressLine progress = new();
+
+    public static bool IsExport(string path)
+    {
+        if (Path.GetExtension(path).ToLowerInvariant() is ".ndjson" or ".jsonl" or ".html" or ".htm")
+            return false;
+        using var file = File.OpenRead(path);
+        var start = new byte[Math.Min(file.Length, Archive.DetectionBytes)];
+        return Archive.Detect(start.AsSpan(0, file.ReadAtLeast(start, start.Length, false))) is not null;
+    }
+
+    public static async Task<bool> MayImportAsync(SiteClient site, CancellationToken cancellation) =>
+        await site.GetAsync<ApiCaller>("/api/me", cancellation) is { Sections: null } key
+        && key.Scopes.Contains("operate");
+
+    /// <summary>Imports a file, or makes its dry run. False if it was rejected or cancelled.</summary>
+    public async Task<bool> SendAsync(string path, CancellationToken cancellation)
+    {
+        var job = await FollowAsync(await UploadAsync(path, cancellation), "Reading", cancellation);
+        var url = $"/api/imports/{job.Id}";
+        if (job.State == ArchiveImport.Ready)
+        {
+            await SendMediaAsync(job, cancellation);
+            var downloads = choices.Downloads ?? choices.Media is null;
+            await site.PostAsync(
+                choices.IsDryRun ? $"{url}/cancel" : $"{url}/start?download={downloads}",
+                null,
+                cancellation
+            );
+            if (!choices.IsDryRun)
+                job = await FollowAsync(
+                    await site.GetAsync<ArchiveImport>(url, cancellation),
+                    "Importing",
+                    cancellation
+                );
+        }
+        if (job.State == ArchiveImport.Failed)
+        {
+            await Console.Error.WriteLineAsync($"{path}: {job.Error}");
+            return false;
+        }
+        for (string? after = ""; after is not null; )
+        {
+            (var notes, after) = await site.GetAsync<ImportNotePage>($"{url}/report?after={after}", cancellation);
+            foreach (var note in notes)
+                Console.WriteLine(note.ToLine());
+        }
+        Console.WriteLine(job.Summarize());
+        if (choices.IsDryRun)
+            Console.WriteLine("This was a dry run. Nothing was changed.");
+        return job.State != ArchiveImport.Cancelled;
+    }
+
+    private async Task<ArchiveImport> UploadAsync(string path, CancellationToken cancellation)
+    {
+        // The gateway's response to a large body can be lost.
+        var limit = (await site.GetAsync<ArchiveImportList>("/api/imports", cancellation)).LargestExport;
+        await using var file = File.OpenRead(path);
+        var length = file.Length;
+        if (length > limit)
+            throw new CommandException(
+                $"{path} has {length:N0} bytes, and the site takes {limit:N0}. Nothing was imported. "
+                    + "Export it in parts, or raise the setting Ingestion:LargestExport."
+            );
+        var sending = site.PostAsync(
+            $"/api/imports?dryRun=true&name={Uri.EscapeDataString(Path.GetFileName(path))}"
+                + $"&siteUrl={Uri.EscapeDataString(choices.OldSite ?? "")}"
+                + $"&harmless={Uri.EscapeDataString(choices.Harmless ?? "")}",
+            new StreamContent(file),
+            cancellation
+        );
+        while (await Task.WhenAny(sending, Task.Delay(PollInterval, CancellationToken.None)) != sending)
+            progress.Show($"Uploading: {(file.CanSeek ? file.Position : length) / 1e6:N0} of {length / 1e6:N0} MB");
+        return (await sending).Deserialize<ArchiveImport>(JsonDefaults.Options)!;
+    }
+
+    private async Task<ArchiveImport> FollowAsync(ArchiveImport job, string step, CancellationToken cancellation)
+    {
+        for (
+            var answered = TimeProvider.System.GetTimestamp();
+            job.State is ArchiveImport.Reading or ArchiveImport.Running;
+
+        )
+        {
+            progress.Show(
+                $"{step}: {job.Progress:N0} of {job.Total:N0}{(job.Error is null ? "" : $"; waiting: {job.Error}")}"
+            );
+            await Task.Delay(PollInterval, cancellation);
+            try
+            {
+                job = await site.GetAsync<ArchiveImport>($"/api/imports/{job.Id}", cancellation);
+                answered = TimeProvider.System.GetTimestamp();
+            }
+            catch (CommandException) when (TimeProvider.System.GetElapsedTime(answered) < MaxOutage) { }
+        }
+        progress.Clear();
+        return job;
+    }
+
+    private async Task SendMediaAsync(ArchiveImport job, CancellationToken cancellation)
+    {
+        if (choices.Media is null)
+            return;
+        var (folder, url, done) = (ImportFolder.Read(choices.Media), $"/api/imports/{job.Id}/media", 0);
+        var parallel = new ParallelOptions { MaxDegreeOfParallelism = FilesAtOnce, CancellationToken = cancellation };
+        for (string? after = ""; after is not null; )
+        {
+            (var files, after) = await site.GetAsync<ImportFilePage>($"{url}?after={after}", cancellation);
+            await Parallel.ForEachAsync(files, parallel, async (file, stopping) =>
+            {
+                var path = folder.Find(file);
+                if (choices.IsDryRun && path is null)
+                    Console.WriteLine($"{ImportNote.Missing}: {file.Url} is not in {choices.Media}.");
+                else if (!choices.IsDryRun && path is not null)
+                    await SendFileAsync($"{url}/{file.Id}", path, stopping);
+                progress.Show($"Media: {Interlocked.Increment(ref done):N0} of {job.Counts.Media:N0}");
+            });
+        }
+        progress.Clear();
+    }
+
+    private async Task SendFileAsync(string url, string path, CancellationToken cancellation)
+    {
+        using var content = new StreamContent(File.OpenRead(path));
+        using var response = await site.Http.PutAsync(url, content, cancellation);
+        // The report names a file that is no picture.
+        if (!response.IsSuccessStatusCode && response.StatusCode != HttpStatusCode.UnprocessableEntity)
+            throw new CommandException(
+                $"The site answers {(int)response.StatusCode} to {path}. Run the command again."
+            );
+    }
+}

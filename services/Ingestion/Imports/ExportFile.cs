@@ -1,0 +1,76 @@
+using Broadsheet.Contracts;
+using Broadsheet.Formats.Archives;
+using Broadsheet.Hosting.Disk;
+using Broadsheet.Web;
+
+namespace Broadsheet.Ingestion.Imports;
+
+/// <summary>
+/// Holds an uploaded export while it is read. An export has password hashes and commenters' data, so its file loses
+/// its name before the first byte is written: the system frees it when it is closed, even by a crash.
+/// </summary>
+internal static class ExportFile
+{
+    private const int BufferSize = 128 * 1024;
+
+    /// <summary>The body of a request in a file without a name. The caller disposes it.</summary>
+    public static async Task<Result<Stream>> ReceiveAsync(HttpRequest request, string folder, long limit)
+    {
+        if (request.ContentLength > limit)
+            return DescribeExcess(limit);
+        var (file, cancellation) = (Create(folder), request.HttpContext.RequestAborted);
+        try
+        {
+            var (buffer, length) = (new byte[BufferSize], 0L);
+            // The rest of a body that is too large is read too, or its sender would never see the response.
+            while (await request.Body.ReadAsync(buffer, cancellation) is > 0 and var count)
+                if ((length += count) <= limit)
+                    await file.WriteAsync(buffer.AsMemory(0, count), cancellation);
+            if (length > limit)
+                return DescribeExcess(limit);
+            await file.FlushAsync(cancellation);
+            (var whole, file) = (file, null);
+            return whole;
+        }
+        catch (Exception exception) when (LimitedBody.GetAbortStatus(exception) is { } status)
+        {
+            return new Problem("The upload ended before it was complete. Nothing was imported. Send it again.", status);
+        }
+        catch (IOException exception) when (!cancellation.IsCancellationRequested)
+        {
+            return new Problem(
+                $"The export could not be held for reading ({exception.Message}). Free some disk space.",
+                StatusCodes.Status507InsufficientStorage
+            );
+        }
+        finally
+        {
+            file?.Dispose();
+        }
+    }
+
+    public static Problem DescribeExcess(long limit) =>
+        new(
+            $"The export is larger than {limit / 1e6:#,0.###} MB. Nothing was imported. Export it in parts, such as "
+                + "one for each year, or raise the setting Ingestion:LargestExport.",
+            StatusCodes.Status413PayloadTooLarge
+        );
+
+    /// <summary>The system that wrote a file; null if it is no export. The stream is at its start afterwards.</summary>
+    public static ArchiveFormat? Detect(Stream file)
+    {
+        var start = new byte[Math.Min(file.Length, Archive.DetectionBytes)];
+        file.Position = 0;
+        var count = file.ReadAtLeast(start, start.Length, throwOnEndOfStream: false);
+        file.Position = 0;
+        return Archive.Detect(start.AsSpan(0, count));
+    }
+
+    private static FileStream Create(string folder)
+    {
+        var path = Path.Combine(DataFolder.CreateFolder(folder), $"upload-{Guid.NewGuid():N}.tmp");
+        var file = new FileStream(path, FileMode.CreateNew, FileAccess.ReadWrite, FileShare.Delete, bufferSize: 0);
+        File.Delete(path);
+        return file;
+    }
+}

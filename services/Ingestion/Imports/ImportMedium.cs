@@ -1,0 +1,53 @@
+using System.Security.Cryptography;
+using System.Text;
+using Broadsheet.Contracts;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Ingestion.Imports;
+
+/// <summary>A media file that a job needs, and what became of it.</summary>
+/// <param name="Id">The job's id, and <see cref="GetKey"/> of the URL.</param>
+/// <param name="Url">The URL by which posts refer to it.</param>
+/// <param name="Sources">URLs to try, the best first.</param>
+internal sealed record ImportMedium(string Id, string Url, IReadOnlyList<string> Sources) : IDocument
+{
+    public static readonly DocumentSchema<ImportMedium> Schema = new("import_media") { IsBackedUp = false };
+
+    // The folders in which WordPress and Ghost keep uploads.
+    private static readonly string[] Roots = ["/uploads/", "/content/images/", "/content/media/", "/content/files/"];
+
+    /// <summary>Whether it is a video or an audio file.</summary>
+    public bool IsRecording { get; init; }
+
+    public string? Caption { get; init; }
+    public string? Alt { get; init; }
+    public string? Credit { get; init; }
+
+    /// <summary>Old URLs that shall redirect to it; empty if only texts that are not public use it.</summary>
+    public IReadOnlyList<string> OldUrls { get; init; } = [];
+
+    /// <summary>Headline of the first post that uses it, for the report.</summary>
+    public string? UsedBy { get; init; }
+
+    public ImportedItem? Stored { get; init; }
+
+    /// <summary>The reason why the site does not have it.</summary>
+    public string? Error { get; init; }
+
+    /// <summary>Whether the site has taken the picture down, so that posts must not show it at all.</summary>
+    public bool IsKilled { get; init; }
+
+    public static string GetKey(string url) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(url)), 0, 12);
+
+    public string GetFileName() => Uri.UnescapeDataString(new Uri(Url).Segments[^1]);
+
+    public ImportFile ToFile() => new(GetKey(Url), Url, [.. Sources.Select(GetPathInFolder).Distinct()]);
+
+    private static string GetPathInFolder(string url)
+    {
+        var path = Uri.UnescapeDataString(new Uri(url).AbsolutePath).Normalize();
+        var root = Array.Find(Roots, path.Contains) ?? "/";
+        return path[(path.IndexOf(root, StringComparison.Ordinal) + root.Length)..];
+    }
+}

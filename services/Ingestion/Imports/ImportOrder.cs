@@ -1,0 +1,29 @@
+namespace Broadsheet.Ingestion.Imports;
+
+/// <summary>The choices and the rights of the sender of an export.</summary>
+/// <param name="By">Name of the key or person, for the history of the articles.</param>
+internal sealed record ImportOrder(string By)
+{
+    /// <summary>Name of the file.</summary>
+    public string? Name { get; init; }
+
+    public Uri? SiteUrl { get; init; }
+
+    /// <summary>Whether the import waits to be started once the export is read.</summary>
+    public bool IsDryRun { get; init; }
+
+    /// <summary>Whether media files that nobody has uploaded are fetched from their URLs.</summary>
+    public bool Downloads { get; init; } = true;
+
+    /// <summary>Unknown shortcodes, blocks and fields that guard no text.</summary>
+    public IReadOnlyList<string> HarmlessNames { get; init; } = [];
+
+    /// <summary>Whether the sender may add articles, but no pages, redirects, sections or drafts.</summary>
+    public bool IsArticlesOnly { get; init; }
+
+    /// <summary>Whether the sender's policy sends every article to review.</summary>
+    public bool ReviewsAll { get; init; }
+
+    /// <summary>The sections to which the sender's key is limited; null for all.</summary>
+    public string? Sections { get; init; }
+}

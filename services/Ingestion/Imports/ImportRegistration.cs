@@ -1,0 +1,29 @@
+using Broadsheet.Ingestion.Admin.Backup;
+using Broadsheet.Ingestion.Intake.Api;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Ingestion.Imports;
+
+/// <summary>Registers the import of WordPress' and Ghost's exports.</summary>
+internal static class ImportRegistration
+{
+    public static void AddImports(this WebApplicationBuilder builder)
+    {
+        var services = builder.Services;
+        services.AddDocuments(IngestionBackup.Service, ImportJob.Schema);
+        services.AddDocuments(IngestionBackup.Service, ImportPart.Schema);
+        services.AddDocuments(IngestionBackup.Service, ImportMedium.Schema);
+        services.AddDocuments(IngestionBackup.Service, ImportedItem.Schema);
+        services.AddSingleton<ImportStore>().AddSingleton<ImportControl>().AddSingleton<ImportWorker>();
+        services.AddSingleton<MediaKeeper>().AddSingleton<PostImporter>().AddSingleton<ListImporter>();
+        services.AddSingleton<IExportIntake, ExportIntake>();
+        // A scope is one job.
+        services
+            .AddScoped<ExportSpooler>()
+            .AddScoped<ImportRun>()
+            .AddScoped<ImportPace>()
+            .AddScoped<MediaDownloader>();
+        services.AddHostedService(provider => provider.GetRequiredService<ImportWorker>());
+        services.AddHostedService<DroppedExportImporter>();
+    }
+}

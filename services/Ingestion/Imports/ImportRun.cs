@@ -1,0 +1,119 @@
+using Broadsheet.Contracts;
+using Broadsheet.Site;
+using Broadsheet.Text;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Ingestion.Imports;
+
+/// <summary>
+/// Brings the spool of one job onto the site: first the media, then the batches. Every step can be repeated, and the
+/// job notes each one that is finished.
+/// </summary>
+internal sealed partial class ImportRun(
+    ImportStore store,
+    MediaDownloader downloader,
+    ListImporter lists,
+    PostImporter posts,
+    ImportPace pace,
+    IOptions<SiteOptions> site,
+    TimeProvider time,
+    ILogger<ImportRun> logger
+)
+{
+    private const int MediaPerStep = 25;
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(5);
+
+    /// <summary>Runs a job to its end. While a service or the database is down it waits, and says why.</summary>
+    public async Task RunAsync(ImportLease lease)
+    {
+        while (lease.Job.IsActive())
+            try
+            {
+                while (await ImportMediaAsync(lease)) { }
+                while (lease.Job.NextBatch < lease.Job.Batches)
+                    if (await pace.WaitForRoomAsync(lease.Token))
+                        await ImportBatchAsync(lease);
+                    else
+                        await ReportWaitAsync(lease, "Storage has not confirmed the last articles.");
+                await pace.WaitForReadersAsync(0, lease.Token);
+                await lease.ChangeAsync(job => job.End(ArchiveImport.Done, time.Now()));
+            }
+            catch (Exception exception) when (!lease.Token.IsCancellationRequested)
+            {
+                Log.Waiting(logger, lease.Job.Id, exception.Message);
+                await ReportWaitAsync(lease, exception.Message);
+                await Task.Delay(RetryInterval, time, lease.Token);
+            }
+    }
+
+    private static Task ReportWaitAsync(ImportLease lease, string reason) =>
+        lease.ChangeAsync(job => job with { Status = job.Status with { Error = reason } });
+
+    private async Task<bool> ImportMediaAsync(ImportLease lease)
+    {
+        var job = lease.Job;
+        var files = await store.ListMediaAsync(job.Id, job.LastMedium, MediaPerStep, lease.Token);
+        if (files.Count == 0)
+            return false;
+        files = await downloader.CompleteAsync(files, job.Order.Downloads, lease.Token);
+        await store.SetMediaAsync(files, lease.Token);
+        var stored = files.Where(file => file.Stored is not null).ToList();
+        List<ImportNote> notes =
+        [
+            .. files
+                .Except(stored)
+                .Select(file => new ImportNote(
+                    ImportNote.Missing,
+                    file.UsedBy,
+                    $"The {(file.IsRecording ? "recording" : "picture")} {file.Url} is missing. {file.Error}"
+                )),
+            .. await lists.RedirectAsync(stored.Select(file => (file.OldUrls, file.Stored!.Path)), lease.Token),
+        ];
+        var last = ImportMedium.GetKey(files[^1].Url);
+        await store.SetNotesAsync(job.Id, "c" + last, notes, lease.Token);
+        await lease.ChangeAsync(known =>
+            known.Advance(
+                files.Count,
+                counts => counts with { MediaStored = counts.MediaStored + stored.Count },
+                notes
+            ) with
+            {
+                LastMedium = last,
+            }
+        );
+        return true;
+    }
+
+    private async Task ImportBatchAsync(ImportLease lease)
+    {
+        var (job, tally) = (lease.Job, new ImportTally());
+        var batch = await store.FindBatchAsync(job.Id, job.NextBatch, lease.Token)
+            ?? throw new InvalidOperationException("A part of the export is lost. Cancel, and send the export again.");
+        var photos = batch.Terms.Select(term => WebAddress.ResolveToText(term.PictureUrl)).OfType<string>();
+        var media = await store.FindMediaAsync(
+            job.Id,
+            batch.Posts.SelectMany(post => post.Media).Concat(photos),
+            lease.Token
+        );
+        var isPage = batch
+            .Posts.Select(post => PostMedia.Attach(post, media, site.Value))
+            .ToLookup(post => post.IsPage());
+        await lists.AddTermsAsync(batch, job.Language, media, tally, lease.Token);
+        await lists.AddPagesAsync([.. isPage[true]], tally, lease.Token);
+        if (await posts.ImportAsync(job, [.. isPage[false]], tally, lease.Token) is { } last)
+            pace.Add(last);
+        await store.SetNotesAsync(job.Id, $"d{job.NextBatch:D7}", tally.Notes, lease.Token);
+        await lease.ChangeAsync(known =>
+            known.Advance(batch.Terms.Count + batch.Posts.Count, tally.AddTo, tally.Notes) with
+            {
+                NextBatch = job.NextBatch + 1,
+            }
+        );
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(Level = LogLevel.Warning, Message = "Import {Id} cannot go on ({Reason}); trying again")]
+        public static partial void Waiting(ILogger logger, string id, string reason);
+    }
+}

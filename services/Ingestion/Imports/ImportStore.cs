@@ -1,0 +1,145 @@
+using System.Runtime.CompilerServices;
+using Broadsheet.Contracts;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Ingestion.Imports;
+
+/// <summary>
+/// Stores the spool and the report of each job. They are in the database and not in files, so that any process can
+/// answer for a job and continue it.
+/// </summary>
+internal sealed class ImportStore(
+    DocumentCollection<ImportJob> jobs,
+    DocumentCollection<ImportPart> parts,
+    DocumentCollection<ImportMedium> media
+)
+{
+    private const int NotesPerPage = 500;
+    private const int PartsPerRead = 20;
+    private const int RemovedAtOnce = 50;
+
+    public Task AddBatchAsync(string jobId, int number, ImportBatch batch, CancellationToken cancellation) =>
+        parts.SetAsync(ImportPart.Create(GetBatchId(jobId, number), batch), cancellation);
+
+    /// <summary>A batch of the spool; null if the job has ended meanwhile.</summary>
+    public async Task<ImportBatch?> FindBatchAsync(string jobId, int number, CancellationToken cancellation) =>
+        (await parts.FindAsync(GetBatchId(jobId, number), cancellation))?.Read<ImportBatch>();
+
+    /// <summary>Stores the notes of a step, in place of those of an earlier attempt at it.</summary>
+    public Task SetNotesAsync(
+        string jobId,
+        string step,
+        IEnumerable<ImportNote> notes,
+        CancellationToken cancellation
+    ) =>
+        Task.WhenAll(
+            notes
+                .GroupBy(note => note.Kind)
+                .Select(kind =>
+                    parts.SetAsync(
+                        ImportPart.Create($"{GetNotesPrefix(jobId, kind.Key)}{step}", kind.ToList()),
+                        cancellation
+                    )
+                )
+        );
+
+    /// <summary>Some notes of one kind, or of all kinds if that is null.</summary>
+    public async Task<ImportNotePage> ListNotesAsync(
+        string jobId,
+        string? kind,
+        string? after,
+        CancellationToken cancellation
+    )
+    {
+        var (notes, prefix) = (new List<ImportNote>(), GetNotesPrefix(jobId, kind));
+        while (await parts.ListAsync(Select(prefix, after, PartsPerRead), cancellation) is { Count: > 0 } found)
+            foreach (var part in found)
+            {
+                if (notes.Count >= NotesPerPage)
+                    return new(notes, after);
+                notes.AddRange(part.Read<List<ImportNote>>());
+                after = part.Id[prefix.Length..];
+            }
+        return new(notes, null);
+    }
+
+    public async IAsyncEnumerable<ImportNote> ReadNotesAsync(
+        string jobId,
+        [EnumeratorCancellation] CancellationToken cancellation
+    )
+    {
+        for (string? after = ""; after is not null; )
+        {
+            (var notes, after) = await ListNotesAsync(jobId, null, after, cancellation);
+            foreach (var note in notes)
+                yield return note;
+        }
+    }
+
+    public static string GetMediumId(string jobId, string key) => $"{jobId}/{key}";
+
+    public Task SetMediaAsync(IEnumerable<ImportMedium> files, CancellationToken cancellation) =>
+        Task.WhenAll(files.Select(file => media.SetAsync(file, cancellation)));
+
+    public Task<ImportMedium?> FindMediumAsync(string jobId, string key, CancellationToken cancellation) =>
+        media.FindAsync(GetMediumId(jobId, key), cancellation);
+
+    /// <summary>The media files of a job by their URL.</summary>
+    public async Task<Dictionary<string, ImportMedium>> FindMediaAsync(
+        string jobId,
+        IEnumerable<string> urls,
+        CancellationToken cancellation
+    )
+    {
+        var ids = urls.Distinct().Select(url => GetMediumId(jobId, ImportMedium.GetKey(url))).ToList();
+        var found =
+            ids.Count == 0 ? [] : await media.ListAsync(new((nameof(IDocument.Id), Comparison.In, ids)), cancellation);
+        return found.ToDictionary(file => file.Url);
+    }
+
+    /// <summary>The media files after the one with a key, in the order of their keys.</summary>
+    public Task<IReadOnlyList<ImportMedium>> ListMediaAsync(
+        string jobId,
+        string? after,
+        int limit,
+        CancellationToken cancellation
+    ) => media.ListAsync(Select(jobId + "/", after, limit), cancellation);
+
+    /// <summary>Deletes the texts and the list of media of a job that has ended. Its report stays.</summary>
+    public async Task RemoveSpoolAsync(ImportJob job, CancellationToken cancellation)
+    {
+        // In steps, because other writers wait for each.
+        for (var end = RemovedAtOnce; end < job.Batches; end += RemovedAtOnce)
+            await parts.RemoveAsync(
+                new DocumentQuery(
+                    (nameof(IDocument.Id), Comparison.AtLeast, GetBatchId(job.Id, 0)),
+                    (nameof(IDocument.Id), Comparison.Less, GetBatchId(job.Id, end))
+                ),
+                cancellation
+            );
+        await parts.RemoveAsync(Select(job.Id + "/batch/"), cancellation);
+        await media.RemoveAsync(Select(job.Id + "/"), cancellation);
+        await jobs.ChangeAsync(job.Id, known => known with { HasSpool = false }, cancellation);
+    }
+
+    public async Task RemoveAsync(string jobId, CancellationToken cancellation)
+    {
+        await parts.RemoveAsync(Select(jobId + "/"), cancellation);
+        await media.RemoveAsync(Select(jobId + "/"), cancellation);
+        await jobs.RemoveAsync(jobId, cancellation);
+    }
+
+    private static string GetBatchId(string jobId, int number) => $"{jobId}/batch/{number:D7}";
+
+    private static string GetNotesPrefix(string jobId, string? kind) =>
+        kind is null ? $"{jobId}/notes/" : $"{jobId}/notes/{ImportNote.Kinds.TakeWhile(one => one != kind).Count()}-";
+
+    private static DocumentQuery Select(string prefix, string? after = null, int limit = int.MaxValue) =>
+        new(
+            (nameof(IDocument.Id), Comparison.Greater, prefix + after),
+            (nameof(IDocument.Id), Comparison.Less, prefix + "~")
+        )
+        {
+            Limit = limit,
+        };
+}

@@ -1,0 +1,166 @@
+using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
+using Broadsheet.Ingestion.Access;
+using Broadsheet.Ingestion.Intake;
+using Broadsheet.Ingestion.Intake.Api;
+using Broadsheet.Ingestion.Intake.Pictures;
+using Broadsheet.Ingestion.Policy;
+using Broadsheet.Text;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Ingestion.Imports;
+
+/// <summary>Endpoints for imports from WordPress and Ghost.</summary>
+internal static class ImportsApi
+{
+    private const int MaxName = 200;
+
+    public static void MapImports(this RouteGroupBuilder api)
+    {
+        api.MapGet(
+                "/imports",
+                async (ImportControl imports, IOptions<IngestionOptions> options, CancellationToken cancellation) =>
+                    TypedResults.Ok(
+                        new ArchiveImportList(await imports.ListAsync(cancellation), options.Value.LargestExport)
+                    )
+            )
+            .WithSummary("List the latest imports from WordPress and Ghost");
+        api.MapPost("/imports", PostAsync)
+            .RequireAllSections()
+            .WithMetadata(new DisableRequestSizeLimitAttribute())
+            .Accepts<byte[]>("application/xml", "application/json", "*/*")
+            .WithSummary("Import an export of WordPress (WXR) or Ghost (JSON)")
+            .WithDescription(
+                "Send the file as the body. It is read in the background: follow the Location. With dryRun=true "
+                    + "nothing changes until the import is started. siteUrl is the old site's URL, which Ghost does "
+                    + "not export. download=false fetches no media. harmless names unknown shortcodes and blocks "
+                    + "that guard no text, with commas between them. name is the file's name, for lists."
+            )
+            .ProducesProblem(400)
+            .ProducesProblem(413);
+        var one = api.MapGroup("/imports/{id}").ProducesProblem(404);
+        one.MapGet("", (string id, ImportControl imports, CancellationToken cancellation) =>
+                RespondAsync(imports.FindAsync(id, cancellation))
+            )
+            .WithSummary("Read the state and the progress of an import");
+        one.MapGet("/report", GetReportAsync)
+            .WithSummary("Read what an import loses, holds for review, misses, changes and skips")
+            .ProducesProblem(400);
+        one.MapGet("/media", (string id, string? after, ImportControl imports, CancellationToken cancellation) =>
+                RespondAsync(imports.ListFilesAsync(id, after, cancellation))
+            )
+            .WithSummary("List the media files that an import needs after its dry run")
+            .ProducesProblem(409);
+        one.MapPut("/media/{file}", PutFileAsync)
+            .WithMetadata(new DisableRequestSizeLimitAttribute())
+            .Accepts<byte[]>("application/octet-stream", "*/*")
+            .WithSummary("Upload one of these files, so that it need not be downloaded")
+            .ProducesProblem(409)
+            .ProducesProblem(422)
+            .ProducesProblem(503);
+        one.MapPost("/start", (string id, bool? download, ImportControl imports, CancellationToken cancellation) =>
+                RespondAsync(imports.StartAsync(id, download, cancellation))
+            )
+            .RequireAllSections()
+            .WithSummary("Start an import after its dry run; download=false fetches no media")
+            .ProducesProblem(409);
+        one.MapPost("/cancel", (string id, ImportControl imports, CancellationToken cancellation) =>
+                RespondAsync(imports.CancelAsync(id, cancellation))
+            )
+            .WithSummary("Stop an import or discard a dry run; what is imported stays")
+            .ProducesProblem(409);
+    }
+
+    private static async Task<Results<Accepted<ArchiveImport>, ProblemHttpResult>> PostAsync(
+        HttpRequest request,
+        bool? dryRun,
+        string? siteUrl,
+        bool? download,
+        string? harmless,
+        string? name,
+        ImportWorker worker,
+        DataFolder data,
+        IOptions<IngestionOptions> options
+    )
+    {
+        var file = await ExportFile.ReceiveAsync(request, data.Root, options.Value.LargestExport);
+        if (!file.Ok)
+            return file.Problem.ToHttpResult();
+        // Checked after the upload, because its sender reads no response before.
+        var (format, oldSite) = (ExportFile.Detect(file.Value), ParseSite(siteUrl?.Trim() ?? ""));
+        if (format is null || oldSite is null && !string.IsNullOrWhiteSpace(siteUrl))
+        {
+            await file.Value.DisposeAsync();
+            return new Problem(
+                format is null
+                    ? "This is no export of WordPress (XML) or Ghost (JSON). If it is a ZIP file, unpack it."
+                    : "siteUrl: give the old site's URL, like https://example.org."
+            ).ToHttpResult();
+        }
+        var reviewsAll = RequestActor.GetPolicy(request).Policy == SourcePolicy.ReviewAll;
+        var order = new ImportOrder(RequestActor.GetName(request))
+        {
+            Name = PlainText.ToLine(name, MaxName),
+            SiteUrl = oldSite,
+            IsDryRun = dryRun ?? false,
+            Downloads = download ?? true,
+            HarmlessNames = harmless?.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+                ?? [],
+            ReviewsAll = reviewsAll,
+            IsArticlesOnly = reviewsAll,
+        };
+        var (job, _) = await worker.AddAsync(file.Value, format.Value, order);
+        return TypedResults.Accepted($"/api/imports/{job.Id}", job.Status);
+    }
+
+    // People leave out the scheme.
+    private static Uri? ParseSite(string text) =>
+        Uri.TryCreate(
+            text.Contains("://", StringComparison.Ordinal) ? text : "https://" + text,
+            UriKind.Absolute,
+            out var url
+        ) && url is { Scheme: "http" or "https", UserInfo: "" }
+            ? url
+            : null;
+
+    private static async Task<Results<Ok<ImportNotePage>, ProblemHttpResult>> GetReportAsync(
+        string id,
+        string? kind,
+        string? after,
+        ImportControl imports,
+        ImportStore store,
+        CancellationToken cancellation
+    ) =>
+        kind is not null && !ImportNote.Kinds.Contains(kind)
+            ? new Problem($"kind: give one of {string.Join(", ", ImportNote.Kinds)}.").ToHttpResult()
+        : (await imports.FindAsync(id, cancellation)).Problem is { } problem ? problem.ToHttpResult()
+        : TypedResults.Ok(await store.ListNotesAsync(id, kind, after, cancellation));
+
+    private static async Task<Results<Ok<ImportFile>, ProblemHttpResult>> PutFileAsync(
+        string id,
+        string file,
+        HttpRequest request,
+        ImportControl imports,
+        CancellationToken cancellation
+    )
+    {
+        try
+        {
+            var added = imports.AddFileAsync(id, file, request.Body, cancellation);
+            // The sender reads no response before it has sent everything.
+            if (!(await added).Ok)
+                await request.Body.CopyToAsync(Stream.Null, cancellation);
+            return await RespondAsync(added);
+        }
+        catch (Exception exception) when (MediaClient.IsUnavailable(exception, cancellation))
+        {
+            return MediaClient.Unavailable.ToHttpResult();
+        }
+    }
+
+    private static async Task<Results<Ok<T>, ProblemHttpResult>> RespondAsync<T>(Task<Result<T>> outcome)
+        where T : class =>
+        await outcome is var result && result.Ok ? TypedResults.Ok(result.Value) : result.Problem!.ToHttpResult();
+}

@@ -1,0 +1,136 @@
+using System.Net;
+using Broadsheet.Contracts;
+using Broadsheet.Formats.Archives;
+using Broadsheet.Ingestion.Intake.Pictures;
+using Broadsheet.Ingestion.Publication.Pages;
+using Broadsheet.Ingestion.Publication.Redirects;
+using Broadsheet.Ingestion.Publication.Terms;
+using Broadsheet.Site;
+using Broadsheet.Text;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Ingestion.Imports;
+
+/// <summary>Adds the sections, topics, authors, static pages and redirects that the site does not have yet.</summary>
+internal sealed class ListImporter(
+    TermImporter terms,
+    PageImporter pages,
+    RedirectImporter redirects,
+    IHttpClientFactory clients,
+    IOptions<SiteOptions> site
+)
+{
+    /// <summary>The kind of list that a term becomes here.</summary>
+    public static ArchiveTermKind GetKind(ArchiveTerm term) => term.IsTopicOnly ? ArchiveTermKind.Tag : term.Kind;
+
+    public async Task AddTermsAsync(
+        ImportBatch batch,
+        string? language,
+        IReadOnlyDictionary<string, ImportMedium> media,
+        ImportTally tally,
+        CancellationToken cancellation
+    )
+    {
+        tally.Notes.AddRange(await RedirectAsync([(batch.HomeUrls, "/")], cancellation));
+        if (batch.Terms.Count == 0)
+            return;
+        var byKind = batch.Terms.ToLookup(GetKind);
+        var authors = new List<ImportedAuthor>();
+        foreach (var author in byKind[ArchiveTermKind.Author])
+        {
+            var photo = media.GetValueOrDefault(WebAddress.ResolveToText(author.PictureUrl) ?? "")?.Stored;
+            authors.Add(new(author.Name, author.Description, Photo: await ReadPhotoAsync(photo, cancellation)));
+        }
+        await terms.AddMissingAsync(
+            byKind[ArchiveTermKind.Category].Select(term => new ImportedSection(GetNames(term), term.Description)),
+            byKind[ArchiveTermKind.Tag].Select(term => new ImportedTopic(term.Name, term.Description)),
+            authors,
+            cancellation
+        );
+        language = LanguageTags.ToCanonical(language) ?? site.Value.Language;
+        var lists = batch.Terms.Where(term => term.IsInUse).Select(term => (term.OldUrls, GetPath(term, language)));
+        tally.Notes.AddRange(await RedirectAsync(lists, cancellation));
+    }
+
+    public async Task AddPagesAsync(IReadOnlyList<ImportPost> posts, ImportTally tally, CancellationToken cancellation)
+    {
+        if (posts.Count == 0)
+            return;
+        var results = await pages.AddMissingAsync([.. posts.Select(ToRequest)], cancellation);
+        foreach (var (post, result) in posts.Zip(results))
+            if (result.Problem is { Status: StatusCodes.Status503ServiceUnavailable } outage)
+                throw new HttpRequestException(outage.Detail);
+            else if (!result.Ok)
+                tally.Notes.Add(new(ImportNote.Lost, post.Article.Headline, result.Problem.Detail));
+            else if (!result.Value.IsAdded)
+                tally.Skip(post, $"This site has or had a page at {result.Value.Url}.");
+            else
+            {
+                tally.Added++;
+                tally.Notes.AddRange(
+                    result.Value.Changes.Select(text => new ImportNote(ImportNote.Changed, post.Article.Headline, text))
+                );
+            }
+    }
+
+    /// <summary>Redirects old URLs to paths of this site. Returns a note for each that was rejected.</summary>
+    public async Task<IEnumerable<ImportNote>> RedirectAsync(
+        IEnumerable<(IReadOnlyList<string> From, string? To)> moves,
+        CancellationToken cancellation
+    )
+    {
+        var rules = moves
+            .Where(move => move.To is not null)
+            .SelectMany(move => move.From.Select(from => new RedirectRequest { From = from, To = move.To }))
+            .ToList();
+        return rules.Count == 0
+            ? []
+            : (await redirects.AddMissingAsync(rules, cancellation)).Rejected.Select(rule => new ImportNote(
+                ImportNote.Lost,
+                rule.From,
+                $"This old URL does not redirect. {rule.Reason}"
+            ));
+    }
+
+    private static PageRequest ToRequest(ImportPost post) =>
+        new()
+        {
+            Path = post.PagePath,
+            Title = post.Article.Headline,
+            Body = post.Article.Body + LinkRecordings(post.Article),
+            Language = post.Article.Language,
+            IsDraft = !post.IsPublic(),
+            // A footer has no room for a whole tree.
+            IsHidden = post.PagePath!.Contains('/'),
+            Pictures = post.Article.Pictures,
+            FormerUrls = post.Article.FormerUrls,
+        };
+
+    // A page has no player.
+    private static string LinkRecordings(Article page) =>
+        string.Concat(
+            page.Videos.Select(video => video.Address)
+                .Concat(page.Audio.Select(file => file.Address))
+                .Select(url => WebUtility.HtmlEncode(url))
+                .Where(url => !page.Body.Contains(url, StringComparison.Ordinal))
+                .Select(url => $"<p><a href=\"{url}\">{url}</a></p>")
+        );
+
+    private static string[] GetNames(ArchiveTerm category) => [.. category.Parents, category.Name];
+
+    private string? GetPath(ArchiveTerm term, string language) =>
+        GetKind(term) switch
+        {
+            ArchiveTermKind.Category => terms.GetSectionPath(GetNames(term), language),
+            ArchiveTermKind.Tag => terms.GetTopicPath(term.Name, language),
+            _ => terms.GetAuthorPath(term.Name, language),
+        };
+
+    private async Task<byte[]?> ReadPhotoAsync(ImportedItem? photo, CancellationToken cancellation)
+    {
+        if (photo?.Picture is null)
+            return null;
+        using var response = await clients.CreateClient(MediaClient.Client).GetAsync(photo.Path, cancellation);
+        return response.IsSuccessStatusCode ? await response.Content.ReadAsByteArrayAsync(cancellation) : null;
+    }
+}

@@ -1,0 +1,139 @@
+using Broadsheet.Contracts;
+using Broadsheet.Ingestion.Intake.Pictures;
+using Broadsheet.Ingestion.Publication.Library;
+using Broadsheet.Site;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Ingestion.Imports;
+
+/// <summary>
+/// Puts the media files of an archive into the media library, and remembers them by their old URL. Its methods throw
+/// <see cref="HttpRequestException"/> while Storage is down.
+/// </summary>
+internal sealed class MediaKeeper(
+    PictureUploader pictures,
+    RecordingUploader recordings,
+    MediaCatalog catalog,
+    MediaClient storage,
+    DocumentCollection<ImportedItem> imported
+)
+{
+    /// <summary>Largest picture file in bytes. Archives have originals straight from cameras.</summary>
+    public const int MaxPictureBytes = 40 * 1024 * 1024;
+
+    /// <summary>The file with the copy that an earlier import made, if there is one.</summary>
+    public async Task<ImportMedium> FindEarlierAsync(ImportMedium file, CancellationToken cancellation)
+    {
+        if (
+            file.Stored is not null
+            || await imported.FindAsync(ImportMedium.GetKey(file.Url), cancellation) is not { } item
+        )
+            return file;
+        var exists = item.Picture is null
+            ? await catalog.FindAsync(item.MediaId!, cancellation) is not null
+            : (await storage.FindAsync(item.MediaId!, cancellation)).Ok;
+        return exists
+            ? file with
+            {
+                Stored = item,
+                Error = null,
+            }
+            : file with
+            {
+                IsKilled = true,
+                Error = "It was taken down or deleted here, and is not imported again.",
+            };
+    }
+
+    /// <summary>The file with its copy, or with the reason why its content is rejected.</summary>
+    public async Task<ImportMedium> StoreAsync(ImportMedium file, Stream content, CancellationToken cancellation)
+    {
+        if (await FindEarlierAsync(file, cancellation) is { IsKilled: true } killed)
+            return killed;
+        var stored = file.IsRecording
+            ? await StoreRecordingAsync(file, content, cancellation)
+            : await StorePictureAsync(file, content, cancellation);
+        if (stored.Problem is { Status: StatusCodes.Status503ServiceUnavailable } outage)
+            throw new HttpRequestException(outage.Detail);
+        if (!stored.Ok)
+            return file with
+            {
+                Error = stored.Problem.Detail,
+                IsKilled = stored.Problem.Status == StatusCodes.Status410Gone,
+            };
+        await imported.SetAsync(stored.Value, cancellation);
+        return file with { Stored = stored.Value, Error = null };
+    }
+
+    private async Task<Result<ImportedItem>> StorePictureAsync(
+        ImportMedium file,
+        Stream content,
+        CancellationToken cancellation
+    )
+    {
+        using var bytes = new MemoryStream();
+        var buffer = new byte[64 * 1024];
+        while (await content.ReadAsync(buffer, cancellation) is > 0 and var count)
+        {
+            if (bytes.Length + count > MaxPictureBytes)
+                return new Problem($"The picture is larger than {MaxPictureBytes >> 20} MB.");
+            bytes.Write(buffer, 0, count);
+        }
+        var uploaded = await pictures.UploadAsync(bytes.ToArray(), GetWords(file), null, cancellation);
+        if (uploaded.Value is not { Width: { } width, Height: { } height, Focus: { } focus } entry)
+            return uploaded.Problem!;
+        var widest = Rendition.GetWidths(width, height, AspectRatio.Original)[^1];
+        return new ImportedItem(ImportMedium.GetKey(file.Url))
+        {
+            MediaId = entry.Id,
+            Path = new Rendition(AspectRatio.Original, widest, "jpg").GetPath(entry.Id),
+            Picture = new()
+            {
+                Id = entry.Id,
+                Width = width,
+                Height = height,
+                Focus = focus,
+                Colour = entry.Colour,
+            },
+        };
+    }
+
+    private async Task<Result<ImportedItem>> StoreRecordingAsync(
+        ImportMedium file,
+        Stream content,
+        CancellationToken cancellation
+    )
+    {
+        var uploaded = await recordings.UploadAsync(content, cancellation);
+        if (uploaded.Value is not { } recording)
+            return uploaded.Problem!;
+        var entry = new MediaEntry
+        {
+            Id = recording.Id,
+            Kind = recording.Type.StartsWith("video/", StringComparison.Ordinal) ? MediaKind.Video : MediaKind.Audio,
+            Url = recording.Url,
+            Type = recording.Type,
+            Size = recording.Size,
+            Duration = recording.Duration,
+            Width = recording.Width,
+            Height = recording.Height,
+        };
+        await catalog.AddAsync(entry.FillFrom(GetWords(file)), cancellation);
+        return new ImportedItem(ImportMedium.GetKey(file.Url))
+        {
+            MediaId = recording.Id,
+            Path = recording.Url,
+            Type = recording.Type,
+            Size = recording.Size,
+        };
+    }
+
+    private static MediaWords GetWords(ImportMedium file) =>
+        new()
+        {
+            FileName = file.GetFileName(),
+            Caption = file.Caption,
+            Credit = file.Credit,
+            Alt = file.Alt,
+        };
+}

@@ -1,0 +1,129 @@
+using Broadsheet.Contracts;
+using Broadsheet.Formats.Archives;
+using Broadsheet.Formats.Articles;
+using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Site;
+using Broadsheet.Text;
+
+namespace Broadsheet.Ingestion.Imports;
+
+/// <summary>
+/// Cleans a post or page and decides where it goes. The text is the publication's own, so the rules for wire copy
+/// (<see cref="Policy.PublicationPolicy"/>) do not apply.
+/// </summary>
+internal sealed class PostConverter(
+    ImportOrder order,
+    SiteOptions site,
+    string? language,
+    bool takesDrafts,
+    DateTimeOffset now
+)
+{
+    private const int MaxHeadline = 500;
+
+    // Generous, because nobody can send the post again in another form.
+    private static readonly TimeSpan Budget = TimeSpan.FromSeconds(20);
+
+    private readonly SourceDefaults defaults = PendingArticleFactory.GetDefaults(site, null) with
+    {
+        Language = language,
+        Forgiving = true,
+    };
+
+    /// <summary>The id of a post's article. It is that of a feed's item which is sent to the API.</summary>
+    public static string GetId(ArchivePost post) =>
+        WebAddress.Resolve(post.Draft.Address) is var address && (post.Draft.Guid is not null || address is not null)
+            ? ArticleIdentity.GetId("api", post.Draft.Guid, address, "", "")
+            : DeriveId("post", post.Id);
+
+    public static string DeriveId(string id, string purpose) =>
+        ArticleIdentity.GetId("api", $"{id} {purpose}", null, "", "");
+
+    /// <summary>The post, and its withheld passages if it has any. Adds what the report says of them.</summary>
+    public IEnumerable<ImportPost> Convert(ArchivePost post, List<ImportNote> notes)
+    {
+        var (id, title) = (GetId(post), PlainText.ToLine(post.Draft.Headline, MaxHeadline));
+        if (post.IsPage && order.IsArticlesOnly)
+        {
+            notes.Add(new(ImportNote.Lost, title, "Importing a page needs a key with the scope operate."));
+            yield break;
+        }
+        var draft = post.Draft with
+        {
+            Headline = title,
+            Embargo = post.Draft.Embargo > now ? post.Draft.Embargo : null,
+            FirstPublished = post.Draft.FirstPublished ?? post.Draft.Embargo,
+            FormerUrls = post.OldUrls,
+        };
+        if (title != PlainText.ToLine(post.Draft.Headline))
+            notes.Add(new(ImportNote.Changed, title, $"The headline was cut to {MaxHeadline} characters."));
+        var (target, reason) = ChooseTarget(post, draft);
+        if (Clean(id, draft, target, reason, notes) is { } cleaned)
+            yield return cleaned with
+            {
+                PagePath = post.IsPage ? string.Join('/', post.PagePath) : null,
+            };
+        if (post.WithheldHtml is null)
+            yield break;
+        var passages = draft with { Body = post.WithheldHtml, Pictures = [], Videos = [], Audio = [], FormerUrls = [] };
+        const string Withheld = "These passages were for members or for mail only. The post is imported without them.";
+        passages = passages with { Headline = PlainText.ToLine($"Withheld passages: {title}", MaxHeadline) };
+        if (Clean(DeriveId(id, "withheld"), passages, ImportTarget.Review, Withheld, notes) is { } withheld)
+            yield return withheld;
+    }
+
+    private (ImportTarget Target, string? Reason) ChooseTarget(ArchivePost post, ArticleDraft draft)
+    {
+        var isOpen = post.State is ArchiveState.Published or ArchiveState.Scheduled && draft.Doubts.Count == 0;
+        var reason = post.Reason
+            ?? (isOpen ? null : string.Join(' ', draft.Doubts.DefaultIfEmpty("It is not public.")));
+        if (post.IsPage)
+            return isOpen && draft.Embargo is null
+                ? (ImportTarget.Page, null)
+                : (ImportTarget.UnpublishedPage, $"{reason ?? "It is scheduled."} The page is imported unpublished.");
+        return post.State switch
+        {
+            ArchiveState.Draft when takesDrafts => (ImportTarget.Draft, reason),
+            ArchiveState.Trashed when takesDrafts => (ImportTarget.Bin, reason),
+            _ when !isOpen => (ImportTarget.Review, reason),
+            _ when order.ReviewsAll => (ImportTarget.Review, "Everything from this sender is reviewed."),
+            _ => (ImportTarget.Article, null),
+        };
+    }
+
+    private ImportPost? Clean(
+        string id,
+        ArticleDraft draft,
+        ImportTarget target,
+        string? reason,
+        List<ImportNote> notes
+    )
+    {
+        var changes = new List<string>();
+        // Without its old URL the page shows no link to a source. With a guid the text is not cleaned twice.
+        var own = draft with
+        {
+            Guid = id,
+            Address = null,
+            BodyBase = draft.BodyBase ?? WebAddress.Resolve(draft.Address),
+            SourceName = null,
+        };
+        var cleaned = ReadingBudget.Run(Budget, () => ArticleNormalizer.ToArticle(own, defaults, now, changes));
+        if (!cleaned.Ok)
+        {
+            notes.Add(new(ImportNote.Lost, draft.Headline, cleaned.Problem.Detail));
+            return null;
+        }
+        var post = new ImportPost(cleaned.Value with { Id = id, Names = [] }, target)
+        {
+            Reason = reason,
+            IsUndated = ArticleNormalizer.HasAssumedTimes(own, now),
+        };
+        if (reason is not null && !post.IsDraft())
+            notes.Add(new(ImportNote.Review, draft.Headline, reason));
+        if (ArticleNormalizer.DescribeExcessMedia(own) is { } excess)
+            notes.Add(new(ImportNote.Lost, null, excess));
+        notes.AddRange(changes.Distinct().Select(change => new ImportNote(ImportNote.Changed, draft.Headline, change)));
+        return post;
+    }
+}

@@ -1,0 +1,151 @@
+using System.Globalization;
+using System.Text.Json;
+using Broadsheet.Contracts;
+using Broadsheet.Ingestion.Admin.Backup;
+using Broadsheet.Ingestion.Intake.Acceptances;
+using Broadsheet.Ingestion.Intake.Api;
+using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Ingestion.Intake.Review;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Ingestion.Imports;
+
+/// <summary>
+/// Turns posts into articles, items in review and drafts. A repetition leaves alone whatever somebody has edited,
+/// decided, deleted or killed since.
+/// </summary>
+internal sealed class PostImporter(
+    ArticleIntake intake,
+    IAcceptanceStore acceptances,
+    DocumentCollection<ReviewItem> reviews,
+    DocumentCollection<ImportedItem> imported,
+    IHttpClientFactory clients
+)
+{
+    // A fingerprint ends with the version that the import wrote. Any higher version is somebody's change.
+    private const string VersionMark = " import ";
+
+    /// <summary>Imports posts. Returns the last article that readers will get; null if there is none.</summary>
+    public async Task<Article?> ImportAsync(
+        ImportJob job,
+        IReadOnlyList<ImportPost> posts,
+        ImportTally tally,
+        CancellationToken cancellation
+    )
+    {
+        if (posts.Count == 0)
+            return null;
+        var ids = posts.Select(post => post.Article.Id).ToList();
+        var receipts = (await acceptances.ListReceiptsAsync(ids, cancellation)).ToDictionary(known => known.Id);
+        var items = (await reviews.ListAsync(SelectIds(ids), cancellation)).ToDictionary(item => item.Id);
+        var (pending, drafts) = (new List<PendingArticle>(), new List<ImportPost>());
+        foreach (var post in posts)
+        {
+            var (known, item) = (receipts.GetValueOrDefault(post.Article.Id), items.GetValueOrDefault(post.Article.Id));
+            if (post.IsDraft() && known is null && item is null)
+                drafts.Add(post);
+            else if (Decide(job, post, known, item, tally) is { } article)
+                pending.Add(article);
+        }
+        await SendDraftsAsync(drafts, tally, cancellation);
+        await intake.AcceptAsync(pending, cancellation);
+        return pending.FindLast(one => one.Doubts.Count == 0 && one.Article.Embargo is null)?.Article;
+    }
+
+    private static PendingArticle? Decide(
+        ImportJob job,
+        ImportPost post,
+        ReceiptState? known,
+        ReviewItem? item,
+        ImportTally tally
+    )
+    {
+        var hash = Fingerprint.Compute(post.Article, post.IsUndated);
+        var (knownHash, knownVersion) = ParseFingerprint(known?.Fingerprint ?? item?.Pending?.Fingerprint);
+        var isOpen = post.Target == ImportTarget.Article;
+        if (known is null && (item is null || item.State == ReviewItem.Waiting && (isOpen || hash != knownHash)))
+        {
+            if (item is null)
+                tally.Added++;
+            else
+                tally.Updated++;
+            return Create(job, post, hash, version: 1);
+        }
+        // This job stored it, and was interrupted before it could say so.
+        if (hash == knownHash && (known?.Received ?? item?.Since) >= job.Status.Started)
+            tally.Added++;
+        else if (hash == knownHash && (isOpen || item is not null))
+            tally.Skipped++;
+        else if (known is null)
+            tally.Skip(post, "It was rejected in review here.");
+        else if (known.Version > knownVersion || known.PartOf is not null || item?.State == ReviewItem.Released)
+            tally.Skip(post, "It was edited, released or taken down here. This site's version stays.");
+        else if (!isOpen)
+            tally.Skip(post, "It is not public in this export, but this site has it as an article. Check that.");
+        else
+        {
+            tally.Updated++;
+            return Create(job, post, hash, knownVersion + 1);
+        }
+        return null;
+    }
+
+    private static PendingArticle Create(ImportJob job, ImportPost post, string hash, int version) =>
+        new(
+            post.Article with
+            {
+                ImportedVersion = version,
+            },
+            string.Create(CultureInfo.InvariantCulture, $"{hash}{VersionMark}{version}"),
+            Origin: new()
+            {
+                By = job.Order.By,
+                Note = $"Imported from {job.Status.Format}.",
+                IsDesk = true,
+                Sections = job.Order.Sections,
+            }
+        )
+        {
+            Doubts = post.Target == ImportTarget.Article ? [] : [post.Reason!],
+            IsUndated = post.IsUndated,
+        };
+
+    // An earlier release imported posts without the mark, as their first version.
+    private static (string? Hash, int Version) ParseFingerprint(string? fingerprint) =>
+        fingerprint?.Split(VersionMark) is [var hash, var version]
+            ? (hash, int.Parse(version, CultureInfo.InvariantCulture))
+            : (fingerprint, 1);
+
+    private async Task SendDraftsAsync(List<ImportPost> posts, ImportTally tally, CancellationToken cancellation)
+    {
+        if (posts.Count == 0)
+            return;
+        var drafts = posts.ConvertAll(post => new DraftImport(
+            "import-" + post.Article.Id,
+            JsonSerializer.Serialize(
+                ArticleDocument.FromArticle(post.Article) with
+                {
+                    Source = null,
+                },
+                JsonDefaults.Options
+            ),
+            post.Article.Bylines is [var first, ..] ? first.Name : null,
+            post.Article.Updated,
+            post.Target == ImportTarget.Bin
+        ));
+        var sent = await imported.ListAsync(SelectIds(drafts.ConvertAll(draft => draft.Id)), cancellation);
+        drafts.RemoveAll(draft => sent.Any(item => item.Id == draft.Id));
+        if (drafts.Count > 0)
+        {
+            using var response = await clients
+                .CreateNewsroomClient()
+                .PostAsJsonAsync(DraftImport.Path, drafts, JsonDefaults.Options, cancellation);
+            response.EnsureSuccessStatusCode();
+            await Task.WhenAll(drafts.Select(draft => imported.SetAsync(new(draft.Id), cancellation)));
+        }
+        tally.Added += drafts.Count;
+        tally.Skipped += sent.Count;
+    }
+
+    private static DocumentQuery SelectIds(List<string> ids) => new((nameof(IDocument.Id), Comparison.In, ids));
+}

@@ -1,0 +1,79 @@
+using System.Globalization;
+
+namespace Broadsheet.Contracts;
+
+/// <summary>The state of an import from WordPress or Ghost.</summary>
+public sealed record ArchiveImport
+{
+    /// <summary>The export is being read. Nothing has changed yet.</summary>
+    public const string Reading = "reading";
+
+    /// <summary>The dry run has ended. The import waits to be started.</summary>
+    public const string Ready = "ready";
+
+    public const string Running = "running";
+    public const string Done = "done";
+
+    /// <summary>The export could not be read. Nothing was imported.</summary>
+    public const string Failed = "failed";
+
+    public const string Cancelled = "cancelled";
+
+    public required string Id { get; init; }
+
+    /// <summary>One of reading, ready (after a dry run), running, done, failed and cancelled.</summary>
+    public required string State { get; init; }
+
+    /// <summary>Name of the file, if the sender gave one.</summary>
+    public string? Name { get; init; }
+
+    /// <summary>WordPress or Ghost.</summary>
+    public required string Format { get; init; }
+
+    /// <summary>URL of the old site; null if neither the export nor the sender names it.</summary>
+    public string? SiteUrl { get; init; }
+
+    /// <summary>The key or person that sent the export.</summary>
+    public required string By { get; init; }
+
+    public required DateTimeOffset Created { get; init; }
+
+    /// <summary>Time at which it began to change the site.</summary>
+    public DateTimeOffset? Started { get; init; }
+
+    public DateTimeOffset? Ended { get; init; }
+
+    /// <summary>Entries and media files that are finished in this state.</summary>
+    public int Progress { get; init; }
+
+    /// <summary>Entries and media files that this state has to process; 0 while that is unknown.</summary>
+    public int Total { get; init; }
+
+    /// <summary>The reason why it failed or, while it runs, why it is waiting.</summary>
+    public string? Error { get; init; }
+
+    public ImportCounts Counts { get; init; } = new();
+
+    /// <summary>Number of the report's lines, by their kind.</summary>
+    public IReadOnlyDictionary<string, int> Notes { get; init; } = new Dictionary<string, int>();
+
+    /// <summary>The counts in a few sentences, for a terminal or a text file.</summary>
+    public string Summarize()
+    {
+        var found = string.Create(
+            CultureInfo.InvariantCulture,
+            $"In the export: published posts {Counts.Published:N0}, scheduled {Counts.Scheduled:N0}, "
+                + $"drafts {Counts.Drafts:N0}, for review {Counts.Review:N0}, pages {Counts.Pages:N0}, "
+                + $"sections {Counts.Sections:N0}, topics {Counts.Topics:N0}, authors {Counts.Authors:N0}, "
+                + $"media files {Counts.Media:N0}."
+        );
+        return Started is null
+            ? found
+            : string.Create(
+                CultureInfo.InvariantCulture,
+                $"{found}\nThe import is {State}: posts and pages added {Counts.Added:N0}, "
+                    + $"updated {Counts.Updated:N0}, left alone {Counts.Skipped:N0}; "
+                    + $"media files stored {Counts.MediaStored:N0}."
+            );
+    }
+}

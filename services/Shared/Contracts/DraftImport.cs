@@ -1,0 +1,13 @@
+namespace Broadsheet.Contracts;
+
+/// <summary>A draft from an archive, which Ingestion sends to Newsroom. A repetition changes nothing.</summary>
+/// <param name="Id">Id of the draft.</param>
+/// <param name="Article">Its content as JSON of the article API.</param>
+/// <param name="Author">Name of its first author.</param>
+/// <param name="Changed">Time of its last change at the old site.</param>
+/// <param name="IsBinned">Whether it was in the old site's trash.</param>
+public sealed record DraftImport(string Id, string Article, string? Author, DateTimeOffset Changed, bool IsBinned)
+{
+    /// <summary>Newsroom's endpoint for a list of them. The gateway does not forward it.</summary>
+    public const string Path = "/drafts/import";
+}

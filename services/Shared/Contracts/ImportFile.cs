@@ -1,0 +1,10 @@
+namespace Broadsheet.Contracts;
+
+/// <summary>A media file that an import needs.</summary>
+/// <param name="Id">Its id within the import.</param>
+/// <param name="Url">Its URL at the old site.</param>
+/// <param name="Paths">
+/// Endings of the paths under which a copy of the old site's folder may have it, the best first:
+/// <c>2026/05/harbour.jpg</c>.
+/// </param>
+public sealed record ImportFile(string Id, string Url, IReadOnlyList<string> Paths);

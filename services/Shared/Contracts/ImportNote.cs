@@ -1,0 +1,29 @@
+namespace Broadsheet.Contracts;
+
+/// <summary>A line of an import's report.</summary>
+/// <param name="Kind">One of lost, review, missing, changed and skipped.</param>
+/// <param name="Title">Headline of the post, or name of the file or term; null if it is about the whole export.</param>
+/// <param name="Text">One or two sentences.</param>
+public sealed record ImportNote(string Kind, string? Title, string Text)
+{
+    /// <summary>Something does not move.</summary>
+    public const string Lost = "lost";
+
+    /// <summary>A text is not published, and waits for an editor.</summary>
+    public const string Review = "review";
+
+    /// <summary>A media file was not found or could not be read.</summary>
+    public const string Missing = "missing";
+
+    /// <summary>Something moves, but deserves a look.</summary>
+    public const string Changed = "changed";
+
+    /// <summary>The export differs from what the site has, which was left alone.</summary>
+    public const string Skipped = "skipped";
+
+    /// <summary>All kinds, the most important first.</summary>
+    public static readonly IReadOnlyList<string> Kinds = [Lost, Review, Missing, Changed, Skipped];
+
+    /// <summary>The note as a line of a text file.</summary>
+    public string ToLine() => Title is null ? $"{Kind}: {Text}" : $"{Kind}: “{Title}”: {Text}";
+}
