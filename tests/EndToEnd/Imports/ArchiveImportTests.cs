@@ -1,0 +1,211 @@
+using System.Collections.Concurrent;
+using System.Net;
+using System.Net.Http.Json;
+using System.Text.Json.Nodes;
+using Broadsheet.Tests.EndToEnd.Shapes;
+using Microsoft.AspNetCore.Http;
+using Xunit;
+
+namespace Broadsheet.Tests.EndToEnd.Imports;
+
+/// <summary>A publication moves in by the API. The web server is its old site and a webhook.</summary>
+public abstract class ArchiveImportTests(TestSite site) : WebServerTestBase(site.TestHostName)
+{
+    private readonly ConcurrentQueue<string> requests = [];
+
+    /// <summary>Kills the process that imports, and starts it again.</summary>
+    protected abstract Task CrashAsync();
+
+    [Fact]
+    public async Task A_dry_run_changes_nothing_and_the_import_puts_each_thing_in_its_place()
+    {
+        var export = new TestExport(GetAddress(""));
+        var file = export.WordPress(
+            export.Post(1, "Regatta", more: TestExport.Meta("_thumbnail_id", 11) + export.Comment),
+            export.Post(
+                2,
+                "Embargo",
+                $"<p>EMBARGOED until 2099. <a href='{GetAddress(export.GetPermalink(1))}'>See</a></p>"
+            ),
+            export.Post(
+                3,
+                "Private",
+                $"<p>Hidden.</p><img src='{GetAddress(export.GetUploadPath("1.webp"))}'>",
+                "private"
+            ),
+            export.Post(4, "Unfinished", status: "draft"),
+            export.Post(5, "Spring", status: "future", time: new(2099, 4, 1)),
+            export.Post(6, "About", type: "page"),
+            export.Post(7, "Staff", type: "page", status: "private"),
+            export.Post(8, "Gap", more: TestExport.Meta("_thumbnail_id", 13)),
+            export.Attachment(11, "0.webp"),
+            export.Attachment(12, "1.webp"),
+            export.Attachment(13, "gone.webp"),
+            export.Attachment(14, "minutes.pdf")
+        );
+        var id = await site.UploadExportAsync(file, "?dryRun=true");
+
+        var counts = (await site.WaitForImportAsync(id, "ready")).Counts;
+        Assert.Equal((3, 1, 1, 1, 2), (counts.Published, counts.Scheduled, counts.Drafts, counts.Review, counts.Pages));
+        Assert.Matches("lost: .*minutes.pdf", await site.ReadReportAsync(id));
+        Assert.Contains("review: “Private", await site.ReadReportAsync(id));
+        Assert.Empty(await site.ListArticlesAsync(export, "published"));
+        Assert.Empty(await site.ListArticlesAsync(export, "review"));
+        Assert.Empty(requests);
+
+        (await site.Operator.PostAsync($"/api/imports/{id}/start", null)).EnsureSuccessStatusCode();
+        counts = (await site.WaitForImportAsync(id)).Counts;
+        Assert.Equal((8, 2), (counts.Added, counts.MediaStored));
+        Assert.Matches("missing: “Gap .*gone.webp", await site.ReadReportAsync(id));
+        var articles = await site.ListArticlesAsync(export, "published");
+        Assert.Equal(["Embargo", "Gap", "Regatta"], articles.Keys.Order());
+        Assert.Equal(["Spring"], (await site.ListArticlesAsync(export, "embargoed")).Keys);
+        Assert.Equal(["Private"], (await site.ListArticlesAsync(export, "review")).Keys);
+        var drafts = await site.Operator.GetStringAsync("/api/drafts?text=" + export.Run);
+        Assert.Contains("Unfinished " + export.Run, drafts);
+
+        var path = await site.WaitForPathAsync(articles["Regatta"]);
+        Assert.StartsWith($"/sport-{export.Run}/rowing/2012/05/", path);
+        var page = await site.GetTextAsync(path);
+        Assert.Contains("alt=\"A portrait\"", page);
+        Assert.DoesNotContain(export.Origin, page);
+        Assert.Contains($"/articles/{articles["Regatta"]}\"", await site.GetArticlePageAsync(articles["Embargo"]));
+        Assert.Equal(path, await site.WaitForTargetAsync(export.GetPermalink(1)));
+        Assert.Equal($"/sport-{export.Run}", await site.WaitForTargetAsync($"/category/sport-{export.Run}/"));
+        Assert.Equal(
+            $"/topics/tag-{export.Run}/feed.xml",
+            await site.WaitForTargetAsync($"/tag/tag-{export.Run}/feed/")
+        );
+        Assert.StartsWith("/media/", await site.WaitForTargetAsync(export.GetUploadPath("0.webp")));
+        Assert.Contains(
+            "Report number 6",
+            await site.GetTextAsync(await site.WaitForTargetAsync(export.GetPermalink(6)))
+        );
+        foreach (var hidden in ((int[])[3, 4, 5, 7]).Select(export.GetPermalink).Append(export.GetUploadPath("1.webp")))
+            Assert.Null(await site.FollowAsync(hidden));
+    }
+
+    [Fact]
+    public async Task Posts_of_ten_minutes_ago_are_not_announced_and_equal_texts_stay_apart()
+    {
+        var export = new TestExport(GetAddress(""));
+        using var added = await site.Operator.PostAsJsonAsync("/api/webhooks", new { address = GetAddress("/hook") });
+        var (text, time) = (new TestStory(site).Body, DateTime.UtcNow.AddMinutes(-10));
+        var file = export.WordPress(export.Post(1, "One", text, time: time), export.Post(2, "Two", text, time: time));
+        await site.WaitForImportAsync(await site.UploadExportAsync(file));
+
+        var articles = await site.ListArticlesAsync(export, "published");
+        Assert.Equal(2, articles.Count);
+        Assert.Null((await site.GetReceiptsAsync(articles["Two"]))["article"]!["story"]);
+        await EditAsync(articles["Two"], "Edited " + export.Run);
+        // A webhook's messages keep their order, so one about the import would have come before.
+        await TestSite.WaitUntilAsync("the edit's message", () => Task.FromResult(ListMessages(export).Count > 0));
+        Assert.Contains("article.updated", Assert.Single(ListMessages(export)));
+        await site.Operator.DeleteAsync($"/api/webhooks/{(await added.Content.ReadFromJsonAsync<JsonNode>())!["id"]}");
+    }
+
+    [Fact]
+    public async Task A_killed_import_goes_on_and_a_repeated_one_leaves_edits_and_kills_alone()
+    {
+        const int Count = 1_200;
+        var export = new TestExport(GetAddress(""));
+        var id = await site.UploadExportAsync(Write("Report"));
+        var before = await site.WaitForImportAsync(id, job => job.Counts.Added > 0);
+        await CrashAsync();
+        Assert.Equal("running", before.State);
+
+        var first = await TestSite.WaitForAsync("the first posts", async () =>
+            await site.ListArticlesAsync(export, "published") is var found
+            && Enumerable.Range(1, 4).All(number => found.ContainsKey($"P{number}"))
+                ? found
+                : null
+        );
+        await EditAsync(first["P1"], "Edited " + export.Run);
+        (await site.Operator.DeleteAsync($"/api/articles/{first["P2"]}")).EnsureSuccessStatusCode();
+        (
+            await site.Operator.PatchAsJsonAsync($"/api/articles/{first["P3"]}", new { status = "withdrawn" })
+        ).EnsureSuccessStatusCode();
+        Assert.Equal(Count, (await site.WaitForImportAsync(id)).Counts.Added);
+
+        var same = (await site.WaitForImportAsync(await site.UploadExportAsync(Write("Report")))).Counts;
+        Assert.Equal((0, 0, Count), (same.Added, same.Updated, same.Skipped));
+        var newer = (await site.WaitForImportAsync(await site.UploadExportAsync(Write("Newer")))).Counts;
+        Assert.Equal((0, 1), (newer.Added, newer.Updated));
+        var articles = await site.ListArticlesAsync(export, "published");
+        Assert.Equal(Count - 2, articles.Count);
+        Assert.Contains("Report 1.", await site.GetArticlePageAsync(articles["Edited"]));
+        await TestSite.WaitUntilAsync("the newer text", async () =>
+            (await site.GetArticlePageAsync(first["P4"]))!.Contains("Newer 4.")
+        );
+
+        string Write(string word) =>
+            export.WordPress(
+                Enumerable
+                    .Range(1, Count)
+                    .Select(n => export.Post(n, $"P{n}", $"<p>{(n <= 4 ? word : "Report")} {n}.</p>"))
+            );
+    }
+
+    [Fact]
+    public async Task A_truncated_and_an_unknown_file_get_an_error_and_import_nothing()
+    {
+        var export = new TestExport(GetAddress(""));
+        var file = export.WordPress(export.Post(1, "Whole"), export.Post(2, "Half"));
+        var id = await site.UploadExportAsync(file[..^80]);
+        Assert.Contains("Nothing was imported", (await site.WaitForImportAsync(id, "failed")).Error);
+        using var start = await site.Operator.PostAsync($"/api/imports/{id}/start", null);
+        Assert.Equal(HttpStatusCode.Conflict, start.StatusCode);
+        using var document = await site.Operator.PostAsync("/api/documents", new StringContent(file[..^80]));
+        Assert.Equal(HttpStatusCode.BadRequest, document.StatusCode);
+        Assert.Empty(await site.ListArticlesAsync(export, "published"));
+
+        using var unknown = await site.Operator.PostAsync("/api/imports", new StringContent("<rss></rss>"));
+        Assert.Contains("no export of WordPress", await unknown.Content.ReadAsStringAsync());
+    }
+
+    [Fact]
+    public async Task A_key_that_may_only_write_imports_posts_as_a_document_but_no_pages()
+    {
+        var export = new TestExport(GetAddress(""));
+        using var created = await site.Operator.PostAsJsonAsync(
+            "/api/keys",
+            JsonNode.Parse("""{"scopes":["write"]}""")
+        );
+        var key = (await created.Content.ReadFromJsonAsync<JsonNode>())!;
+        using var writer = new HttpClient { BaseAddress = site.Address };
+        writer.DefaultRequestHeaders.Authorization = new("Bearer", (string)key["key"]!);
+        var file = export.WordPress(
+            export.Post(1, "Open"),
+            export.Post(2, "Closed", status: "private"),
+            export.Post(3, "About", type: "page")
+        );
+
+        Assert.Equal(
+            HttpStatusCode.Forbidden,
+            (await writer.PostAsync("/api/imports", new StringContent(file))).StatusCode
+        );
+        using var response = await writer.PostAsync("/api/documents", new StringContent(file));
+        await site.Operator.DeleteAsync($"/api/keys/{key["id"]}");
+        await site.WaitForPathAsync(await TestSite.ReadAcceptedIdAsync(response));
+        var accepted = JsonNode.Parse(await response.Content.ReadAsStringAsync())!;
+        Assert.Equal([null, "review"], accepted["articles"]!.AsArray().Select(article => (string?)article!["state"]));
+        Assert.Contains("needs a key with the scope operate", accepted["dropped"]!.ToJsonString());
+        Assert.Null(await site.FollowAsync(export.GetPermalink(3)));
+    }
+
+    protected override async Task RespondAsync(HttpContext context)
+    {
+        using var reader = new StreamReader(context.Request.Body);
+        var path = context.Request.Path.Value!;
+        requests.Enqueue($"{path} {await reader.ReadToEndAsync()}");
+        if (path is [.., '-', >= '0' and <= '9' and var number, '.', 'w', 'e', 'b', 'p'])
+            await context.Response.Body.WriteAsync(TestExport.GetPicture(number - '0'));
+        else if (path != "/hook")
+            context.Response.StatusCode = StatusCodes.Status404NotFound;
+    }
+
+    private List<string> ListMessages(TestExport export) => [.. requests.Where(text => text.Contains(export.Run))];
+
+    private async Task EditAsync(string id, string headline) =>
+        (await site.Operator.PatchAsJsonAsync($"/api/articles/{id}", new { headline })).EnsureSuccessStatusCode();
+}

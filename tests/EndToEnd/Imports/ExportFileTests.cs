@@ -1,0 +1,124 @@
+using System.Net;
+using System.Text;
+using Broadsheet.Tests.EndToEnd.Shapes;
+using Xunit;
+
+namespace Broadsheet.Tests.EndToEnd.Imports;
+
+/// <summary>Exports that come as files, with their media in a folder: by the drop folder and by the command.</summary>
+public sealed class ExportFileTests(ExportFileTests.SmallSite fixture) : IClassFixture<ExportFileTests.SmallSite>
+{
+    private const int LargestExport = 20_000_000;
+
+    // Nothing listens there.
+    private readonly TestExport export = new("http://127.0.0.1:1");
+    private readonly OneProcessSite site = fixture.Site;
+
+    [Fact]
+    public async Task A_dropped_export_takes_its_media_from_beside_it_and_leaves_only_a_report()
+    {
+        var drop = Path.Combine(site.Data, "drop");
+        var picture = Write(drop + export.GetUploadPath("lead.webp"), TestExport.GetPicture(2));
+        File.SetLastWriteTimeUtc(picture, DateTime.UtcNow.AddYears(-1));
+        var file = export.WordPress(
+            export.Post(1, "Dropped", more: TestExport.Meta("_thumbnail_id", 2) + export.Comment),
+            export.Attachment(2, "lead.webp"),
+            export.Attachment(3, "absent.webp")
+        );
+        File.Move(Write(Path.Combine(drop, "paper.part"), file), Path.Combine(drop, "paper.xml"));
+        var cut = Write(Path.Combine(drop, "cut.part"), export.WordPress(export.Post(4, "Cut"))[..^30]);
+        File.SetLastWriteTimeUtc(cut, DateTime.UtcNow.AddHours(-1));
+        File.Move(cut, Path.Combine(drop, "cut.xml"));
+
+        var report = Path.Combine(drop, "done/paper.xml.reason.txt");
+        await TestSite.WaitUntilAsync("the report", async () =>
+            File.Exists(report)
+            && (await File.ReadAllTextAsync(report)).Contains("absent.webp is missing. It is not among")
+        );
+        await TestSite.WaitUntilAsync("the rejection", () =>
+            Task.FromResult(File.Exists(Path.Combine(drop, "failed/cut.xml")))
+        );
+        File.Delete(Path.Combine(drop, "failed/cut.xml"));
+        var article = Assert.Single(await site.ListArticlesAsync(export, "published"));
+        Assert.Contains("alt=\"A portrait\"", await site.GetArticlePageAsync(article.Value));
+        Assert.True(File.Exists(picture));
+        AssertNoSecretIsKept();
+    }
+
+    [Fact]
+    public async Task The_command_lists_the_losses_of_a_dry_run_and_then_imports_with_a_media_folder()
+    {
+        var folder = TestEnvironment.CreateFolder("ghost");
+        Write($"{folder}/content/images/2012/05/{export.Run}-open.webp", TestExport.GetPicture(3));
+        var file = Write($"{folder}/ghost.json", export.Ghost(("open", "public"), ("paid", "paid")));
+
+        var (code, output) = await CommandLine.RunAsync(site, "import", file, "--dry-run", "--media", folder);
+        Assert.True(code == 0, output);
+        Assert.Contains($"review: “paid {export.Run}”", output);
+        Assert.Matches("missing: .*-paid.webp is not in", output);
+        Assert.DoesNotContain("-open.webp", output);
+        Assert.Empty(await site.ListArticlesAsync(export, "published"));
+
+        (code, output) = await CommandLine.RunAsync(site, "import", file, "--media", folder);
+        Assert.True(code == 0, output);
+        Assert.Contains("added 2, updated 0, left alone 0; media files stored 1", output);
+        var page = await site.GetTextAsync(await site.WaitForTargetAsync($"/{export.Run}-open/"));
+        Assert.Contains("Text of open.", page);
+        Assert.Contains("/media/", page);
+        AssertNoSecretIsKept();
+
+        // The site remembers the picture, so that a later export needs no folder.
+        (_, output) = await CommandLine.RunAsync(site, "import", file, "--download", "false");
+        Assert.Contains("added 0, updated 0, left alone 2; media files stored 1", output);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task An_oversize_export_gets_an_error_that_names_the_limit(bool isChunked)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Post, "/api/imports")
+        {
+            Content = new StringContent(export.WordPress(export.Post(1, "Large"), new string(' ', LargestExport))),
+            Headers = { TransferEncodingChunked = isChunked, ExpectContinue = !isChunked },
+        };
+        using var response = await site.Operator.SendAsync(request);
+        Assert.Equal(HttpStatusCode.RequestEntityTooLarge, response.StatusCode);
+        Assert.Contains("larger than 20 MB. Nothing was imported", await response.Content.ReadAsStringAsync());
+    }
+
+    private void AssertNoSecretIsKept()
+    {
+        var files = Directory.GetFiles(site.Folder, "*", SearchOption.AllDirectories);
+        Assert.Contains(files, path => path.EndsWith("ingestion.db", StringComparison.Ordinal));
+        // Lock files cannot be opened, and are empty.
+        foreach (var path in files.Where(path => new FileInfo(path) is { Exists: true, Length: > 0 }))
+            try
+            {
+                using var file = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
+                Assert.False(new StreamReader(file, Encoding.Latin1).ReadToEnd().Contains(export.Secret), path);
+            }
+            // The search index replaces its files.
+            catch (FileNotFoundException) { }
+    }
+
+    private static string Write(string path, string text) => Write(path, Encoding.UTF8.GetBytes(text));
+
+    private static string Write(string path, byte[] content)
+    {
+        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+        File.WriteAllBytes(path, content);
+        return path;
+    }
+
+    /// <summary>A site with a low limit, and few enough files to search them all.</summary>
+    public sealed class SmallSite : IAsyncLifetime
+    {
+        public OneProcessSite Site { get; } =
+            new() { Settings = { ["Ingestion__LargestExport"] = $"{LargestExport}" } };
+
+        public ValueTask InitializeAsync() => Site.InitializeAsync();
+
+        public ValueTask DisposeAsync() => Site.DisposeAsync();
+    }
+}

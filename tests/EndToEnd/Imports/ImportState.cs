@@ -1,0 +1,17 @@
+namespace Broadsheet.Tests.EndToEnd.Imports;
+
+/// <summary>The fields of an import that the tests read.</summary>
+internal sealed record ImportState(string State, DateTimeOffset? Ended, string? Error, ImportState.Numbers Counts)
+{
+    internal sealed record Numbers(
+        int Published,
+        int Scheduled,
+        int Drafts,
+        int Review,
+        int Pages,
+        int Added,
+        int Updated,
+        int Skipped,
+        int MediaStored
+    );
+}

@@ -1,0 +1,17 @@
+using Broadsheet.Tests.EndToEnd.Imports;
+using Broadsheet.Tests.EndToEnd.Shapes;
+using Xunit;
+
+namespace Broadsheet.Tests.EndToEnd.OneProcess;
+
+/// <inheritdoc />
+[Collection("one process")]
+public sealed class OneProcessArchiveImportTests(OneProcessSite site) : ArchiveImportTests(site)
+{
+    /// <inheritdoc />
+    protected override async Task CrashAsync()
+    {
+        await site.Server.KillAsync();
+        await site.Server.StartAsync();
+    }
+}
