@@ -25,8 +25,8 @@ internal static class HousePageView
             Main = SafeHtml.Format(
                 $"""
                 <article class="story"{PageLayout.LangAttributes(page.Language, context.Strings)}>
-                <h1>{page.Title}</h1>
-                {FormatStandfirst(page)}<div class="body">
+                {FormatHeading(page)}
+                <div class="body">
                 {page.Body}</div>
                 </article>
                 """
@@ -59,8 +59,10 @@ internal static class HousePageView
         return page with { Standfirst = stored.Standfirst, Body = body, Frames = embeds?.Frames ?? [] };
     }
 
-    private static SafeHtml FormatStandfirst(HousePage page) =>
-        page.Standfirst is null ? SafeHtml.None : SafeHtml.Format($"<p class=\"standfirst\">{page.Standfirst}</p>\n");
+    private static SafeHtml FormatHeading(HousePage page) =>
+        page.Standfirst is { } text
+            ? SafeHtml.Format($"<header>\n<h1>{page.Title}</h1>\n<p class=\"standfirst\">{text}</p>\n</header>")
+            : SafeHtml.Format($"<h1>{page.Title}</h1>");
 
     private static IReadOnlyList<(string Language, string Path)> FindTranslations(PageContext context, HousePage page)
     {
