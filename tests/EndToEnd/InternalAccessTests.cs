@@ -16,6 +16,8 @@ public abstract partial class InternalAccessTests
         ("POST", "/render"),
         ("POST", "/terms/usage"),
         ("POST", "/articles/refilings"),
+        ("POST", "/render/front"),
+        ("POST", "/render/fronts"),
         ("GET", "/articles/export"),
         ("GET", "/articles/0123456789abcdef/versions"),
         ("GET", "/backup/articles"),

@@ -1,0 +1,100 @@
+using Broadsheet.Tests.EndToEnd.Shapes;
+using Microsoft.Playwright;
+using Xunit;
+
+namespace Broadsheet.Tests.Browser;
+
+/// <summary>An editor arranges a front.</summary>
+public sealed class NewsroomFrontTests(BrowserFixture browser) : IClassFixture<BrowserFixture>
+{
+    private readonly TestFront front = new(browser.Site);
+    private IPage page = null!;
+
+    [Fact]
+    public async Task A_front_is_arranged_by_keyboard_and_by_drag_then_previewed_launched_and_undone()
+    {
+        var ids = await front.PublishAsync(8);
+        await using var editor = await NewsroomPage.OpenAsync(
+            browser,
+            await NewsroomClient.CreateAsync(browser.Site),
+            "/newsroom/fronts"
+        );
+        page = editor.Page;
+        await editor.CheckAsync("fronts");
+        await page.GetByRole(AriaRole.Link, new() { Name = front.Section }).PressAsync("Enter");
+        await Assertions.Expect(page.Locator("#front-rows .automatic")).ToHaveCountAsync(6);
+
+        await PressAsync("Add “Story 7”", "is now in place 1");
+        await PressAsync("Pin “Story 1”", "is now in place 3");
+        await page.Keyboard.PressAsync("Alt+ArrowUp");
+        await page.Keyboard.PressAsync("Alt+ArrowUp");
+        await ExpectStatusAsync("is now in place 1");
+        await Assertions.Expect(FindButton("Move “Story 1” up")).ToBeFocusedAsync();
+        await ExpectDraftAsync(ids[1], ids[7]);
+
+        await FindRow(ids[2])
+            .DragToAsync(
+                FindRow(ids[7]),
+                new()
+                {
+                    TargetPosition = new() { X = 200, Y = 5 },
+                }
+            );
+        await ExpectStatusAsync("is now in place 2");
+        await ExpectDraftAsync(ids[1], ids[2], ids[7]);
+
+        await page.GetByRole(AriaRole.Link, new() { Name = "Edit the slot of “Story 1”" }).PressAsync("Enter");
+        await page.GetByLabel("Headline on this front").FillAsync("Our own words");
+        await page.GetByLabel("End of the pin").FillAsync("2099-05-17T06:00");
+        await editor.CheckAsync("front-slot");
+        await PressAsync("Save to the draft", "The slot is saved");
+
+        // A colleague removes a slot that this page still shows.
+        await front.SendAsync("GET");
+        await front.SendAsync("PUT /draft", $$"""{"slots":[{{front.State["draft.0"]}},{{front.State["draft.2"]}}]}""");
+        await FindButton("Move “Story 7” up").PressAsync("Enter");
+        await Assertions.Expect(page.Locator("#front-problem")).ToBeFocusedAsync();
+        await editor.CheckAsync("front-conflict");
+        await PressAsync("Apply my change to this draft", "is now in place 1");
+        await ExpectDraftAsync(ids[7], ids[1]);
+
+        var preview = await page.RunAndWaitForPopupAsync(() =>
+            page.GetByRole(AriaRole.Link, new() { Name = "Preview" }).PressAsync("Enter")
+        );
+        await Assertions.Expect(preview.Locator(".opening h3").Nth(1)).ToHaveTextAsync("Our own words");
+        await preview.CloseAsync();
+        await page.GetByLabel("Launch at").FillAsync("2098-01-01T06:00");
+        await PressAsync("Schedule", "The launch is scheduled");
+        await PressAsync("Launch now", "The front is launched");
+        await front.WaitForOrderAsync(ids[7], ids[1], ids[0]);
+        await page.SetViewportSizeAsync(390, 844);
+        await editor.CheckAsync("front");
+        await PressAsync("Cancel launch", "is cancelled");
+        await PressAsync("Undo launch", "The launch is undone");
+        await front.WaitForOrderAsync(ids);
+    }
+
+    private ILocator FindButton(string name) => page.GetByRole(AriaRole.Button, new() { Name = name, Exact = true });
+
+    private ILocator FindRow(string id) => page.Locator($"#front-rows [data-article='{id}']");
+
+    private async Task PressAsync(string button, string announcement)
+    {
+        await FindButton(button).PressAsync("Enter");
+        await ExpectStatusAsync(announcement);
+    }
+
+    private Task ExpectStatusAsync(string text) =>
+        Assertions
+            .Expect(page.Locator("#front-status[role=status]"))
+            .ToContainTextAsync(text, new() { Timeout = 30_000 });
+
+    private async Task ExpectDraftAsync(params string[] ids)
+    {
+        var state = await front.SendAsync("GET");
+        Assert.Equal(
+            [.. ids, null],
+            Enumerable.Range(0, ids.Length + 1).Select(index => state[$"draft.{index}.articleId"])
+        );
+    }
+}
