@@ -35,6 +35,8 @@ internal sealed class FrontActions(
         var found = await overviews.FindAsync(id);
         if (found.Value is not { } front)
             return found;
+        if (form.Action == "unpin")
+            return await UnpinAsync(front, form.Article);
         if (front.Version != form.Version)
             return new Problem("", StatusCodes.Status412PreconditionFailed);
         var (act, done) = form.Action switch
@@ -70,6 +72,18 @@ internal sealed class FrontActions(
             !slots.Ok ? slots.Problem
             : slots.Value.Count > Front.MaxSlots ? new Problem(text["fronts.error.full", Front.MaxSlots])
             : await SendAsync(HttpMethod.Put, "/draft", new { slots = slots.Value });
+    }
+
+    // The pin belongs to the article, so it is no part of the draft and ends at once.
+    private async Task<Result<FrontReport>> UnpinAsync(FrontReport front, string articleId)
+    {
+        if (front.Places?.Any(place => place.ArticleId == articleId && place.Origin == FrontPlace.ArticlePin) != true)
+            return new Problem(text["fronts.error.noPin"], StatusCodes.Status409Conflict);
+        var done = await api.SendAsync(HttpMethod.Delete, $"/api/articles/{articleId}/pin");
+        if (!done.Ok)
+            return done.Problem;
+        await audit.RecordAsync(actor, "front.unpinned", front.Path, FrontOverview.GetUrl(front.Id));
+        return front;
     }
 
     // The API's own sentences speak of fields and requests.

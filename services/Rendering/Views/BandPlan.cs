@@ -27,18 +27,27 @@ internal static class BandPlan
 
     /// <summary>
     /// Arranges the newest articles of each section, then the other <paramref name="latest"/> ones. Articles in
-    /// <paramref name="shown"/> are left out; those that the bands use are added to it.
+    /// <paramref name="shown"/> are left out; those that the bands use are added to it. Those among the
+    /// <paramref name="headlines"/> are left out too, except videos and galleries, for which a line is not enough.
     /// </summary>
     public static IReadOnlyList<Band> Create(
         IReadOnlyList<(Section Section, IReadOnlyList<Article> Articles)> sections,
         IReadOnlyList<Article> latest,
-        ISet<string> shown
+        ISet<string> shown,
+        IEnumerable<Article>? headlines = null
     )
     {
+        var listed = (headlines ?? []).Select(article => article.Id).ToHashSet();
         var all = sections.SelectMany(section => section.Articles).DistinctBy(article => article.Id).ToList();
-        var opinions = TakeKind(all, article => article.Kind == ArticleKind.Opinion, FewestOpinions, shown);
+        var opinions = TakeKind(
+            all,
+            article => article.Kind == ArticleKind.Opinion && !listed.Contains(article.Id),
+            FewestOpinions,
+            shown
+        );
         var visual = TakeKind(all, CardView.IsVisual, FewestInStrip, shown);
         var gallery = visual.Count > 0 ? [] : TakeKind(all, CardView.IsGallery, 1, shown, most: 1);
+        shown.UnionWith(listed);
         var bands = new List<Band>();
         var gathered = new List<Article>();
         var free = sections

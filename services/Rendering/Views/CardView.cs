@@ -59,12 +59,6 @@ internal static class CardView
     public static SafeHtml LocalClock(DateTimeOffset instant, UiStrings strings) =>
         Time(instant, strings, strings.FormatClock(instant), SafeHtml.FromTrusted(" data-exact"));
 
-    /// <summary>The time of day, or the day if it was an earlier one in the publication's zone.</summary>
-    public static SafeHtml ClockOrDay(DateTimeOffset instant, PageContext context) =>
-        context.Strings.IsSameDay(instant, context.Now)
-            ? Clock(instant, context.Strings)
-            : Time(instant, context.Strings, context.Strings.FormatDay(instant), SafeHtml.FromTrusted(" data-clock"));
-
     /// <summary>Whether the card would have a picture.</summary>
     public static bool HasPicture(Article article) => PictureView.FindFirst(article) is not null;
 

@@ -10,7 +10,7 @@ internal static class FrontColumns
 {
     private const int FewestBeside = 2;
     private const int FewestHeadlines = 6;
-    private const int MostHeadlines = 12;
+    private const int MostHeadlines = 10;
 
     // A list may end a headline lower than the lead.
     private const int Slack = 50;
@@ -61,12 +61,12 @@ internal static class FrontColumns
     }
 
     /// <summary>The number of latest headlines that fill a column of this height.</summary>
-    public static int CountHeadlines(IEnumerable<Article> latest, int height)
+    public static int CountHeadlines(IEnumerable<Article> latest, int height, Func<int, bool> beginsDay)
     {
         var (count, total) = (0, 30);
         foreach (var article in latest.Take(MostHeadlines))
         {
-            total += 30 + 19 * CountLines(article.Headline, 35);
+            total += 12 + 19 * CountLines(article.Headline, 29) + (beginsDay(count) ? 20 : 0);
             if (total > height + Slack && count >= FewestHeadlines)
                 break;
             count++;

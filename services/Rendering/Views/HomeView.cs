@@ -22,7 +22,7 @@ internal static class HomeView
     private const int MostSublinks = 3;
 
     // A lead without a picture is not as high.
-    private const int LatestBesideText = 6;
+    private const int LatestBesideText = 8;
     private const int BandsBeforeMostRead = 2;
     private const int MostReadHeadlines = 10;
 
@@ -70,9 +70,15 @@ internal static class HomeView
         var headlines =
             !hasLatest ? []
             : CardView.HasPicture(candidates[0])
-                ? newest.Take(FrontColumns.CountHeadlines(newest, HeightOf(candidates[0], sublinks, beside))).ToList()
+                ? newest
+                    .Take(
+                        FrontColumns.CountHeadlines(newest, HeightOf(candidates[0], sublinks, beside), place =>
+                            BeginsDay(newest, place, context)
+                        )
+                    )
+                    .ToList()
             : newest.Take(LatestBesideText).ToList();
-        var plan = BandPlan.Create(sections, newest, front.Concat(headlines).Select(article => article.Id).ToHashSet());
+        var plan = BandPlan.Create(sections, newest, front.Select(article => article.Id).ToHashSet(), headlines);
         var bands = plan.Select(band => BandView.Render(band, context)).ToList();
         return new WebPage
         {
@@ -173,7 +179,7 @@ internal static class HomeView
                 <div class="latest"><h2><a href="{context.GetPath(
                     ReservedPaths.Latest
                 )}">{context.Strings.Latest}</a></h2>
-                <ol>{headlines.Select(article => Headline(article, context))}</ol></div>
+                <ol>{headlines.Select((_, place) => Headline(headlines, place, context))}</ol></div>
 
                 """
             );
@@ -186,9 +192,23 @@ internal static class HomeView
             : SafeHtml.Format($"<section class=\"block ranking\">{headlines}</section>\n");
     }
 
-    // Only the link has the article's direction, so that all lines begin at the same edge.
-    private static SafeHtml Headline(Article article, PageContext context) =>
-        SafeHtml.Format(
-            $"<li>{CardView.ClockOrDay(article.FirstPublished, context)}<a href=\"{article.Path}\"{PageLayout.LangAttributes(article.Language, context.Strings)}>{article.Headline}</a></li>\n"
+    // Every line has its time, below its day if that is not the day of the line before. Only the link has the article's
+    // direction, so that all lines begin at the same edge.
+    private static SafeHtml Headline(List<Article> headlines, int place, PageContext context)
+    {
+        var (article, strings) = (headlines[place], context.Strings);
+        var day = BeginsDay(headlines, place, context)
+            ? SafeHtml.Format($"<b>{strings.FormatDay(article.FirstPublished)}</b>")
+            : SafeHtml.None;
+        var language = PageLayout.LangAttributes(article.Language, strings);
+        return SafeHtml.Format(
+            $"<li>{day}{CardView.Clock(article.FirstPublished, strings)}<a href=\"{article.Path}\"{language}>{article.Headline}</a></li>\n"
+        );
+    }
+
+    private static bool BeginsDay(List<Article> newest, int place, PageContext context) =>
+        !context.Strings.IsSameDay(
+            newest[place].FirstPublished,
+            place == 0 ? context.Now : newest[place - 1].FirstPublished
         );
 }

@@ -157,12 +157,29 @@ public sealed class FrontTests(OneProcessSite site)
             var order = TestFront.ReadOrder(await home.WaitForOrderAsync(ids[0]));
             Assert.Equal([ids[0], ids[2], ids[1]], order.Where(ids.Contains));
             Assert.Equal("pin", (await home.SendAsync("GET"))["places.0.origin"]);
+            using var editor = await NewsroomClient.CreateAsync(site);
+            await editor.SubmitAsync("/newsroom/fronts/home", ("action", "unpin"), ("article", ids[0]));
+            await TestSite.WaitUntilAsync("the end of the pin", async () =>
+                TestFront.ReadOrder(await home.GetPageAsync()).First(ids.Contains) == ids[2]
+            );
         }
         finally
         {
             await site.Operator.DeleteAsync($"/api/articles/{ids[0]}/pin");
             await home.LaunchAsync();
         }
+    }
+
+    [Fact]
+    public async Task A_renamed_section_keeps_its_front()
+    {
+        var ids = await front.PublishAsync(3);
+        await front.LaunchAsync(new { articleId = ids[2] });
+        var name = "new" + front.Section;
+        await ChangeAsync(HttpMethod.Patch, "/api/site/sections/" + front.Section, new { name });
+        var renamed = new TestFront(site, "section." + name);
+        Assert.Equal(ids[2], (await renamed.SendAsync("GET"))["live.slots.0.articleId"]);
+        await renamed.WaitForOrderAsync(ids[2], ids[0], ids[1]);
     }
 
     [Fact]

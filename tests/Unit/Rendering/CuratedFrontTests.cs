@@ -85,7 +85,7 @@ public sealed partial class CuratedFrontTests
         List<Article> articles = [Articles[0], Articles[1] with { Language = "ar" }, .. Articles[2..]];
         var html = Render(articles, [new() { ArticleId = articles[30].Id }], Now.AddHours(12));
         var latest = FindIds(Lines(), html);
-        Assert.InRange(latest.Count, 6, 12);
+        Assert.InRange(latest.Count, 6, 10);
         Assert.Equal(articles.Take(latest.Count).Select(article => article.Id), latest);
         Assert.Empty(FindIds(Cards(), html.Split("class=\"latest\"")[1]).Intersect(latest));
         Assert.Empty(articles.Take(24).Select(article => article.Id).Except(latest).Except(FindIds(Cards(), html)));
@@ -116,6 +116,6 @@ public sealed partial class CuratedFrontTests
     [GeneratedRegex("""<h3><a href="[^"]*-([0-9]{16})">""")]
     private static partial Regex Cards();
 
-    [GeneratedRegex("""<li><time [^>]*>[^<]+</time><a href="[^"]*-([0-9]{16})""")]
+    [GeneratedRegex("""<li>(?:<b>[^<]+</b>)?<time [^>]*>[^<]+</time><a href="[^"]*-([0-9]{16})""")]
     private static partial Regex Lines();
 }

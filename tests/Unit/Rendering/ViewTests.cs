@@ -28,22 +28,33 @@ public sealed partial class ViewTests
         var cards = IdsInHeadings().Matches(html).Select(match => match.Groups[1].Value).ToList();
         var column = html.Split("class=\"latest\"")[1].Split("</ol>")[0];
         Assert.Distinct(cards);
-        Assert.All(latest, article => Assert.True(cards.Contains(article.Id) || column.Contains(article.Id), article.Id));
+        Assert.All(latest, article =>
+            Assert.True(cards.Contains(article.Id) || column.Contains(article.Id), article.Id)
+        );
     }
 
     [Theory]
     [InlineData("UTC", "2026-12-24T00:10:00Z", "00:10")]
-    [InlineData("UTC", "2026-12-23T23:50:00Z", "23 December 2026")]
+    [InlineData("UTC", "2026-12-23T23:50:00Z", "23 December 2026  23:50")]
     [InlineData("Europe/Helsinki", "2026-12-23T23:50:00Z", "01:50")]
-    public void The_latest_headlines_of_today_have_a_time_and_others_a_day(string zone, string at, string text)
+    public void Each_latest_headline_has_a_time_and_the_first_of_an_earlier_day_its_date(
+        string zone,
+        string at,
+        string text
+    )
     {
         var site = new SiteOptions { Address = "https://site.example/", TimeZone = zone };
         var context = new PageContext(site, [News])
         {
             Now = DateTimeOffset.Parse("2026-12-24T08:00:00Z", CultureInfo.InvariantCulture),
         };
-        var time = CardView.ClockOrDay(DateTimeOffset.Parse(at, CultureInfo.InvariantCulture), context).ToString();
-        Assert.Equal(text, Tag().Replace(time, ""));
+        var published = DateTimeOffset.Parse(at, CultureInfo.InvariantCulture);
+        var latest = Enumerable
+            .Range(1, 14)
+            .Select(number => ArticleSamples.Plain(number) with { FirstPublished = published });
+        var lines = HomeView.Render(context, [.. latest], []).Main.ToString().Split("<li>").Skip(1);
+        var times = lines.Select(line => Tag().Replace(line.Split("<a ")[0], " ").Trim()).ToList();
+        Assert.Equal([text, text[^5..]], times.Take(2));
     }
 
     [Theory]

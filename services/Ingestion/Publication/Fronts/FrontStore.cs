@@ -1,7 +1,9 @@
 using System.Text.Json;
 using Broadsheet.Contracts;
+using Broadsheet.Site;
 using Broadsheet.Site.Fronts;
 using Broadsheet.Stores.Documents;
+using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Ingestion.Publication.Fronts;
 
@@ -10,6 +12,7 @@ internal sealed class FrontStore(
     DocumentCollection<FrontDocument> documents,
     DocumentCollection<SiteRecordRow> recordRows,
     SiteRecordStore records,
+    IOptions<SiteOptions> site,
     TimeProvider time
 )
 {
@@ -92,6 +95,36 @@ internal sealed class FrontStore(
                     : slot,
             cancellation
         );
+
+    /// <summary>Moves the fronts of a renamed section and of its subsections to their new ids, in every edition.</summary>
+    public async Task FollowRenameAsync(IReadOnlyList<string> from, IReadOnlyList<string> to)
+    {
+        var fronts = await documents.ListAsync(CancellationToken.None);
+        foreach (var edition in site.Value.Editions.Select(edition => edition.Segment).Append(""))
+        {
+            var (former, present) = (GetId(from, edition), GetId(to, edition));
+            if (former == present)
+                continue;
+            foreach (
+                var front in fronts.Where(one => (one.Id + ".").StartsWith(former + ".", StringComparison.Ordinal))
+            )
+            {
+                var id = present + front.Id[former.Length..];
+                // The copy comes first, so that a crash loses nothing.
+                var moved = await documents.UpsertAsync(
+                    id,
+                    known => front with { Id = id, Version = Math.Max(front.Version, known?.Version ?? 0) + 1 },
+                    CancellationToken.None
+                );
+                await PublishAsync(moved!);
+                await documents.RemoveAsync(front.Id, CancellationToken.None);
+                await PublishAsync(new(front.Id));
+            }
+        }
+
+        string GetId(IReadOnlyList<string> names, string edition) =>
+            FrontId.ForSection(ArticleAddress.CreateSectionPath(names, edition, site.Value));
+    }
 
     private async Task<List<FrontDocument>> RewriteAsync(
         Func<FrontSlot, FrontSlot?> change,

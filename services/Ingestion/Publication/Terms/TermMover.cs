@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Ingestion.Publication.Fronts;
 using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
 
@@ -9,6 +10,7 @@ internal sealed class TermMover(
     SiteRecordStore store,
     DocumentCollection<TermMove> moves,
     TermMoveWorker worker,
+    FrontStore fronts,
     TimeProvider time
 )
 {
@@ -90,6 +92,11 @@ internal sealed class TermMover(
         var isLoop = (await ReadStoredAsync(set)).IsInLoop(set.Kind, from);
         foreach (var write in isLoop ? plan.Writes.Reverse() : [])
             await WriteAsync(kind, write.Key, before.GetRecords(set.Kind).GetValueOrDefault(write.Key));
+        var isRename = plan.Writes.Any(write =>
+            write.Key == key && write.Record is { MovedTo: not null, IsMerged: false }
+        );
+        if (set.Kind == TermKind.Section && isRename && !isLoop)
+            await fronts.FollowRenameAsync(from, to);
         await moves.SetAsync(move with { DueAt = time.Now() }, CancellationToken.None);
         worker.Wake();
         return isLoop ? TermMovePlan.DescribeLoop(from, to) : null;

@@ -26,7 +26,8 @@ async function load(method: 'GET' | 'POST', fields: Fields): Promise<boolean> {
   let response: Response;
   let page: Document;
   try {
-    response = await (method === 'GET' ? fetch(`${path}?${body.toString()}`, { signal }) : fetch(path, { method, body, signal }));
+    const url = method === 'GET' ? `${path}?${body.toString()}` : path;
+    response = await fetch(url, { method, body: method === 'GET' ? null : body, signal });
     page = new DOMParser().parseFromString(await response.text(), 'text/html');
   } catch {
     return fail(t('error.offline'));
@@ -37,7 +38,7 @@ async function load(method: 'GET' | 'POST', fields: Fields): Promise<boolean> {
     return fail(isSignedOut ? t('error.signedOut') : (page.querySelector('main p')?.textContent ?? t('error.down')));
   }
   show(fresh, fields);
-  announce(page.querySelector('#front-status')?.textContent ?? '');
+  announce(page.querySelector('#front-status span')?.textContent ?? '');
   const words = fields['q'];
   history.replaceState(null, '', words ? `${path}?${new URLSearchParams({ q: words }).toString()}` : path);
   return response.ok;
@@ -65,12 +66,12 @@ function show(fresh: HTMLElement, fields: Fields): void {
 }
 
 // A new node is announced even if it has the words of the last one.
-function announce(message: string): void {
-  status.replaceChildren(...(message ? [h('span', {}, message)] : []));
+function announce(message: string, className = ''): void {
+  status.replaceChildren(...(message ? [h('span', { className }, message)] : []));
 }
 
 function fail(message: string): boolean {
-  announce(message);
+  announce(message, 'bad');
   return false;
 }
 
