@@ -43,7 +43,7 @@ internal sealed class FrontOverviews(
                 : text["fronts.homeOf", $"\u2068{front.Name ?? front.Path}\u2069"]
             : front.Name ?? FrontId.GetAddress(front.Id);
 
-    /// <summary>The front with its rows. With <paramref name="words"/>, even empty ones, also articles to add.</summary>
+    /// <summary>The front with its rows. Unless <paramref name="words"/> is null, also articles to add.</summary>
     public async Task<Result<FrontOverview>> ReadAsync(string id, string? words)
     {
         var found = await FindAsync(id);

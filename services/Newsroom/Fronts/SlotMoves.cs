@@ -5,7 +5,7 @@ namespace Broadsheet.Newsroom.Fronts;
 /// <summary>Rearranges the slots of a draft. An article that moves below the last slot leaves automatic ones.</summary>
 internal static class SlotMoves
 {
-    /// <summary>The slots after an action for which <see cref="FrontForm.IsAboutSlot"/> holds, except an edit.</summary>
+    /// <summary>The slots after an article was added, pinned, moved or removed.</summary>
     public static List<FrontSlot> Apply(IReadOnlyList<FrontSlot> draft, FrontForm form)
     {
         var slots = draft.ToList();

@@ -27,7 +27,7 @@ internal static class FrontColumns
 
     /// <summary>
     /// The articles beside the lead, which are the first of <paramref name="candidates"/>, and whether each is shown
-    /// with its picture or, if it has none, its standfirst. Those that <paramref name="needsPicture"/> names always are.
+    /// with its picture or, if it has none, its standfirst. One that <paramref name="needsPicture"/> always is.
     /// </summary>
     public static IReadOnlyList<(Article Article, bool IsFull)> ChooseBeside(
         IReadOnlyList<Article> candidates,

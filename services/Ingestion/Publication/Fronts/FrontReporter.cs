@@ -4,7 +4,7 @@ using Broadsheet.Site.Fronts;
 
 namespace Broadsheet.Ingestion.Publication.Fronts;
 
-/// <summary>Describes fronts for the API. Names, backfill and previews come from Rendering, which writes the pages.</summary>
+/// <summary>Describes fronts for the API. Names, backfill and previews come from Rendering.</summary>
 internal sealed class FrontReporter(FrontStore store, IHttpClientFactory clients, TimeProvider time)
 {
     /// <summary>Name of the HTTP client for Rendering.</summary>

@@ -96,7 +96,7 @@ internal sealed class FrontStore(
             cancellation
         );
 
-    /// <summary>Moves the fronts of a renamed section and of its subsections to their new ids, in every edition.</summary>
+    /// <summary>Moves the fronts of a renamed section and its subsections to their new ids in all editions.</summary>
     public async Task FollowRenameAsync(IReadOnlyList<string> from, IReadOnlyList<string> to)
     {
         var fronts = await documents.ListAsync(CancellationToken.None);
