@@ -32,11 +32,13 @@ internal sealed partial class GhostArchive : Archive
         posts = new GhostPosts(index, Site, options);
         Notes =
         [
-            .. index.Skipped.Select(rows => new ArchiveNote(
-                rows.Key,
-                $"The site's {rows.Key} do not move ({rows.Value:N0}).",
-                IsLoss: true
-            )),
+            .. index
+                .Skipped.OrderBy(rows => rows.Key, StringComparer.Ordinal)
+                .Select(rows => new ArchiveNote(
+                    rows.Key,
+                    $"The site's {rows.Key} do not move ({rows.Value:N0}).",
+                    IsLoss: true
+                )),
         ];
     }
 

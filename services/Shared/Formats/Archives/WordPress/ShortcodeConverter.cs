@@ -152,8 +152,8 @@ internal sealed partial class ShortcodeConverter(MediaShortcodes media, WordPres
         @"\A(?!vc_raw_|fusion_code)"
             + @"(?:(?:vc|et_pb|fusion|av|su|mk|x|cs|ux|td|tdb|tdm)_.+|(?:one|two|three|four|five)[_-](?:half|third"
             + @"|fourth|fifth|sixth|quarter)s?(?:[_-]last)?|row|col|columns?|section|container|tabs?|accordion"
-            + @"|toggles?|dropcap|highlight|button|(?:pull|block)?quote|(?:info|fact)?box|callout|alert|center|list|tooltip"
-            + @"|footnote|efn_note|mfn|ref|spoiler|b|i|u|raw|latex)\z",
+            + @"|toggles?|dropcap|highlight|button|(?:pull|block)?quote|(?:info|fact)?box|callout|alert|center"
+            + @"|list|tooltip|footnote|efn_note|mfn|ref|spoiler|b|i|u|raw|latex)\z",
         RegexOptions.None,
         RegexTimeout.Milliseconds
     )]
