@@ -78,9 +78,22 @@ public static partial class WebAddress
     /// </summary>
     public static string GetCanonicalHost(Uri address)
     {
-        var host = address.IdnHost.ToLowerInvariant().TrimEnd('.');
+        var host = ToAsciiHost(address).ToLowerInvariant().TrimEnd('.');
         host = host.StartsWith("www.", StringComparison.Ordinal) ? host[4..] : host;
         return address.IsDefaultPort ? host : $"{host}:{address.Port}";
+    }
+
+    // Uri accepts hosts with characters that IDNA forbids, and throws only when it is asked for their ASCII form.
+    private static string ToAsciiHost(Uri address)
+    {
+        try
+        {
+            return address.IdnHost;
+        }
+        catch (UriFormatException)
+        {
+            return address.Host;
+        }
     }
 
     [GeneratedRegex("&(?:amp|#0?38);", RegexOptions.IgnoreCase, RegexTimeout.Milliseconds)]

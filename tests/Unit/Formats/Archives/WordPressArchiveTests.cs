@@ -144,6 +144,14 @@ public sealed class WordPressArchiveTests
     }
 
     [Fact]
+    public void A_link_with_a_damaged_host_does_not_stop_the_reading()
+    {
+        const string Damaged = "http://tide\uFFFD.example/a/";
+        var archive = Open(Wxr(Item(1, $"<img src=\"{Damaged}b.jpg\">", $"<link>{Damaged}</link>")));
+        Assert.Equal("/a/", Assert.Single(archive.List<ArchivePost>()).OldUrls[0]);
+    }
+
+    [Fact]
     public void Pages_keep_their_parents_and_the_menu_leads_to_them()
     {
         var page = Wp("post_type", "page");
