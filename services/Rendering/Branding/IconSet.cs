@@ -58,7 +58,7 @@ internal sealed class IconSet
     /// <summary>Width and height of <see cref="Large"/> and <see cref="Maskable"/> in pixels.</summary>
     public const int LargeSize = 512;
 
-    /// <summary>The icons of a picture. The last set is kept, because most changes of settings leave it alone.</summary>
+    /// <summary>The icons of a picture. The last set is kept, because few changes of settings affect it.</summary>
     public static IconSet For(Asset picture)
     {
         if (Volatile.Read(ref last) is { } kept && kept.Item1 == picture.Path)

@@ -99,7 +99,7 @@ internal sealed class PublicationProfile
         ArticleStyle = Style.Without(ClassesOfLists);
     }
 
-    /// <summary>Reads the files beside <c>publication.json</c>, and knows which of them have become unreadable.</summary>
+    /// <summary>Reads the files beside <c>publication.json</c>, and knows which have become unreadable.</summary>
     public PublicationFiles Disk { get; } = new();
 
     /// <summary>All editions; the first is at <c>/</c>.</summary>

@@ -114,10 +114,9 @@ internal static class MastheadView
         if (string.IsNullOrWhiteSpace(context.Site.Footer))
             return SafeHtml.None;
         var lines = context.Site.Footer.Split('\n');
+        var others = lines.Skip(1).Select(line => SafeHtml.Format($"<br>{line}"));
         var language = PageLayout.LangAttributes(context.Site.Language, strings);
-        return SafeHtml.Format(
-            $"<p class=\"small\"{language}>{lines[0]}{lines.Skip(1).Select(line => SafeHtml.Format($"<br>{line}"))}</p>\n"
-        );
+        return SafeHtml.Format($"<p class=\"small\"{language}>{lines[0]}{others}</p>\n");
     }
 
     private static SafeHtml SmallPrint(string? text, string language, UiStrings strings) =>

@@ -30,6 +30,9 @@ internal static partial class PageRoutes
         pages.MapMethods("/", Reading, (SitePages site, CancellationToken cancellation) =>
             site.GetHomeAsync(PublicationProfile.For(options.Value).First, cancellation)
         );
+        pages.MapMethods(Search, Reading, (HttpRequest request, SearchPages search, CancellationToken cancellation) =>
+            search.GetResultsAsync(PublicationProfile.For(options.Value).First, request.Query, cancellation)
+        );
         pages.MapMethods(Id, Reading, (string id, ArticlePages articles, CancellationToken cancellation) =>
             articles.FollowPermanentLinkAsync(id, cancellation)
         );
@@ -71,6 +74,8 @@ internal static partial class PageRoutes
             )
             .ExcludeFromDescription();
 
+        foreach (var asset in EmbeddedAssets.All.Concat(IconSet.Default.All))
+            pages.MapMethods(asset.Path, Reading, () => ServeForEver(asset));
         // Revalidated each time, so that a new worker takes over at once.
         pages.MapMethods(PageScript.Worker.Path, Reading, () =>
             new PageResponse(StatusCodes.Status200OK, PageScript.Worker.MediaType, PageScript.Worker.Content)
@@ -107,6 +112,9 @@ internal static partial class PageRoutes
         return null;
     }
 
+    private static PageResponse ServeForEver(Asset asset) =>
+        new(StatusCodes.Status200OK, asset.MediaType, asset.Content) { CacheControl = PageResponse.Immutable };
+
     private static PageResponse? FindFile(PublicationProfile publication, string path)
     {
         if (publication.RootFiles.FirstOrDefault(file => file.Path == path) is { } root)
@@ -115,10 +123,7 @@ internal static partial class PageRoutes
             return null;
         var assets = EmbeddedAssets.All.Concat(publication.Files).ToList();
         if (assets.Find(asset => asset.Path == path) is { } exact)
-            return new(StatusCodes.Status200OK, exact.MediaType, exact.Content)
-            {
-                CacheControl = PageResponse.Immutable,
-            };
+            return ServeForEver(exact);
         // Cached and open pages outlive an upgrade. Nobody stores this response: the hash is not its own.
         return assets.Find(asset => asset.IsVersionOf(path)) is { } current
             ? new(StatusCodes.Status200OK, current.MediaType, current.Content)

@@ -74,7 +74,7 @@ internal sealed record StoredArticle
     /// <summary>The version with the last edit, if later ones only pinned, linked or fetched pictures.</summary>
     public int? ContentVersion { get; init; }
 
-    /// <summary>The last version that changed nothing but the edition, or the names of renamed or merged terms.</summary>
+    /// <summary>The last version that changed only the edition, or the names of renamed or merged terms.</summary>
     public int? RefiledVersion { get; init; }
 
     /// <summary>The last version in which readers had other words than now; null if there is none.</summary>

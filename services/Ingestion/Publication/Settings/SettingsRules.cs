@@ -71,7 +71,7 @@ internal sealed class SettingsRules(SiteSettings configured, FixedSettings fixed
 
     /// <summary>The values, unless they are invalid in themselves or beside the configured ones.</summary>
     public Result<SiteSettings> Check(SiteSettings stored) =>
-        SettingsCheck.FindProblem(fixedSettings.RemoveFrom(stored), GetEffective(stored)) is { } problem
+        SettingsValidator.FindProblem(fixedSettings.RemoveFrom(stored), GetEffective(stored)) is { } problem
             ? new Problem(problem)
             : stored;
 

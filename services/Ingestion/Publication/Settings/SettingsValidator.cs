@@ -3,7 +3,7 @@ using Broadsheet.Site;
 namespace Broadsheet.Ingestion.Publication.Settings;
 
 /// <summary>Checks the settings that editors have set. Each error message begins with the setting's name.</summary>
-internal static class SettingsCheck
+internal static class SettingsValidator
 {
     private const int MaxName = 120;
     private const int MaxSentence = 500;
