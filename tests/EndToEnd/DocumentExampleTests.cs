@@ -48,6 +48,7 @@ public sealed partial class DocumentExampleTests(OneProcessSite site)
     [Theory]
     [InlineData("README.md", 3)]
     [InlineData("docs/api.md", 15)]
+    [InlineData("docs/library.md", 5)]
     [InlineData("docs/newsroom.md", 3)]
     [InlineData("docs/overview.md", 1)]
     [InlineData("docs/publication.md", 2)]

@@ -109,6 +109,9 @@ public abstract class DocumentCollectionTests
         Assert.Equal("bcd", await ListAsync(new(("IsDone", Comparison.NotEqual, true))));
         Assert.Equal("c", await ListAsync(new(("Count", Comparison.AtLeast, 3))));
         Assert.Equal("c", await ListAsync(new(("OwnerId", Comparison.In, owners))));
+        Assert.Equal("c", await ListAsync(new(("OwnerId", Comparison.Contains, "y"))));
+        foreach (var notPattern in new[] { ".", "%", "Y", "(", "y*" })
+            Assert.Equal("", await ListAsync(new(("OwnerId", Comparison.Contains, notPattern))));
         Assert.Equal("bc", await ListAsync(new(("Id", Comparison.Greater, "a"), ("Id", Comparison.Less, "d"))));
         Assert.Equal(
             "ab",

@@ -127,6 +127,24 @@ public sealed class PictureCacheTests(PictureGatewayFixture edge) : IClassFixtur
     }
 
     [Fact]
+    public async Task A_picture_whose_right_has_ended_is_not_served_even_while_Storage_fails()
+    {
+        var end = DateTimeOffset.UtcNow.AddHours(1);
+        Respond(context =>
+        {
+            context.Response.GetTypedHeaders().Expires = end;
+            return CreateRendition(context, content);
+        });
+        Assert.Equal((200, 200, 1), (await GetStatusAsync(), await GetStatusAsync(), Fetches));
+
+        end = DateTimeOffset.UtcNow.AddSeconds(-1);
+        Cache.Evict(new PagesChanged { Tags = [PictureTag.FromId(id)], ChangedAt = default });
+        await GetStatusAsync();
+        Respond(_ => Results.Problem(statusCode: 503));
+        Assert.Equal(503, await GetStatusAsync());
+    }
+
+    [Fact]
     public async Task A_kill_that_was_missed_without_the_broker_is_noticed()
     {
         Respond(context => CreateRendition(context, content));

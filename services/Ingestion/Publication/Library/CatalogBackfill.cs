@@ -7,7 +7,7 @@ using Broadsheet.Stores.Documents;
 namespace Broadsheet.Ingestion.Publication.Library;
 
 /// <summary>
-/// Catalogues the pictures that Storage had before there was a library, with the words of their first article. It runs
+/// Catalogues the pictures that Storage had before there was a library, with the words of their articles. It runs
 /// once, and again after a restore, because the backup may be of an earlier release. A repetition does no harm.
 /// </summary>
 internal sealed partial class CatalogBackfill(
@@ -15,13 +15,14 @@ internal sealed partial class CatalogBackfill(
     MediaCatalog catalog,
     StorageClient storage,
     IHttpClientFactory clients,
+    IHostApplicationLifetime lifetime,
     TimeProvider time,
     ILogger<CatalogBackfill> logger
 ) : BackgroundService
 {
     private const string StateId = "pictures";
 
-    private static readonly TimeSpan FirstDelay = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan FirstDelay = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan ListingLimit = TimeSpan.FromMinutes(30);
 
@@ -32,23 +33,28 @@ internal sealed partial class CatalogBackfill(
     {
         var soonest = time.Now() + Interval;
         if (!((await states.FindAsync(StateId, cancellation))?.DueAt > soonest))
-            await states.SetAsync(new(StateId, soonest + Interval), cancellation);
+            await states.SetAsync(new(StateId) { DueAt = soonest + Interval }, cancellation);
     }
 
     protected override async Task ExecuteAsync(CancellationToken stopping)
     {
-        for (var delay = FirstDelay; ; delay = Interval)
+        var delay = FirstDelay;
+        while (true)
         {
             await Task.Delay(delay, time, stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (stopping.IsCancellationRequested)
                 return;
+            // In the all-in-one program, Storage does not listen before.
+            if (!lifetime.ApplicationStarted.IsCancellationRequested)
+                continue;
+            delay = Interval;
             try
             {
                 var state = await states.FindAsync(StateId, stopping);
                 if (state is not null && !(state.DueAt <= time.Now()))
                     continue;
                 await AddMissingAsync(stopping);
-                await states.UpsertAsync(StateId, known => known == state ? new(StateId, null) : known, stopping);
+                await states.UpsertAsync(StateId, known => known == state ? new(StateId) : known, stopping);
             }
             catch (Exception exception) when (!stopping.IsCancellationRequested)
             {
@@ -70,7 +76,7 @@ internal sealed partial class CatalogBackfill(
             var uses = await storage.ListMediumUsesAsync(medium.Id, stopping);
             if (!uses.Ok)
                 throw new IOException(uses.Problem.Detail);
-            foreach (var use in Enumerable.Reverse(uses.Value).DistinctBy(use => use.Section))
+            foreach (var use in Enumerable.Reverse(uses.Value))
                 await catalog.AddAsync(MediaEntry.From(medium, use), stopping);
             if (uses.Value.Length == 0 && known is null)
                 await catalog.AddAsync(MediaEntry.From(medium), stopping);
@@ -91,8 +97,12 @@ internal sealed partial class CatalogBackfill(
             .ToListAsync(ending.Token);
     }
 
-    /// <summary>The time of the next run; null if the catalogue is complete.</summary>
-    internal sealed record State(string Id, DateTimeOffset? DueAt) : IDocument;
+    /// <summary>The one record of the backfill. It is missing before the first run.</summary>
+    internal sealed record State(string Id) : IDocument
+    {
+        /// <summary>The time of the next run; null if the catalogue is complete.</summary>
+        public DateTimeOffset? DueAt { get; init; }
+    }
 
     private static partial class Log
     {

@@ -8,6 +8,7 @@ internal sealed class MediaCatalog(DocumentCollection<MediaEntry> entries, TimeP
 {
     // A logo may come with articles of every section.
     private const int MostSections = 50;
+    private const int MostMentions = 10;
 
     public Task<MediaEntry?> FindAsync(string id, CancellationToken cancellation) =>
         entries.FindAsync(id, cancellation);
@@ -62,27 +63,35 @@ internal sealed class MediaCatalog(DocumentCollection<MediaEntry> entries, TimeP
     /// <summary>Deletes the words that came with some articles, also from the next backup.</summary>
     public async Task EraseWordsAsync(IReadOnlyList<string> articleIds, CancellationToken cancellation)
     {
-        var found = await entries.ListAsync(
-            new((nameof(MediaEntry.ArticleId), Comparison.In, articleIds)),
-            cancellation
-        );
+        List<MediaEntry> found =
+        [
+            .. await entries.ListAsync(new((nameof(MediaEntry.ArticleId), Comparison.In, articleIds)), cancellation),
+        ];
+        foreach (var id in articleIds)
+            found.AddRange(
+                await entries.ListAsync(new((nameof(MediaEntry.MentionedIn), Comparison.Contains, id)), cancellation)
+            );
         if (found.Count == 0)
             return;
         // Noted on both sides, because a repetition after a crash would find no entry.
         await entries.Journal!.NoteRemovalAsync(MediaEntry.Schema.Name, cancellation);
-        foreach (var entry in found)
-            await entries.ChangeAsync(
-                entry.Id,
-                known => (known.WithoutWords() with { ArticleId = null, Version = known.Version + 1 }).Index(),
-                cancellation
-            );
+        foreach (var entry in found.DistinctBy(entry => entry.Id))
+            await entries.ChangeAsync(entry.Id, Erase, cancellation);
         await entries.Journal.NoteRemovalAsync(MediaEntry.Schema.Name, cancellation);
+
+        MediaEntry Erase(MediaEntry known)
+        {
+            var rest = known with { Mentions = [.. known.Mentions.ExceptBy(articleIds, one => one.ArticleId)] };
+            return articleIds.Contains(known.ArticleId)
+                ? (rest.WithoutWords() with { ArticleId = null, Version = known.Version + 1 }).Index()
+                : rest.Index();
+        }
     }
 
     public static Problem DescribeMissing(string id) =>
         new($"The media library has no file {id}. GET /api/media lists its files.", StatusCodes.Status404NotFound);
 
-    // Words come from one article at most, so that its erasure finds them.
+    // The fields are filled from one article at most, so that its erasure finds them.
     private static MediaEntry Merge(MediaEntry known, MediaEntry offered)
     {
         var next = known;
@@ -102,6 +111,12 @@ internal sealed class MediaCatalog(DocumentCollection<MediaEntry> entries, TimeP
                 next = next with { Sections = null };
             else if (sections.Count < MostSections && offered.Sections.Except(sections).Any())
                 next = next with { Sections = [.. sections.Union(offered.Sections)] };
+        if (offered.Mentions is [var mention] && !known.Mentions.Contains(mention))
+        {
+            var others = known.Mentions.Where(one => one.ArticleId != mention.ArticleId).ToList();
+            if (others.Count < MostMentions)
+                next = next with { Mentions = [.. others, mention] };
+        }
         return ReferenceEquals(next, known) ? known : next.Index();
     }
 }

@@ -18,6 +18,8 @@ internal sealed record MediaEntry : IDocument
     /// <summary>Most characters of a file name and a credit.</summary>
     public const int MaxName = 300;
 
+    private const int MaxMention = 600;
+
     public static DocumentSchema<MediaEntry> Schema { get; } =
         new("mediaEntries", [nameof(Position)], [nameof(ArticleId)]) { IsJournaled = true };
 
@@ -70,6 +72,12 @@ internal sealed record MediaEntry : IDocument
     /// </summary>
     public IReadOnlyList<string>? Sections { get; init; }
 
+    /// <summary>The first articles that have it. Their headlines and captions find it too.</summary>
+    public IReadOnlyList<Mention> Mentions { get; init; } = [];
+
+    /// <summary>Ids of the <see cref="Mentions"/> in one text, which an erasure can search.</summary>
+    public string MentionedIn { get; init; } = "";
+
     /// <summary>Sorts by <see cref="Added"/>, and is unique.</summary>
     public string Position { get; init; } = "";
 
@@ -86,7 +94,7 @@ internal sealed record MediaEntry : IDocument
             Focus = medium.Focus,
         };
 
-    /// <summary>A picture with the words of an article. Its headline finds a picture that has no caption.</summary>
+    /// <summary>A picture with the words of an article.</summary>
     public static MediaEntry From(Medium medium, MediumUse use) =>
         From(medium) with
         {
@@ -99,7 +107,10 @@ internal sealed record MediaEntry : IDocument
             Caption = use.Picture?.Caption,
             Credit = use.Picture?.Credit,
             Alt = use.Picture?.Alt,
-            Keywords = use.Headline,
+            Mentions =
+            [
+                new(use.ArticleId, PlainText.ToLine($"{use.Headline} {use.Picture?.Caption}", MaxMention) ?? ""),
+            ],
             ArticleId = use.ArticleId,
             Sections = [use.Section],
         };
@@ -155,8 +166,17 @@ internal sealed record MediaEntry : IDocument
         this with
         {
             Position = Added.UtcDateTime.ToString("yyyyMMddHHmmssfff", CultureInfo.InvariantCulture) + Id,
-            SearchText = SearchWords.Fold(string.Join(' ', FileName, Caption, Credit, Alt, Keywords, Rights)),
+            SearchText = SearchWords.Fold(
+                string.Join(
+                    ' ',
+                    [FileName, Caption, Credit, Alt, Keywords, Rights, .. Mentions.Select(one => one.Text)]
+                )
+            ),
+            MentionedIn = string.Join(' ', Mentions.Select(one => one.ArticleId)),
         };
 
     public bool IsVisibleTo(string? sections) => Sections?.Any(path => SectionLimit.Includes(sections, path)) ?? true;
+
+    /// <summary>The headline of an article, and its caption of the picture.</summary>
+    internal sealed record Mention(string ArticleId, string Text);
 }

@@ -1,0 +1,76 @@
+using Microsoft.Playwright;
+using Xunit;
+using static Microsoft.Playwright.Assertions;
+
+namespace Broadsheet.Tests.Browser;
+
+/// <summary>The media library, from dropped files to the readers' page.</summary>
+public sealed class MediaPageTests(BrowserFixture browser) : IClassFixture<BrowserFixture>
+{
+    private const string DropFiles = """
+        files => {
+          const dataTransfer = new DataTransfer();
+          for (const [name, content] of files)
+            dataTransfer.items.add(new File([Uint8Array.from(atob(content), sign => sign.charCodeAt(0))], name));
+          document.body.dispatchEvent(new DragEvent('drop', { bubbles: true, cancelable: true, dataTransfer }));
+        }
+        """;
+
+    private static readonly LocatorAssertionsToContainTextOptions Patiently = new() { Timeout = 60_000 };
+
+    [Fact]
+    public async Task Dropped_pictures_are_described_and_chosen_for_an_article()
+    {
+        await using var tab = await NewsroomPage.OpenAsync(browser, path: "/newsroom/media");
+        var page = tab.Page;
+        string[] names = ["author-lena-abernathy.webp", "drawings.js", "author-oskar-linde.webp", "comet.webm"];
+        await page.EvaluateAsync(
+            DropFiles,
+            names.Select(name =>
+                new[] { name, Convert.ToBase64String(File.ReadAllBytes(TextEditorPage.GetPicturePath(name))) }
+            )
+        );
+        await Expect(page.Locator("#uploads")).ToContainTextAsync("3 of 4 uploaded. 1 failed.", Patiently);
+        await Expect(page.Locator("#uploads [data-state=failed]")).ToContainTextAsync("Give a JPEG");
+        await Expect(page.Locator("#uploads video")).ToHaveCountAsync(1);
+        await Expect(page.Locator(".library-grid")).ToContainTextAsync("author-lena-abernathy.webp", Patiently);
+        await tab.CheckAsync("media");
+
+        await page.Locator(".library-grid").GetByText("comet.webm").ClickAsync();
+        await page.WaitForFunctionAsync("() => document.querySelector('.library-file video')?.duration > 0");
+        await tab.CheckAsync("media-video");
+
+        await page.GotoAsync("/newsroom/media?q=abernathy+webp");
+        await page.Locator(".library-tile").ClickAsync();
+        var box = (await page.Locator("#focus:enabled").BoundingBoxAsync())!;
+        await page.Mouse.ClickAsync(box.X + box.Width / 2, box.Y + 1);
+        await page.Keyboard.PressAsync("Shift+ArrowLeft");
+        await page.Keyboard.PressAsync("ArrowDown");
+        await Expect(page.Locator("#focus-status")).ToHaveTextAsync("40% from the left, 2% from the top");
+        Assert.Equal(0, await page.Locator("[data-crop]").First.EvaluateAsync<int>("crop => crop.viewBox.baseVal.y"));
+        await page.Locator("[name=caption]").FillAsync("Quayside <portrait>");
+        await page.Locator("[name=credit]").FillAsync("Eick");
+        await page.Locator("[name=alt]").FillAsync("A face");
+        await page.GetByRole(AriaRole.Button, new() { Name = "Save" }).ClickAsync();
+        await Expect(page.Locator(".notice.good")).ToContainTextAsync("Saved.", Patiently);
+        await page.SetViewportSizeAsync(390, 800);
+        await tab.CheckAsync("media-picture");
+
+        await using var editor = await TextEditorPage.OpenAsync(browser, "<p>Text</p>", "Text");
+        await editor.Page.GetByRole(AriaRole.Button, new() { Name = "From the library" }).ClickAsync();
+        await editor.Page.Locator(".library-picker [name=q]").FillAsync("quayside portrait");
+        await Expect(editor.Page.Locator("[data-item]")).ToHaveCountAsync(1, new() { Timeout = 60_000 });
+        await editor.Tab.CheckAsync("media-picker");
+        await editor.Page.Locator("[data-item]").PressAsync("Enter");
+        await Expect(editor.Page.Locator(".text-photo")).ToContainTextAsync("Quayside <portrait>");
+        await editor.ReadSavedAsync();
+        await page.ReloadAsync();
+        await Expect(page.Locator(".library-uses")).ToContainTextAsync("Draft");
+
+        var article = await editor.OpenPublishedAsync();
+        await Expect(article.Locator(".leading img")).ToHaveAttributeAsync("alt", "A face");
+        await Expect(article.Locator(".leading figcaption")).ToContainTextAsync("Quayside <portrait>");
+        await Expect(article.Locator(".leading .credit")).ToContainTextAsync("Eick");
+        Assert.EndsWith("-16x9-40x2.jpg", await article.Locator("[property='og:image']").GetAttributeAsync("content"));
+    }
+}
