@@ -110,7 +110,7 @@ public abstract class MediaLibraryTests(TestSite site, ITestOutputHelper output)
             await site.Reader.GetAsync($"/media/{picture.Id}/320.jpg") is { IsSuccessStatusCode: true } ok ? ok : null
         );
         Assert.Equal(TimeSpan.FromDays(1), back.Headers.CacheControl!.MaxAge);
-        Assert.Equal("1", (await picture.Story.ReadAsync())["article.version"]);
+        Assert.Equal("1", (await picture.Story.ReadAsync())["version"]);
     }
 
     [Fact]
@@ -131,7 +131,9 @@ public abstract class MediaLibraryTests(TestSite site, ITestOutputHelper output)
         await story.SendAsync("POST /kill", new { reason = "Court order" });
         Assert.InRange((await story.SendAsync("POST /erase")).Status, 200, 202);
         await story.PostAsync(new { pictures, standfirst = "Sent again" });
-        await story.ReadAsync();
+        await TestSite.WaitUntilAsync("Storage's receipt", async () =>
+            (await story.SendAsync("GET"))["waiting"] is "0" or null
+        );
 
         Assert.Equal((404, 404), ((await killed.SendAsync("GET")).Status, (await erased.SendAsync("GET")).Status));
         Assert.Equal((200, 200), ((await unused.SendAsync("GET")).Status, await unused.GetStatusAsync()));
