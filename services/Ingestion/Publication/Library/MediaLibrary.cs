@@ -104,7 +104,7 @@ internal sealed class MediaLibrary(
         return used;
     }
 
-    /// <summary>Forgets those of the pictures that Storage no longer has. Returns a problem if it does not tell.</summary>
+    /// <summary>Forgets the files that Storage no longer has. Returns a problem if it does not tell.</summary>
     public async Task<Problem?> RemoveDeletedAsync(IReadOnlyList<string> ids, CancellationToken cancellation)
     {
         if (ids.Count == 0)
