@@ -60,7 +60,7 @@ public sealed class NewsroomImportTests
             await phone.CheckAsync("import-upload");
         }
 
-        await page.GetByText("Start the import").ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Start the import" }).ClickAsync();
         await Expect(page.GetByText("The import is complete."))
             .ToContainTextAsync("added: 3", new() { Timeout = 60_000 });
         await Expect(page.GetByText("The import is complete.")).ToContainTextAsync("Media files stored: 2");
