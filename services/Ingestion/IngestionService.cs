@@ -71,7 +71,7 @@ public static class IngestionService
 
         builder.AddFetching();
         builder.AddIntake();
-        builder.AddLibrary();
+        builder.AddLibrary(IngestionBackup.Service);
         builder.AddImports();
         builder.AddSources();
         builder.AddSubscribers();
@@ -192,6 +192,7 @@ public static class IngestionService
         api.MapKillReport();
         api.MapFronts();
         api.MapPictureKill();
+        api.MapMedia();
         api.MapLibrary();
         api.MapRecordings();
         var operators = api.MapGroup("").RequireScope(KeyScope.Operate);

@@ -46,7 +46,7 @@ internal sealed record ImportMedium(string Id, string Url, IReadOnlyList<string>
 
     private static string GetPathInFolder(string url)
     {
-        var path = Uri.UnescapeDataString(new Uri(url).AbsolutePath).Normalize();
+        var path = StreamSafeText.Normalise(Uri.UnescapeDataString(new Uri(url).AbsolutePath), NormalizationForm.FormC);
         var root = Array.Find(Roots, path.Contains) ?? "/";
         return path[(path.IndexOf(root, StringComparison.Ordinal) + root.Length)..];
     }

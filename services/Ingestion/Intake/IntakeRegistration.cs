@@ -93,6 +93,5 @@ internal static class IntakeRegistration
         changes.MapArticleEdits();
         changes.MapLivePosts();
         api.MapDocuments();
-        api.MapMedia();
     }
 }

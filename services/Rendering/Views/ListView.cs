@@ -17,7 +17,7 @@ internal static class ListView
     // With fewer articles a day, headings of days would take more room than the articles.
     private const int FewestInDay = 3;
 
-    /// <summary>Renders the <paramref name="articles"/> of one page of the list, below the slots of its front.</summary>
+    /// <summary>Renders the <paramref name="articles"/> of one page of the list, below its front.</summary>
     public static WebPage Render(
         PageContext context,
         ListPage list,

@@ -1,3 +1,5 @@
+using System.Text;
+
 namespace Broadsheet.Contracts;
 
 /// <summary>Finds the media files of an import in a copy of the old site's folder, at any depth.</summary>
@@ -11,7 +13,7 @@ public sealed class ImportFolder
         foreach (var path in paths.OrderBy(path => path.Length))
         {
             // macOS stores accents apart from their letters.
-            var parts = path.Normalize().Split('/', '\\');
+            var parts = StreamSafeText.Normalise(path, NormalizationForm.FormC).Split('/', '\\');
             for (var at = 0; at < parts.Length; at++)
                 pathsByEnding.TryAdd(string.Join('/', parts[at..]), path);
         }

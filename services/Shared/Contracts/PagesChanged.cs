@@ -25,7 +25,7 @@ public sealed record PagesChanged
     public IReadOnlyList<PageChange> Changes { get; init; } = [];
 
     /// <summary>
-    /// Those of the <see cref="Tags"/> that only the import of an archive has changed; null if there are none.
+    /// The <see cref="Tags"/> that only the import of an archive has changed; null if there are none.
     /// Subscribers of their feeds are not notified.
     /// </summary>
     public IReadOnlyList<string>? QuietTags { get; init; }

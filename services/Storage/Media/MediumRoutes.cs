@@ -7,7 +7,7 @@ using Broadsheet.Storage.Recordings;
 namespace Broadsheet.Storage.Media;
 
 /// <summary>Internal endpoints that tell Ingestion's media library about pictures.</summary>
-internal static class LibraryRoutes
+internal static class MediumRoutes
 {
     private const int PreviewWidth = 960;
 

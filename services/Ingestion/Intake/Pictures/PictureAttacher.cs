@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
-using Broadsheet.Ingestion.Publication.Library;
 using Broadsheet.Site;
 using Microsoft.Extensions.Options;
 
@@ -15,7 +14,7 @@ internal sealed partial class PictureAttacher(
     IOptions<SiteOptions> site,
     IOptions<IngestionOptions> options,
     TimeProvider time,
-    PictureCataloguer? cataloguer = null
+    PicturesAttached? attached = null
 )
 {
     // Nobody waits for older articles, and the import of an archive would take much longer.
@@ -73,8 +72,8 @@ internal sealed partial class PictureAttacher(
             Videos = [.. article.Videos.Select(video => VideoCaptions.AddTexts(video, fetched))],
         };
         var illustrated = WithMedia(WithoutKilled(captioned, killed), media);
-        if (cataloguer is not null)
-            await cataloguer.AddAsync(illustrated, media.Values, cancellation);
+        if (attached is not null)
+            await attached(illustrated, media.Values, cancellation);
         return new PictureAttachResult(
             illustrated,
             all.IsCompleted ? null : all,

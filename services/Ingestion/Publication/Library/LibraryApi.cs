@@ -1,7 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Ingestion.Access;
-using Broadsheet.Ingestion.Admin.Backup;
 using Broadsheet.Ingestion.Intake.Api;
+using Broadsheet.Ingestion.Intake.Pictures;
 using Broadsheet.Ingestion.Policy;
 using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
@@ -14,12 +14,15 @@ internal static class LibraryApi
 {
     private const string FilePath = "/media/{id:length(32)}";
 
-    public static void AddLibrary(this WebApplicationBuilder builder)
+    public static void AddLibrary(this WebApplicationBuilder builder, string service)
     {
-        builder.Services.AddDocuments(IngestionBackup.Service, MediaEntry.Schema);
-        builder.Services.AddDocuments(IngestionBackup.Service, CatalogBackfill.Schema);
+        builder.Services.AddDocuments(service, MediaEntry.Schema);
+        builder.Services.AddDocuments(service, CatalogBackfill.Schema);
         builder.Services.AddSingleton<MediaCatalog>().AddSingleton<MediaLibrary>().AddSingleton<PictureUploader>();
         builder.Services.AddSingleton<PictureCataloguer>().AddSingleton<CatalogBackfill>();
+        builder.Services.AddSingleton<PicturesAttached>(services =>
+            services.GetRequiredService<PictureCataloguer>().AddAsync
+        );
         builder.Services.AddHostedService(services => services.GetRequiredService<CatalogBackfill>());
     }
 

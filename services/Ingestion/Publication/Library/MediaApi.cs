@@ -3,11 +3,10 @@ using Broadsheet.Contracts;
 using Broadsheet.Ingestion.Access;
 using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Ingestion.Intake.Pictures;
-using Broadsheet.Ingestion.Publication.Library;
 using Broadsheet.Site;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Broadsheet.Ingestion.Intake.Api;
+namespace Broadsheet.Ingestion.Publication.Library;
 
 /// <summary>Endpoints for pictures. A client uploads a file, and uses the id from the answer in articles.</summary>
 internal static class MediaApi

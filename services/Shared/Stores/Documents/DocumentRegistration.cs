@@ -30,25 +30,23 @@ public static class DocumentRegistration
         );
         if (!schema.IsBackedUp)
             return;
-        services.AddBackupPart<IServiceProvider, T>(
-            service,
-            schema.Name,
-            (provider, cancellation) =>
-                BackupPaging.ReadPagesAsync<T>(
-                    last => Open(provider).ListAsync(After(last), cancellation),
-                    cancellation
-                ),
-            restore
-                ?? (
-                    (provider, record, cancellation) =>
-                        Open(provider).UpsertAsync(record.Id, Restore(record), cancellation)
-                ),
-            schema.Merge is null ? (provider, id, cancellation) => Open(provider).RemoveAsync(id, cancellation) : null,
-            schema.IsJournaled ? (provider, _) => ReadChanges(Open(provider)) : null
-        );
-
-        static DocumentCollection<T> Open(IServiceProvider provider) =>
-            provider.GetRequiredService<DocumentCollection<T>>();
+        services.AddSingleton<BackupPart>(provider =>
+        {
+            var records = provider.GetRequiredService<DocumentCollection<T>>();
+            return new BackupPart<T>(
+                service,
+                schema.Name,
+                cancellation =>
+                    BackupPaging.ReadPagesAsync<T>(last => records.ListAsync(After(last), cancellation), cancellation),
+                (record, cancellation) =>
+                    restore?.Invoke(provider, record, cancellation)
+                    ?? records.UpsertAsync(record.Id, Restore(record), cancellation)
+            )
+            {
+                Remove = schema.Merge is null ? records.RemoveAsync : null,
+                Changes = schema.IsJournaled ? ReadChanges(records) : null,
+            };
+        });
 
         static BackupChanges<T> ReadChanges(DocumentCollection<T> records) =>
             new(records.Journal!, (ids, cancellation) =>

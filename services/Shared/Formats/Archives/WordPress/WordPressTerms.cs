@@ -19,8 +19,8 @@ internal sealed partial class WordPressTerms
         .. WordPressAuthors.Taxonomies,
     ];
 
-    private readonly Dictionary<(string Taxonomy, string Slug), Term> terms = [];
-    private readonly Dictionary<string, Term> categoriesByName = [];
+    private readonly Dictionary<(string Taxonomy, string Slug), WxrTerm> terms = [];
+    private readonly Dictionary<string, WxrTerm> categoriesByName = [];
 
     /// <summary>A slug as WordPress makes it of a login or a simple name.</summary>
     public static string ToSlug(string name) => NoSlug().Replace(name.ToLowerInvariant(), "-").Trim('-');
@@ -85,26 +85,26 @@ internal sealed partial class WordPressTerms
     private static bool IsInternal(string taxonomy) =>
         Internal.Contains(taxonomy) || taxonomy.StartsWith("wp_", StringComparison.Ordinal);
 
-    private static bool IsPlaceholder(Term term) =>
+    private static bool IsPlaceholder(WxrTerm term) =>
         term.Taxonomy == Category && char.IsLetter(term.Name[0]) && FeedItemCleaner.NoTopic().IsMatch(term.Name);
 
-    private Term Add(string taxonomy, string slug, string name)
+    private WxrTerm Add(string taxonomy, string slug, string name)
     {
         if (!terms.TryGetValue((taxonomy, slug), out var term))
-            terms[(taxonomy, slug)] = term = new Term(taxonomy, slug, name);
+            terms[(taxonomy, slug)] = term = new WxrTerm(taxonomy, slug, name);
         if (taxonomy == Category)
             categoriesByName.TryAdd(name, term);
         return term;
     }
 
-    private IEnumerable<Term> ListTerms(WxrItem post) =>
+    private IEnumerable<WxrTerm> ListTerms(WxrItem post) =>
         post
             .Terms.Select(term => terms.GetValueOrDefault((term.Taxonomy, term.Slug)))
-            .OfType<Term>()
+            .OfType<WxrTerm>()
             .Where(term => !IsPlaceholder(term));
 
     // Without a primary category of an SEO plugin, the most specific one counts, and of those the first.
-    private List<Term> FindSection(WxrItem post)
+    private List<WxrTerm> FindSection(WxrItem post)
     {
         var primary = WxrElement.ParseNumber(
             post.FindValue(
@@ -121,9 +121,9 @@ internal sealed partial class WordPressTerms
             ?? [];
     }
 
-    private List<Term> ListPath(Term term)
+    private List<WxrTerm> ListPath(WxrTerm term)
     {
-        List<Term> path = [term];
+        List<WxrTerm> path = [term];
         // WXR 1.0 gives the parent's name instead of its slug.
         while (
             path.Count < MaxDepth
@@ -140,12 +140,13 @@ internal sealed partial class WordPressTerms
         return path;
     }
 
-    private static string GetBase(Term term) => term.Taxonomy == "post_tag" ? "tag" : ArchiveUrl.Encode(term.Taxonomy);
+    private static string GetBase(WxrTerm term) =>
+        term.Taxonomy == "post_tag" ? "tag" : ArchiveUrl.Encode(term.Taxonomy);
 
-    private string GetPath(Term term) =>
+    private string GetPath(WxrTerm term) =>
         $"{GetBase(term)}/{string.Join('/', ListPath(term).Select(part => ArchiveUrl.Encode(part.Slug)))}/";
 
-    private ArchiveTerm ToEntry(Term term, Uri home)
+    private ArchiveTerm ToEntry(WxrTerm term, Uri home)
     {
         var (isCategory, slug) = (term.Taxonomy == Category, ArchiveUrl.Encode(term.Slug));
         string[] paths = [GetPath(term), $"{GetBase(term)}/{slug}/"];
@@ -171,7 +172,7 @@ internal sealed partial class WordPressTerms
     [GeneratedRegex(@"[^\w]+", RegexOptions.None, RegexTimeout.Milliseconds)]
     private static partial Regex NoSlug();
 
-    private sealed class Term(string taxonomy, string slug, string name)
+    private sealed class WxrTerm(string taxonomy, string slug, string name)
     {
         public string Taxonomy => taxonomy;
 
