@@ -42,7 +42,12 @@ public sealed class MoveInTests
 
         foreach (var width in new[] { 1280, 390 })
         {
-            await using var reader = await NewsroomPage.OpenAsync(browser, new NewsroomClient(site.Address), "/", width);
+            await using var reader = await NewsroomPage.OpenAsync(
+                browser,
+                new NewsroomClient(site.Address),
+                "/",
+                width
+            );
             await Expect(reader.Page.Locator(".masthead .name")).ToHaveTextAsync("The Lowmere Bell");
             await Expect(reader.Page.Locator(".opening h3").First).ToHaveTextAsync("Our first regatta");
             await reader.CheckAsync("move-in-home");
@@ -72,7 +77,7 @@ public sealed class MoveInTests
                 }
             );
         await page.GetByText("Upload and check").ClickAsync();
-        await page.GetByText("Start the import").ClickAsync();
+        await FindButton("Start the import").ClickAsync();
         await Expect(page.GetByText("The import is complete.")).ToBeVisibleAsync(new() { Timeout = 60_000 });
     }
 

@@ -10,7 +10,7 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <summary>
-/// What editors decide reaches three gateways and outlasts failures. The test prints how long each change took;
+/// Changes of editors reach three gateways and outlast failures. The test prints how long each change took;
 /// <c>BROADSHEET_TEST_ROUNDS</c> sets how many there are.
 /// </summary>
 [Collection("own processes")]

@@ -455,6 +455,8 @@ public sealed class EventFormatTests
         var events = typeof(ArticleReceived)
             .Assembly.GetTypes()
             .Where(type => type.GetProperties().Any(property => property.Name.EndsWith("At", StringComparison.Ordinal)))
+            // A part of an event, with a time of its own.
+            .Except([typeof(SiteRecord)])
             .ToList();
         Assert.Equal(
             Events.Select(row => row.Data.GetType()).OrderBy(type => type.Name),

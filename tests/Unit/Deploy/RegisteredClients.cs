@@ -1,5 +1,6 @@
 using Broadsheet.Gateway;
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Ingestion;
 using Broadsheet.Newsroom;
 using Broadsheet.Rendering;
@@ -36,6 +37,7 @@ internal static class RegisteredClients
             variables.Select(variable => KeyValuePair.Create(variable.Key.Replace("__", ":"), (string?)variable.Value))
         );
         Programs[program](builder.AddDefaults(program).AddSite());
+        builder.AddBus();
         using var services = builder.Services.BuildServiceProvider();
         var clients = services
             .GetServices<IConfigureOptions<HttpClientFactoryOptions>>()

@@ -299,12 +299,20 @@ public sealed class UnauthenticatedRequestTests : IAsyncLifetime
             foreach (var method in own.Union(withOthers ? ["POST", "PUT"] : []))
                 mapped.Add((method, "/" + string.Join('/', segments)));
         }
-        // Only gateways reach it, with the service token, which this fixture does not ask for.
-        var purges = Broadsheet.Contracts.PurgePoll.Path;
-        Assert.DoesNotContain(Broadsheet.Gateway.Routing.ApiRoutes.PublicPaths, path =>
-            purges.StartsWith(path.Split('{')[0], StringComparison.Ordinal)
-        );
-        mapped.Remove(("POST", purges));
+        // Only the site's processes reach these, with the service token, which this fixture does not ask for.
+        foreach (
+            var (method, inner) in new[]
+            {
+                ("POST", Broadsheet.Contracts.PurgePoll.Path),
+                ("GET", Broadsheet.Contracts.SiteRecordPage.Path),
+            }
+        )
+        {
+            Assert.DoesNotContain(Broadsheet.Gateway.Routing.ApiRoutes.PublicPaths, path =>
+                inner.StartsWith(path.Split('{')[0], StringComparison.Ordinal)
+            );
+            mapped.Remove((method, inner));
+        }
         return mapped;
     }
 
@@ -314,6 +322,8 @@ public sealed class UnauthenticatedRequestTests : IAsyncLifetime
             RoutePatternLiteralPart literal => literal.Content,
             RoutePatternSeparatorPart separator => separator.Content,
             RoutePatternParameterPart { Name: "documentName" } => "openapi",
+            RoutePatternParameterPart { ParameterPolicies: [{ Content: "int" }] } => "1",
+            RoutePatternParameterPart { ParameterPolicies: [{ Content: "length(32)" }] } => new('a', 32),
             _ => "aaaaaaaaaaaa",
         };
 

@@ -81,6 +81,7 @@ public sealed class ArticlePatchTests
             KeyPoints = ["It is closed."],
             Pictures = [new Picture { Address = "https://site.example/a.jpg" }],
             Videos = [new Video { Address = "https://site.example/a.mp4" }],
+            Audio = [new AudioFile { Address = "https://site.example/a.mp3" }],
         };
         var document = JsonSerializer
             .SerializeToNode(ArticleDocument.FromArticle(full), JsonDefaults.Options)!

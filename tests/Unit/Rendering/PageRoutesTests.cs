@@ -139,15 +139,19 @@ public sealed class PageRoutesTests : RenderingServiceTestBase
     [Fact]
     public async Task Pages_are_tagged_with_every_article_they_show()
     {
-        Assert.Equal("home,article:0000000000000001,article:0000000000000002,navigation", await TagsAsync("/"));
-        Assert.Equal("section:news,article:0000000000000001,navigation", await TagsAsync("/news"));
+        Assert.Equal(
+            "home,front:home,article:0000000000000001,article:0000000000000002,navigation",
+            await TagsAsync("/")
+        );
+        Assert.Equal("section:news,front:section.news,article:0000000000000001,navigation", await TagsAsync("/news"));
         Assert.Equal("topic:bridges,article:0000000000000001,navigation", await TagsAsync("/topics/bridges"));
         Assert.Equal(
             "author:mara-velde,article:0000000000000001,article:0000000000000002,navigation",
             await TagsAsync("/authors/mara-velde")
         );
         Assert.Equal(
-            "section:%D8%A7%DB%8C%D8%B1%D8%A7%D9%86,article:0000000000000002,navigation",
+            "section:%D8%A7%DB%8C%D8%B1%D8%A7%D9%86,front:section.%D8%A7%DB%8C%D8%B1%D8%A7%D9%86,"
+                + "article:0000000000000002,navigation",
             await TagsAsync("/%D8%A7%DB%8C%D8%B1%D8%A7%D9%86")
         );
         Assert.Equal("article:0000000000000001,mirrors,navigation", await TagsAsync(First.Path!));
@@ -274,7 +278,7 @@ public sealed class PageRoutesTests : RenderingServiceTestBase
     [Fact]
     public async Task A_store_failure_shows_an_error_page()
     {
-        ((IDisposable)Model).Dispose();
+        ((IDisposable)StoredModel).Dispose();
         Directory.Delete(Folder, recursive: true);
         using var answer = await Reader.GetAsync("/");
         Assert.Equal(HttpStatusCode.InternalServerError, answer.StatusCode);

@@ -95,5 +95,8 @@ public abstract class RenderingServiceTestBase : IAsyncLifetime
 
     private protected IReadModel Model => app.Services.GetRequiredService<IReadModel>();
 
+    private protected IReadModel StoredModel =>
+        app.Services.GetRequiredKeyedService<IReadModel>(PictureFilter.StoredKey);
+
     private protected ReadModelUpdater Updater => app.Services.GetRequiredService<ReadModelUpdater>();
 }

@@ -19,6 +19,15 @@ public sealed partial class OutboundConnectionTests
         "SiteStatusReader.cs",
         "BackupApi.cs",
         "FeedClient.cs",
+        "CatalogBackfill.cs",
+        "FrontReporter.cs",
+        "FrontSlotChecker.cs",
+        "FrontsApi.cs",
+        "ListImporter.cs",
+        "RecordingUploader.cs",
+        "RenderingProbe.cs",
+        "SettingsApi.cs",
+        "TermCatalog.cs",
     ];
 
     private static readonly string[] Projects =
