@@ -163,8 +163,7 @@ public sealed class NewsroomPeopleTests(NewsroomPeopleTests.Fixture fixture)
         await Expect(done).ToHaveTextAsync(["Invite a colleague"]);
         await tab.CheckAsync("checklist");
         await page.GetByText("Add a source").ClickAsync();
-        await Expect(page.Locator("#name"))
-            .ToContainTextAsync(Path.Combine(fixture.Browser.Site.Data, "publication.json"));
+        await Expect(page.Locator("#name a[href='/newsroom/settings']")).ToBeVisibleAsync();
         await page.FillAsync("[name=address]", $"http://127.0.0.1:{feed.Port}/feed.xml");
         await ClickAsync(page, "Add source");
         await Expect(page.GetByText("The source was added.")).ToBeVisibleAsync();

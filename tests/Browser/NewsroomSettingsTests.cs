@@ -43,7 +43,7 @@ public sealed class NewsroomSettingsTests
         await page.Keyboard.TypeAsync("Who we are");
         await page.Keyboard.PressAsync("Tab");
         await page.Keyboard.TypeAsync("/about");
-        await preview.Locator(".sections > ul").GetByText("Who we are").ClickAsync();
+        await preview.Locator(".sections > ul").GetByText("Who we are").PressAsync("Enter");
         await Expect(preview.Locator("main h1")).ToContainTextAsync("About");
         await Expect(preview.Locator(".masthead")).ToHaveCSSAsync("padding-top", "7px");
         await Expect(preview.GetByAltText("Harbour Post")).ToHaveJSPropertyAsync("complete", true);
