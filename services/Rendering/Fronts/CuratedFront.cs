@@ -58,7 +58,9 @@ internal sealed class CuratedFront
         var others = ranked
             .Where(article => !Pins(article) && (article.Pin is not null || !stories.Contains(GetStory(article))))
             .OrderByDescending(article =>
-                article.Pin is not null || context.FindStrings(article.Language) == context.Strings
+                // A text that is too short to show its language is most likely in the edition's.
+                article is { Pin: not null } or { Language: "und" }
+                || context.FindStrings(article.Language) == context.Strings
             )
             .DistinctBy(GetStory)
             .ToLookup(article => article.Pin is not null);

@@ -42,6 +42,16 @@ public sealed partial class CuratedFrontTests
         Assert.All(slots, slot => Assert.Contains(slot.Picture!.MediaId!, html));
     }
 
+    [Theory]
+    [InlineData("und", true)]
+    [InlineData("fr", false)]
+    public void The_newest_article_leads_unless_it_is_known_to_be_in_another_language(string language, bool leads)
+    {
+        var html = Render([Articles[0] with { Language = language }, .. Articles[1..]], []);
+
+        Assert.Equal(leads, FindIds(Cards(), html).First() == Articles[0].Id);
+    }
+
     [Fact]
     public void Ended_and_withdrawn_slots_close_up_and_backfill_does_not_repeat_a_pinned_story()
     {
