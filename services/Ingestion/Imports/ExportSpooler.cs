@@ -43,6 +43,8 @@ internal sealed class ExportSpooler(
         var takesDrafts = configuration.HasNewsroom() && !order.IsArticlesOnly;
         var converter = new PostConverter(order, options, archive.Site.Language, takesDrafts, time.Now());
         var (map, ids) = (new OldSiteMap(archive, options, lease.Job), new HashSet<string>());
+        // Ghost lists no sections: they come from the posts' first tags.
+        var sections = new HashSet<string>();
         foreach (var places in Enumerable.Range(0, archive.Counts.Total).Chunk(BatchSize))
         {
             var entries = new ReadEntry[places.Length];
@@ -61,17 +63,37 @@ internal sealed class ExportSpooler(
                 return SectionLimit.DescribeRefusal(order.Sections!);
             if (places[0] == 0 && !order.IsArticlesOnly && map.HomePath != "/")
                 batch.HomeUrls.Add(map.HomePath);
+            if (places[0] == 0 && !order.IsArticlesOnly)
+                batch.HomeUrls.AddRange(archive.Site.UncategorizedUrls);
+            sections.UnionWith(
+                batch.Posts.Where(post => post.Target == ImportTarget.Article).Select(post => post.Article.Section[0])
+            );
             await SaveAsync(batch, [.. entries.SelectMany(entry => entry.Notes)], places.Length, lease);
         }
         foreach (var files in map.ListMedia().Chunk(BatchSize))
             await store.SetMediaAsync(files, lease.Token);
-        await lease.ChangeAsync(job => job.Advance(0, counts => counts with { Media = map.MediaCount }, []));
+        await lease.ChangeAsync(job =>
+            job.Advance(
+                0,
+                counts => counts with { Media = map.MediaCount, Sections = Math.Max(counts.Sections, sections.Count) },
+                []
+            )
+        );
         return null;
     }
 
     private async Task BeginAsync(Archive archive, ImportLease lease)
     {
         var notes = archive.Notes.Select(note => ToNote(note, null)).ToList();
+        if (archive.Site.TimeZone is { } zone && site.Value.TimeZone is var own && zone != own && zone != "Etc/" + own)
+            notes.Add(
+                new(
+                    ImportNote.Changed,
+                    null,
+                    $"The old site has the time zone {zone}, and this one {own}. To keep the dates that readers "
+                        + "know, change it under Settings before you import."
+                )
+            );
         await store.SetNotesAsync(lease.Job.Id, "a", notes, lease.Token);
         await lease.ChangeAsync(job =>
             (

@@ -79,7 +79,7 @@ internal sealed class PostImporter(
         else if (known is null)
             tally.Skip(post, "It was rejected in review here.");
         else if (known.Version > knownVersion || known.PartOf is not null || item?.State == ReviewItem.Released)
-            tally.Skip(post, "It was edited, released or taken down here. This site's version stays.");
+            tally.Skip(post, "It was edited, refiled, released or taken down here. This site's version stays.");
         else if (!isOpen)
             tally.Skip(post, "It is not public in this export, but this site has it as an article. Check that.");
         else

@@ -33,7 +33,9 @@ internal static class PostMedia
             .Values.Where(item => item.Picture is not null)
             .DistinctBy(item => item.Path)
             .ToDictionary(item => site.AddressOf(item.Path!), item => item.Picture!);
-        return post with { Article = PictureAttacher.WithMedia(article, pictures) };
+        var hasFeatured = article.Pictures.Count > 0;
+        article = PictureAttacher.WithMedia(article, pictures);
+        return post with { Article = hasFeatured ? KeepFeatured(article) : article };
 
         string? Move(string? url) =>
             stored.GetValueOrDefault(url ?? "") is { } item ? site.AddressOf(item.Path!) : null;
@@ -58,4 +60,14 @@ internal static class PostMedia
                 }
                 : file;
     }
+
+    // A page shows a picture of the text only there. The featured image's caption and credit need it at the top too.
+    private static Article KeepFeatured(Article article) =>
+        article.Pictures is [{ MediaId: not null } lead and ({ Caption: not null } or { Credit: not null }), ..]
+        && BodyPictures.Contains(article.Body, lead.Address)
+            ? article with
+            {
+                Pictures = [lead with { Address = null }, .. article.Pictures],
+            }
+            : article;
 }

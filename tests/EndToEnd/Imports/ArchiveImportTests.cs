@@ -85,6 +85,27 @@ public abstract class ArchiveImportTests(TestSite site) : WebServerTestBase(site
             Assert.Null(await site.FollowAsync(hidden));
     }
 
+    [Theory]
+    [InlineData("Tom Arle", 2)]
+    [InlineData("", 1)]
+    public async Task A_featured_image_that_is_also_in_the_text_leads_if_it_has_a_credit(string credit, int shown)
+    {
+        var export = new TestExport(GetAddress(""));
+        var url = GetAddress(export.GetUploadPath("0.webp"));
+        var facts = $"<wp:attachment_url>{url}</wp:attachment_url>" + TestExport.Meta("_media_credit", credit);
+        var file = export.WordPress(
+            export.Post(1, "Twice", $"<p>Words.</p><img src='{url}'>", more: TestExport.Meta("_thumbnail_id", 11)),
+            export.Post(11, "File", "", "inherit", "attachment", more: facts)
+        );
+
+        await site.WaitForImportAsync(await site.UploadExportAsync(file));
+
+        var id = (await site.ListArticlesAsync(export, "published"))["Twice"];
+        var story = (await site.GetTextAsync(await site.WaitForPathAsync(id))).Split("<main")[1].Split("</article>")[0];
+        Assert.Equal(shown, story.Split("<img ").Length - 1);
+        Assert.Equal(shown == 2, story.Contains("Tom Arle"));
+    }
+
     [Fact]
     public async Task Posts_of_ten_minutes_ago_are_not_announced_and_equal_texts_stay_apart()
     {

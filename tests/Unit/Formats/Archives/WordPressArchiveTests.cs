@@ -60,6 +60,7 @@ public sealed class WordPressArchiveTests
         );
         Assert.Equal(["/category/sport/sailing/", "/category/sailing/", "/?cat=2"], terms[3].OldUrls);
         Assert.Equal("/town/ebb/feed/", Assert.Single(terms[5].OldFeedUrls));
+        Assert.Equal(["/category/uncategorized/"], archive.Site.UncategorizedUrls);
         Assert.Equal("Top", Assert.Single(terms, term => term.IsTopicOnly).Name);
         Assert.Equal("Plan", Assert.Single(terms, term => !term.IsInUse).Name);
     }

@@ -33,6 +33,7 @@ internal sealed class WordPressArchive : Archive
             Language = index.Channel.GetValueOrDefault("language"),
             Url = index.Home,
             Navigation = index.Menu.ListMain(index, home),
+            UncategorizedUrls = index.Terms.ListPlaceholderUrls(home),
             OldFeedUrls = ArchiveUrl.ToPaths(
                 home,
                 "feed/ feed/rss/ feed/rss2/ feed/atom/ feed/rdf/ ?feed=rss ?feed=rss2 ?feed=atom".Split(' ')

@@ -76,6 +76,10 @@ internal sealed partial class WordPressTerms
         ];
     }
 
+    /// <summary>The old URLs of “Uncategorized”, which becomes no list here.</summary>
+    public List<string> ListPlaceholderUrls(Uri home) =>
+        [.. terms.Values.Where(IsPlaceholder).SelectMany(term => ToEntry(term, home).OldUrls)];
+
     /// <summary>The name and relative URL of a term, for a menu.</summary>
     public ArchiveLink? FindLink(long id) =>
         terms.Values.FirstOrDefault(term => term.Id == id) is { } found
