@@ -87,7 +87,7 @@ public sealed class ErasureTests
         string[] holders =
         [
             .. "articles live-posts receipts reviews changes failed-messages deliveries sources".Split(' '),
-            .. "source-notes newsroom-drafts newsroom-audit".Split(' '),
+            .. "source-notes mediaEntries newsroom-drafts newsroom-audit".Split(' '),
         ];
         Assert.Equal(holders.Order(), await FindInBackupAsync(folder));
         Assert.NotEmpty(await FindInDatabasesAsync(site));
