@@ -94,15 +94,15 @@ public sealed class BrowserFixture : IAsyncLifetime
     /// </summary>
     /// <remarks>
     /// Axe is loaded once for a page; its package for Playwright does so three times for each look, which takes longer
-    /// than the check. Frames are not checked.
+    /// than the check. Frames are not checked, so only previews of readers' pages may be in one.
     /// </remarks>
     public static async Task<string[]> FindViolationsAsync(IPage page)
     {
-        Assert.Single(page.Frames);
+        Assert.All(page.MainFrame.ChildFrames, frame => Assert.StartsWith("preview", frame.Name));
         if (!await page.EvaluateAsync<bool>("() => 'axe' in window"))
             await page.EvaluateAsync(Axe);
         return await page.EvaluateAsync<string[]>(
-            "async () => (await axe.run(document, { resultTypes: ['violations'], rules: { 'target-size': { enabled: true } } })).violations.map(violation => `${violation.id} at ${violation.nodes.map(node => node.target).join(', ')}`)"
+            "async () => (await axe.run(document, { iframes: false, resultTypes: ['violations'], rules: { 'target-size': { enabled: true } } })).violations.map(violation => `${violation.id} at ${violation.nodes.map(node => node.target).join(', ')}`)"
         );
     }
 

@@ -111,8 +111,7 @@ public sealed class MoveInTests
             response => response.Url.Contains("/newsroom/recordings") && response.Ok
         );
         await page.GetByRole(AriaRole.Button, new() { Name = "New article" }).First.ClickAsync();
-        await page.Locator(".text-page").ClickAsync();
-        await page.Keyboard.TypeAsync("Sounds of the regatta");
+        await page.Locator(".text-page").PressSequentiallyAsync("Sounds of the regatta");
         await page.Locator("#toggle-panel").ClickAsync();
         await page.GetByText("Add audio").ClickAsync();
         await page.Locator(".library-picker [data-item]").ClickAsync();

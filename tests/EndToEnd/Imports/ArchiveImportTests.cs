@@ -46,7 +46,10 @@ public abstract class ArchiveImportTests(TestSite site) : WebServerTestBase(site
         var id = await site.UploadExportAsync(file, "?dryRun=true");
 
         var counts = (await site.WaitForImportAsync(id, "ready")).Counts;
-        Assert.Equal((3, 1, 1, 1, 2), (counts.Published, counts.Scheduled, counts.Drafts, counts.Review, counts.Pages));
+        // Without Newsroom, a draft waits in review.
+        var hasNewsroom = site is not DistributedSite { NewsroomProcesses: 0 };
+        Assert.Equal((3, 1, 2), (counts.Published, counts.Scheduled, counts.Pages));
+        Assert.Equal(hasNewsroom ? (1, 1) : (0, 2), (counts.Drafts, counts.Review));
         Assert.Matches("lost: .*minutes.pdf", await site.ReadReportAsync(id));
         Assert.Contains("review: “Private", await site.ReadReportAsync(id));
         Assert.Empty(await site.ListArticlesAsync(export, "published"));
@@ -60,9 +63,13 @@ public abstract class ArchiveImportTests(TestSite site) : WebServerTestBase(site
         var articles = await site.ListArticlesAsync(export, "published");
         Assert.Equal(["Embargo", "Gap", "Regatta"], articles.Keys.Order());
         Assert.Equal(["Spring"], (await site.ListArticlesAsync(export, "embargoed")).Keys);
-        Assert.Equal(["Private"], (await site.ListArticlesAsync(export, "review")).Keys);
-        var drafts = await site.Operator.GetStringAsync("/api/drafts?text=" + export.Run);
-        Assert.Contains("Unfinished " + export.Run, drafts);
+        string[] held = hasNewsroom ? ["Private"] : ["Private", "Unfinished"];
+        Assert.Equal(held, (await site.ListArticlesAsync(export, "review")).Keys.Order());
+        if (hasNewsroom)
+            Assert.Contains(
+                "Unfinished " + export.Run,
+                await site.Operator.GetStringAsync("/api/drafts?text=" + export.Run)
+            );
 
         var path = await site.WaitForPathAsync(articles["Regatta"]);
         Assert.StartsWith($"/sport-{export.Run}/rowing/2012/05/", path);
