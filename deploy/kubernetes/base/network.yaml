@@ -94,13 +94,13 @@ spec:
   policyTypes: [Ingress, Egress]
   ingress:
     - from:
-        - podSelector: { matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [gateway, rendering, newsroom, storage, search] }] }
+        - podSelector: { matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [gateway, rendering, newsroom, storage, search, ingestion] }] }
       ports:
         - { port: http, protocol: TCP }
   egress:
     # The command line runs in this pod, and calls the gateway.
     - to:
-        - podSelector: { matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [storage, rendering, search, newsroom, gateway] }] }
+        - podSelector: { matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [storage, rendering, search, newsroom, gateway, ingestion] }] }
       ports:
         - { port: http, protocol: TCP }
     # The internet, but no private networks and no addresses of the cluster's machines.
