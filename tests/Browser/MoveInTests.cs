@@ -1,4 +1,3 @@
-using System.Net;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json.Nodes;
@@ -49,7 +48,7 @@ public sealed class MoveInTests
                 width
             );
             await Expect(reader.Page.Locator(".masthead .name")).ToHaveTextAsync("The Lowmere Bell");
-            await Expect(reader.Page.Locator(".opening h3").First).ToHaveTextAsync("Our first regatta");
+            await Expect(reader.Page.Locator(".front h3").First).ToHaveTextAsync("Our first regatta");
             await reader.CheckAsync("move-in-home");
             await reader.Page.GotoAsync(export.GetPermalink(1));
             await Expect(reader.Page.Locator("main h1")).ToContainTextAsync("Race 1");
@@ -57,7 +56,7 @@ public sealed class MoveInTests
         }
         Assert.Contains("/audio.mp3\" length=\"8150\"", await site.GetTextAsync("/podcast.xml"));
         Assert.DoesNotContain(Closed, await site.GetTextAsync("/feed.xml"));
-        Assert.Equal(HttpStatusCode.NotFound, (await site.Reader.GetAsync(export.GetPermalink(20))).StatusCode);
+        Assert.Null(await site.FollowAsync(export.GetPermalink(20)));
     }
 
     private async Task ImportAsync()

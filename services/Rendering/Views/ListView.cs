@@ -37,6 +37,7 @@ internal static class ListView
         var leading = hasLead ? top.Take(Leading).ToList() : [];
         var further = BandPlan.CreateFurtherSlots(top, leading.Count, chosen);
         var shown = leading.Concat(further.SelectMany(band => band.Articles)).Select(article => article.Id);
+        var rest = articles.ExceptBy(shown, article => article.Id).ToList();
         var introduction = SafeHtml.None;
         if (number is null && list.Introduction is { } page)
         {
@@ -67,7 +68,7 @@ internal static class ListView
                     number is null ? SafeHtml.None : SafeHtml.Format($"<p class=\"meta\">{number}</p>")
                 )}
                 </header>
-                {introduction}{Lead(leading, further, chosen > 0, context)}{Days([.. articles.ExceptBy(shown, article => article.Id)], list, context)}
+                {introduction}{Lead(leading, further, chosen > 0, context)}{Days(rest, list, context)}
                 {PageLinks(leaf.NewerAddress(list.Path), leaf.OlderAddress(list.Path), strings.Newer, strings.Older, strings)}
                 """
             ),
@@ -95,16 +96,14 @@ internal static class ListView
     // An author's description is in the profile.
     private static SafeHtml Describe(ListPage list, PageContext context) =>
         list is { Author: null, Description.Length: > 0 }
-            ? SafeHtml.Format(
-                $"<p class=\"standfirst\"{PageLayout.LangAttributes(context.Site.Language, context.Strings)}>{list.Description}</p>\n"
-            )
+            ? SafeHtml.Format($"<p class=\"standfirst\"{SiteLanguage(context)}>{list.Description}</p>\n")
             : SafeHtml.None;
 
     private static SafeHtml Profile(AuthorProfile? author, PageContext context) =>
         author is null
             ? SafeHtml.None
             : SafeHtml.Format(
-                $"<div class=\"byline\"{PageLayout.LangAttributes(context.Site.Language, context.Strings)}>{CardView.Portrait(author.Photo)}<p><b>{author.Role}</b> {author.About}</p></div>\n"
+                $"<div class=\"byline\"{SiteLanguage(context)}>{CardView.Portrait(author.Photo)}<p><b>{author.Role}</b> {author.About}</p></div>\n"
             );
 
     private static SafeHtml Lead(
@@ -212,4 +211,8 @@ internal static class ListView
             $"<nav class=\"pills\" aria-label=\"{context.Strings.Subsections}\"><ul>{links}</ul></nav>\n"
         );
     }
+
+    // Editors describe lists and authors in the first edition's language.
+    private static SafeHtml SiteLanguage(PageContext context) =>
+        PageLayout.LangAttributes(context.Site.Language, context.Strings);
 }

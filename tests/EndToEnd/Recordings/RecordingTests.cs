@@ -10,7 +10,7 @@ using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Recordings;
 
-/// <summary>Uploaded video and audio. The sample files are a colour and a tone of two seconds, made with FFmpeg.</summary>
+/// <summary>Uploaded video and audio. The samples are two seconds of a colour and a tone, from FFmpeg.</summary>
 [Collection("one process")]
 public sealed class RecordingTests(OneProcessSite site)
 {

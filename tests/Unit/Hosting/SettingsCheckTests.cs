@@ -53,7 +53,11 @@ public sealed class SettingsCheckTests
         foreach (
             var value in GetValueType(property) == typeof(TimeSpan)
                 ? new[] { "-00:00:01", "10000.00:00:00" }
-                : ["-1", GetValueType(property) == typeof(long) ? "2000000000000" : "2000000000"]
+                :
+                [
+                    "-1",
+                    property.GetCustomAttribute<RangeAttribute>()!.Maximum is > 2e9 ? "2000000000000" : "2000000000",
+                ]
         )
         {
             var problem = Assert.Single(FindProblems(key, value));
