@@ -8,7 +8,12 @@ namespace Broadsheet.Tests.Unit.Library;
 /// <summary>Captions and credits are read from XMP, IPTC IIM and Exif.</summary>
 public sealed class PictureMetadataTests
 {
-    private static readonly (string, string)[] Exif = [("ImageDescription", "From Exif (really)"), ("Artist", "Ed")];
+    // libvips takes the last brackets of a text for its own description of the tag, and does not write them.
+    private static readonly (string, string)[] Exif =
+    [
+        ("ImageDescription", "From Exif (really) (ASCII)"),
+        ("Artist", "Ed"),
+    ];
 
     [Theory]
     [InlineData(".jpg")]

@@ -32,7 +32,7 @@ internal static class PictureFormat
             || content.StartsWith("#!"u8)
                 ? "It is a program, not a picture."
             : IsMarkup(content) ? "It is SVG or another kind of markup, which can carry scripts."
-            : "This file is not a supported picture.";
+            : "It is no picture in a supported format.";
         return new Problem(what + " Give a JPEG, PNG, WebP, AVIF or GIF.", StatusCodes.Status415UnsupportedMediaType);
     }
 
