@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Http.Json;
 using System.Text;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Xunit;
@@ -70,6 +71,36 @@ public sealed class ExportFileTests(ExportFileTests.SmallSite fixture) : IClassF
         // The site remembers the picture, so that a later export needs no folder.
         (_, output) = await CommandLine.RunAsync(site, "import", file, "--download", "false");
         Assert.Contains("added 0, updated 0, left alone 2; media files stored 1", output);
+    }
+
+    [Fact]
+    public async Task A_dry_run_asks_for_the_old_time_zone_and_the_dates_follow_it_once_it_is_set()
+    {
+        var file = $$$"""
+            {"db":[{"meta":{"exported_on":1},"data":{
+            "posts":[{"id":"p","title":"Late {{{export.Run}}}","slug":"{{{export.Run}}}","status":"published",
+              "html":"<p>Words.</p>","published_at":"2012-05-04T23:30:00.000Z"}],
+            "posts_tags":[{"post_id":"p","tag_id":"t"}],"tags":[{"id":"t","name":"Harbour","slug":"harbour"}],
+            "settings":[{"key":"timezone","value":"Asia/Tokyo"}]}}]}
+            """;
+        var id = await site.UploadExportAsync(file, "?dryRun=true");
+        Assert.Equal(1, (await site.WaitForImportAsync(id, "ready")).Counts.Sections);
+        Assert.Contains("has the time zone Asia/Tokyo, and this one UTC", await site.ReadReportAsync(id));
+
+        await SetTimeZoneAsync("Asia/Tokyo");
+        await site.WaitForImportAsync(id = await site.UploadExportAsync(file));
+
+        Assert.DoesNotContain("time zone", await site.ReadReportAsync(id));
+        var path = await site.WaitForPathAsync((await site.ListArticlesAsync(export, "published"))["Late"]);
+        Assert.StartsWith("/harbour/2012/05/05/", path);
+        Assert.Contains("08:30", await site.GetTextAsync(path));
+        await SetTimeZoneAsync(null);
+        await TestSite.WaitUntilAsync("the time in UTC", async () =>
+            !(await site.GetTextAsync(path)).Contains("08:30")
+        );
+
+        async Task SetTimeZoneAsync(string? timeZone) =>
+            (await site.Operator.PatchAsJsonAsync("/api/site/settings", new { timeZone })).EnsureSuccessStatusCode();
     }
 
     [Theory]

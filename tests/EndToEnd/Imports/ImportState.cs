@@ -9,6 +9,7 @@ internal sealed record ImportState(string State, DateTimeOffset? Ended, string? 
         int Drafts,
         int Review,
         int Pages,
+        int Sections,
         int Added,
         int Updated,
         int Skipped,

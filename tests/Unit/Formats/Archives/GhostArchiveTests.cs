@@ -202,5 +202,22 @@ public sealed class GhostArchiveTests
         Assert.Equal(("Cut", "Ida"), (posts[1].Draft.Headline, Assert.Single(posts[1].Draft.Bylines)));
     }
 
+    [Fact]
+    public void Featured_posts_and_texts_for_search_engines_are_reported()
+    {
+        var archive = Open(
+            """
+            {"db":[{"meta":{"exported_on":1},"data":{"posts":[
+            {"id":"a","title":"A","slug":"a","status":"published","html":"<p>a</p>","featured":1,"og_title":"Old"},
+            {"id":"b","title":"B","slug":"b","status":"published","html":"<p>b</p>","featured":0,"og_title":null},
+            {"id":"c","title":"C","slug":"c","status":"published","html":"<p>c</p>"}],
+            "posts_meta":[{"post_id":"b","meta_title":"New"},{"post_id":"c","meta_title":"","email_only":0}]}}]}
+            """
+        );
+        var posts = archive.List<ArchivePost>();
+        Assert.Equal([true, false, false], posts.Select(post => post.Notes.Any(note => note.Subject == "featured")));
+        Assert.EndsWith("for search engines and link previews do not move (2).", Assert.Single(archive.Notes).Text);
+    }
+
     private static ArchivePost Read(object post) => ReadPost(Ghost(new { posts = new[] { post } }));
 }

@@ -216,6 +216,27 @@ public sealed class WordPressArchiveTests
         Assert.Equal("Custom fields do not move: mood.", Assert.Single(archive.Notes).Text);
     }
 
+    [Fact]
+    public void Sticky_posts_and_fields_of_plugins_are_reported_but_not_fields_that_move_or_keep_books()
+    {
+        var known =
+            Meta("_wp_old_slug", "a")
+            + Meta("_oembed_1f", "b")
+            + Meta("_subtitle", "c")
+            + Meta("_yoast_wpseo_primary_category", "1")
+            + Meta("_yoast_wpseo_metadesc", "");
+        var archive = Open(
+            Wxr(
+                Item(1, more: Wp("is_sticky", 1) + Meta("_yoast_wpseo_title", "Tides")),
+                Item(2, more: Wp("is_sticky", 0) + known)
+            )
+        );
+        var posts = archive.List<ArchivePost>();
+        Assert.Equal(("sticky", true), (Assert.Single(posts[0].Notes).Subject, posts[0].Notes[0].IsLoss));
+        Assert.Empty(posts[1].Notes);
+        Assert.EndsWith("do not move: _yoast_wpseo_title.", Assert.Single(archive.Notes).Text);
+    }
+
     private static string Category(int id, string slug, string name, string parent) =>
         Wp(
             "category",

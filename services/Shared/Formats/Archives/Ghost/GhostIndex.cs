@@ -18,6 +18,12 @@ internal sealed partial class GhostIndex
         .. "accent_color navigation permalinks is_private isPrivate".Split(' '),
     ];
 
+    private static readonly string[] SearchFields =
+    [
+        .. "meta_title meta_description og_title og_description og_image".Split(' '),
+        .. "twitter_title twitter_description twitter_image".Split(' '),
+    ];
+
     private readonly ArchiveFile file;
     private readonly HashSet<long> knownFiles = [];
 
@@ -102,7 +108,9 @@ internal sealed partial class GhostIndex
                 Relate(PostAuthors, Read(range), "author_id");
                 break;
             case "posts_meta":
-                PostMeta[ToKey(Read(range), "post_id")] = range;
+                var meta = Read(range);
+                PostMeta[ToKey(meta, "post_id")] = range;
+                CountSearchTexts(meta);
                 break;
             case "tags":
                 AddTerm(Read(range), ArchiveTermKind.Tag);
@@ -140,6 +148,7 @@ internal sealed partial class GhostIndex
         // Before posts had several authors, the one stood in the post. It comes last if there are rows too.
         if (post.Text("author_id") is not null)
             PostAuthors.Add(ToKey(post, "id"), int.MaxValue, ToKey(post, "author_id"));
+        CountSearchTexts(post);
         AddFiles(post.Text("feature_image") ?? post.Text("image"));
         AddFiles(post.Text("html") ?? post.Text("lexical") ?? post.Text("mobiledoc") ?? post.Text("markdown"));
     }
@@ -183,12 +192,19 @@ internal sealed partial class GhostIndex
                 Files.Add(path);
     }
 
+    // Before Ghost 3 they stood in the post.
+    private void CountSearchTexts(JsonElement row)
+    {
+        if (Array.Exists(SearchFields, name => row.Text(name) is not null))
+            Skip("own titles, descriptions and pictures for search engines and link previews");
+    }
+
     private void Skip(string what) => Skipped[what] = Skipped.GetValueOrDefault(what) + 1;
 
     [GeneratedRegex(
         """(?<=\A|["'(\s])[^\s"'()<>]{0,200}?/content/(?:images|media|files)/[^\s"'<>\\?#]{1,500}\.\w{2,5}""",
         RegexOptions.None,
-        RegexTimeout.None
+        RegexTimeout.Milliseconds
     )]
     private static partial Regex FileUrl();
 }

@@ -86,6 +86,8 @@ internal sealed class GhostPosts(GhostIndex index, ArchiveSite site, ArchiveOpti
             var alt = PlainText.ToLine(meta.Text("feature_image_alt"));
             draft = draft with { Pictures = [PostAssembler.ToPicture(picture, caption, null, alt)] };
         }
+        if (post.IsTrue("featured") && !GhostIndex.IsPage(post))
+            report.Lose("featured", "It was featured. To keep it at the top, pin it under Fronts.");
         if ((post.Text("codeinjection_head") ?? post.Text("codeinjection_foot")) is not null)
             report.Lose("code injection", "Its code injection does not move.");
         if (index.Urls.Resolve(post.Text("canonical_url")) is { } canonical)

@@ -93,6 +93,13 @@ internal sealed class WordPressArchive : Archive
                 $"Custom fields do not move: {string.Join(", ", index.UnusedFields)}.",
                 IsLoss: true
             );
+        if (index.UnusedHiddenFields.Count > 0)
+            yield return new(
+                "fields of plugins",
+                "Fields of plugins and themes, such as titles for search engines, do not move: "
+                    + $"{string.Join(", ", index.UnusedHiddenFields)}.",
+                IsLoss: true
+            );
         foreach (var (type, count) in index.Skipped)
             yield return new($"type {type}", $"Items of the type “{type}” do not move ({count:N0}).", IsLoss: true);
     }

@@ -66,6 +66,9 @@ internal sealed class WordPressIndex
     /// <summary>Names of the custom fields that editors see and that nothing here reads.</summary>
     public SortedSet<string> UnusedFields { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>Likewise those of plugins and themes, which begin with an underscore.</summary>
+    public SortedSet<string> UnusedHiddenFields { get; } = new(StringComparer.Ordinal);
+
     public int Comments { get; private set; }
 
     public Uri? Home =>
@@ -150,8 +153,11 @@ internal sealed class WordPressIndex
             if (url.Query.Length == 0 && ArchiveUrl.Hash(ArchiveUrl.ToKey(url)) is var key)
                 ByUrl[key] = position == 0 && item.IsPublished ? range : ByUrl.GetValueOrDefault(key, range);
         foreach (var name in item.Fields.Select(field => field.Key).Where(WordPressPosts.IsUnusedField))
-            if (UnusedFields.Count < MaxSkippedTypes && item.FindValue(name) is not null)
-                UnusedFields.Add(PlainText.Truncate(name, 60));
+        {
+            var names = name[0] == '_' ? UnusedHiddenFields : UnusedFields;
+            if (names.Count < MaxSkippedTypes && item.FindValue(name) is not null)
+                names.Add(PlainText.Truncate(name, 60));
+        }
         if (item.Type != "page")
         {
             Terms.Use(item);

@@ -24,11 +24,15 @@ internal sealed class WordPressPosts(
         "_subtitle",
     ];
 
+    private static readonly string[] BookkeepingPrefixes = ["_wp_", "_edit_", "_oembed_"];
+
     private readonly Uri home = site.Url ?? Archive.UnknownSite;
 
-    /// <summary>Whether a custom field is lost. WordPress hides those that begin with an underscore.</summary>
+    /// <summary>Whether a custom field is lost. WordPress's own bookkeeping is no loss.</summary>
     public static bool IsUnusedField(string name) =>
-        name is not ("" or ['_', ..] or "footnotes" or "enclosure" or "rank_math_primary_category")
+        name is not ("" or "footnotes" or "enclosure" or "_thumbnail_id" or "_pingme" or "_encloseme")
+        && !Array.Exists(BookkeepingPrefixes, prefix => name.StartsWith(prefix, StringComparison.Ordinal))
+        && !WordPressTerms.PrimaryCategoryFields.Contains(name)
         && !SubtitleFields.Contains(name)
         && !WordPressAuthors.NameFields.Contains(name);
 
@@ -37,6 +41,8 @@ internal sealed class WordPressPosts(
         var (item, report) = (index.Read(range), new PostReport());
         var published = FindTime(item, "wp:post_date", item.Element.Find("pubDate"));
         JudgeState(item, published, report);
+        if (item.Element.FindNumber("wp:is_sticky") == 1)
+            report.Lose("sticky", "It stuck to the top of the home page. To keep it there, pin it under Fronts.");
         var link = WebAddress.Resolve(item.Element.Find("link"), site.Url);
         var guid = ChooseGuid(item, range, link, report);
         var (section, topics) = index.Terms.Classify(item);
