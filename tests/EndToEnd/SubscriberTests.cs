@@ -5,6 +5,8 @@ using System.Net.Http.Json;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using Broadsheet.Tests.EndToEnd.Imports;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Microsoft.AspNetCore.Http;
 using Xunit;
@@ -27,13 +29,7 @@ public abstract class SubscriberTests(TestSite site) : WebServerTestBase(site.Te
         Assert.Equal(HttpStatusCode.Accepted, await SubscribeAsync(feed, "/forgetful"));
         Assert.Equal(HttpStatusCode.Accepted, await SubscribeAsync(feed, "/subscriber"));
         await TestSite.WaitUntilAsync("both questions", () => Task.FromResult(received.Count == 2));
-        // The subscription is stored a moment after the answer, so articles come until one is delivered.
-        var number = 1;
-        var delivery = await TestSite.WaitForAsync("a delivery", async () =>
-        {
-            await site.WaitForPathAsync(await PostAsync($"Told {number++}"));
-            return FindPosted("/subscriber").FirstOrDefault();
-        });
+        var delivery = await PublishUntilDeliveredAsync();
 
         Assert.Contains("Told ", delivery.Body, StringComparison.Ordinal);
         Assert.Equal(
@@ -46,6 +42,26 @@ public abstract class SubscriberTests(TestSite site) : WebServerTestBase(site.Te
         Assert.Contains("rel=\"self\"", delivery.Headers["Link"], StringComparison.Ordinal);
         // The subscriber did not repeat the challenge.
         Assert.Empty(FindPosted("/forgetful"));
+    }
+
+    [Fact]
+    public async Task An_imported_post_is_in_the_feed_but_in_no_delivery()
+    {
+        var feed = await WaitForFeedAsync();
+        var export = new TestExport(GetAddress(""));
+        var section = $"<category domain=\"category\" nicename=\"told-{run}\">Told {run}</category>";
+        var post = export.Post(1, "Imported", time: DateTime.UtcNow.AddMinutes(-10));
+        post = Regex.Replace(post, "<category domain=\"category\".*?</category>", section);
+        await site.WaitForImportAsync(await site.UploadExportAsync(export.WordPress(post)));
+        await TestSite.WaitUntilAsync("the post in the feed", async () =>
+            (await site.Reader.GetStringAsync(feed)).Contains("Imported " + export.Run, StringComparison.Ordinal)
+        );
+
+        Assert.Equal(HttpStatusCode.Accepted, await SubscribeAsync(feed, "/subscriber"));
+        var delivery = await PublishUntilDeliveredAsync();
+
+        Assert.Contains("First " + run, delivery.Body, StringComparison.Ordinal);
+        Assert.DoesNotContain(export.Run, delivery.Body, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -119,6 +135,17 @@ public abstract class SubscriberTests(TestSite site) : WebServerTestBase(site.Te
                     : null
             )
         )!;
+
+    // The subscription is stored a moment after the answer, so articles come until one is delivered.
+    private Task<ReceivedRequest> PublishUntilDeliveredAsync()
+    {
+        var number = 1;
+        return TestSite.WaitForAsync("a delivery", async () =>
+        {
+            await site.WaitForPathAsync(await PostAsync($"Told {number++}"));
+            return FindPosted("/subscriber").FirstOrDefault();
+        });
+    }
 
     private List<ReceivedRequest> FindPosted(string path) =>
         [.. received.Where(request => request.Path == path && request.Body.Length > 0)];

@@ -33,9 +33,10 @@ internal sealed partial class FeedClient(IHttpClientFactory clients, IOptions<Si
 
     private async Task<FeedSnapshot?> ReadAsync(string path, int page, bool mayFollow, CancellationToken cancellation)
     {
-        using var response = await clients
-            .CreateClient("rendering")
-            .GetAsync(new Uri(page == 1 ? path : $"{path}?page={page}", UriKind.Relative), cancellation);
+        var url = new Uri(page == 1 ? path : $"{path}?page={page}", UriKind.Relative);
+        using var request = new HttpRequestMessage(HttpMethod.Get, url);
+        request.Headers.Add(PageHeaderNames.WithoutImports, "1");
+        using var response = await clients.CreateClient("rendering").SendAsync(request, cancellation);
         // The feed of a renamed or merged list. Rendering redirects straight to the last name.
         if (response is { StatusCode: HttpStatusCode.MovedPermanently, Headers.Location: { } moved })
             return mayFollow && moved.OriginalString.Split('?')[0] is var target && FeedPath().IsMatch(target)

@@ -48,7 +48,13 @@ internal static partial class PageRoutes
                 CancellationToken cancellation
             ) =>
                 FeedFormat.Parse(request.Path.Value ?? "") is var (format, list)
-                    ? feeds.GetFeedAsync(list, format, request.Query["page"], cancellation)
+                    ? feeds.GetFeedAsync(
+                        list,
+                        format,
+                        request.Query["page"],
+                        cancellation,
+                        withImports: !request.Headers.ContainsKey(PageHeaderNames.WithoutImports)
+                    )
                 : ArticleFormat.Parse(request.Path.Value ?? "") is var (articleFormat, page)
                     ? articles.GetAsync(page, articleFormat, cancellation)
                 : FindSearchEdition(options.Value, request.Path.Value) is { } edition

@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
@@ -27,7 +28,8 @@ internal sealed class FeedPages(
         string list,
         FeedFormat format,
         string? page,
-        CancellationToken cancellation
+        CancellationToken cancellation,
+        bool withImports = true
     )
     {
         if (!updater.IsComplete)
@@ -52,6 +54,10 @@ internal sealed class FeedPages(
             : [];
         if (articles.Count + withdrawn.Count == 0 && (number > 1 || !found.HasPage))
             return await messages.NotFoundAsync(cancellation);
+        var shown = articles
+            .Take(PageSize)
+            .Where(article => withImports || !article.IsAsImported())
+            .Select(site.Value.GetTaxonomy().RemoveHiddenTopics);
         var feed = new FeedContent
         {
             Site = site.Value,
@@ -59,12 +65,7 @@ internal sealed class FeedPages(
             Title = found.Title,
             Path = found.Path,
             Language = found.Language,
-            Articles = isCorrections
-                ? CorrectionEntries.Create(
-                    articles.Take(PageSize).Select(site.Value.GetTaxonomy().RemoveHiddenTopics),
-                    found.Language
-                )
-                : [.. articles.Take(PageSize).Select(site.Value.GetTaxonomy().RemoveHiddenTopics)],
+            Articles = isCorrections ? CorrectionEntries.Create(shown, found.Language) : [.. shown],
             Withdrawn = isCorrections
                 ? CorrectionEntries.Create(withdrawn.Take(PageSize), found.Language)
                 : [.. withdrawn.Take(PageSize)],

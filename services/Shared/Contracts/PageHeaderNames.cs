@@ -20,4 +20,7 @@ public static class PageHeaderNames
 
     /// <summary>In a service's request: asks for the state of a URL as JSON, apart from all redirect rules.</summary>
     public const string WithoutRedirects = "Without-Redirects";
+
+    /// <summary>In the hub's request: asks for a feed without imported posts, which are no news.</summary>
+    public const string WithoutImports = "Without-Imports";
 }
