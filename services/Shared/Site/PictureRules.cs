@@ -72,8 +72,8 @@ public sealed partial class PictureRules(SiteRecords records, TimeProvider time)
         };
     }
 
-    // A caption without its picture would puzzle readers.
-    private static string RemoveFromBody(string body, string? address) =>
+    /// <summary>Takes a picture out of a text, with its caption, which would puzzle readers.</summary>
+    public static string RemoveFromBody(string body, string? address) =>
         BodyPictures.Contains(body, address)
             ? BodyPictures.Remove(
                 FigureOfOnePicture()

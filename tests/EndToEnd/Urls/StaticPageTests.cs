@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Broadsheet.Tests.EndToEnd.Library;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Broadsheet.Tests.Unit.Intake.Pictures;
 using Xunit;
@@ -53,6 +54,43 @@ public abstract class StaticPageTests(TestSite site)
         await site.CallAsync(200, "PATCH " + page, new { isDraft = true });
         await site.ExpectAsync("404", url);
         await site.ExpectTextAsync("/sitemap-lists.xml", name, isThere: false);
+    }
+
+    [Fact]
+    public async Task A_killed_picture_leaves_a_page_with_its_caption_and_another_stays()
+    {
+        TestPicture[] pictures = [await TestPicture.UploadAsync(site), await TestPicture.UploadAsync(site)];
+        var figures = pictures.Select(one =>
+            $"<figure><img src=\"/media/{one.Id}\" alt=\"Us\"><figcaption>{one.Word}</figcaption></figure>"
+        );
+        var body = "<p>We write.</p>" + string.Concat(figures);
+        await site.CallAsync(
+            201,
+            "POST " + Api,
+            new
+            {
+                path = name,
+                title = name,
+                body,
+            }
+        );
+        await site.ExpectTextAsync("/" + name, pictures[0].Word);
+
+        await site.CallAsync(200, $"POST /api/media/{pictures[0].Id}/kill", new { reason = "Court order" });
+
+        await site.ExpectTextAsync("/" + name, pictures[0].Id, isThere: false);
+        foreach (
+            var text in new[]
+            {
+                await site.GetTextAsync("/" + name),
+                await site.Operator.GetStringAsync($"{Api}/{name}"),
+            }
+        )
+        {
+            Assert.All([pictures[0].Id, pictures[0].Word], word => Assert.DoesNotContain(word, text));
+            Assert.All([pictures[1].Id, pictures[1].Word, "We write."], word => Assert.Contains(word, text));
+        }
+        await site.CallAsync(204, $"DELETE {Api}/{name}");
     }
 
     [Fact]

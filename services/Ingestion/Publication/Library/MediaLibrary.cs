@@ -115,12 +115,30 @@ internal sealed class MediaLibrary(
         return statuses.Problem;
     }
 
-    /// <summary>Forgets a picture that was killed or erased.</summary>
+    /// <summary>Forgets a picture that was killed or erased, and takes it out of static pages.</summary>
     public async Task RemoveAsync(string id, CancellationToken cancellation)
     {
+        foreach (var row in await FindRecordsAsync(id, cancellation))
+            if (row.Kind == SiteRecordKinds.Page)
+                await store.ChangeAsync<StaticPage>(
+                    row.Kind,
+                    row.ToRecord().Key,
+                    page => RemovePicture(page, id),
+                    null,
+                    cancellation
+                );
         await catalog.RemoveAsync(id, cancellation);
         await store.ChangeAsync<PictureRule>(SiteRecordKinds.Picture, id, _ => null, null, cancellation);
     }
+
+    private static StaticPage? RemovePicture(StaticPage? page, string id) =>
+        page?.Pictures.Where(picture => picture.MediaId == id).ToList() is [_, ..] removed
+            ? page with
+            {
+                Body = removed.Aggregate(page.Body, (body, one) => PictureRules.RemoveFromBody(body, one.Address)),
+                Pictures = [.. page.Pictures.Except(removed)],
+            }
+            : page;
 
     private Task<IReadOnlyList<SiteRecordRow>> FindRecordsAsync(string id, CancellationToken cancellation) =>
         rows.ListAsync(
