@@ -181,6 +181,12 @@ internal sealed class PublicationProfile
     /// <summary>The section's configured name in the edition's language, else the name that its articles use.</summary>
     public string NameOf(Section section) => NameOf(section.Address, section.Name);
 
+    /// <summary>The language of the name: its newest article's if the script fits, else its edition's.</summary>
+    public string LanguageOf(Section section) =>
+        TextDirection.MayBeIn(NameOf(section), section.Language)
+            ? section.Language
+            : EditionIn(section.Address).Edition.Language;
+
     /// <summary>
     /// The configured name of the section at <paramref name="address"/>, else <paramref name="fallback"/>.
     /// </summary>

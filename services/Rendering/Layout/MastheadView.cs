@@ -226,11 +226,12 @@ internal static class MastheadView
             var isCurrent =
                 page.Section == section.Address
                 || page.Section?.StartsWith(section.Address + "/", StringComparison.Ordinal) == true;
+            var language = PageLayout.LangAttributes(context.Publication.LanguageOf(section), page.Strings);
             return SafeHtml.Format(
                 $"""
                 <li class="{context.Publication.ColourClassOf(section.Address)}"><a href="/{SafeHtml.FromTrusted(
                     SectionAddresses.Encode(section.Address)
-                )}"{PageLayout.LangAttributes(section.Language, page.Strings)}{SafeHtml.Attribute(
+                )}"{language}{SafeHtml.Attribute(
                     "aria-current",
                     isCurrent ? "true" : null
                 )}>{context.Publication.NameOf(section)}</a></li>

@@ -59,6 +59,14 @@ internal static class TextDirection
         "yi",
     };
 
+    /// <summary>Whether a letter is Hebrew, Arabic, Syriac, Thaana or N'Ko, or a presentation form.</summary>
+    public static bool IsRightToLeft(char letter) =>
+        letter is (>= '\u0590' and <= '\u08ff') or (>= '\ufb1d' and <= '\ufefc');
+
+    /// <summary>Whether a text has a letter that is written in the direction of a language.</summary>
+    public static bool MayBeIn(string text, string language) =>
+        text.Any(letter => char.IsLetter(letter) && IsRightToLeft(letter) == (Direction(language) == "rtl"));
+
     /// <summary>
     /// <c>rtl</c> or <c>ltr</c> for a BCP 47 tag. A script subtag takes precedence over the language.
     /// </summary>

@@ -273,7 +273,7 @@ internal sealed class SitePages(
             section.Address,
             new ListPage(
                 Publication.NameOf(section),
-                section.Language,
+                Publication.LanguageOf(section),
                 "/" + SectionAddresses.Encode(section.Address),
                 ListNames.PageTagOf(section.Address)!
             )

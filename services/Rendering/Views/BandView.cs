@@ -101,7 +101,7 @@ internal static class BandView
         var strings = context.Strings;
         if (band.Section is { } section)
             return SafeHtml.Format(
-                $"<h2{PageLayout.LangAttributes(section.Language, strings)}><a href=\"/{SectionAddresses.Encode(section.Address)}\">{context.Publication.NameOf(section)}</a></h2>"
+                $"<h2{PageLayout.LangAttributes(context.Publication.LanguageOf(section), strings)}><a href=\"/{SectionAddresses.Encode(section.Address)}\">{context.Publication.NameOf(section)}</a></h2>"
             );
         return band.Layout switch
         {

@@ -181,17 +181,13 @@ internal static partial class BodyView
                 index = body.IndexOf(';', index) is var end and > 0 ? end : index;
             else if (char.IsLetter(character))
             {
-                if (IsRightToLeft(character) == isRightToLeft)
+                if (TextDirection.IsRightToLeft(character) == isRightToLeft)
                     return false;
                 hasOther = true;
             }
         }
         return hasOther;
     }
-
-    // Hebrew, Arabic, Syriac, Thaana and N'Ko with their presentation forms.
-    private static bool IsRightToLeft(char letter) =>
-        letter is (>= '\u0590' and <= '\u08ff') or (>= '\ufb1d' and <= '\ufefc');
 
     // A cell with digits, and nothing else but signs and a unit of up to three letters.
     private static bool IsNumber(string body, int start)

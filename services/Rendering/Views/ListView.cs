@@ -184,7 +184,7 @@ internal static class ListView
             )
         );
         return SafeHtml.Format(
-            $"<nav class=\"breadcrumb\" aria-label=\"{context.Strings.Breadcrumb}\"><ol{PageLayout.LangAttributes(section.Language, context.Strings)}>{links}</ol></nav>\n"
+            $"<nav class=\"breadcrumb\" aria-label=\"{context.Strings.Breadcrumb}\"><ol{PageLayout.LangAttributes(context.Publication.LanguageOf(section), context.Strings)}>{links}</ol></nav>\n"
         );
     }
 
@@ -204,7 +204,7 @@ internal static class ListView
             return SafeHtml.None;
         var links = below.Select(section =>
             SafeHtml.Format(
-                $"<li><a href=\"/{SectionAddresses.Encode(section.Address)}\"{PageLayout.LangAttributes(section.Language, context.Strings)}>{context.Publication.NameOf(section)}</a></li>"
+                $"<li><a href=\"/{SectionAddresses.Encode(section.Address)}\"{PageLayout.LangAttributes(context.Publication.LanguageOf(section), context.Strings)}>{context.Publication.NameOf(section)}</a></li>"
             )
         );
         return SafeHtml.Format(

@@ -218,6 +218,23 @@ public sealed class PublicationProfileTests : IDisposable
         static int Number(byte[] png, int at) => BinaryPrimitives.ReadInt32BigEndian(png.AsSpan(at));
     }
 
+    [Theory]
+    [InlineData("harbour", "Harbour", "he", "en")]
+    [InlineData("נמל", "נמל", "he", "he")]
+    [InlineData("bbc-עברית", "BBC עברית", "he", "he")]
+    [InlineData("hafen", "Hafen", "de", "de")]
+    [InlineData("fa/بندر", "بندر", "de", "fa")]
+    public void A_sections_name_has_the_language_of_its_newest_article_only_if_the_script_fits(
+        string address,
+        string name,
+        string newest,
+        string expected
+    ) =>
+        Assert.Equal(
+            expected,
+            PublicationProfile.For(Site).LanguageOf(new Section(address, [name], newest, ArticleSamples.Noon))
+        );
+
     [Fact]
     public void An_unreadable_icon_is_reported()
     {
