@@ -55,6 +55,10 @@ public sealed class UiText(HttpContext context, IOptions<SiteOptions> site)
                 )
         );
 
+    /// <summary>A time for a narrow column: with its hour in the current year, else with its year.</summary>
+    public string FormatShort(DateTimeOffset time, DateTimeOffset now) =>
+        FormatTime(time, FormatTime(time, "yyyy") == FormatTime(now, "yyyy") ? "d MMM, HH:mm" : "d MMM yyyy");
+
     /// <summary>A whole number with the language's digits and group separator.</summary>
     public string FormatNumber(long number) =>
         string.Concat(
