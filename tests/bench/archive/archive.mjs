@@ -131,7 +131,12 @@ const interrupt = (format, count) =>
   });
 
 const runs = [];
-for (const count of sizes) for (const format of formats) runs.push(await measure(format, count));
+for (const count of sizes)
+  for (const format of formats) {
+    const run = await measure(format, count);
+    console.log(`${format}, ${count} posts: ${Math.round(run.seconds)} s, ${run.memory} MB above idle`);
+    runs.push(run);
+  }
 const rate = run => (run ? run.count / run.seconds : NaN);
 const rows = runs.map(run => {
   const share = rate(run) / rate(runs.find(other => other.format === 'ndjson' && other.count === run.count));
