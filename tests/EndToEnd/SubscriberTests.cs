@@ -45,7 +45,7 @@ public abstract class SubscriberTests(TestSite site) : WebServerTestBase(site.Te
     }
 
     [Fact]
-    public async Task An_imported_post_is_in_the_feed_but_in_no_delivery()
+    public async Task An_imported_post_is_in_the_feed_but_in_no_delivery_also_after_a_rename()
     {
         var feed = await WaitForFeedAsync();
         var export = new TestExport(GetAddress(""));
@@ -53,15 +53,21 @@ public abstract class SubscriberTests(TestSite site) : WebServerTestBase(site.Te
         var post = export.Post(1, "Imported", time: DateTime.UtcNow.AddMinutes(-10));
         post = Regex.Replace(post, "<category domain=\"category\".*?</category>", section);
         await site.WaitForImportAsync(await site.UploadExportAsync(export.WordPress(post)));
-        await TestSite.WaitUntilAsync("the post in the feed", async () =>
-            (await site.Reader.GetStringAsync(feed)).Contains("Imported " + export.Run, StringComparison.Ordinal)
-        );
+        await WaitForFeedTextAsync("Imported " + export.Run);
+        var renamed = new { name = "Renamed " + export.Run };
+        (await site.Operator.PatchAsJsonAsync($"/api/site/topics/tag-{export.Run}", renamed)).EnsureSuccessStatusCode();
+        await WaitForFeedTextAsync(renamed.name);
 
         Assert.Equal(HttpStatusCode.Accepted, await SubscribeAsync(feed, "/subscriber"));
         var delivery = await PublishUntilDeliveredAsync();
 
         Assert.Contains("First " + run, delivery.Body, StringComparison.Ordinal);
         Assert.DoesNotContain(export.Run, delivery.Body, StringComparison.Ordinal);
+
+        Task WaitForFeedTextAsync(string text) =>
+            TestSite.WaitUntilAsync($"'{text}' in the feed", async () =>
+                (await site.Reader.GetStringAsync(feed)).Contains(text, StringComparison.Ordinal)
+            );
     }
 
     [Fact]

@@ -9,4 +9,8 @@ public static class ArchiveVersion
     /// <summary>Whether this is such a version, or the copy that is about to become one.</summary>
     public static bool IsAsImported(this Article article) =>
         article.Version <= article.ImportedVersion && article is { Status: ArticleStatus.Published, Embargo: null };
+
+    /// <summary>A version that only moves <paramref name="before"/>. An imported post stays no news.</summary>
+    public static Article KeepAsImported(this Article moved, Article before) =>
+        before.IsAsImported() ? moved with { ImportedVersion = moved.Version } : moved;
 }

@@ -111,7 +111,7 @@ public sealed record Article
     public string? Story { get; init; }
 
     /// <summary>
-    /// The version that the import of an archive wrote; null if it came another way. See <see cref="ArchiveVersion"/>.
+    /// The last version with the content that an import wrote; null without one. See <see cref="ArchiveVersion"/>.
     /// </summary>
     public int? ImportedVersion { get; init; }
 

@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Site;
 using Broadsheet.Storage.Copies;
 using static Broadsheet.Storage.Articles.ArticleCommand;
@@ -17,16 +18,14 @@ internal static class ArticleRefiling
     public static StoredArticle Apply(StoredArticle current, SiteOptions site, DateTimeOffset now)
     {
         var renamed = Rename(current, site.GetTaxonomy());
-        if (
-            current.Article.Status != Contracts.ArticleStatus.Published
-            || ReferenceEquals(renamed.Article, current.Article)
-        )
+        if (current.Article.Status != ArticleStatus.Published || ReferenceEquals(renamed.Article, current.Article))
             return current;
         var wanted = renamed.Change(renamed.Article, null, "A section, topic or author was renamed or merged");
         var next = ArticleVersioning.Complete(current, wanted, site, now);
         var isQuiet = current.Announced || current.RefiledVersion == current.Article.Version;
         return next with
         {
+            Article = next.Article.KeepAsImported(current.Article),
             // An edit that somebody has open still fits, because it is renamed too.
             ContentVersion = current.ContentVersion ?? current.Article.Version,
             RefiledVersion =

@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Site;
 
 namespace Broadsheet.Storage.Articles;
@@ -31,7 +32,7 @@ internal static class EditionMove
         var version = before.Version + 1;
         return next with
         {
-            Article = after with { Version = version },
+            Article = (after with { Version = version }).KeepAsImported(before),
             StoredAt = now,
             Announced = false,
             ContentVersion = current.ContentVersion ?? before.Version,
