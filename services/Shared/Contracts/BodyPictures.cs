@@ -12,11 +12,13 @@ public static partial class BodyPictures
     public static bool Contains(string body, string? address) =>
         address is not null && body.Contains(GetTagStart(address), StringComparison.Ordinal);
 
-    /// <summary>The body without the picture with this address.</summary>
+    /// <summary>The body without the picture with this address, and without a caption that is only its own.</summary>
     public static string Remove(string body, string? address)
     {
-        if (address is null)
+        if (address is null || !Contains(body, address))
             return body;
+        body = FigureOfOnePicture()
+            .Replace(body, figure => Contains(figure.Groups[1].Value, address) ? "" : figure.Value);
         var tag = GetTagStart(address);
         while (body.IndexOf(tag, StringComparison.Ordinal) is var start and >= 0)
         {
@@ -35,6 +37,14 @@ public static partial class BodyPictures
 
     [GeneratedRegex("<img src=\"[^\"]*\"(?! alt=)", RegexOptions.None, RegexTimeout.Milliseconds)]
     private static partial Regex PictureWithoutAlt();
+
+    // Bodies are written by the cleaner, which escapes angle brackets in text and attributes.
+    [GeneratedRegex(
+        @"<figure>\s*(<img [^>]*>)\s*(?:<figcaption>(?>[^<]+|<(?!/?fig|img))*</figcaption>\s*)?</figure>",
+        RegexOptions.None,
+        RegexTimeout.Milliseconds
+    )]
+    private static partial Regex FigureOfOnePicture();
 
     private static string GetTagStart(string address) =>
         $"<img src=\"{address.Replace("&", "&amp;", StringComparison.Ordinal)}\"";

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
 
@@ -9,7 +8,7 @@ namespace Broadsheet.Site;
 /// are never changed for this, so a file returns when its right is extended. Do not cache a result: it follows the
 /// clock.
 /// </summary>
-public sealed partial class PictureRules(SiteRecords records, TimeProvider time)
+public sealed class PictureRules(SiteRecords records, TimeProvider time)
 {
     /// <summary>The rule of a picture; null for most.</summary>
     public PictureRule? Find(string? mediumId) =>
@@ -34,7 +33,7 @@ public sealed partial class PictureRules(SiteRecords records, TimeProvider time)
             if (Apply(picture) is { } applied)
                 shown.Add(applied);
             else
-                body = RemoveFromBody(body, picture.Address);
+                body = BodyPictures.Remove(body, picture.Address);
         return (body, shown);
     }
 
@@ -71,24 +70,4 @@ public sealed partial class PictureRules(SiteRecords records, TimeProvider time)
             ],
         };
     }
-
-    /// <summary>Takes a picture out of a text, with its caption, which would puzzle readers.</summary>
-    public static string RemoveFromBody(string body, string? address) =>
-        BodyPictures.Contains(body, address)
-            ? BodyPictures.Remove(
-                FigureOfOnePicture()
-                    .Replace(body, figure =>
-                        BodyPictures.Contains(figure.Groups[1].Value, address) ? "" : figure.Value
-                    ),
-                address
-            )
-            : body;
-
-    // Bodies are written by the cleaner, which escapes angle brackets in text and attributes.
-    [GeneratedRegex(
-        @"<figure>\s*(<img [^>]*>)\s*(?:<figcaption>(?>[^<]+|<(?!/?fig|img))*</figcaption>\s*)?</figure>",
-        RegexOptions.None,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex FigureOfOnePicture();
 }

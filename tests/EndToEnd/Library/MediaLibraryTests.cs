@@ -114,6 +114,19 @@ public abstract class MediaLibraryTests(TestSite site, ITestOutputHelper output)
     }
 
     [Fact]
+    public async Task A_killed_picture_takes_its_captions_along()
+    {
+        var picture = await TestPicture.UploadAsync(site);
+        var path = await picture.PublishAsync();
+        Assert.Contains("Inside " + picture.Word, await site.GetTextAsync(path));
+
+        await picture.Story.SendAsync($"POST /api/media/{picture.Id}/kill");
+
+        await WaitForPagesAsync([path], page => !page.Contains(picture.Word, StringComparison.Ordinal));
+        Assert.DoesNotContain(picture.Word, (await picture.Story.ReadAsync())["article.body"]);
+    }
+
+    [Fact]
     public async Task Killed_and_erased_pictures_leave_the_library_and_an_unused_one_stays()
     {
         var (killed, erased) = (await TestPicture.UploadAsync(site), await TestPicture.UploadAsync(site));

@@ -135,7 +135,7 @@ internal sealed class MediaLibrary(
         page?.Pictures.Where(picture => picture.MediaId == id).ToList() is [_, ..] removed
             ? page with
             {
-                Body = removed.Aggregate(page.Body, (body, one) => PictureRules.RemoveFromBody(body, one.Address)),
+                Body = removed.Aggregate(page.Body, (body, one) => BodyPictures.Remove(body, one.Address)),
                 Pictures = [.. page.Pictures.Except(removed)],
             }
             : page;
