@@ -66,7 +66,7 @@ public static partial class FormerUrl
 
     /// <summary>
     /// The keys under which a request is looked up, the closest first. Links gain parameters and capitals on their way,
-    /// and WordPress serves <c>/index.php/slug</c> like <c>/slug</c>.
+    /// and WordPress serves <c>/index.php/slug</c> like <c>/slug</c>. Its exports lack the sizes of earlier themes.
     /// </summary>
     public static IEnumerable<string> ListCandidates(string key)
     {
@@ -75,6 +75,7 @@ public static partial class FormerUrl
             path == "/index.php" ? "/"
             : path.StartsWith("/index.php/", StringComparison.Ordinal) ? path[10..]
             : path;
+        string[] forms = [path, plain, plain.ToLowerInvariant(), UploadSize().Replace(plain, "")];
         string[][] queries =
         [
             parameters,
@@ -82,7 +83,7 @@ public static partial class FormerUrl
             [],
         ];
         return queries
-            .SelectMany(query => new[] { path, plain, plain.ToLowerInvariant() }.Select(form => Join(form, query)))
+            .SelectMany(query => forms.Select(form => Join(form, query)))
             .Where(candidate => candidate != "/")
             .Distinct();
     }
@@ -131,6 +132,9 @@ public static partial class FormerUrl
                 escaped.Append(character);
         return escaped.ToString();
     }
+
+    [GeneratedRegex(@"-\d{1,5}x\d{1,5}(?=\.\w{3,4}\z)", RegexOptions.None, RegexTimeout.Milliseconds)]
+    private static partial Regex UploadSize();
 
     [GeneratedRegex("^https?://[^/?]+", RegexOptions.IgnoreCase, RegexTimeout.Milliseconds)]
     private static partial Regex Origin();
