@@ -12,6 +12,7 @@ namespace Broadsheet.Ingestion.Imports;
 /// </summary>
 internal sealed class ExportSpooler(
     ImportStore store,
+    ExposureFinder exposures,
     IOptions<SiteOptions> site,
     IConfiguration configuration,
     TimeProvider time
@@ -68,7 +69,9 @@ internal sealed class ExportSpooler(
             sections.UnionWith(
                 batch.Posts.Where(post => post.Target == ImportTarget.Article).Select(post => post.Article.Section[0])
             );
-            await SaveAsync(batch, [.. entries.SelectMany(entry => entry.Notes)], places.Length, lease);
+            // A sender whose posts are all reviewed has closed none.
+            var exposed = await exposures.FindAsync(order.ReviewsAll ? [] : batch.Posts, lease.Token);
+            await SaveAsync(batch, [.. entries.SelectMany(entry => entry.ListNotes(exposed))], places.Length, lease);
         }
         foreach (var files in map.ListMedia().Chunk(BatchSize))
             await store.SetMediaAsync(files, lease.Token);
@@ -190,5 +193,12 @@ internal sealed class ExportSpooler(
         };
     }
 
-    private sealed record ReadEntry(ArchiveEntry Entry, List<ImportPost> Posts, List<ImportNote> Notes);
+    private sealed record ReadEntry(ArchiveEntry Entry, List<ImportPost> Posts, List<ImportNote> Notes)
+    {
+        // A text that readers get does not wait for an editor.
+        public IEnumerable<ImportNote> ListNotes(Dictionary<string, ImportNote> exposed) =>
+            Posts is [var post, ..] && exposed.TryGetValue(post.Article.Id, out var warning)
+                ? Notes.Where(note => note.Kind != ImportNote.Review || note.Text != post.Reason).Prepend(warning)
+                : Notes;
+    }
 }

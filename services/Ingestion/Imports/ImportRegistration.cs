@@ -20,6 +20,7 @@ internal static class ImportRegistration
         // A scope is one job.
         services
             .AddScoped<ExportSpooler>()
+            .AddScoped<ExposureFinder>()
             .AddScoped<ImportRun>()
             .AddScoped<ImportPace>()
             .AddScoped<MediaDownloader>();

@@ -84,6 +84,9 @@ public abstract class ArchiveImportTests(TestSite site) : WebServerTestBase(site
             await site.WaitForTargetAsync($"/tag/tag-{export.Run}/feed/")
         );
         Assert.StartsWith("/media/", await site.WaitForTargetAsync(export.GetUploadPath("0.webp")));
+        Assert.StartsWith("/media/", await site.WaitForTargetAsync(export.GetUploadPath("0-300x169.webp")));
+        foreach (var other in (string[])["1-300x169.webp", "0-300.webp", "0-300x169-b.webp", "0-300x169.png"])
+            Assert.Null(await site.FollowAsync(export.GetUploadPath(other)));
         Assert.Contains(
             "Report number 6",
             await site.GetTextAsync(await site.WaitForTargetAsync(export.GetPermalink(6)))
@@ -171,6 +174,37 @@ public abstract class ArchiveImportTests(TestSite site) : WebServerTestBase(site
                 Enumerable
                     .Range(1, Count)
                     .Select(n => export.Post(n, $"P{n}", $"<p>{(n <= 4 ? word : "Report")} {n}.</p>"))
+            );
+    }
+
+    [Fact]
+    public async Task A_dry_run_warns_of_texts_that_the_old_site_has_closed_and_this_one_still_shows()
+    {
+        var export = new TestExport(GetAddress(""));
+        await site.WaitForImportAsync(await site.UploadExportAsync(Write("publish", "publish")));
+        var articles = await site.ListArticlesAsync(export, "published");
+        (
+            await site.Operator.PatchAsJsonAsync($"/api/articles/{articles["Down"]}", new { status = "withdrawn" })
+        ).EnsureSuccessStatusCode();
+
+        var id = await site.UploadExportAsync(Write("private", "trash"), "?dryRun=true");
+        await site.WaitForImportAsync(id, "ready");
+
+        var report = await site.ReadReportAsync(id);
+        Assert.Equal(
+            ["exposed: “Binned", "exposed: “Closed", "exposed: “Rates", "review: “Down", "review: “Private"],
+            report.Split('\n').Select(line => line.Split(" " + export.Run)[0]).Order()
+        );
+        Assert.Contains($"readers get it at {await site.WaitForPathAsync(articles["Closed"])}.", report);
+
+        string Write(string closed, string binned) =>
+            export.WordPress(
+                export.Post(1, "Open"),
+                export.Post(2, "Closed", status: closed),
+                export.Post(3, "Binned", status: binned),
+                export.Post(4, "Down", status: closed),
+                export.Post(5, "Rates", status: closed, type: "page"),
+                export.Post(6, "Private", status: "private")
             );
     }
 

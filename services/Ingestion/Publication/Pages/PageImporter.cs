@@ -69,6 +69,8 @@ internal sealed class PageImporter(
         // Also for a known page: the run that added it may have ended here.
         if (!page.IsDraft && request.IsDraft != true)
             changes.AddRange(await AddRedirectsAsync(key, request.FormerUrls, cancellation));
+        if (isAdded && !PageKeys.Create(request.Path ?? key, request.Language, site.Value).Ok)
+            changes.Add($"The site itself uses /{request.Path}, so the page is at /{key}.");
         if (hasFile)
             changes.Add($"Readers get a Markdown file at /{key}. Rename the page, or remove the file.");
         return new ImportedPage(StaticPage.GetUrl(key), isAdded, changes);

@@ -1,0 +1,64 @@
+using Broadsheet.Contracts;
+using Broadsheet.Ingestion.Intake.Acceptances;
+using Broadsheet.Ingestion.Intake.Api;
+using Broadsheet.Ingestion.Intake.Review;
+using Broadsheet.Ingestion.Publication;
+using Broadsheet.Ingestion.Publication.Pages;
+using Broadsheet.Site;
+using Broadsheet.Stores.Documents;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Ingestion.Imports;
+
+/// <summary>
+/// Finds the texts that an export keeps from the public while this site shows them, as when the old site has closed a
+/// post since the last import. An editor decides whether to take them down.
+/// </summary>
+internal sealed class ExposureFinder(
+    IAcceptanceStore acceptances,
+    DocumentCollection<ReviewItem> reviews,
+    StorageClient storage,
+    SiteRecordStore records,
+    IOptions<SiteOptions> site
+)
+{
+    /// <summary>A note for each such post or page, by the id of its article.</summary>
+    public async Task<Dictionary<string, ImportNote>> FindAsync(
+        IEnumerable<ImportPost> posts,
+        CancellationToken cancellation
+    )
+    {
+        var notes = new Dictionary<string, ImportNote>();
+        foreach (var post in posts.Where(post => post.Target is not (ImportTarget.Article or ImportTarget.Page)))
+        {
+            var path = await (post.IsPage() ? FindPageAsync(post, cancellation) : FindArticleAsync(post, cancellation));
+            if (path is not null)
+                notes[post.Article.Id] = new(
+                    ImportNote.Exposed,
+                    post.Article.Headline,
+                    $"It is not public in the export, but readers get it at {path}. Unpublish it if they must not."
+                );
+        }
+        return notes;
+    }
+
+    private async Task<string?> FindPageAsync(ImportPost post, CancellationToken cancellation) =>
+        PageKeys.Create(post.PagePath!, post.Article.Language, site.Value, evadesReserved: true).Value is { } key
+        && (await records.FindAsync(SiteRecordKinds.Page, key, cancellation))?.Read<StaticPage>() is { IsDraft: false }
+            ? StaticPage.GetUrl(key)
+            : null;
+
+    private async Task<string?> FindArticleAsync(ImportPost post, CancellationToken cancellation)
+    {
+        var id = post.Article.Id;
+        // An editor who released it from review has read why it was held.
+        if (
+            await acceptances.FindAsync(id, cancellation) is null
+            || await reviews.FindAsync(id, cancellation) is { State: ReviewItem.Released }
+        )
+            return null;
+        // While Storage does not answer, a needless warning is better than none.
+        var article = (await storage.FindStateAsync(id, cancellation)).Value?.Article;
+        return article is { Status: ArticleStatus.Withdrawn } ? null : article?.Path ?? "/articles/" + id;
+    }
+}
