@@ -72,6 +72,10 @@ public sealed class RestoreConflictTests
         await using var copy = await StoreSite.StartAsync(store);
         await origin.SendAsync("POST", "/api/webhooks", new { address = $"http://127.0.0.1:{server.Port}/" });
         var id = await origin.PublishAsync("bridge");
+        // A message that the backup catches under way is repeated only after five minutes, and later ones wait for it.
+        await TestSite.WaitUntilAsync("the first message's receipt", async () =>
+            (await origin.GetAsync("/api/backup/deliveries")).Contains("\"accepted\":", StringComparison.Ordinal)
+        );
         await MoveAsync(origin, copy);
         await origin.SendAsync("DELETE", $"/api/articles/{id}");
         await WaitForAsync("article.killed 2");
