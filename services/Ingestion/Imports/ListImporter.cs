@@ -100,8 +100,9 @@ internal sealed class ListImporter(
             Body = post.Article.Body + LinkRecordings(post.Article),
             Language = post.Article.Language,
             IsDraft = !post.IsPublic(),
-            // A footer has no room for a whole tree.
-            IsHidden = post.PagePath!.Contains('/'),
+            // A footer has no room for a whole tree. An empty page held a place that the theme filled.
+            IsHidden =
+                post.PagePath!.Contains('/') || post.Article is { Body: "", Pictures: [], Videos: [], Audio: [] },
             Pictures = post.Article.Pictures,
             FormerUrls = post.Article.FormerUrls,
         };

@@ -103,6 +103,20 @@ public sealed class ExportFileTests(ExportFileTests.SmallSite fixture) : IClassF
             (await site.Operator.PatchAsJsonAsync("/api/site/settings", new { timeZone })).EnsureSuccessStatusCode();
     }
 
+    [Fact]
+    public async Task An_empty_page_stays_out_of_the_footer_and_one_at_a_path_of_the_site_is_reported()
+    {
+        var latest = export.Post(2, "Latest", type: "page").Replace($"{export.Run}-2", "latest");
+        var id = await site.UploadExportAsync(export.WordPress(export.Post(1, "Empty", "", type: "page"), latest));
+        await site.WaitForImportAsync(id);
+
+        Assert.Contains("uses /latest, so the page is at /latest-page", await site.ReadReportAsync(id));
+        var page = await site.GetTextAsync(await site.WaitForTargetAsync(export.GetPermalink(1)));
+        var footer = page.Split("<footer")[^1];
+        Assert.Contains("Latest " + export.Run, footer);
+        Assert.DoesNotContain("Empty " + export.Run, footer);
+    }
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]

@@ -237,6 +237,17 @@ public sealed class WordPressArchiveTests
         Assert.EndsWith("do not move: _yoast_wpseo_title.", Assert.Single(archive.Notes).Text);
     }
 
+    [Theory]
+    [InlineData("_yoast_wpseo_meta-robots-noindex", "1", true)]
+    [InlineData("_yoast_wpseo_meta-robots-noindex", "2", false)]
+    [InlineData("rank_math_robots", """a:1:{i:0;s:7:"noindex";}""", true)]
+    [InlineData("rank_math_robots", """a:1:{i:0;s:12:"noimageindex";}""", false)]
+    public void A_post_that_was_hidden_from_search_engines_is_reported(string key, string value, bool isHidden) =>
+        Assert.Equal(
+            isHidden,
+            ReadPost(Wxr(Item(1, more: Meta(key, value)))).Notes.Any(note => note.Subject == "noindex")
+        );
+
     private static string Category(int id, string slug, string name, string parent) =>
         Wp(
             "category",

@@ -43,6 +43,12 @@ internal sealed class WordPressPosts(
         JudgeState(item, published, report);
         if (item.Element.FindNumber("wp:is_sticky") == 1)
             report.Lose("sticky", "It stuck to the top of the home page. To keep it there, pin it under Fronts.");
+        // Papers hide reports about people this way, so an editor must learn which posts they are.
+        if (
+            item.FindValue("_yoast_wpseo_meta-robots-noindex") == "1"
+            || item.FindValue("rank_math_robots")?.Contains("\"noindex\"", StringComparison.Ordinal) == true
+        )
+            report.Lose("noindex", "It was hidden from search engines. Here they find it, unless you unpublish it.");
         var link = WebAddress.Resolve(item.Element.Find("link"), site.Url);
         var guid = ChooseGuid(item, range, link, report);
         var (section, topics) = index.Terms.Classify(item);
