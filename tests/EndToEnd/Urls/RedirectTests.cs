@@ -48,7 +48,13 @@ public abstract class RedirectTests(TestSite site)
         await story.WaitForPageAsync("Second ");
         await story.SendAsync("PUT", story.Create(new { headline = "Third", section = "Travel" }));
         await story.WaitForPageAsync("Third");
-        await site.ExpectAsync("301 " + await site.WaitForPathAsync(story.Id), permalink, shortLink);
+        // The permanent link can lead to the earlier path for a moment longer.
+        var moved = await TestSite.WaitForAsync("the new path", async () =>
+            await site.WaitForPathAsync(story.Id) is var path && path.StartsWith("/travel/", StringComparison.Ordinal)
+                ? path
+                : null
+        );
+        await site.ExpectAsync("301 " + moved, permalink, shortLink);
 
         await story.SendAsync("PATCH", new { formerUrls = new[] { permalink } });
         await site.ExpectAsync("404", shortLink);
