@@ -1,3 +1,4 @@
+using System.Net;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json.Nodes;
@@ -57,6 +58,8 @@ public sealed class MoveInTests
         Assert.Contains("/audio.mp3\" length=\"8150\"", await site.GetTextAsync("/podcast.xml"));
         Assert.DoesNotContain(Closed, await site.GetTextAsync("/feed.xml"));
         Assert.Null(await site.FollowAsync(export.GetPermalink(20)));
+        using var closed = await site.Reader.GetAsync(export.GetPermalink(20).TrimEnd('/'));
+        Assert.Equal(HttpStatusCode.NotFound, closed.StatusCode);
     }
 
     private async Task ImportAsync()

@@ -66,7 +66,7 @@ public static partial class FormerUrl
 
     /// <summary>
     /// The keys under which a request is looked up, the closest first. Links gain parameters and capitals on their way,
-    /// and WordPress serves <c>/index.php/slug</c> like <c>/slug</c>. Its exports lack the sizes of earlier themes.
+    /// and WordPress serves <c>/index.php/slug</c> like <c>/slug</c>.
     /// </summary>
     public static IEnumerable<string> ListCandidates(string key)
     {
@@ -75,6 +75,7 @@ public static partial class FormerUrl
             path == "/index.php" ? "/"
             : path.StartsWith("/index.php/", StringComparison.Ordinal) ? path[10..]
             : path;
+        // Posts embed pictures in sizes that an export no longer lists, so a size falls back to its original.
         string[] forms = [path, plain, plain.ToLowerInvariant(), UploadSize().Replace(plain, "")];
         string[][] queries =
         [

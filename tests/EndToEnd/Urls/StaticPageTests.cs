@@ -57,7 +57,7 @@ public abstract class StaticPageTests(TestSite site)
     }
 
     [Fact]
-    public async Task A_killed_picture_leaves_a_page_with_its_caption_and_another_stays()
+    public async Task A_kill_removes_a_picture_and_its_caption_from_a_page_and_leaves_others()
     {
         TestPicture[] pictures = [await TestPicture.UploadAsync(site), await TestPicture.UploadAsync(site)];
         var figures = pictures.Select(one =>
