@@ -1,5 +1,3 @@
-using System.Net;
-using System.Net.Sockets;
 using Broadsheet.Gateway;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Messaging;
@@ -41,10 +39,11 @@ internal static class SiteProcess
         MemoryTrimmer.ConfigureAllocator();
         // The gateway sends Rendering any path that a reader asks for. So Rendering has a port of its own, where no
         // such path can match an internal endpoint of another service.
-        var (servicesPort, renderingPort) = FindFreePorts();
+        using BoundPort services = new(),
+            rendering = new();
         return Startup.Run(
-            () => Prepare(settings, hasSamples, servicesPort, renderingPort),
-            app => Map(app, servicesPort, renderingPort),
+            () => Prepare(settings, hasSamples, services, rendering),
+            app => Map(app, services.Number, rendering.Number),
             meanwhile: app =>
             {
                 app.Services.GetRequiredService<SiteAccessFile>().Clear();
@@ -59,8 +58,8 @@ internal static class SiteProcess
     private static WebApplicationBuilder Prepare(
         IEnumerable<string> settings,
         bool hasSamples,
-        int servicesPort,
-        int renderingPort
+        BoundPort servicesPort,
+        BoundPort renderingPort
     )
     {
         var builder = ProcessDefaults.CreateBuilder(settings);
@@ -78,19 +77,21 @@ internal static class SiteProcess
         // shape. So the internal addresses of the services are not public. Requests to the loopback ports need a token
         // that only this process and the owner of its data folder know.
         var publicUrls = Startup.GetListenUrls(builder.Configuration, DefaultUrl);
-        builder.WebHost.UseUrls($"{publicUrls};http://127.0.0.1:{servicesPort};http://127.0.0.1:{renderingPort}");
+        builder.WebHost.UseUrls(publicUrls);
+        servicesPort.HandToServer(builder.Services);
+        renderingPort.HandToServer(builder.Services);
         builder.UseListeningAddress(publicUrls);
         builder.GenerateServiceToken();
         foreach (var service in ServiceOptions.Names)
             builder.Configuration[$"Services:{service}"] =
-                $"http://127.0.0.1:{(service == "rendering" ? renderingPort : servicesPort)}";
+                $"http://127.0.0.1:{(service == "rendering" ? renderingPort : servicesPort).Number}";
 
         foreach (var module in Modules)
             module.Add(builder);
         GatewayService.Add(builder);
         builder.AddBus([.. Modules.Select(module => module.Consumers), GatewayService.Consumers]);
 
-        int[] innerPorts = [servicesPort, renderingPort];
+        int[] innerPorts = [servicesPort.Number, renderingPort.Number];
         builder.Services.AddSingleton(services =>
             ActivatorUtilities.CreateInstance<SiteAccessFile>(services, innerPorts)
         );
@@ -110,6 +111,8 @@ internal static class SiteProcess
 
     private static void Map(WebApplication app, int servicesPort, int renderingPort)
     {
+        // Added after the check of the public ports, which would find these two taken.
+        app.Configuration["urls"] += $";http://127.0.0.1:{servicesPort};http://127.0.0.1:{renderingPort}";
         MapInnerPort(app, servicesPort, services =>
         {
             NewsroomService.Use(services);
@@ -129,13 +132,4 @@ internal static class SiteProcess
             context => context.Connection.LocalPort == port,
             inner => useEndpoints(inner.UseExceptionHandler().UseStatusCodePages().UseServiceToken().UseRouting())
         );
-
-    private static (int, int) FindFreePorts()
-    {
-        using TcpListener first = new(IPAddress.Loopback, 0),
-            second = new(IPAddress.Loopback, 0);
-        first.Start();
-        second.Start();
-        return (((IPEndPoint)first.LocalEndpoint).Port, ((IPEndPoint)second.LocalEndpoint).Port);
-    }
 }
