@@ -71,6 +71,16 @@ internal sealed class PostImporter(
                 tally.Updated++;
             return Create(job, post, hash, version: 1);
         }
+        // MongoDB takes the acceptance first and its fingerprint second, and this job was interrupted in between.
+        if (
+            isOpen
+            && known is { Fingerprint: null, Received: null, Version: <= 1 }
+            && !(known.Stored < job.Status.Started)
+        )
+        {
+            tally.Added++;
+            return Create(job, post, hash, version: 1);
+        }
         // This job stored it, and was interrupted before it could say so.
         if (hash == knownHash && (known?.Received ?? item?.Since) >= job.Status.Started)
             tally.Added++;
