@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
 using MassTransit;
 using Microsoft.Extensions.Options;
@@ -13,18 +14,23 @@ internal sealed partial class ReadReporter(
     IOptions<GatewayOptions> options,
     TimeProvider time,
     ILogger<ReadReporter> logger
-) : BackgroundService, IHostedLifecycleService
+) : BackgroundService, IHostedLifecycleService, IBackgroundJob
 {
     private static readonly TimeSpan LastReportLimit = TimeSpan.FromSeconds(1);
 
     private readonly string gateway = Guid.NewGuid().ToString("N");
+    private readonly JobTimer timer = new(time);
+
+    public bool IsIdle => timer.IsWaiting;
 
     /// <inheritdoc />
     protected override async Task ExecuteAsync(CancellationToken stopping)
     {
-        using var timer = new PeriodicTimer(options.Value.ReadCountInterval, time);
-        while (await timer.WaitForNextTickAsync(stopping))
+        while (true)
+        {
+            await timer.WaitAsync(options.Value.ReadCountInterval, stopping);
             await ReportAsync(options.Value.ReadCountInterval, stopping);
+        }
     }
 
     /// <summary>Reports a last time while the bus still runs, so that a restart loses no reads.</summary>

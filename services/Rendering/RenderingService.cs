@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Fronts;
@@ -54,6 +55,7 @@ public static class RenderingService
         }
         StoredSiteRecords.AddCopy(builder, "rendering", needsRedirects: true);
         builder.Services.AddSingleton<PageEvictor>();
+        builder.Services.AddSingleton<IBackgroundJob>(services => services.GetRequiredService<PageEvictor>());
         builder.Services.TryAddSingleton<PictureRules>();
         builder.Services.AddSingleton<IReadModel, PictureFilter>();
         builder.Services.AddSingleton<ISiteRecordListener, PictureRuleListener>();

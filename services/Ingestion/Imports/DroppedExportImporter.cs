@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Ingestion.Intake;
 using Broadsheet.Ingestion.Intake.Files;
 using Broadsheet.Ingestion.Policy;
@@ -18,9 +19,11 @@ internal sealed partial class DroppedExportImporter(
     IOptions<IngestionOptions> options,
     TimeProvider time,
     ILogger<DroppedExportImporter> logger
-) : BackgroundService
+) : BackgroundService, IBackgroundJob
 {
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(30);
+
+    public bool IsIdle => exports.IsEmpty;
 
     protected override async Task ExecuteAsync(CancellationToken stopping)
     {

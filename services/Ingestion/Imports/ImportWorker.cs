@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Archives;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Stores;
 using Broadsheet.Stores.Documents;
 
@@ -18,7 +19,7 @@ internal sealed partial class ImportWorker(
     IHostApplicationLifetime lifetime,
     TimeProvider time,
     ILogger<ImportWorker> logger
-) : BackgroundService
+) : BackgroundService, IBackgroundJob
 {
     // The process that ended had the only copy of the export.
     private const string Interrupted =
@@ -30,14 +31,14 @@ internal sealed partial class ImportWorker(
     private static readonly TimeSpan ReportRetention = TimeSpan.FromDays(30);
 
     private readonly ConcurrentDictionary<string, Task> work = [];
-    private readonly SemaphoreSlim wakeUp = new(0);
+    private readonly JobTimer timer = new(time);
     private readonly SemaphoreSlim readingSlots = new(2);
 
     // A SQLite file has one process, so a lease that is not ours is that of a process that has died.
     private readonly bool isAlone = configuration.GetMongoConnection() is null;
 
     /// <summary>Looks for work now, without waiting for the next sweep.</summary>
-    public void Wake() => wakeUp.Release();
+    public void Wake() => timer.Wake();
 
     /// <summary>Adds a job, and reads its export in the background.</summary>
     /// <param name="file">The export. It is closed once it is read.</param>
@@ -79,15 +80,17 @@ internal sealed partial class ImportWorker(
         }
     }
 
+    public bool IsIdle => work.Values.All(task => task.IsCompleted) && timer.IsWaiting;
+
+    public void PollNow() => timer.Wake();
+
     protected override async Task ExecuteAsync(CancellationToken stopping)
     {
         while (!stopping.IsCancellationRequested)
         {
             // The services report an outage of the database elsewhere, and once.
             await SweepAsync(stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            await ((Task)wakeUp.WaitAsync(SweepInterval, stopping)).ConfigureAwait(
-                ConfigureAwaitOptions.SuppressThrowing
-            );
+            await timer.WaitAsync(SweepInterval, stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
         await Task.WhenAll(work.Values).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Jobs;
 
 namespace Broadsheet.Ingestion.Outbound;
 
@@ -14,7 +15,7 @@ internal sealed partial class DeliveryWorker(
     OutsideHub outsideHub,
     TimeProvider time,
     ILogger<DeliveryWorker> logger
-) : BackgroundService
+) : BackgroundService, IBackgroundJob
 {
     private const int MaxDue = 500;
     private const int DeliveriesAtOnce = 32;
@@ -36,6 +37,8 @@ internal sealed partial class DeliveryWorker(
     private volatile bool isFeedUnreadable;
     private DateTimeOffset nextCleaning;
     private bool hasStarted;
+    private readonly JobTimer timer = new(time);
+    private readonly JobTimer slowTimer = new(time);
 
     /// <summary>Notes that lists have changed; their subscribers are told within a second.</summary>
     public void MarkChanged(PagesChanged changed)
@@ -62,12 +65,23 @@ internal sealed partial class DeliveryWorker(
             await confirm(cancellation);
     }
 
+    public bool IsIdle => timer.IsWaiting && slowTimer.IsWaiting;
+
+    public void PollNow()
+    {
+        timer.Wake();
+        slowTimer.Wake();
+    }
+
     /// <inheritdoc />
     protected override async Task ExecuteAsync(CancellationToken stopping)
     {
         try
         {
-            await Task.WhenAll(RepeatAsync(DeliverFirstAsync, stopping), RepeatAsync(DeliverSlowAsync, stopping));
+            await Task.WhenAll(
+                RepeatAsync(DeliverFirstAsync, timer, stopping),
+                RepeatAsync(DeliverSlowAsync, slowTimer, stopping)
+            );
         }
         catch (OperationCanceledException) when (stopping.IsCancellationRequested) { }
 
@@ -80,11 +94,11 @@ internal sealed partial class DeliveryWorker(
         }
     }
 
-    private async Task RepeatAsync(Func<CancellationToken, Task> action, CancellationToken stopping)
+    private async Task RepeatAsync(Func<CancellationToken, Task> action, JobTimer pause, CancellationToken stopping)
     {
-        using var timer = new PeriodicTimer(Interval, time);
-        do
+        while (true)
         {
+            var began = time.GetTimestamp();
             try
             {
                 await action(stopping);
@@ -93,7 +107,10 @@ internal sealed partial class DeliveryWorker(
             {
                 Log.Failed(logger, exception.Message);
             }
-        } while (await timer.WaitForNextTickAsync(stopping));
+            // A round that took the whole interval is followed at once, so that a backlog does not grow by pauses.
+            var rest = Interval - time.GetElapsedTime(began);
+            await pause.WaitAsync(rest > TimeSpan.Zero ? rest : TimeSpan.Zero, stopping);
+        }
     }
 
     // Events that came just before the last stop may not have been noted. Subscribers whose feed is unchanged get

@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Threading.Channels;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Ingestion.Fetching;
 using Broadsheet.Text;
 using Microsoft.AspNetCore.WebUtilities;
@@ -19,7 +20,7 @@ internal sealed partial class FeedHub(
     Fetcher fetcher,
     TimeProvider time,
     ILogger<FeedHub> logger
-) : BackgroundService
+) : BackgroundService, IBackgroundJob
 {
     private const int MaxSubscribers = 20_000;
     private const int MaxWaiting = 2_000;
@@ -34,6 +35,7 @@ internal sealed partial class FeedHub(
     private static readonly TimeSpan LongestLease = TimeSpan.FromDays(30);
 
     private readonly Channel<HubRequest> requests = Channel.CreateBounded<HubRequest>(MaxWaiting);
+    private int openRequests;
 
     /// <summary>Checks a request and queues the question to the subscriber; null if all is well.</summary>
     public async Task<Problem?> RequestAsync(IFormCollection form, CancellationToken cancellation)
@@ -64,15 +66,21 @@ internal sealed partial class FeedHub(
         var lease = double.TryParse(form["hub.lease_seconds"], CultureInfo.InvariantCulture, out var seconds)
             ? TimeSpan.FromSeconds(Math.Clamp(seconds, ShortestLease.TotalSeconds, LongestLease.TotalSeconds))
             : UsualLease;
-        return requests.Writer.TryWrite(
-            new HubRequest(mode, topic, path, callback, secret.Length > 0 ? secret : null, lease)
+        Interlocked.Increment(ref openRequests);
+        if (
+            requests.Writer.TryWrite(
+                new HubRequest(mode, topic, path, callback, secret.Length > 0 ? secret : null, lease)
+            )
         )
-            ? null
-            : new Problem(
-                "Too many requests wait for their confirmation. Repeat this one in a minute.",
-                StatusCodes.Status503ServiceUnavailable
-            );
+            return null;
+        Interlocked.Decrement(ref openRequests);
+        return new Problem(
+            "Too many requests wait for their confirmation. Repeat this one in a minute.",
+            StatusCodes.Status503ServiceUnavailable
+        );
     }
+
+    public bool IsIdle => Volatile.Read(ref openRequests) == 0;
 
     /// <inheritdoc />
     protected override async Task ExecuteAsync(CancellationToken stopping)
@@ -92,6 +100,7 @@ internal sealed partial class FeedHub(
                     {
                         Log.Failed(logger, request.Callback.Host, exception.Message);
                     }
+                    Interlocked.Decrement(ref openRequests);
                 }
             );
         }

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
 using MassTransit;
 
@@ -8,7 +9,9 @@ namespace Broadsheet.Rendering.Pages;
 /// Evicts pages from all gateways, now or at a time. Each Rendering process does so when it shows a change itself, so
 /// the last eviction follows the last outdated page.
 /// </summary>
-internal sealed partial class PageEvictor(IBus bus, TimeProvider time, ILogger<PageEvictor> logger) : IDisposable
+internal sealed partial class PageEvictor(IBus bus, TimeProvider time, ILogger<PageEvictor> logger)
+    : IBackgroundJob,
+        IDisposable
 {
     // A timer does not follow a change of the clock, and cannot wait for years.
     private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(1);
@@ -19,6 +22,9 @@ internal sealed partial class PageEvictor(IBus bus, TimeProvider time, ILogger<P
     private readonly HashSet<string> dueTags = [];
     private DateTimeOffset next = DateTimeOffset.MaxValue;
     private ITimer? timer;
+    private int running;
+
+    public bool IsIdle => Volatile.Read(ref running) == 0;
 
     public Task EvictAsync(IEnumerable<string> tags, CancellationToken cancellation) =>
         tags.Distinct().ToList() is { Count: > 0 } distinct
@@ -56,6 +62,7 @@ internal sealed partial class PageEvictor(IBus bus, TimeProvider time, ILogger<P
 
     private async Task EvictDueAsync()
     {
+        Interlocked.Increment(ref running);
         List<string> tags;
         lock (gate)
         {
@@ -87,6 +94,7 @@ internal sealed partial class PageEvictor(IBus bus, TimeProvider time, ILogger<P
                 WakeBy(time.GetUtcNow() + RetryDelay);
             }
         }
+        Interlocked.Decrement(ref running);
     }
 
     private static partial class Log

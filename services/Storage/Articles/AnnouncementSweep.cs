@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Jobs;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Storage.Articles;
@@ -13,7 +14,7 @@ internal sealed partial class AnnouncementSweep(
     IOptions<StorageOptions> options,
     TimeProvider time,
     ILogger<AnnouncementSweep> logger
-) : BackgroundService
+) : BackgroundService, IBackgroundJob
 {
     private const int BatchSize = 200;
     private const int MaxUpgradesAtStart = 10_000;
@@ -22,13 +23,18 @@ internal sealed partial class AnnouncementSweep(
     private static readonly TimeSpan MinPause = TimeSpan.FromMilliseconds(50);
 
     private bool hasUpgraded;
+    private readonly JobTimer timer = new(time);
+
+    public bool IsIdle => timer.IsWaiting;
+
+    public void PollNow() => timer.Wake();
 
     protected override async Task ExecuteAsync(CancellationToken stopping)
     {
         var pause = MinPause;
         while (true)
         {
-            await Task.Delay(pause, time, stopping);
+            await timer.WaitAsync(pause, stopping);
             pause = options.Value.SweepEvery;
             try
             {

@@ -1,5 +1,6 @@
 using System.Threading.Channels;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
 using Microsoft.Extensions.Options;
@@ -16,7 +17,7 @@ internal sealed partial class EditionMover(
     IOptions<SiteOptions> site,
     TimeProvider time,
     ILogger<EditionMover> logger
-) : BackgroundService, ISiteRecordListener
+) : BackgroundService, ISiteRecordListener, IBackgroundJob
 {
     private const int PageSize = 100;
     private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(10);
@@ -25,6 +26,7 @@ internal sealed partial class EditionMover(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest }
     );
     private string? lastEditions;
+    private volatile bool isMoving;
 
     /// <inheritdoc />
     public Task OnChangedAsync(IReadOnlyList<SiteRecord> changed, CancellationToken cancellation)
@@ -45,11 +47,18 @@ internal sealed partial class EditionMover(
         return Task.CompletedTask;
     }
 
+    public bool IsIdle => orders.Reader.Count == 0 && !isMoving;
+
     protected override async Task ExecuteAsync(CancellationToken stopping)
     {
-        await foreach (var languages in orders.Reader.ReadAllAsync(stopping))
+        while (await orders.Reader.WaitToReadAsync(stopping))
+        {
+            isMoving = true;
+            var languages = await orders.Reader.ReadAsync(stopping);
             while (!await TryMoveAsync(languages, stopping))
                 await Task.Delay(RetryAfter, time, stopping);
+            isMoving = false;
+        }
     }
 
     private async Task<bool> TryMoveAsync(IReadOnlyList<string> languages, CancellationToken stopping)

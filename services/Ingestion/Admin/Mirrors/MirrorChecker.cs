@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Ingestion.Fetching;
 using Broadsheet.Ingestion.Intake;
 using Broadsheet.Site;
@@ -20,7 +21,7 @@ internal sealed partial class MirrorChecker(
     IOptions<IngestionOptions> options,
     TimeProvider time,
     ILogger<MirrorChecker> logger
-) : BackgroundService
+) : BackgroundService, IBackgroundJob
 {
     // The pause after a failure, doubled after each further one. A mirror counts as unreachable after the second
     // failure.
@@ -28,26 +29,27 @@ internal sealed partial class MirrorChecker(
     private static readonly TimeSpan LongestCheck = TimeSpan.FromSeconds(10);
 
     private readonly Dictionary<string, int> failures = [];
-    private readonly SemaphoreSlim wake = new(0, 1);
+    private readonly JobTimer timer = new(time);
+
+    // A mirror has failed once, which decides nothing: all-in-one makes its first check before it listens.
+    private volatile bool isUndecided;
 
     /// <summary>Starts a check at once.</summary>
-    public void CheckNow()
-    {
-        try
-        {
-            wake.Release();
-        }
-        catch (SemaphoreFullException)
-        {
-            // A check is already requested.
-        }
-    }
+    public void CheckNow() => timer.Wake();
 
     /// <summary>Pause before the next round. It depends on the mirror with the most consecutive failures.</summary>
     internal static TimeSpan GetPause(int failures, TimeSpan interval) =>
         failures == 0 || FirstRetry * Math.Pow(2, failures - 1) > interval
             ? interval
             : FirstRetry * Math.Pow(2, failures - 1);
+
+    public bool IsIdle => mirrors.Addresses.Count == 0 || timer.IsWaiting;
+
+    public void PollNow()
+    {
+        if (isUndecided && timer.IsWaiting)
+            timer.Wake();
+    }
 
     /// <inheritdoc />
     protected override async Task ExecuteAsync(CancellationToken stopping)
@@ -70,7 +72,8 @@ internal sealed partial class MirrorChecker(
                     failures.Values.Select(count => Math.Min(count, 16)).DefaultIfEmpty().Max(),
                     options.Value.MirrorCheckEvery
                 );
-                await wake.WaitAsync(pause, stopping);
+                isUndecided = failures.ContainsValue(1);
+                await timer.WaitAsync(pause, stopping);
             }
         }
         catch (OperationCanceledException) when (stopping.IsCancellationRequested) { }
@@ -127,13 +130,6 @@ internal sealed partial class MirrorChecker(
             == MirrorChallenge.ComputeAnswer(secret, challenge, mirror.Host)
             ? null
             : $"{mirror.Host} is answered by something else than this site, or by a proxy that does not pass the Host header on. Point it at the gateway and let it keep the header.";
-    }
-
-    /// <inheritdoc />
-    public override void Dispose()
-    {
-        base.Dispose();
-        wake.Dispose();
     }
 
     private static partial class Log

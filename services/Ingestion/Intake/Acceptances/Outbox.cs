@@ -4,6 +4,7 @@ using System.Threading.Channels;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Concurrency;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.Ingestion.Intake.Pictures;
@@ -26,7 +27,7 @@ internal sealed partial class Outbox(
     BusConnectionMonitor watch,
     TimeProvider time,
     ILogger<Outbox> logger
-) : BackgroundService
+) : BackgroundService, IBackgroundJob
 {
     private const int MaxConcurrency = 16;
     private const int PageSize = 500;
@@ -55,6 +56,10 @@ internal sealed partial class Outbox(
     // Articles that did not fit into freshQueue.
     private readonly ConcurrentDictionary<Guid, bool> overflowIds = new();
     private readonly AcceptanceSender sender = new(store, bus, time, logger);
+    private readonly JobTimer timer = new(time);
+
+    // Articles that were sent without some pictures, and wait for them.
+    private int lateCount;
 
     /// <summary>Notes that Storage has confirmed acceptances, so that others can be sent.</summary>
     public void MarkAnswered(IEnumerable<Guid> receipts) => sender.MarkAnswered(receipts);
@@ -125,6 +130,11 @@ internal sealed partial class Outbox(
             queuedIds.TryRemove(acceptance.Id, out _);
         return true;
     }
+
+    public bool IsIdle =>
+        timer.IsWaiting && queuedIds.IsEmpty && overflowIds.IsEmpty && Volatile.Read(ref lateCount) == 0;
+
+    public void PollNow() => timer.Wake();
 
     protected override async Task ExecuteAsync(CancellationToken stopping)
     {
@@ -219,6 +229,7 @@ internal sealed partial class Outbox(
         CancellationToken stopping
     )
     {
+        Interlocked.Increment(ref lateCount);
         try
         {
             await late.WaitAsync(stopping);
@@ -259,6 +270,10 @@ internal sealed partial class Outbox(
             Log.NotFollowedUp(logger, acceptance.ArticleId, exception.Message);
         }
         catch (OperationCanceledException) { }
+        finally
+        {
+            Interlocked.Decrement(ref lateCount);
+        }
 
         static int Copies(Article article) =>
             article.Pictures.Count(picture => picture.MediaId is not null)
@@ -287,8 +302,7 @@ internal sealed partial class Outbox(
 
     private async Task SweepAsync(CancellationToken stopping)
     {
-        using var timer = new PeriodicTimer(SweepInterval, time);
-        do
+        for (; ; await timer.WaitAsync(SweepInterval, stopping))
         {
             if (!watch.IsConnected)
                 continue;
@@ -300,7 +314,7 @@ internal sealed partial class Outbox(
             {
                 Log.SweepFailed(logger, exception.Message);
             }
-        } while (await timer.WaitForNextTickAsync(stopping));
+        }
     }
 
     private async Task SendWaitingAsync(CancellationToken stopping)

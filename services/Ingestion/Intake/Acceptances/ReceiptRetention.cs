@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Options;
 
@@ -14,24 +15,26 @@ internal sealed partial class ReceiptRetention(
     IOptions<IngestionOptions> options,
     TimeProvider time,
     ILogger<ReceiptRetention> logger
-) : BackgroundService
+) : BackgroundService, IBackgroundJob
 {
     private const int BatchSize = 500;
     private static readonly TimeSpan Interval = TimeSpan.FromHours(1);
+    private readonly JobTimer timer = new(time);
+
+    public bool IsIdle => timer.IsWaiting;
 
     protected override async Task ExecuteAsync(CancellationToken stopping)
     {
-        using var timer = new PeriodicTimer(Interval, time);
-        do try
-        {
-            if (await ExpireAsync(stopping) is > 0 and var count)
-                Log.Expired(logger, count);
-        }
-        catch (Exception exception) when (!stopping.IsCancellationRequested)
-        {
-            Log.Failed(logger, exception.Message);
-        }
-        while (await timer.WaitForNextTickAsync(stopping));
+        for (; ; await timer.WaitAsync(Interval, stopping))
+            try
+            {
+                if (await ExpireAsync(stopping) is > 0 and var count)
+                    Log.Expired(logger, count);
+            }
+            catch (Exception exception) when (!stopping.IsCancellationRequested)
+            {
+                Log.Failed(logger, exception.Message);
+            }
     }
 
     /// <summary>Expires all receipts that are due, and returns how many.</summary>

@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Agency;
 using Broadsheet.Hosting.Disk;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Ingestion.Intake.Articles;
@@ -28,7 +29,7 @@ internal sealed partial class DropFolderWatcher(
     IOptions<SiteOptions> site,
     TimeProvider time,
     ILogger<DropFolderWatcher> logger
-) : BackgroundService
+) : BackgroundService, IBackgroundJob
 {
     // A picture that no document has named for this long is moved to <c>failed/</c>.
     private static readonly TimeSpan PictureWait = TimeSpan.FromMinutes(2);
@@ -42,20 +43,24 @@ internal sealed partial class DropFolderWatcher(
     private static readonly TimeSpan LogInterval = TimeSpan.FromSeconds(5);
 
     private (int Done, int Failed, int Found, DateTimeOffset Told) progress;
+    private readonly JobTimer timer = new(time);
+
+    public bool IsIdle => string.IsNullOrWhiteSpace(options.Value.DropFolder) || timer.IsWaiting;
+
+    public void PollNow() => timer.Wake();
 
     /// <inheritdoc />
     protected override async Task ExecuteAsync(CancellationToken stopping)
     {
         if (string.IsNullOrWhiteSpace(options.Value.DropFolder))
             return;
-        using var timer = new PeriodicTimer(CheckInterval, time);
         try
         {
             // If several processes share a data folder, one of them watches. When it ends, another takes over.
             while (!Path.IsPathRooted(options.Value.DropFolder) && !data.TryLock())
-                await timer.WaitForNextTickAsync(stopping);
+                await timer.WaitAsync(CheckInterval, stopping);
             var folder = FindRoot();
-            do
+            for (; ; await timer.WaitAsync(CheckInterval, stopping))
             {
                 try
                 {
@@ -69,7 +74,7 @@ internal sealed partial class DropFolderWatcher(
                 {
                     Log.NotTaken(logger, folder, exception.Message);
                 }
-            } while (await timer.WaitForNextTickAsync(stopping));
+            }
         }
         catch (OperationCanceledException) when (stopping.IsCancellationRequested) { }
     }

@@ -14,6 +14,9 @@ internal sealed class DroppedExports
     )>();
     private readonly ConcurrentDictionary<string, bool> taken = [];
 
+    /// <summary>Whether no export waits or is being imported.</summary>
+    public bool IsEmpty => taken.IsEmpty;
+
     /// <summary>Whether a folder holds WordPress' or Ghost's uploads, and not an agency's service.</summary>
     public static bool IsMediaFolder(DirectoryInfo folder) =>
         folder.Name == "wp-content"

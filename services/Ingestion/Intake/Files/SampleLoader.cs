@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Hosting.Disk;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Ingestion.Intake.LivePosts;
@@ -26,7 +27,7 @@ internal sealed partial class SampleLoader(
     IOptions<SiteOptions> site,
     TimeProvider time,
     ILogger<SampleLoader> logger
-) : BackgroundService
+) : BackgroundService, IBackgroundJob
 {
     private const string PictureFolder = "pictures";
 
@@ -35,6 +36,8 @@ internal sealed partial class SampleLoader(
     internal const string UnfinishedFile = "samples-unfinished";
     private static readonly TimeSpan NewestAge = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan PostRetryDelay = TimeSpan.FromMilliseconds(200);
+
+    public bool IsIdle => ExecuteTask is { IsCompleted: true };
 
     protected override async Task ExecuteAsync(CancellationToken stopping)
     {

@@ -1,5 +1,5 @@
-using System.Threading.Channels;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
@@ -15,7 +15,7 @@ internal sealed partial class TermMoveWorker(
     IOptions<SiteOptions> site,
     TimeProvider time,
     ILogger<TermMoveWorker> logger
-) : BackgroundService
+) : BackgroundService, IBackgroundJob
 {
     /// <summary>The time after which another process takes over.</summary>
     public static readonly TimeSpan LeaseTime = TimeSpan.FromSeconds(30);
@@ -27,10 +27,17 @@ internal sealed partial class TermMoveWorker(
     // Longer than a process of Storage needs to learn of a rename whose event it has missed.
     private static readonly TimeSpan LastLookDelay = TimeSpan.FromMinutes(2);
 
-    private readonly Channel<bool> signals = Channel.CreateBounded<bool>(1);
+    private readonly JobTimer timer = new(time);
+
+    // Whether the pause is one between two steps of a move.
+    private volatile bool isResting;
 
     /// <summary>Looks for due moves now.</summary>
-    public void Wake() => signals.Writer.TryWrite(true);
+    public void Wake() => timer.Wake();
+
+    public bool IsIdle => timer.IsWaiting && !isResting;
+
+    public void PollNow() => timer.Wake();
 
     protected override async Task ExecuteAsync(CancellationToken stopping)
     {
@@ -39,7 +46,9 @@ internal sealed partial class TermMoveWorker(
             var wait = PollInterval;
             try
             {
-                var next = (await moves.ListAsync(stopping)).MinBy(move => move.DueAt);
+                var known = await moves.ListAsync(stopping);
+                isResting = known.Any(move => move is { IsFinished: false, Problem: null });
+                var next = known.MinBy(move => move.DueAt);
                 if (next?.DueAt <= time.Now())
                 {
                     await StepAsync(next.Id, stopping);
@@ -52,8 +61,7 @@ internal sealed partial class TermMoveWorker(
             {
                 Log.Failed(logger, exception.Message);
             }
-            using var timer = time.CreateTimer(_ => Wake(), null, wait, Timeout.InfiniteTimeSpan);
-            await signals.Reader.ReadAsync(stopping);
+            await timer.WaitAsync(wait, stopping);
         }
     }
 

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Ingestion.Fetching;
 using Broadsheet.Ingestion.Intake;
 using Microsoft.Extensions.Options;
@@ -19,7 +20,7 @@ internal sealed partial class PollWorker(
     IOptions<IngestionOptions> options,
     TimeProvider time,
     ILogger<PollWorker> logger
-) : BackgroundService
+) : BackgroundService, IBackgroundJob
 {
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(1);
 
@@ -28,7 +29,7 @@ internal sealed partial class PollWorker(
     private static readonly TimeSpan ClaimTime = TimeSpan.FromMinutes(5);
 
     private readonly SemaphoreSlim slots = new(options.Value.PollsAtOnce);
-    private readonly SemaphoreSlim wake = new(0, 1);
+    private readonly JobTimer timer = new(time);
     private readonly ConcurrentDictionary<Task, bool> running = new();
 
     // Each of these polls may need memory for a document of many megabytes.
@@ -37,6 +38,10 @@ internal sealed partial class PollWorker(
 
     /// <summary>The running polls.</summary>
     public int Running => options.Value.PollsAtOnce - slots.CurrentCount;
+
+    public bool IsIdle => running.IsEmpty && timer.IsWaiting;
+
+    public void PollNow() => timer.Wake();
 
     /// <inheritdoc />
     protected override async Task ExecuteAsync(CancellationToken stopping)
@@ -52,7 +57,7 @@ internal sealed partial class PollWorker(
                     continue;
                 }
                 slots.Release();
-                await WaitForDueAsync(stopping);
+                await timer.WaitAsync(CheckInterval, stopping);
             }
         }
         catch (OperationCanceledException) when (stopping.IsCancellationRequested)
@@ -81,18 +86,6 @@ internal sealed partial class PollWorker(
             Log.Failed(logger, exception.Message);
             return null;
         }
-    }
-
-    // Waits for the next second, or until a busy host is free.
-    private async Task WaitForDueAsync(CancellationToken stopping)
-    {
-        using var second = new CancellationTokenSource(CheckInterval, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(second.Token, stopping);
-        try
-        {
-            await wake.WaitAsync(either.Token);
-        }
-        catch (OperationCanceledException) when (!stopping.IsCancellationRequested) { }
     }
 
     private void Start(FeedSource source, CancellationToken stopping)
@@ -128,20 +121,8 @@ internal sealed partial class PollWorker(
         {
             Interlocked.Add(ref slowCount, isSlow ? -1 : 0);
             slots.Release();
-            if (hosts.EndRequest(host) && wake.CurrentCount == 0)
-                Wake();
-        }
-    }
-
-    private void Wake()
-    {
-        try
-        {
-            wake.Release();
-        }
-        catch (SemaphoreFullException)
-        {
-            // The worker is already awake.
+            if (hosts.EndRequest(host))
+                timer.Wake();
         }
     }
 
@@ -150,7 +131,6 @@ internal sealed partial class PollWorker(
     {
         base.Dispose();
         slots.Dispose();
-        wake.Dispose();
     }
 
     private static partial class Log

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Net;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Feeds;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Ingestion.Fetching;
 using Broadsheet.Ingestion.Intake;
 using Broadsheet.Site;
@@ -22,7 +23,7 @@ internal sealed partial class HubSubscriber(
     IOptions<SiteOptions> site,
     TimeProvider time,
     ILogger<HubSubscriber> logger
-) : BackgroundService
+) : BackgroundService, IBackgroundJob
 {
     private const int Redirects = 5;
     private static readonly TimeSpan LookEvery = TimeSpan.FromSeconds(1);
@@ -31,6 +32,7 @@ internal sealed partial class HubSubscriber(
     private static readonly TimeSpan LongestLease = TimeSpan.FromDays(365);
 
     private readonly WebSubOptions settings = options.Value.WebSub;
+    private readonly JobTimer timer = new(time);
 
     /// <summary>
     /// Subscribes to the hub of a source, if it names one. Returns whether the hub already delivers changes.
@@ -166,15 +168,18 @@ internal sealed partial class HubSubscriber(
             cancellation
         );
 
+    public bool IsIdle => !settings.Enabled || timer.IsWaiting;
+
+    public void PollNow() => timer.Wake();
+
     /// <inheritdoc />
     protected override async Task ExecuteAsync(CancellationToken stopping)
     {
         if (!settings.Enabled)
             return;
-        using var timer = new PeriodicTimer(LookEvery, time);
         try
         {
-            do
+            for (; ; await timer.WaitAsync(LookEvery, stopping))
             {
                 try
                 {
@@ -184,7 +189,7 @@ internal sealed partial class HubSubscriber(
                 {
                     Log.Failed(logger, exception.Message);
                 }
-            } while (await timer.WaitForNextTickAsync(stopping));
+            }
         }
         catch (OperationCanceledException) when (stopping.IsCancellationRequested) { }
     }

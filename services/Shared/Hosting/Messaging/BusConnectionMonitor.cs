@@ -43,7 +43,7 @@ public sealed partial class BusConnectionMonitor(ILogger<BusConnectionMonitor> l
                         // The bus has an address of its own for answers, without a queue.
                         .Keys.Where(queue => !queue.Query.Contains("temporary=true", StringComparison.Ordinal))
                         .Select(queue => queue.AbsolutePath.Split('/')[^1])
-                        .Where(name => !name.EndsWith(BusRegistration.ProcessInstanceId, StringComparison.Ordinal)),
+                        .Where(name => !BusRegistration.BelongsToOneProcess(name)),
                 ];
         }
     }

@@ -20,8 +20,9 @@ namespace Broadsheet.Hosting.Messaging;
 /// </remarks>
 public static class BusRegistration
 {
-    // Part of the name of every queue that belongs to this process alone.
-    internal static readonly string ProcessInstanceId = "process-" + Guid.NewGuid().ToString("N")[..12];
+    // Part of the name of every queue that belongs to one process alone.
+    private const string ProcessPrefix = "process-";
+    private const int IdLength = 12;
 
     // Messages of one queue that are handled at the same time. The in-memory bus would take one for each core: too few,
     // since each message waits for the next commit or refresh.
@@ -74,12 +75,7 @@ public static class BusRegistration
             bus.AddConfigureEndpointsCallback(
                 (context, name, endpoint) =>
                     endpoint.ConfigureError(error =>
-                        error.UseFilter(
-                            new FailedMessageFilter(
-                                context,
-                                name.Split(["-" + ProcessInstanceId, "-" + ShapePrefix], StringSplitOptions.None)[0]
-                            )
-                        )
+                        error.UseFilter(new FailedMessageFilter(context, GetConsumerName(name)))
                     )
             );
             if (broker is not null)
@@ -106,7 +102,8 @@ public static class BusRegistration
         where T : class, IConsumer
     {
         var consumer = bus.AddConsumer<T>();
-        consumer.Endpoint(endpoint => endpoint.InstanceId = ProcessInstanceId);
+        // An id for each queue and not for the process, so that one process can host the same consumer twice.
+        consumer.Endpoint(endpoint => endpoint.InstanceId = ProcessPrefix + Guid.NewGuid().ToString("N")[..IdLength]);
         return consumer;
     }
 
@@ -129,6 +126,15 @@ public static class BusRegistration
     /// </summary>
     public static Task PublishCancellableAsync<T>(this IPublishEndpoint bus, T message, CancellationToken cancellation)
         where T : class => bus.Publish(message, cancellation).WaitAsync(cancellation);
+
+    // The name of a consumer may contain the prefix too, as record-process-state does.
+    internal static bool BelongsToOneProcess(string queue) =>
+        queue.Length > IdLength && queue[..^IdLength].EndsWith("-" + ProcessPrefix, StringComparison.Ordinal);
+
+    private static string GetConsumerName(string queue) =>
+        BelongsToOneProcess(queue)
+            ? queue[..^($"-{ProcessPrefix}".Length + IdLength)]
+            : queue.Split("-" + ShapePrefix)[0];
 
     // Null if the bus stays in the memory of the process.
     private static Uri? ReadBrokerAddress(IConfiguration configuration)
@@ -178,7 +184,7 @@ public static class BusRegistration
             {
                 if (endpoint is not IRabbitMqReceiveEndpointConfigurator queue)
                     return;
-                if (name.EndsWith(ProcessInstanceId, StringComparison.Ordinal))
+                if (BelongsToOneProcess(name))
                 {
                     // Exclusive, because RabbitMQ 4.3 no longer allows a queue that is neither durable nor exclusive.
                     queue.Durable = false;

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Jobs;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
@@ -19,7 +20,7 @@ public abstract partial class ExportSync<T>(
     BusConnectionMonitor bus,
     TimeProvider time,
     ILogger logger
-) : BackgroundService
+) : BackgroundService, IBackgroundJob
 {
     private static readonly TimeSpan SaveInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(10);
@@ -28,7 +29,7 @@ public abstract partial class ExportSync<T>(
     // Larger than any clock difference among Storage's processes.
     private static readonly TimeSpan Overlap = TimeSpan.FromMinutes(2);
 
-    private readonly SemaphoreSlim wake = new(0, 1);
+    private readonly JobTimer timer = new(time);
     private readonly CutOffTimer cutOff = new(time);
     private long syncedAt = time.GetTimestamp();
     private bool hasCheckpoint;
@@ -57,7 +58,7 @@ public abstract partial class ExportSync<T>(
     {
         NotReadyReason = missing;
         isProgressVoid = true;
-        Wake();
+        timer.Wake();
     }
 
     /// <summary>
@@ -68,7 +69,7 @@ public abstract partial class ExportSync<T>(
     {
         Rebuild = new(request);
         requested = request;
-        Wake();
+        timer.Wake();
     }
 
     /// <summary>
@@ -110,11 +111,14 @@ public abstract partial class ExportSync<T>(
     }
 
     /// <inheritdoc />
+    public bool IsIdle => timer.IsWaiting;
+
+    /// <inheritdoc />
     protected override async Task ExecuteAsync(CancellationToken stopping)
     {
-        bus.Restored += Wake;
+        bus.Restored += timer.Wake;
         bus.Restored += cutOff.OnBusRestored;
-        bus.Lost += Wake;
+        bus.Lost += timer.Wake;
         bus.Lost += cutOff.OnBusLost;
         if (bus.IsConnected)
             cutOff.OnBusRestored();
@@ -130,7 +134,7 @@ public abstract partial class ExportSync<T>(
                     Volatile.Write(ref syncedAt, startedAt);
                     NotReadyReason = null;
                     pause = TimeSpan.FromMilliseconds(250);
-                    await WaitForWakeAsync(bus.IsConnected ? Interval : IntervalWhileCutOff, stopping);
+                    await timer.WaitAsync(bus.IsConnected ? Interval : IntervalWhileCutOff, stopping);
                 }
                 catch (Exception exception) when (!stopping.IsCancellationRequested)
                 {
@@ -149,30 +153,9 @@ public abstract partial class ExportSync<T>(
         catch (OperationCanceledException) when (stopping.IsCancellationRequested) { }
         finally
         {
-            bus.Restored -= Wake;
-            bus.Lost -= Wake;
+            bus.Restored -= timer.Wake;
+            bus.Lost -= timer.Wake;
         }
-    }
-
-    private void Wake()
-    {
-        try
-        {
-            wake.Release();
-        }
-        catch (SemaphoreFullException)
-        {
-            // A run is already requested.
-        }
-    }
-
-    private async Task WaitForWakeAsync(TimeSpan maxWait, CancellationToken stopping)
-    {
-        using var waitCancellation = CancellationTokenSource.CreateLinkedTokenSource(stopping);
-        var woken = wake.WaitAsync(waitCancellation.Token);
-        await Task.WhenAny(woken, Task.Delay(maxWait, time, waitCancellation.Token));
-        await waitCancellation.CancelAsync();
-        stopping.ThrowIfCancellationRequested();
     }
 
     private async Task SyncOnceAsync(CancellationToken stopping)

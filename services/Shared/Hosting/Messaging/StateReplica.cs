@@ -1,5 +1,6 @@
 using System.Net.Http.Json;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Jobs;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
@@ -23,11 +24,13 @@ public abstract partial class StateReplica<T>(
     BusConnectionMonitor bus,
     TimeProvider time,
     ILogger logger
-) : BackgroundService
+) : BackgroundService, IBackgroundJob
     where T : class
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan IntervalWhileCutOff = TimeSpan.FromSeconds(5);
+    private readonly JobTimer timer = new(time);
+    private volatile int failures;
 
     /// <summary>Stores the state unless the same or a newer one is known.</summary>
     protected abstract Task ApplyStateAsync(T state, CancellationToken cancellation);
@@ -42,17 +45,17 @@ public abstract partial class StateReplica<T>(
     protected virtual Task PrepareAsync(CancellationToken cancellation) => Task.CompletedTask;
 
     /// <inheritdoc />
+    public bool IsIdle => timer.IsWaiting && failures == 0;
+
+    /// <inheritdoc />
     protected override async Task ExecuteAsync(CancellationToken stopping)
     {
-        var wake = new TaskCompletionSource();
-        var failures = 0;
-        bus.Restored += Wake;
-        bus.Lost += Wake;
+        bus.Restored += timer.Wake;
+        bus.Lost += timer.Wake;
         try
         {
             while (true)
             {
-                var woken = Volatile.Read(ref wake);
                 try
                 {
                     using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(20), time);
@@ -83,20 +86,15 @@ public abstract partial class StateReplica<T>(
                     failures > 0 ? TimeSpan.FromMilliseconds(Math.Min(5_000, 100 << Math.Min(failures, 6)))
                     : bus.IsConnected ? Interval
                     : IntervalWhileCutOff;
-                using var delayCancellation = CancellationTokenSource.CreateLinkedTokenSource(stopping);
-                await Task.WhenAny(woken.Task, Task.Delay(pause, time, delayCancellation.Token));
-                await delayCancellation.CancelAsync();
-                stopping.ThrowIfCancellationRequested();
+                await timer.WaitAsync(pause, stopping);
             }
         }
         catch (OperationCanceledException) when (stopping.IsCancellationRequested) { }
         finally
         {
-            bus.Restored -= Wake;
-            bus.Lost -= Wake;
+            bus.Restored -= timer.Wake;
+            bus.Lost -= timer.Wake;
         }
-
-        void Wake() => Interlocked.Exchange(ref wake, new TaskCompletionSource()).TrySetResult();
     }
 
     private static partial class Log
