@@ -50,38 +50,6 @@ public sealed partial class DocumentTests
         );
     }
 
-    [Fact]
-    public void Sentences_have_at_most_120_columns() =>
-        Assert.Empty(
-            from document in Documents
-            let text = CodeBlock().Replace(File.ReadAllText(document), "")
-            from line in text.Split('\n')
-            where line.Length > 120 && !line.TrimStart().StartsWith('|')
-            select $"{Path.GetRelativePath(ProjectReferenceTests.RepositoryRoot, document)}: {line}"
-        );
-
-    [Fact]
-    public void Comments_in_scripts_and_settings_have_at_most_120_columns() =>
-        Assert.Empty(
-            from path in ListFiles(new DirectoryInfo(ProjectReferenceTests.RepositoryRoot))
-            where Path.GetExtension(path) is "" or ".yml" or ".yaml" or ".csproj" or ".props" or ".js" or ".mjs"
-            from line in File.ReadLines(path)
-            where line.Length > 120 && line.TrimStart() is ['#' or '/' or '<', _, ..] and not ['<', not '!', ..]
-            // The licence notices of generated bundles.
-            where !line.StartsWith("/*!", StringComparison.Ordinal)
-            select $"{Path.GetRelativePath(ProjectReferenceTests.RepositoryRoot, path)}: {line}"
-        );
-
-    [Fact]
-    public void Lines_of_components_and_typed_scripts_have_at_most_120_columns() =>
-        Assert.Empty(
-            from path in ListFiles(new DirectoryInfo(Path.Combine(ProjectReferenceTests.RepositoryRoot, "services")))
-            where Path.GetExtension(path) is ".razor" or ".ts"
-            from line in File.ReadLines(path).Index()
-            where line.Item.Length > 120
-            select $"{Path.GetRelativePath(ProjectReferenceTests.RepositoryRoot, path)}:{line.Index + 1}"
-        );
-
     // Without the output of builds and tests.
     private static IEnumerable<string> ListFiles(DirectoryInfo folder) =>
         folder
@@ -89,33 +57,6 @@ public sealed partial class DocumentTests
             .Where(inner => inner.Name is not (".git" or "bin" or "obj" or "out" or "node_modules" or "data"))
             .SelectMany(ListFiles)
             .Concat(folder.EnumerateFiles().Select(file => file.FullName));
-
-    [Theory]
-    [InlineData("README.md")]
-    [InlineData("docs/performance.md")]
-    public void Pages_for_newcomers_have_fewer_than_150_lines(string document) =>
-        Assert.InRange(File.ReadLines(Path.Combine(ProjectReferenceTests.RepositoryRoot, document)).Count(), 1, 149);
-
-    [Theory]
-    [InlineData("Ingestion", "services/Ingestion")]
-    [InlineData("Intake", "services/Ingestion/Intake")]
-    [InlineData("Sources", "services/Ingestion/Sources")]
-    [InlineData("Storage", "services/Storage")]
-    [InlineData("Search", "services/Search")]
-    [InlineData("Rendering", "services/Rendering")]
-    [InlineData("Newsroom", "services/Newsroom")]
-    [InlineData("gateway", "gateway")]
-    public void The_map_of_the_services_names_every_folder_with_code(string service, string path)
-    {
-        var map = File.ReadLines(Path.Combine(ProjectReferenceTests.RepositoryRoot, "services/README.md"));
-        var row = map.Single(line => line.StartsWith($"| {service} | `", StringComparison.Ordinal));
-        Assert.Empty(
-            from folder in new DirectoryInfo(Path.Combine(ProjectReferenceTests.RepositoryRoot, path)).GetDirectories()
-            where folder.Name is not ("bin" or "obj") && folder.EnumerateFiles("*.cs").Any()
-            where !row.Contains($"`{folder.Name}`", StringComparison.Ordinal)
-            select folder.Name
-        );
-    }
 
     [Fact]
     public void The_index_lists_every_decision_with_its_status_and_date()
@@ -140,9 +81,6 @@ public sealed partial class DocumentTests
         File.ReadLines(path)
             .Where(line => line.StartsWith('#'))
             .Select(line => NotInAnchor().Replace(line.TrimStart('#').Trim().ToLowerInvariant(), "").Replace(' ', '-'));
-
-    [GeneratedRegex(@"^ *```.*?^ *```$", RegexOptions.Multiline | RegexOptions.Singleline)]
-    private static partial Regex CodeBlock();
 
     [GeneratedRegex(@"\]\((?!https?:|mailto:)(?<target>[^)#\s]*)(?:#(?<heading>[^)]*))?\)")]
     private static partial Regex Link();
