@@ -60,7 +60,7 @@ public sealed class AccessibilityTests(BrowserFixture browser) : IClassFixture<B
                 body = "<h2>دروازه‌ها</h2><p>بندر گشوده شد.</p>",
             }
         );
-        await TestSite.WaitUntilAsync("both in search", async () =>
+        await browser.Site.ExpectAsync("both in search", async () =>
             (await site.GetTextAsync("/search?q=harbour")).Contains(english, StringComparison.Ordinal)
         );
         var pages = new Dictionary<string, string>
@@ -157,13 +157,13 @@ public sealed class AccessibilityTests(BrowserFixture browser) : IClassFixture<B
                     body = "<p>Trams at dawn.</p>",
                 }
             );
-        await TestSite.WaitUntilAsync("all in search", async () =>
+        await browser.Site.ExpectAsync("all in search", async () =>
             (await site.GetTextAsync("/api/search?q=timetable&section=timetables")).Contains(
                 "\"total\":50",
                 StringComparison.Ordinal
             )
         );
-        await TestSite.WaitUntilAsync("the last on its page", async () =>
+        await browser.Site.ExpectAsync("the last on its page", async () =>
             (await site.GetTextAsync("/timetables")).Contains(last, StringComparison.Ordinal)
             || (await site.GetTextAsync("/timetables?page=1")).Contains(last, StringComparison.Ordinal)
         );

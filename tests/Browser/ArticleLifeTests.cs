@@ -165,9 +165,7 @@ public sealed class ArticleLifeTests(BrowserFixture browser) : IClassFixture<Bro
     private async Task PreviewAsync(string headline)
     {
         await PressAsync(Find("Preview"), "Shift+Tab");
-        await Assertions
-            .Expect(page.FrameLocator("iframe").Locator("h1"))
-            .ToHaveTextAsync(headline, new() { Timeout = 30_000 });
+        await Assertions.Expect(page.FrameLocator("iframe").Locator("h1")).ToHaveTextAsync(headline);
         await PressAsync(Find("Share"));
         await ExpectAsync("#shared", "Anybody with this link");
         Assert.Contains(headline, await browser.Site.GetTextAsync(await page.InputValueAsync("#share-url")));
@@ -179,7 +177,7 @@ public sealed class ArticleLifeTests(BrowserFixture browser) : IClassFixture<Bro
         await PressAsync(Find("Publish"));
         await PressAsync(Find("Publish now"));
         var path = await ReadPublishedPathAsync();
-        await Assertions.Expect(page.Locator(".receipts .done")).ToHaveCountAsync(3, new() { Timeout = 30_000 });
+        await Assertions.Expect(page.Locator(".receipts .done")).ToHaveCountAsync(3);
         await tab.CheckAsync("receipts");
         Assert.Contains("alt=\"A page in Persian\"", await browser.Site.GetTextAsync(path));
         await PressAsync(Find("Keep editing"));
@@ -201,7 +199,7 @@ public sealed class ArticleLifeTests(BrowserFixture browser) : IClassFixture<Bro
         await PressAsync(Find("Publish changes"));
         Assert.Equal(path, await ReadPublishedPathAsync());
         Assert.Contains("/chosen-slug-", path);
-        await TestSite.WaitUntilAsync("the correction", async () =>
+        await browser.Site.ExpectAsync("the correction", async () =>
             (await browser.Site.GetTextAsync(path)).Contains("We left out the day.")
         );
         await PressAsync(Find("Keep editing"));
@@ -230,7 +228,7 @@ public sealed class ArticleLifeTests(BrowserFixture browser) : IClassFixture<Bro
     private ILocator Find(string button) => page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true });
 
     private Task ExpectAsync(string selector, string text) =>
-        Assertions.Expect(page.Locator(selector)).ToContainTextAsync(text, new() { Timeout = 30_000 });
+        Assertions.Expect(page.Locator(selector)).ToContainTextAsync(text);
 
     private async Task<string> ReadPublishedPathAsync() =>
         (await page.Locator("#publish a.primary[href]").GetAttributeAsync("href"))!;

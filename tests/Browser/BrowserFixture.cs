@@ -1,28 +1,19 @@
+using System.Collections.Concurrent;
 using Broadsheet.Tests.EndToEnd.Shapes;
-using Broadsheet.Tests.Unit;
 using Deque.AxeCore.Commons;
 using Microsoft.Playwright;
 using Xunit;
 
-[assembly: CollectionBehavior(DisableTestParallelization = true)]
+// One class mostly waits for its page while the other works.
+[assembly: CollectionBehavior(MaxParallelThreads = 2)]
 
 namespace Broadsheet.Tests.Browser;
 
-/// <summary>A site in one process, and headless Chromium.</summary>
+/// <summary>A site in the test process, and contexts of the one <see cref="SharedChromium"/>.</summary>
 public sealed class BrowserFixture : IAsyncLifetime
 {
     private static readonly string Axe = new BundledAxeScriptProvider().GetScript();
-    private IPlaywright? playwright;
-    private IBrowser? chromium;
-
-    /// <summary>The browser, or null. The headless shell is preferred: it needs half the processor time.</summary>
-    public static string? ChromiumPath { get; } =
-        Environment.GetEnvironmentVariable("BROADSHEET_TEST_CHROMIUM") is { Length: > 0 } given
-            ? given
-            : InstalledProgram.Find("chromium-headless-shell")
-                ?? InstalledProgram.Find("chromium")
-                ?? InstalledProgram.Find("chromium-browser")
-                ?? InstalledProgram.Find("google-chrome");
+    private readonly ConcurrentBag<IBrowserContext> contexts = [];
 
     /// <summary>The site, with a Persian edition.</summary>
     public OneProcessSite Site { get; init; } =
@@ -34,33 +25,19 @@ public sealed class BrowserFixture : IAsyncLifetime
     /// <inheritdoc />
     public async ValueTask InitializeAsync()
     {
-        if (ChromiumPath is null)
+        if (SharedChromium.Path is null)
             return;
+        Site.HasBrowser = true;
         await Site.InitializeAsync();
-        playwright = await Playwright.CreateAsync();
-        chromium = await playwright.Chromium.LaunchAsync(
-            new BrowserTypeLaunchOptions
-            {
-                ExecutablePath = ChromiumPath,
-                Args =
-                [
-                    // A page that wrongly loads an embed must not reach its provider.
-                    "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1",
-                    "--no-proxy-server",
-                    "--disable-gpu",
-                    "--disable-quic",
-                    "--no-first-run",
-                    "--disable-background-networking",
-                    "--disable-component-update",
-                    "--disable-sync",
-                ],
-            }
-        );
     }
 
     /// <summary>A new browser profile.</summary>
-    public Task<IBrowserContext> CreateContextAsync(BrowserNewContextOptions options) =>
-        chromium!.NewContextAsync(options);
+    public async Task<IBrowserContext> CreateContextAsync(BrowserNewContextOptions options)
+    {
+        var context = await SharedChromium.CreateContextAsync(options);
+        contexts.Add(context);
+        return context;
+    }
 
     /// <summary>
     /// A new page of the given width in CSS pixels. <paramref name="anyStyle"/>: allows stylesheets that the site's
@@ -74,7 +51,7 @@ public sealed class BrowserFixture : IAsyncLifetime
         bool anyStyle = false
     )
     {
-        var context = await chromium!.NewContextAsync(
+        var context = await CreateContextAsync(
             new BrowserNewContextOptions
             {
                 BaseURL = Site.Address.ToString(),
@@ -109,9 +86,8 @@ public sealed class BrowserFixture : IAsyncLifetime
     /// <inheritdoc />
     public async ValueTask DisposeAsync()
     {
-        if (chromium is not null)
-            await chromium.DisposeAsync();
-        playwright?.Dispose();
+        foreach (var context in contexts)
+            await context.DisposeAsync();
         await Site.DisposeAsync();
     }
 }

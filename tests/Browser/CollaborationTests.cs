@@ -26,7 +26,7 @@ public sealed class CollaborationTests(BrowserFixture browser) : IClassFixture<B
         var id = (string)(await first.PostJsonAsync("/newsroom/api/drafts", new { article }))["id"]!;
         await using var ada = await OpenDraft.OpenAsync(browser, new(gateways[0], first.Cookies), id);
         await using var ben = await OpenDraft.OpenAsync(browser, new(gateways[1], second.Cookies), id);
-        await Assertions.Expect(ada.Page.Locator("#people")).ToContainTextAsync("Ben", new() { Timeout = 30_000 });
+        await Assertions.Expect(ada.Page.Locator("#people")).ToContainTextAsync("Ben");
 
         // Ben writes at the start of Ada's paragraph, so each of his letters moves hers.
         await ben.Page.Keyboard.PressAsync("Home");
@@ -40,7 +40,7 @@ public sealed class CollaborationTests(BrowserFixture browser) : IClassFixture<B
         foreach (var page in new[] { ada.Page, ben.Page })
             await Assertions
                 .Expect(page.Locator(".text-body"))
-                .ToHaveTextAsync(expected, new() { UseInnerText = true, Timeout = 30_000 });
+                .ToHaveTextAsync(expected, new() { UseInnerText = true });
         var stored = await ada.ReadAsync();
         Assert.Equal(expected, ((string)stored["article"]!["body"]!).Replace("</p>\n<p>", " ")[3..^4]);
         Assert.Empty(stored["comments"]!.AsArray());

@@ -11,7 +11,10 @@ public sealed class DraftSavingTests(BrowserFixture browser) : IClassFixture<Bro
     [Fact]
     public async Task Typing_goes_on_while_the_server_is_killed_five_times()
     {
-        await using var draft = await OpenDraft.CreateAsync(browser);
+        var site = new AllInOneProcess();
+        await using var own = new BrowserFixture { Site = site };
+        await own.InitializeAsync();
+        await using var draft = await OpenDraft.CreateAsync(own);
         var kills = KillAsync();
         var typed = "";
         while (!kills.IsCompleted)
@@ -25,13 +28,10 @@ public sealed class DraftSavingTests(BrowserFixture browser) : IClassFixture<Bro
             for (var kill = 0; kill < 5; kill++)
             {
                 // Killed while a save is on its way, or has just been answered.
-                await draft.Page.WaitForRequestAsync(
-                    request => request.PostData?.Contains("\"steps\"") == true,
-                    new() { Timeout = 60_000 }
-                );
+                await draft.Page.WaitForRequestAsync(request => request.PostData?.Contains("\"steps\"") == true);
                 await Task.Delay(kill * 4);
-                await browser.Site.Server.KillAsync();
-                await browser.Site.RestartAsync();
+                await site.Server.KillAsync();
+                await site.RestartAsync();
             }
         }
     }
@@ -77,7 +77,7 @@ public sealed class DraftSavingTests(BrowserFixture browser) : IClassFixture<Bro
             {
                 await draft.Page.RouteAsync("**/sync", OpenDraft.LoseResponseAsync);
                 typed += await draft.TypeAsync("unanswered");
-                await TestSite.WaitUntilAsync("the unanswered save", async () =>
+                await browser.Site.ExpectAsync("the unanswered save", async () =>
                     (string?)(await draft.ReadAsync())["article"]!["body"] == $"<p>{typed}</p>"
                 );
             }
@@ -132,10 +132,7 @@ public sealed class DraftSavingTests(BrowserFixture browser) : IClassFixture<Bro
         );
         await Assertions
             .Expect(draft.Page.Locator("#alert"))
-            .ToContainTextAsync(
-                "larger than 8 MB. Make it smaller. Your text stays on this device.",
-                new() { Timeout = 60_000 }
-            );
+            .ToContainTextAsync("larger than 8 MB. Make it smaller. Your text stays on this device.");
         await draft.Page.Keyboard.PressAsync("Control+z");
         Assert.Equal("<p>Before</p>\n<p>x</p>", await draft.ReadSavedBodyAsync());
         await Assertions.Expect(draft.Page.Locator("#alert")).ToBeEmptyAsync();

@@ -41,7 +41,7 @@ public sealed class LiveBlogPageTests(BrowserFixture browser) : IClassFixture<Br
         for (var number = 1; number <= 12; number++)
             await SendAsync(id, number, $"Post {number}", 3);
         var path = await site.WaitForPathAsync(id);
-        await TestSite.WaitUntilAsync("the posts", async () =>
+        await browser.Site.ExpectAsync("the posts", async () =>
             (await site.GetTextAsync(path)).Contains("Post 12<", StringComparison.Ordinal)
         );
         var page = await browser.OpenAsync(path, width);
@@ -59,24 +59,20 @@ public sealed class LiveBlogPageTests(BrowserFixture browser) : IClassFixture<Br
         await page.EvaluateAsync(CountShifts);
         var before = await GetTopAsync(read);
         await SendAsync(id, 13, "Post 13", 5);
-        await Assertions.Expect(page.Locator("[data-posts] .post").First).ToContainTextAsync("Post 13", Patience);
+        await Assertions.Expect(page.Locator("[data-posts] .post").First).ToContainTextAsync("Post 13");
         Assert.Equal(before, await GetTopAsync(read), 1.0);
 
         // An edited post is replaced, above the visible part and within it.
         await SendAsync(id, 9, "Post 9 corrected", 9);
-        await Assertions
-            .Expect(page.Locator(".post", new() { HasText = "Post 9 corrected" }))
-            .ToBeVisibleAsync(Visible);
+        await Assertions.Expect(page.Locator(".post", new() { HasText = "Post 9 corrected" })).ToBeVisibleAsync();
         await SendAsync(id, 7, "Post 7 corrected", 1);
-        await Assertions
-            .Expect(page.Locator(".post", new() { HasText = "Post 7 corrected" }))
-            .ToBeVisibleAsync(Visible);
+        await Assertions.Expect(page.Locator(".post", new() { HasText = "Post 7 corrected" })).ToBeVisibleAsync();
         Assert.Equal(before, await GetTopAsync(read), 1.0);
 
         // A withdrawn post disappears.
         var withdrawn = await page.Locator(".post", new() { HasText = "Post 10" }).GetAttributeAsync("id");
         using (await site.Operator.DeleteAsync($"/api/articles/{id}/posts/{withdrawn!["post-".Length..]}"))
-            await Assertions.Expect(page.Locator("#" + withdrawn)).ToHaveCountAsync(0, new() { Timeout = 60_000 });
+            await Assertions.Expect(page.Locator("#" + withdrawn)).ToHaveCountAsync(0);
         Assert.Equal(before, await GetTopAsync(read), 1.0);
 
         // At the top of the list, a new post would move the visible text, so a bar offers to show it.
@@ -85,7 +81,7 @@ public sealed class LiveBlogPageTests(BrowserFixture browser) : IClassFixture<Br
         );
         await SendAsync(id, 14, "Post 14", 4);
         var bar = page.Locator(".live p");
-        await Assertions.Expect(bar).ToHaveCountAsync(1, new() { Timeout = 60_000 });
+        await Assertions.Expect(bar).ToHaveCountAsync(1);
         Assert.Equal(0, await page.Locator(".post", new() { HasText = "Post 14" }).CountAsync());
         var shifts = await page.EvaluateAsync<JsonElement>("shifts");
         Assert.True(shifts.GetArrayLength() == 0, $"The layout moved: {shifts}");
@@ -95,7 +91,7 @@ public sealed class LiveBlogPageTests(BrowserFixture browser) : IClassFixture<Br
 
         // A pinned post moves to the top.
         await SendAsync(id, 5, "Post 5", 3, isPinned: true);
-        await Assertions.Expect(bar).ToHaveCountAsync(1, new() { Timeout = 60_000 });
+        await Assertions.Expect(bar).ToHaveCountAsync(1);
         await bar.Locator("button").First.ClickAsync();
         await Assertions.Expect(page.Locator("[data-pinned] .post")).ToContainTextAsync("Post 5");
         await Assertions.Expect(page.Locator(".post", new() { HasText = "Post 5" })).ToHaveCountAsync(1);
@@ -119,13 +115,10 @@ public sealed class LiveBlogPageTests(BrowserFixture browser) : IClassFixture<Br
         var page = await browser.OpenAsync(await site.WaitForPathAsync(id));
         await WaitForScriptAsync(page);
         await SendAsync(id, 1, "The first post", 2);
-        await page.Locator(".live p button").First.ClickAsync(new() { Timeout = 60_000 });
+        await page.Locator(".live p button").First.ClickAsync();
         await Assertions.Expect(page.Locator(".post h3")).ToHaveTextAsync("The first post");
         await page.Context.CloseAsync();
     }
-
-    private static readonly LocatorAssertionsToContainTextOptions Patience = new() { Timeout = 60_000 };
-    private static readonly LocatorAssertionsToBeVisibleOptions Visible = new() { Timeout = 60_000 };
 
     private async Task SendAsync(string id, int number, string headline, int lines, bool? isPinned = null)
     {
@@ -148,5 +141,5 @@ public sealed class LiveBlogPageTests(BrowserFixture browser) : IClassFixture<Br
 
     // The script has written the times by now. The hub sends a page that it meets later what was changed meanwhile.
     private static Task WaitForScriptAsync(IPage page) =>
-        Assertions.Expect(page.Locator(".about time").First).ToContainTextAsync("·", Patience);
+        Assertions.Expect(page.Locator(".about time").First).ToContainTextAsync("·");
 }

@@ -118,7 +118,7 @@ public sealed class MastheadTests(BrowserFixture browser) : IClassFixture<Browse
     {
         foreach (var name in Names)
             await PostAsync("About " + name, name, urgency: null);
-        await TestSite.WaitUntilAsync("all in the menu", async () =>
+        await browser.Site.ExpectAsync("all in the menu", async () =>
         {
             var home = await site.GetTextAsync("/");
             return Names.All(name => home.Contains($">{name}</a>", StringComparison.Ordinal));
@@ -128,7 +128,7 @@ public sealed class MastheadTests(BrowserFixture browser) : IClassFixture<Browse
     private async Task PostBreakingAsync(string headline)
     {
         await PostAsync(headline, "News", urgency: 1);
-        await TestSite.WaitUntilAsync("the bar", async () =>
+        await browser.Site.ExpectAsync("the bar", async () =>
             (await Task.WhenAll(site.GetTextAsync("/latest"), site.GetTextAsync("/authors"))).All(text =>
                 text.Contains("<dialog class=\"breaking\"", StringComparison.Ordinal)
                 && text.Contains($">{headline}</a>\n<form", StringComparison.Ordinal)

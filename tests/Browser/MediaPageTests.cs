@@ -16,8 +16,6 @@ public sealed class MediaPageTests(BrowserFixture browser) : IClassFixture<Brows
         }
         """;
 
-    private static readonly LocatorAssertionsToContainTextOptions Patiently = new() { Timeout = 60_000 };
-
     [Fact]
     public async Task Dropped_pictures_are_described_and_chosen_for_an_article()
     {
@@ -30,10 +28,10 @@ public sealed class MediaPageTests(BrowserFixture browser) : IClassFixture<Brows
                 new[] { name, Convert.ToBase64String(File.ReadAllBytes(TextEditorPage.GetPicturePath(name))) }
             )
         );
-        await Expect(page.Locator("#uploads")).ToContainTextAsync("3 of 4 uploaded. 1 failed.", Patiently);
+        await Expect(page.Locator("#uploads")).ToContainTextAsync("3 of 4 uploaded. 1 failed.");
         await Expect(page.Locator("#uploads [data-state=failed]")).ToContainTextAsync("Give a JPEG");
         await Expect(page.Locator("#uploads video")).ToHaveCountAsync(1);
-        await Expect(page.Locator(".library-grid")).ToContainTextAsync("author-lena-abernathy.webp", Patiently);
+        await Expect(page.Locator(".library-grid")).ToContainTextAsync("author-lena-abernathy.webp");
         await tab.CheckAsync("media");
 
         await page.Locator(".library-grid").GetByText("comet.webm").ClickAsync();
@@ -52,14 +50,14 @@ public sealed class MediaPageTests(BrowserFixture browser) : IClassFixture<Brows
         await page.Locator("[name=credit]").FillAsync("Eick");
         await page.Locator("[name=alt]").FillAsync("A face");
         await page.GetByRole(AriaRole.Button, new() { Name = "Save" }).ClickAsync();
-        await Expect(page.Locator(".notice.good")).ToContainTextAsync("Saved.", Patiently);
+        await Expect(page.Locator(".notice.good")).ToContainTextAsync("Saved.");
         await page.SetViewportSizeAsync(390, 800);
         await tab.CheckAsync("media-picture");
 
         await using var editor = await TextEditorPage.OpenAsync(browser, "<p>Text</p>", "Text");
         await editor.Page.GetByRole(AriaRole.Button, new() { Name = "From the library" }).ClickAsync();
         await editor.Page.Locator(".library-picker [name=q]").FillAsync("quayside portrait");
-        await Expect(editor.Page.Locator("[data-item]")).ToHaveCountAsync(1, new() { Timeout = 60_000 });
+        await Expect(editor.Page.Locator("[data-item]")).ToHaveCountAsync(1);
         await editor.Tab.CheckAsync("media-picker");
         await editor.Page.Locator("[data-item]").PressAsync("Enter");
         await Expect(editor.Page.Locator(".text-photo")).ToContainTextAsync("Quayside <portrait>");

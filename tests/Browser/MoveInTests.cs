@@ -80,7 +80,7 @@ public sealed class MoveInTests
             );
         await page.GetByText("Upload and check").ClickAsync();
         await FindButton("Start the import").ClickAsync();
-        await Expect(page.GetByText("The import is complete.")).ToBeVisibleAsync(new() { Timeout = 60_000 });
+        await Expect(page.GetByText("The import is complete.")).ToBeVisibleAsync();
     }
 
     private async Task BrandAsync()
@@ -121,7 +121,7 @@ public sealed class MoveInTests
         await tab.CheckAsync("move-in-audio");
         await FindButton("Publish").ClickAsync();
         await FindButton("Publish now").ClickAsync();
-        await TestSite.WaitUntilAsync("the episode", async () =>
+        await Poll.UntilAsync("the episode", async () =>
             (await tab.Person.GetPageAsync("/podcast.xml")).Contains("<enclosure")
         );
     }
@@ -141,6 +141,6 @@ public sealed class MoveInTests
     private async Task PressAsync(string button, string announcement)
     {
         await FindButton(button).ClickAsync();
-        await Expect(page.Locator("#front-status")).ToContainTextAsync(announcement, new() { Timeout = 30_000 });
+        await Expect(page.Locator("#front-status")).ToContainTextAsync(announcement);
     }
 }

@@ -85,9 +85,7 @@ public sealed class NewsroomFrontTests(BrowserFixture browser) : IClassFixture<B
     }
 
     private Task ExpectStatusAsync(string text) =>
-        Assertions
-            .Expect(page.Locator("#front-status[role=status]"))
-            .ToContainTextAsync(text, new() { Timeout = 30_000 });
+        Assertions.Expect(page.Locator("#front-status[role=status]")).ToContainTextAsync(text);
 
     private async Task ExpectDraftAsync(params string[] ids)
     {

@@ -61,8 +61,7 @@ public sealed class NewsroomImportTests
         }
 
         await page.GetByRole(AriaRole.Button, new() { Name = "Start the import" }).ClickAsync();
-        await Expect(page.GetByText("The import is complete."))
-            .ToContainTextAsync("added: 3", new() { Timeout = 60_000 });
+        await Expect(page.GetByText("The import is complete.")).ToContainTextAsync("added: 3");
         await Expect(page.GetByText("The import is complete.")).ToContainTextAsync("Media files stored: 2");
         await tab.CheckAsync("import-done");
         Assert.Contains("absent.webp is missing", await tab.Person.GetPageAsync(page.Url + "/report"));

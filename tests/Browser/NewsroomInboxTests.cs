@@ -199,7 +199,7 @@ public sealed class NewsroomInboxTests(BrowserFixture browser) : IClassFixture<B
     public async Task A_suspected_kill_links_its_candidate_and_cannot_be_published()
     {
         var live = await SendAsync("Lighthouse keeper retires", note: null);
-        await TestSite.WaitUntilAsync("the story in search", async () =>
+        await browser.Site.ExpectAsync("the story in search", async () =>
             (await live.ReadAsync())["indexed"] is not null
         );
         var kill = await SendAsync(
@@ -272,14 +272,14 @@ public sealed class NewsroomInboxTests(BrowserFixture browser) : IClassFixture<B
     }
 
     private static Task ExpectTextAsync(IPage page, string selector, string text) =>
-        Assertions.Expect(page.Locator(selector).First).ToContainTextAsync(text, new() { Timeout = 30_000 });
+        Assertions.Expect(page.Locator(selector).First).ToContainTextAsync(text);
 
     private static Task ExpectRowsAsync(IPage page, params string[] headlines) =>
-        Assertions.Expect(page.Locator("#rows strong")).ToHaveTextAsync(headlines, new() { Timeout = 30_000 });
+        Assertions.Expect(page.Locator("#rows strong")).ToHaveTextAsync(headlines);
 
     private static async Task WaitForItemAsync(IPage page, string headline)
     {
-        await Assertions.Expect(page.Locator("#headline")).ToHaveTextAsync(headline, new() { Timeout = 30_000 });
+        await Assertions.Expect(page.Locator("#headline")).ToHaveTextAsync(headline);
         await page.Locator("[data-action=edit][aria-disabled=false]").WaitForAsync();
     }
 

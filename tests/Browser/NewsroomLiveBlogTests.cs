@@ -76,7 +76,7 @@ public sealed class NewsroomLiveBlogTests(BrowserFixture browser) : IClassFixtur
         await ExpectTextAsync("dialog[open]", "From a colleague.");
         await editor.CheckAsync("live-withdraw");
         await page.Locator("dialog[open] .primary").TapAsync();
-        await TestSite.WaitUntilAsync("the withdrawal", async () =>
+        await browser.Site.ExpectAsync("the withdrawal", async () =>
             await browser.Site.GetArticlePageAsync(blog.Id) is { } html
             && html.Contains("Trams run on", StringComparison.Ordinal)
             && !html.Contains("From a colleague.", StringComparison.Ordinal)
@@ -247,5 +247,5 @@ public sealed class NewsroomLiveBlogTests(BrowserFixture browser) : IClassFixtur
             .TapAsync();
 
     private Task ExpectTextAsync(string selector, string text) =>
-        Assertions.Expect(page.Locator(selector).First).ToContainTextAsync(text, new() { Timeout = 30_000 });
+        Assertions.Expect(page.Locator(selector).First).ToContainTextAsync(text);
 }

@@ -21,7 +21,7 @@ public sealed class NewsroomOverviewTests
         var story = new TestStory(browser.Site);
         await story.PostAsync(new { headline = "Ferry runs again" });
         await browser.Site.Reader.GetStringAsync(await browser.Site.WaitForPathAsync(story.Id));
-        await TestSite.WaitUntilAsync("the read", async () =>
+        await browser.Site.ExpectAsync("the read", async () =>
             (int)(await browser.Site.Operator.GetFromJsonAsync<JsonNode>("/api/reads"))!["total"]! == 1
         );
         await using var tab = await NewsroomPage.OpenAsync(browser, "administrator", "/newsroom/overview");

@@ -129,8 +129,6 @@ public sealed class NewsroomTermsTests
                 .Reverse(),
         ];
 
-    private static Task<TimeSpan> WaitForNavigationAsync(TestSite site, string[] paths) =>
-        TestSite.WaitUntilAsync(string.Join(' ', paths), async () =>
-            (await ReadNavigationAsync(site)).SequenceEqual(paths)
-        );
+    private static Task WaitForNavigationAsync(TestSite site, string[] paths) =>
+        site.ExpectAsync(string.Join(' ', paths), async () => (await ReadNavigationAsync(site)).SequenceEqual(paths));
 }

@@ -30,7 +30,7 @@ public sealed class OpenDraft(NewsroomPage tab, string id) : IAsyncDisposable
     }
 
     public static Task WaitUntilSavedAsync(IPage page) =>
-        Assertions.Expect(page.Locator("#status")).ToHaveTextAsync("Saved", new() { Timeout = 60_000 });
+        Assertions.Expect(page.Locator("#status")).ToHaveTextAsync("Saved");
 
     /// <summary>Lets a request reach the server, and drops its response.</summary>
     public static async Task LoseResponseAsync(IRoute route)

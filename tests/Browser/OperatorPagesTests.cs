@@ -69,7 +69,7 @@ public sealed class OperatorPagesTests(BrowserFixture browser) : IClassFixture<B
         Assert.Equal("OK", await page.Locator(".badge").InnerTextAsync());
         await CheckPageAsync(page, "source");
         var story = page.GetByRole(AriaRole.Link, new() { Name = "Ferry runs again" });
-        await TestSite.WaitUntilAsync("its page", async () =>
+        await browser.Site.ExpectAsync("its page", async () =>
             (await browser.Site.Reader.GetAsync(await story.GetAttributeAsync("href"))).StatusCode
             == HttpStatusCode.Found
         );
@@ -110,7 +110,7 @@ public sealed class OperatorPagesTests(BrowserFixture browser) : IClassFixture<B
             );
         await page.GetByRole(AriaRole.Button, new() { Name = "Import sources" }).ClickAsync();
         Assert.Contains("1 source added", await page.GetByRole(AriaRole.Status).InnerTextAsync());
-        await TestSite.WaitUntilAsync("what is wrong with it", async () =>
+        await browser.Site.ExpectAsync("what is wrong with it", async () =>
         {
             await page.ReloadAsync();
             return await page.Locator(".sources .failing").CountAsync() > 0;

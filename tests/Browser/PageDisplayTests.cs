@@ -28,7 +28,7 @@ public sealed class PageDisplayTests(BrowserFixture browser) : IClassFixture<Bro
             }
         )
         {
-            await TestSite.WaitUntilAsync($"the article on {address}", async () =>
+            await browser.Site.ExpectAsync($"the article on {address}", async () =>
                 address.Contains("script", StringComparison.Ordinal)
                 || (await site.GetTextAsync(address)).Contains("Hostile", StringComparison.Ordinal)
             );
@@ -95,7 +95,7 @@ public sealed class PageDisplayTests(BrowserFixture browser) : IClassFixture<Bro
             ["persian"] = await site.WaitForPathAsync(persian),
             ["missing"] = "/not/here",
         };
-        await TestSite.WaitUntilAsync("it in search", async () =>
+        await browser.Site.ExpectAsync("it in search", async () =>
             (await site.GetTextAsync("/search?q=words")).Contains(id, StringComparison.Ordinal)
         );
         foreach (var (name, path) in pages)
@@ -172,7 +172,7 @@ public sealed class PageDisplayTests(BrowserFixture browser) : IClassFixture<Bro
                 body = "<p>He kept the lamp at Farrow Point burning.</p>",
             }
         );
-        await TestSite.WaitUntilAsync("it in search", async () =>
+        await browser.Site.ExpectAsync("it in search", async () =>
             (await site.SearchAsync("q=Farrow"))["total"]!.GetValue<int>() == 1
         );
         var page = await browser.OpenAsync("/", 360, javaScript: false);

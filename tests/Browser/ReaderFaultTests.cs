@@ -230,7 +230,7 @@ public sealed class ReaderFaultTests(BrowserFixture browser) : IClassFixture<Bro
             script: true
         );
         var time = page.Locator(".about time").First;
-        await Assertions.Expect(time).ToContainTextAsync("·", new() { Timeout = 30_000 });
+        await Assertions.Expect(time).ToContainTextAsync("·");
         Assert.DoesNotMatch("[0-9]", await time.InnerTextAsync());
         Assert.Matches("[٠-٩]", await time.InnerTextAsync());
         await page.Context.CloseAsync();
@@ -258,7 +258,7 @@ public sealed class ReaderFaultTests(BrowserFixture browser) : IClassFixture<Bro
         Assert.NotEqual(before, await body.EvaluateAsync<string>("element => getComputedStyle(element).fontSize"));
         // The next article has the same size.
         await SetContentAsync(page, CreateContext(), Sample, script: true);
-        await Assertions.Expect(body).Not.ToHaveCSSAsync("font-size", before, new() { Timeout = 30_000 });
+        await Assertions.Expect(body).Not.ToHaveCSSAsync("font-size", before);
 
         var listen = page.Locator("[data-listen]");
         await listen.ClickAsync();

@@ -119,9 +119,9 @@ public sealed class ReaderJourneyTests(BrowserFixture browser) : IClassFixture<B
             }
         );
         var notice = page.Locator(".live[role=status] a").First;
-        await Assertions.Expect(notice).ToHaveTextAsync(Headline, new() { Timeout = 60_000 });
+        await Assertions.Expect(notice).ToHaveTextAsync(Headline);
         Assert.Equal("rtl", await notice.EvaluateAsync<string>("element => getComputedStyle(element).direction"));
-        await TestSite.WaitUntilAsync("it on the page", async () =>
+        await browser.Site.ExpectAsync("it on the page", async () =>
             (await site.GetTextAsync("/fa")).Contains(id, StringComparison.Ordinal)
         );
         await plain.ReloadAsync();
@@ -151,10 +151,10 @@ public sealed class ReaderJourneyTests(BrowserFixture browser) : IClassFixture<B
             }
         );
         var path = await site.WaitForPathAsync(id);
-        await TestSite.WaitUntilAsync("it in search", async () =>
+        await browser.Site.ExpectAsync("it in search", async () =>
             (await site.SearchAsync("q=" + Uri.EscapeDataString(told.Word)))["total"]!.GetValue<int>() > 0
         );
-        await TestSite.WaitUntilAsync("it on its section's page", async () =>
+        await browser.Site.ExpectAsync("it on its section's page", async () =>
             (await site.GetTextAsync(path[..path.IndexOf("/2026/", StringComparison.Ordinal)])).Contains(
                 id,
                 StringComparison.Ordinal

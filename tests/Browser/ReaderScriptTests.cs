@@ -22,7 +22,7 @@ public sealed class ReaderScriptTests(BrowserFixture browser) : IClassFixture<Br
         var headline = "Harbour closed by a storm";
         var breaking = await PostArticleAsync(headline, urgency: 1);
         var notice = home.Locator(".live[role=status] a").First;
-        await Assertions.Expect(notice).ToHaveTextAsync(headline, new() { Timeout = 60_000 });
+        await Assertions.Expect(notice).ToHaveTextAsync(headline);
         // The notice is above the page, so nothing in the page moves.
         Assert.Equal(
             "fixed",
@@ -33,9 +33,7 @@ public sealed class ReaderScriptTests(BrowserFixture browser) : IClassFixture<Br
         Assert.EndsWith(breaking.Path, home.Url);
 
         await site.PostArticleAsync(CreateArticle("Quiet morning at the harbour", 1, "Words, and more."));
-        await Assertions
-            .Expect(story.Locator(".live p").First)
-            .ToContainTextAsync("Updated:", new() { Timeout = 60_000 });
+        await Assertions.Expect(story.Locator(".live p").First).ToContainTextAsync("Updated:");
         await story.Locator(".live button").First.ClickAsync();
         await Assertions.Expect(story.Locator(".live p")).ToHaveCountAsync(0);
         await CloseAsync(home, story);
@@ -48,7 +46,7 @@ public sealed class ReaderScriptTests(BrowserFixture browser) : IClassFixture<Br
         var other = await PostArticleAsync("Never opened");
         var page = await browser.OpenAsync(kept.Path, 360);
         // WaitForFunction does not wait for promises.
-        await TestSite.WaitUntilAsync("the page and the list to be kept", () =>
+        await browser.Site.ExpectAsync("the page and the list to be kept", () =>
             page.EvaluateAsync<bool>(
                 "async path => !!(await caches.match(path)) && !!(await caches.match('/offline.en.html'))",
                 kept.Path
@@ -59,9 +57,7 @@ public sealed class ReaderScriptTests(BrowserFixture browser) : IClassFixture<Br
         await page.Context.SetOfflineAsync(true);
         await page.ReloadAsync();
         Assert.Equal("Kept for the train", (await page.Locator("h1").InnerTextAsync()).Trim());
-        await Assertions
-            .Expect(page.Locator(".live p").First)
-            .ToContainTextAsync("No connection.", new() { Timeout = 60_000 });
+        await Assertions.Expect(page.Locator(".live p").First).ToContainTextAsync("No connection.");
 
         await page.GotoAsync(other.Path);
         await Assertions.Expect(page.Locator("h1")).ToHaveTextAsync("You are offline");
@@ -71,7 +67,7 @@ public sealed class ReaderScriptTests(BrowserFixture browser) : IClassFixture<Br
         await page.Context.SetOfflineAsync(false);
         // With a connection, the stored list is not shown.
         await site.PostArticleAsync(CreateArticle("Kept for the train", 2, "The new text."));
-        await TestSite.WaitUntilAsync("the new text", async () =>
+        await browser.Site.ExpectAsync("the new text", async () =>
             (await site.GetTextAsync(kept.Path)).Contains("The new text.", StringComparison.Ordinal)
         );
         await page.ReloadAsync();
@@ -93,7 +89,7 @@ public sealed class ReaderScriptTests(BrowserFixture browser) : IClassFixture<Br
         await page.EvaluateAsync(Load, "/favicon.ico?draft");
         await page.GotoAsync("/");
         await page.EvaluateAsync(Load, "/favicon.ico?public");
-        await TestSite.WaitUntilAsync("the public picture", () =>
+        await browser.Site.ExpectAsync("the public picture", () =>
             page.EvaluateAsync<bool>(IsStored, "/favicon.ico?public")
         );
         Assert.False(await page.EvaluateAsync<bool>(IsStored, "/favicon.ico?draft"));
@@ -109,7 +105,7 @@ public sealed class ReaderScriptTests(BrowserFixture browser) : IClassFixture<Br
         var save = page.Locator("[data-save]");
         await save.ClickAsync();
         await Assertions.Expect(save).ToHaveAttributeAsync("aria-pressed", "true");
-        await TestSite.WaitUntilAsync("the list to be saved with it", () =>
+        await browser.Site.ExpectAsync("the list to be saved with it", () =>
             page.EvaluateAsync<bool>("async () => !!(await caches.match('/saved'))")
         );
         // As after reading fifty other pages.
@@ -201,7 +197,7 @@ public sealed class ReaderScriptTests(BrowserFixture browser) : IClassFixture<Br
     public async Task A_page_on_a_mirror_shares_the_main_address()
     {
         var article = await PostArticleAsync("Shared by its main address");
-        await TestSite.WaitUntilAsync("the mirror on the page", async () =>
+        await browser.Site.ExpectAsync("the mirror on the page", async () =>
             (await site.GetTextAsync(article.Path)).Contains(site.Mirror.Authority, StringComparison.Ordinal)
         );
         var page = await browser.OpenAsync("/");
@@ -249,7 +245,7 @@ public sealed class ReaderScriptTests(BrowserFixture browser) : IClassFixture<Br
         await PostArticleAsync("First of two new stories");
         await PostArticleAsync("Second of two new stories");
         var bar = home.Locator(".live p");
-        await Assertions.Expect(bar).ToContainTextAsync("2 new stories", new() { Timeout = 60_000 });
+        await Assertions.Expect(bar).ToContainTextAsync("2 new stories");
         await Assertions.Expect(bar).ToHaveCountAsync(1);
         Assert.InRange((await bar.BoundingBoxAsync())!.Height, 1, 48);
         await bar.GetByText("Show").ClickAsync();
@@ -272,7 +268,7 @@ public sealed class ReaderScriptTests(BrowserFixture browser) : IClassFixture<Br
 
         var events = await connection.Task.WaitAsync(TestSite.DefaultTimeout);
         await events.FulfillAsync(new() { ContentType = "text/event-stream", Body = "event: sync\ndata: {}\n\n" });
-        await Assertions.Expect(page.Locator(".live p")).ToContainTextAsync("2 new", new() { Timeout = 60_000 });
+        await Assertions.Expect(page.Locator(".live p")).ToContainTextAsync("2 new");
         await CloseAsync(page);
 
         async Task PostAsync(string headline, int hoursAgo)
@@ -289,7 +285,7 @@ public sealed class ReaderScriptTests(BrowserFixture browser) : IClassFixture<Br
                     firstPublished = DateTimeOffset.UtcNow.AddHours(-hoursAgo),
                 }
             );
-            await TestSite.WaitUntilAsync("the article in its list", async () =>
+            await browser.Site.ExpectAsync("the article in its list", async () =>
                 (await site.GetTextAsync("/topics/missed-tides")).Contains(id, StringComparison.Ordinal)
             );
         }
@@ -310,7 +306,7 @@ public sealed class ReaderScriptTests(BrowserFixture browser) : IClassFixture<Br
         );
         var page = await browser.OpenAsync(await site.WaitForPathAsync(id));
         // By now the script has changed the article's own time.
-        await Assertions.Expect(page.Locator(".about time").First).ToContainTextAsync("·", new() { Timeout = 60_000 });
+        await Assertions.Expect(page.Locator(".about time").First).ToContainTextAsync("·");
         Assert.Equal(
             "Polls close at 8 pm tonight; the treaty was signed last Saturday.",
             (await page.Locator(".body").InnerTextAsync()).Trim()
@@ -344,7 +340,7 @@ public sealed class ReaderScriptTests(BrowserFixture browser) : IClassFixture<Br
     {
         var id = await site.PostArticleAsync(CreateArticle(headline, text: text, urgency: urgency));
         var path = await site.WaitForPathAsync(id);
-        await TestSite.WaitUntilAsync("its page", async () =>
+        await browser.Site.ExpectAsync("its page", async () =>
             (await site.GetTextAsync(path)).Contains(headline, StringComparison.Ordinal)
         );
         return (id, path);

@@ -13,7 +13,7 @@ public sealed class RequiresChromiumAttribute : BeforeAfterTestAttribute
     /// <inheritdoc />
     public override void Before(MethodInfo methodUnderTest, IXunitTest test) =>
         Assert.SkipWhen(
-            BrowserFixture.ChromiumPath is null,
+            SharedChromium.Path is null,
             "No Chromium on PATH: install it, or set BROADSHEET_TEST_CHROMIUM to its path."
         );
 }

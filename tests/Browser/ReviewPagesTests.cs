@@ -113,7 +113,7 @@ public sealed class ReviewPagesTests(BrowserFixture browser) : IClassFixture<Bro
         var (live, kill) = (CreateStory(), CreateStory());
         await live.SendWireAsync(new { headline = "Lighthouse keeper retires" });
         await live.WaitForPageAsync("Lighthouse keeper retires");
-        await TestSite.WaitUntilAsync("the story in search", async () =>
+        await browser.Site.ExpectAsync("the story in search", async () =>
             (await live.ReadAsync())["indexed"] is not null
         );
         await kill.SendWireAsync(

@@ -41,7 +41,7 @@ public sealed class SilentVersionTests(BrowserFixture browser) : IClassFixture<B
             }
         );
         var path = await browser.Site.WaitForPathAsync(id);
-        await TestSite.WaitUntilAsync("its page", async () =>
+        await browser.Site.ExpectAsync("its page", async () =>
             (await browser.Site.GetTextAsync(path)).Contains("Ferry runs", StringComparison.Ordinal)
         );
         var page = await browser.OpenAsync(path);

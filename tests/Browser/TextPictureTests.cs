@@ -80,7 +80,7 @@ public sealed class TextPictureTests(BrowserFixture browser) : IClassFixture<Bro
         );
         await other.MoveAfterAsync("Here");
         await other.TypeAsync("{Home}A new first line{Enter}");
-        await Expect(editor.Page.Locator(".text-body > p")).ToHaveCountAsync(3, new() { Timeout = 30_000 });
+        await Expect(editor.Page.Locator(".text-body > p")).ToHaveCountAsync(3);
         await (
             await upload.Task.WaitAsync(TimeSpan.FromSeconds(30), TestContext.Current.CancellationToken)
         ).ContinueAsync();

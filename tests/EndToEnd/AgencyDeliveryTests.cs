@@ -34,17 +34,17 @@ public abstract class AgencyDeliveryTests(TestSite site)
 
         var old = await site.WaitForPathAsync(ids[0]);
         Assert.Equal(ids[0], await site.PostDocumentAsync(CreateItem(1, 2, "Ferry runs again"), "application/xml"));
-        await TestSite.WaitUntilAsync("the correction", async () =>
+        await site.ExpectAsync("the correction", async () =>
             (await site.GetArticlePageAsync(ids[0]))?.Contains("Ferry runs again") == true
         );
         Assert.Equal(ids[0], await site.PostDocumentAsync(CreateItem(1, 1, "Ferry runs agian"), "application/xml"));
         Assert.Equal(ids[0], await site.PostDocumentAsync(CreateItem(1, 3, "Kill", "canceled"), "application/xml"));
-        await TestSite.WaitUntilAsync("the kill", async () =>
+        await site.ExpectAsync("the kill", async () =>
         {
             using var gone = await site.Reader.GetAsync(old);
             return gone.StatusCode == HttpStatusCode.Gone;
         });
-        await TestSite.WaitUntilAsync("search to have heard of it", async () =>
+        await site.ExpectAsync("search to have heard of it", async () =>
             (await site.SearchAsync($"q=again+{run}"))["hits"]!
                 .AsArray()
                 .All(hit => hit!["id"]!.GetValue<string>() != ids[0])
@@ -76,7 +76,7 @@ public abstract class AgencyDeliveryTests(TestSite site)
         );
         var id = JsonNode.Parse(await added.Content.ReadAsStringAsync())!["id"]!.GetValue<string>();
         using var polled = await site.Operator.PostAsync($"/api/sources/{id}/poll", null);
-        await TestSite.WaitUntilAsync("the polled item", async () =>
+        await site.ExpectAsync("the polled item", async () =>
             (await site.SearchAsync($"q={run}"))["hits"]!.AsArray().Count == 1
         );
     }
@@ -90,11 +90,11 @@ public abstract class AgencyDeliveryTests(TestSite site)
         Assert.Equal(HttpStatusCode.OK, live.StatusCode);
         using var news = new StreamReader(await live.Content.ReadAsStreamAsync());
         var (id, until) = ("", DateTimeOffset.MinValue);
-        // If the machine was too slow to check the page before that time, the test continues with a later one.
-        for (var seconds = 3; DateTimeOffset.UtcNow >= until; seconds *= 3)
+        // A site in other processes has real time pass. If the check came too late there, a later embargo follows.
+        for (var seconds = site.IsHosted ? 180 : 3; site.Now >= until; seconds *= 3)
         {
             run = "w" + Guid.NewGuid().ToString("N")[..8];
-            until = DateTimeOffset.UtcNow.AddSeconds(seconds);
+            until = site.Now.AddSeconds(seconds);
             id = await site.PostArticleAsync(
                 new
                 {
@@ -107,18 +107,17 @@ public abstract class AgencyDeliveryTests(TestSite site)
                     embargo = until.ToString("O", CultureInfo.InvariantCulture),
                 }
             );
-            await TestSite.WaitUntilAsync("it stored", async () =>
-                (await site.GetReceiptsAsync(id))["stored"] is not null
-            );
+            await site.ExpectAsync("it stored", async () => (await site.GetReceiptsAsync(id))["stored"] is not null);
             var places = await FindPlacesAsync(id);
-            if (DateTimeOffset.UtcNow < until)
+            if (site.Now < until)
                 Assert.Equal("", places);
         }
 
-        await TestSite.WaitUntilAsync("it on its page, the home page, its section, the feed and in search", async () =>
+        site.SkipTime(until - site.Now + TimeSpan.FromMilliseconds(5));
+        await site.ExpectAsync("it on its page, the home page, its section, the feed and in search", async () =>
             await FindPlacesAsync(id) == "page home section feed search"
         );
-        Assert.True(DateTimeOffset.UtcNow >= until, "it was there before its moment");
+        Assert.True(site.Now >= until, "it was there before its moment");
         while (await news.ReadLineAsync(TestContext.Current.CancellationToken) is { } line)
             if (line.Contains(run, StringComparison.Ordinal))
                 return;

@@ -30,7 +30,7 @@ public sealed class AlertDrillTests(ITestOutputHelper output)
             AlertmanagerServer.IsAvailable,
             "No Prometheus tools: use tests/run on Debian, or set BROADSHEET_TEST_PROMETHEUS."
         );
-        await using var site = new DistributedSite();
+        await using var site = new SiteWithOwnServers();
         await using var disk = await SmallDisk.MountAsync(site.GetDataFolder("ingestion"));
         try
         {

@@ -5,6 +5,7 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd;
 
 /// <summary>Runs promtool on the alerts: each fires when it should, and stays quiet when it should.</summary>
+[Trait("level", "all")]
 public sealed class AlertRuleTests
 {
     private static readonly string Promtool = Path.Combine(

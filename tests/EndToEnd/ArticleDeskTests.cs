@@ -64,7 +64,7 @@ public abstract partial class ArticleDeskTests(TestSite site)
                 article["state"]!.GetValue<string>()
             )
         );
-        await TestSite.WaitUntilAsync("the last headline on the page", async () =>
+        await site.ExpectAsync("the last headline on the page", async () =>
             (await site.GetArticlePageAsync(id))?.Contains("Round 99") == true
         );
         var difference = await site.Operator.GetStringAsync($"/api/articles/{id}/diff?from=1&to=3");
@@ -124,7 +124,7 @@ public abstract partial class ArticleDeskTests(TestSite site)
                 ("/corrections/feed.xml", "The bridge has &amp;lt;four"),
             }
         )
-            await TestSite.WaitUntilAsync($"the note at {path}", async () =>
+            await site.ExpectAsync($"the note at {path}", async () =>
                 (path.Length == 0 ? await site.GetArticlePageAsync(id) : await site.GetTextAsync(path)) is { } page
                 && page.Contains(words, StringComparison.Ordinal)
             );
@@ -138,7 +138,7 @@ public abstract partial class ArticleDeskTests(TestSite site)
     {
         var id = await PostAsync();
         await site.WaitForPathAsync(id);
-        var time = DateTimeOffset.UtcNow.AddSeconds(4);
+        var time = site.Now.AddMinutes(5);
         using (
             var answer = await site.Operator.PostAsJsonAsync(
                 $"/api/articles/{id}/plans",
@@ -146,14 +146,13 @@ public abstract partial class ArticleDeskTests(TestSite site)
             )
         )
             Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync());
+        await site.AdvanceAsync(TimeSpan.FromMinutes(2));
         Assert.Contains("Bridge closed", await site.GetArticlePageAsync(id));
-        await TestSite.WaitUntilAsync("the planned headline", async () =>
-            (await site.GetArticlePageAsync(id))?.Contains("Bridge open again") == true
-        );
-        Assert.True(DateTimeOffset.UtcNow >= time);
+        await site.AdvancePastAsync(time);
+        Assert.Contains("Bridge open again", await site.GetArticlePageAsync(id));
     }
 
-    [Fact]
+    [Fact, Trait("level", "all")]
     public async Task Each_request_of_the_documentation_works_as_it_stands()
     {
         InstalledProgram.Require("curl");

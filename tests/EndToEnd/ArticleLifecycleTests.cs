@@ -39,7 +39,7 @@ public abstract class ArticleLifecycleTests(TestSite site)
     public async Task Receipts_show_when_an_article_was_stored_indexed_and_visible()
     {
         var id = await site.PostArticleAsync(Article("Receipts are kept", "Words.", "2026-05-03T08:00:00Z"));
-        var receipts = await TestSite.WaitForAsync("all receipts", async () =>
+        var receipts = await site.ExpectValueAsync("all receipts", async () =>
         {
             var now = await site.GetReceiptsAsync(id);
             return now["visible"] is not null && now["indexed"] is not null && now["stored"] is not null ? now : null;
@@ -54,7 +54,7 @@ public abstract class ArticleLifecycleTests(TestSite site)
     {
         var first = Article("Bridge closed for a week", "The bridge is closd.", "2026-05-03T08:00:00Z");
         var id = await site.PostArticleAsync(first);
-        await TestSite.WaitUntilAsync("the first version", async () =>
+        await site.ExpectAsync("the first version", async () =>
             (await site.GetArticlePageAsync(id))?.Contains("closd") == true
         );
         Assert.Equal(id, await site.PostArticleAsync(first));
@@ -65,7 +65,7 @@ public abstract class ArticleLifecycleTests(TestSite site)
                 Article("Bridge closed for a week", "The bridge is closed.", "2026-05-03T09:00:00Z")
             )
         );
-        await TestSite.WaitUntilAsync("the correction", async () =>
+        await site.ExpectAsync("the correction", async () =>
             (await site.GetArticlePageAsync(id))?.Contains("is closed.") == true
         );
 
@@ -86,11 +86,11 @@ public abstract class ArticleLifecycleTests(TestSite site)
         await site.WaitForPathAsync(last);
         Assert.Contains("is closed.", await site.GetArticlePageAsync(id));
         // Pages do not wait for receipts and search: these may be a moment behind them.
-        await TestSite.WaitUntilAsync("the receipt of the correction", async () =>
+        await site.ExpectAsync("the receipt of the correction", async () =>
             (await site.GetReceiptsAsync(id))["version"]!.GetValue<int>() >= 2
         );
         Assert.Equal(2, (await site.GetReceiptsAsync(id))["version"]!.GetValue<int>());
-        await TestSite.WaitUntilAsync("its receipt from search", async () =>
+        await site.ExpectAsync("its receipt from search", async () =>
             (await site.GetReceiptsAsync(id))["indexed"] is not null
         );
         Assert.Single((await site.SearchAsync("q=%22Bridge+closed+for+a+week%22"))["hits"]!.AsArray(), hit =>
@@ -104,14 +104,14 @@ public abstract class ArticleLifecycleTests(TestSite site)
         var id = await site.PostArticleAsync(Article("Mayor to step down", "He says so.", "2026-05-03T08:00:00Z"));
         var before = await site.WaitForPathAsync(id);
         Assert.StartsWith("/news/politics/2026/05/03/mayor-to-step-down-", before);
-        await TestSite.WaitUntilAsync("the page", async () =>
+        await site.ExpectAsync("the page", async () =>
             (await site.Reader.GetAsync(before)).StatusCode == HttpStatusCode.OK
         );
 
         await site.PostArticleAsync(
             Article("Mayor stays after all", "He says so now.", "2026-05-03T10:00:00Z", "News / Local")
         );
-        await TestSite.WaitUntilAsync("the redirect", async () =>
+        await site.ExpectAsync("the redirect", async () =>
         {
             using var old = await site.Reader.GetAsync(before);
             return old.StatusCode == HttpStatusCode.MovedPermanently
@@ -130,7 +130,7 @@ public abstract class ArticleLifecycleTests(TestSite site)
             Article("Rumour about the harbour", "Perhaps it is so.", "2026-05-03T08:00:00Z")
         );
         var path = await site.WaitForPathAsync(id);
-        await TestSite.WaitUntilAsync("it in search", async () => await FoundAsync() == others + 1);
+        await site.ExpectAsync("it in search", async () => await FoundAsync() == others + 1);
 
         using (
             var answer = await site.Operator.PostAsJsonAsync(
@@ -144,17 +144,17 @@ public abstract class ArticleLifecycleTests(TestSite site)
             )
         )
             Assert.Equal(HttpStatusCode.Accepted, answer.StatusCode);
-        await TestSite.WaitUntilAsync("451", async () =>
+        await site.ExpectAsync("451", async () =>
             (await site.Reader.GetAsync(path)).StatusCode == HttpStatusCode.UnavailableForLegalReasons
         );
         Assert.Contains("Removed &lt;after> a court order.", (await site.GetTextAsync(path)).Replace("&gt;", ">"));
-        await TestSite.WaitUntilAsync("it out of search", async () => await FoundAsync() == others);
+        await site.ExpectAsync("it out of search", async () => await FoundAsync() == others);
         Assert.DoesNotContain(id, await site.GetTextAsync("/"));
         Assert.DoesNotContain(id, await site.GetTextAsync("/feed.xml"));
 
         using (var answer = await site.Operator.PostAsync($"/api/articles/{id}/revive", null))
             Assert.Equal(HttpStatusCode.Accepted, answer.StatusCode);
-        await TestSite.WaitUntilAsync("it back", async () =>
+        await site.ExpectAsync("it back", async () =>
             (await site.GetArticlePageAsync(id))?.Contains("Perhaps it is so.") == true
         );
 
@@ -180,7 +180,7 @@ public abstract class ArticleLifecycleTests(TestSite site)
         var page = await site.GetArticlePageAsync(id);
         Assert.Contains("dir=\"rtl\"", page);
         Assert.Contains("lang=\"fa\"", page);
-        await TestSite.WaitUntilAsync("it in search", async () =>
+        await site.ExpectAsync("it in search", async () =>
             (await site.SearchAsync("q=" + Uri.EscapeDataString("گشوده رود")))["hits"]!
                 .AsArray()
                 .Any(hit => hit!["id"]!.GetValue<string>() == id)

@@ -41,7 +41,7 @@ public abstract class ArticleListTests(TestSite site)
         );
         await story.SendAsync("POST /plans", new { time = "2099-05-17T06:00:00Z", headline = "Later" });
         await story.SendAsync("PUT /pin", new { place = 3, until = "2099-01-01T00:00:00Z" });
-        var read = await TestSite.WaitForAsync("the pin", async () =>
+        var read = await site.ExpectValueAsync("the pin", async () =>
             await story.ReadAsync() is var state && state["pin"] == "3" ? state : null
         );
         Assert.StartsWith("2099-01-01", read["pinnedUntil"]);

@@ -90,7 +90,7 @@ public abstract class ArticlePreviewTests(TestSite site)
 
         var moved = (await story.SendAsync("PATCH", """{"slug": null}"""))["article.path"];
         Assert.EndsWith("/second-" + story.Id, moved);
-        await TestSite.WaitUntilAsync("the redirect", async () =>
+        await site.ExpectAsync("the redirect", async () =>
         {
             using var response = await site.Reader.GetAsync(chosen);
             return response.Headers.Location?.OriginalString == moved;

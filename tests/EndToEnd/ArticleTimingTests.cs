@@ -48,7 +48,9 @@ public abstract class ArticleTimingTests(TestSite site)
         await story.WaitForPageAsync(story.Marker);
         Assert.Equal("embargoed", (await story.SendAsync("PATCH", new { embargo = Later }))["state"]);
         await story.WaitForPageAsync(null);
-        await story.SendAsync("PATCH", new { embargo = DateTimeOffset.UtcNow.AddSeconds(1) });
+        var end = site.Now.AddMinutes(3);
+        await story.SendAsync("PATCH", new { embargo = end });
+        await site.AdvancePastAsync(end);
         await story.WaitForPageAsync(story.Marker);
     }
 
@@ -57,7 +59,7 @@ public abstract class ArticleTimingTests(TestSite site)
     {
         var tomorrow = new
         {
-            firstPublished = DateTimeOffset.FromUnixTimeSeconds(DateTimeOffset.UtcNow.AddDays(1).ToUnixTimeSeconds()),
+            firstPublished = DateTimeOffset.FromUnixTimeSeconds(site.Now.AddDays(1).ToUnixTimeSeconds()),
         };
         await story.PostAsync(tomorrow);
         Assert.Equal("embargoed", (await story.ReadAsync())["state"]);
@@ -70,7 +72,7 @@ public abstract class ArticleTimingTests(TestSite site)
     [InlineData(false)]
     public async Task The_export_has_no_word_of_a_killed_article_and_no_trace_if_it_was_never_public(bool wasPublic)
     {
-        var since = Uri.EscapeDataString($"{DateTimeOffset.UtcNow.AddSeconds(-1):O}");
+        var since = Uri.EscapeDataString($"{site.Now.AddSeconds(-1):O}");
         await story.PostAsync(wasPublic ? new { kind = "Live" } : new { embargo = Later });
         await story.SendAsync("POST /posts", new { body = story.Marker });
         await story.SendAsync("DELETE");
@@ -97,16 +99,34 @@ public abstract class ArticleTimingTests(TestSite site)
         await story.SendAsync("POST /plans", new { time = Later.AddHours(2), urgency = (int?)null });
         var plans = await story.SendAsync("GET /plans");
         Assert.Equal("urgency", plans["2.changes.0"]);
+        var time = site.Now.AddMinutes(3).UtcDateTime;
         for (var index = 0; index < 3; index++)
             Assert.Equal(
                 204,
-                (
-                    await story.SendAsync($"PUT /plans/{plans[$"{index}.id"]}?time={DateTime.UtcNow.AddSeconds(3):O}")
-                ).Status
+                (await story.SendAsync($"PUT /plans/{plans[$"{index}.id"]}?time={time.AddSeconds(index):O}")).Status
             );
-        await TestSite.WaitUntilAsync("all plans made", async () => (await story.ReadAsync())["plans"] == "0");
+        await site.AdvancePastAsync(time.AddSeconds(2));
         var made = await story.ReadAsync();
+        Assert.Equal("0", made["plans"]);
         Assert.Equal(("4", "Third", null), (made["version"], made["article.headline"], made["article.urgency"]));
+    }
+
+    [Fact]
+    public async Task Planned_changes_of_several_articles_are_visible_each_at_its_moment()
+    {
+        TestStory[] stories = [story, new(site), new(site)];
+        var times = stories.Select((_, index) => site.Now.AddMinutes(2 * (index + 1))).ToList();
+        foreach (var (one, time) in stories.Zip(times))
+        {
+            await one.PostAsync();
+            await one.SendAsync("POST /plans", new { time, body = "<p>Now the planned words.</p>" });
+        }
+        foreach (var (one, time) in stories.Zip(times))
+        {
+            await one.WaitForPageAsync(one.Body);
+            await site.AdvancePastAsync(time);
+            await one.WaitForPageAsync("planned words");
+        }
     }
 
     [Fact]
@@ -126,7 +146,9 @@ public abstract class ArticleTimingTests(TestSite site)
     {
         await story.PostAsync(new { status = "Withdrawn", firstPublished = "2020-01-01T00:00:00Z" });
         await story.ReadAsync();
-        await story.SendAsync("POST /plans", new { time = DateTimeOffset.UtcNow.AddSeconds(4), status = "Published" });
+        var time = site.Now.AddMinutes(3);
+        await story.SendAsync("POST /plans", new { time, status = "Published" });
+        await site.AdvancePastAsync(time);
         Assert.DoesNotContain("/2020/", await site.WaitForPathAsync(story.Id));
     }
 }

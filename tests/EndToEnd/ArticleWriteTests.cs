@@ -60,7 +60,7 @@ public abstract class ArticleWriteTests(TestSite site)
     [Fact]
     public async Task A_read_sees_the_write_before_it()
     {
-        var since = Uri.EscapeDataString($"{DateTimeOffset.UtcNow.AddSeconds(-1):O}");
+        var since = Uri.EscapeDataString($"{site.Now.AddSeconds(-1):O}");
         for (var round = 0; round < 12; round++)
         {
             await story.PostAsync(new { headline = $"Round {round} {story.Marker}" });

@@ -9,13 +9,14 @@ using System.Text.RegularExpressions;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Broadsheet.Tests.Unit.Intake.Pictures;
 using Xunit;
+using Xunit.Sdk;
 
 namespace Broadsheet.Tests.EndToEnd;
 
 /// <summary>A publication that moves from one process on SQLite to a cluster on MongoDB, and back.</summary>
 public sealed partial class BackupTests(ITestOutputHelper output)
 {
-    [Fact]
+    [Fact, Trait("level", "all")]
     public async Task A_backup_restores_the_same_pages_on_the_other_database_and_back()
     {
         var folder = TestEnvironment.CreateFolder("backup");
@@ -35,7 +36,7 @@ public sealed partial class BackupTests(ITestOutputHelper output)
             await RunAsync(origin, "backup", "verify", first);
         }
 
-        var cluster = new DistributedSite();
+        var cluster = new HostedDistributedSite();
         await using (cluster)
         {
             await cluster.InitializeAsync();
@@ -72,16 +73,22 @@ public sealed partial class BackupTests(ITestOutputHelper output)
         await using var copy = new OneProcessSite();
         await Task.WhenAll(origin.InitializeAsync().AsTask(), copy.InitializeAsync().AsTask());
         await using var load = SteadyLoad.Start(origin, ["/"], pagesPerSecond: 10, articlesPerSecond: 10);
-        await TestSite.WaitUntilAsync("100 articles", () => Task.FromResult(load.ArticleIds.Count >= 100));
+        await Poll.UntilAsync("100 articles", () => Task.FromResult(load.ArticleIds.Count >= 100));
 
         var before = load.ArticleIds.ToList();
-        await RunAsync(origin, "backup", folder);
-        var during = load.ArticleIds.Count - before.Count;
+        // A quick backup can fall between two articles, and would then show nothing.
+        var during = 0;
+        await Poll.UntilAsync("a backup during which articles came", async () =>
+        {
+            before = [.. load.ArticleIds];
+            await RunAsync(origin, "backup", folder);
+            return (during = load.ArticleIds.Count - before.Count) > 0;
+        });
         output.WriteLine($"{before.Count} articles were accepted before the backup, {during} while it ran");
-        Assert.True(during > 0);
         await RunAsync(copy, "restore", folder);
         // Articles that Storage had not stored at the time of the backup are also delivered in the restored site.
-        await TestSite.WaitUntilAsync("every article from before the backup", async () =>
+        await copy.AdvanceAsync(TimeSpan.FromSeconds(10));
+        await copy.ExpectAsync("every article from before the backup", async () =>
             before.All((await ReadVersionsAsync(copy)).ContainsKey)
         );
 
@@ -113,7 +120,7 @@ public sealed partial class BackupTests(ITestOutputHelper output)
         Dictionary<string, string> before;
         Dictionary<string, string> expected;
         string[] paths;
-        await using (var origin = new OneProcessSite())
+        await using (var origin = new AllInOneProcess())
         {
             await origin.InitializeAsync();
             var started = Stopwatch.GetTimestamp();
@@ -184,7 +191,7 @@ public sealed partial class BackupTests(ITestOutputHelper output)
             using var answer = await site.Operator.PostAsync("/api/articles", content);
             Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync());
         }
-        await TestSite.WaitUntilAsync(
+        await site.ExpectAsync(
             "all of them in search",
             async () => (await site.SearchAsync("q=&section=large"))["total"]!.GetValue<int>() == count,
             TimeSpan.FromMinutes(15)
@@ -244,7 +251,7 @@ public sealed partial class BackupTests(ITestOutputHelper output)
         await Task.WhenAll(ids.Select(site.WaitForPathAsync));
         for (var number = 0; number < 10; number++)
             await site.PostArticleAsync(Article(number, "corrected", mediaId));
-        await TestSite.WaitUntilAsync("the corrected articles", async () =>
+        await site.ExpectAsync("the corrected articles", async () =>
             (await site.GetArticlePageAsync(ids[9]))?.Contains("corrected", StringComparison.Ordinal) == true
             && (await site.GetArticlePageAsync(ids[0]))?.Contains("corrected", StringComparison.Ordinal) == true
         );
@@ -274,11 +281,11 @@ public sealed partial class BackupTests(ITestOutputHelper output)
                 )
             ).EnsureSuccessStatusCode();
         ids.Add(blog);
-        await TestSite.WaitUntilAsync("the posts", async () =>
+        await site.ExpectAsync("the posts", async () =>
             (await site.GetArticlePageAsync(blog))?.Contains("Moved post 3.", StringComparison.Ordinal) == true
         );
         (await site.Operator.DeleteAsync($"/api/articles/{ids[20]}")).EnsureSuccessStatusCode();
-        await TestSite.WaitUntilAsync("the withdrawal", async () => await site.GetArticlePageAsync(ids[20]) is null);
+        await site.ExpectAsync("the withdrawal", async () => await site.GetArticlePageAsync(ids[20]) is null);
         (await site.Operator.PostAsJsonAsync("/api/keys", new { label = "Moved key" })).EnsureSuccessStatusCode();
         (
             await site.Operator.PostAsJsonAsync(
@@ -308,14 +315,17 @@ public sealed partial class BackupTests(ITestOutputHelper output)
 
     private static async Task AssertSamePagesAsync(Dictionary<string, string> expected, TestSite site, string[] paths)
     {
-        // Lists follow the articles within moments. If they do not, the comparison below shows the difference.
-        var started = Stopwatch.GetTimestamp();
-        var actual = await ReadPagesAsync(site, paths);
-        while (
-            paths.Any(path => actual[path] != expected[path])
-            && Stopwatch.GetElapsedTime(started) < TimeSpan.FromSeconds(20)
-        )
-            actual = await ReadPagesAsync(site, paths);
+        var actual = expected;
+        try
+        {
+            await site.ExpectAsync("the same pages", async () =>
+                (actual = await ReadPagesAsync(site, paths)).All(page => page.Value == expected[page.Key])
+            );
+        }
+        catch (Exception exception) when (exception is FailException or TimeoutException && actual != expected)
+        {
+            // The comparison below shows the difference.
+        }
         foreach (var path in paths.Where(path => actual[path] != expected[path]))
         {
             var folder = TestEnvironment.CreateFolder("different-pages");

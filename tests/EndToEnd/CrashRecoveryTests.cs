@@ -44,7 +44,7 @@ public abstract class CrashRecoveryTests(TestSite site, ITestOutputHelper output
         foreach (var (what, disaster) in Crashes)
         {
             var half = Volatile.Read(ref allowed) - share / 2;
-            await TestSite.WaitUntilAsync($"half of the articles before: {what}", () =>
+            await site.ExpectAsync($"half of the articles before: {what}", () =>
                 Task.FromResult(ids.Count >= half - 6)
             );
             output.WriteLine($"{site.Shape}: {ids.Count, 5} accepted, {what}");
@@ -56,19 +56,19 @@ public abstract class CrashRecoveryTests(TestSite site, ITestOutputHelper output
 
         Assert.Equal(Count, ids.Values.Distinct().Count());
         var section = $"deluge-{run}";
-        await TestSite.WaitUntilAsync(
+        await site.ExpectAsync(
             "every article in search, once",
             async () => (await site.SearchAsync($"q=&section={section}"))["total"]!.GetValue<int>() == Count,
             ArrivalTimeout
         );
-        await TestSite.WaitUntilAsync(
+        await site.ExpectAsync(
             "every article in its section's list, once",
             async () => (await site.ReadListedIdsAsync("/" + section)).Order().SequenceEqual(ids.Values.Order()),
             ArrivalTimeout
         );
         // Rendering all pages would take too long, so only every tenth is checked.
         for (var number = 0; number < Count; number += 10)
-            await TestSite.WaitUntilAsync($"the page of article {number}", async () =>
+            await site.ExpectAsync($"the page of article {number}", async () =>
                 (await site.GetArticlePageAsync(ids[number]))?.Contains($"{run}n{number}.", StringComparison.Ordinal)
                     is true
             );

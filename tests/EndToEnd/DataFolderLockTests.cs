@@ -1,11 +1,12 @@
 using System.Diagnostics;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.Unit;
 using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd;
 
 /// <summary>A second process with the same data folder ends with an error and does not disturb the first one.</summary>
-[Collection("own processes")]
+[Trait("level", "all")]
 public sealed class DataFolderLockTests
 {
     [Fact]
@@ -13,7 +14,7 @@ public sealed class DataFolderLockTests
     {
         var folder = TestEnvironment.CreateFolder("two-processes");
         var data = Path.Combine(folder, "data");
-        var port = TestEnvironment.FindFreePort();
+        var port = LoopbackPorts.Reserve();
         await using var server = ServerProcess.CreateProgram(
             "deploy/AllInOne",
             port,
@@ -38,7 +39,7 @@ public sealed class DataFolderLockTests
                 "--Data",
                 data,
                 "--urls",
-                $"http://127.0.0.1:{TestEnvironment.FindFreePort()}",
+                $"http://127.0.0.1:{LoopbackPorts.Reserve()}",
             ]
         )
         {

@@ -9,8 +9,8 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd;
 
 /// <summary>The shell examples of the documents work as they are printed.</summary>
-[Collection("one process")]
-public sealed partial class DocumentExampleTests(OneProcessSite site)
+[Trait("level", "all")]
+public sealed partial class DocumentExampleTests(OneProcessSite site) : IClassFixture<OneProcessSite>
 {
     // Runs in front of the examples. Sends requests to the site under test, puts the last id in the place of ID and the
     // address of a feed in the place of gazette.example, and stops at the first response that is an error. Exit code 28

@@ -309,9 +309,8 @@ public abstract class DraftTests(TestSite site)
         await SendAsync("DELETE /share", null, 200);
         Assert.Equal(HttpStatusCode.NotFound, await GetStatusAsync(link));
         link = (await SendAsync("POST /share", new { hours = 0.0002 }, 200))["shareUrl"]!;
-        await TestSite.WaitUntilAsync("the link's end", async () =>
-            await GetStatusAsync(link) == HttpStatusCode.NotFound
-        );
+        site.SkipTime(TimeSpan.FromSeconds(1));
+        await site.ExpectAsync("the link's end", async () => await GetStatusAsync(link) == HttpStatusCode.NotFound);
     }
 
     [Fact]

@@ -54,7 +54,7 @@ public abstract class DuplicateArticleTests(TestSite site)
             var id = JsonNode.Parse(await added.Content.ReadAsStringAsync())!["id"]!.GetValue<string>();
             (await site.Operator.PostAsync($"/api/sources/{id}/poll", null)).Dispose();
         }
-        var page = await TestSite.WaitForAsync("a page with both sources", async () =>
+        var page = await site.ExpectValueAsync("a page with both sources", async () =>
             (await site.SearchAsync($"q={run}"))["hits"]!.AsArray() is [var only]
             && await site.GetTextAsync(only!["path"]!.GetValue<string>()) is var found
             && found.Contains($"{run} all")
@@ -74,26 +74,26 @@ public abstract class DuplicateArticleTests(TestSite site)
         var copy = await site.PostArticleAsync(Article("Courier", Text));
         Assert.NotEqual(first, copy);
         Assert.Equal(path, await site.WaitForPathAsync(copy));
-        await TestSite.WaitUntilAsync("receipts of the copy", async () =>
+        await site.ExpectAsync("receipts of the copy", async () =>
             await site.GetReceiptsAsync(copy) is var receipts
             && receipts["partOf"]?.GetValue<string>() == first
             && receipts["visible"] is not null
             && receipts["indexed"] is not null
         );
-        await TestSite.WaitUntilAsync("the other source on the page", async () =>
+        await site.ExpectAsync("the other source on the page", async () =>
             await site.GetTextAsync(path) is var page
             && page.Contains($"Gazette {run}")
             && page.Contains($"Courier {run}")
         );
 
         await site.PostArticleAsync(Article("Gazette", Text, "withdrawn"));
-        await TestSite.WaitUntilAsync("the page without the first source", async () =>
+        await site.ExpectAsync("the page without the first source", async () =>
             await site.GetArticlePageAsync(first) is { } page
             && !page.Contains($"Gazette {run}")
             && page.Contains($"Courier {run}")
         );
         await site.PostArticleAsync(Article("Courier", Text, "withdrawn"));
-        await TestSite.WaitUntilAsync("the page gone", async () =>
+        await site.ExpectAsync("the page gone", async () =>
         {
             using var gone = await site.Reader.GetAsync(path);
             return gone.StatusCode == HttpStatusCode.Gone;
@@ -109,7 +109,7 @@ public abstract class DuplicateArticleTests(TestSite site)
             Article("Herald", Text.Replace("on Tuesday", "on Tuesday morning", StringComparison.Ordinal))
         );
         Assert.NotEqual(await site.WaitForPathAsync(one), await site.WaitForPathAsync(two));
-        await TestSite.WaitUntilAsync("each on the other's page", async () =>
+        await site.ExpectAsync("each on the other's page", async () =>
             await site.GetArticlePageAsync(one) is { } first
             && await site.GetArticlePageAsync(two) is { } second
             && first.Contains(await site.WaitForPathAsync(two))

@@ -4,8 +4,8 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Text.Json.Nodes;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.Unit;
 using MongoDB.Bson;
-using MongoDB.Driver;
 using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd;
@@ -13,7 +13,7 @@ namespace Broadsheet.Tests.EndToEnd;
 /// <summary>
 /// Stores that earlier versions have written, in <c>tests/EndToEnd/EarlierVersions</c>, are still read.
 /// </summary>
-[Collection("own processes")]
+[Trait("level", "all")]
 public sealed class EarlierVersionTests
 {
     private const string BridgeId = "5sbkqjuxovc3lxvt";
@@ -41,16 +41,12 @@ public sealed class EarlierVersionTests
     public async Task MongoDB_databases_of_an_earlier_version_are_read(string dump)
     {
         var folder = TestEnvironment.CreateFolder("earlier-databases");
-        var port = TestEnvironment.FindFreePort();
-        await using var server = ServerProcess.CreateBackingServer("mongodb", port, folder);
-        await server.StartAsync();
-        var address = $"mongodb://127.0.0.1:{port}/?directConnection=true";
-        using var client = new MongoClient(address);
+        var address = SharedServers.CreateMongoConnection();
         foreach (var line in await File.ReadAllLinesAsync(Path.Combine(Folder, dump)))
         {
             var entry = BsonDocument.Parse(line);
-            await client
-                .GetDatabase(entry["database"].AsString)
+            await SharedServers
+                .OpenDatabase(address, entry["database"].AsString["broadsheet-".Length..])
                 .GetCollection<BsonDocument>(entry["collection"].AsString)
                 .InsertOneAsync(entry["document"].AsBsonDocument);
         }
@@ -60,7 +56,7 @@ public sealed class EarlierVersionTests
     private static async Task AssertContentAsync(string folder, Dictionary<string, string> settings)
     {
         const string Key = "key-of-the-present-version-0123456789";
-        var port = TestEnvironment.FindFreePort();
+        var port = LoopbackPorts.Reserve();
         settings["Data"] = Path.Combine(folder, "data");
         settings["Site__Address"] = $"http://127.0.0.1:{port}";
         settings["Ingestion__ApiKey"] = Key;
@@ -72,7 +68,7 @@ public sealed class EarlierVersionTests
         };
         client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", Key);
 
-        await TestSite.WaitUntilAsync("both articles in the index", async () =>
+        await Poll.UntilAsync("both articles in the index", async () =>
             (await GetJsonAsync("/api/search?q="))["total"]!.GetValue<int>() == 2
         );
         Assert.Contains("Owls return to the tower", await client.GetStringAsync("/"));
@@ -89,7 +85,7 @@ public sealed class EarlierVersionTests
         // And written: the pinned article gets its next version.
         using (var unpinned = await client.DeleteAsync($"/api/articles/{OwlsId}/pin"))
             Assert.True(unpinned.IsSuccessStatusCode);
-        await TestSite.WaitUntilAsync("the withdrawal of an old article", async () =>
+        await Poll.UntilAsync("the withdrawal of an old article", async () =>
         {
             using var answer = await client.DeleteAsync($"/api/articles/{OwlsId}");
             Assert.True(answer.IsSuccessStatusCode);

@@ -130,9 +130,9 @@ public abstract class EditedReleaseTests(TestSite site)
 
         var plan = "/plans/" + (await story.SendAsync("GET /plans"))["0.id"];
         Assert.Equal("Second " + story.Marker, (await story.SendAsync("GET " + plan))["article.headline"]);
-        await TestSite.WaitUntilAsync("a time that has not passed", async () =>
-            (await story.SendAsync($"PUT {plan}?time={DateTime.UtcNow.AddMilliseconds(700):O}")).Status == 204
-        );
+        var time = site.Now.AddMinutes(3);
+        Assert.Equal(204, (await story.SendAsync($"PUT {plan}?time={time.UtcDateTime:O}")).Status);
+        await site.AdvancePastAsync(time);
         await story.WaitForPageAsync("Second " + story.Marker);
     }
 }

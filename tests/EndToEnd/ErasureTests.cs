@@ -17,7 +17,6 @@ namespace Broadsheet.Tests.EndToEnd;
 /// <summary>
 /// Erasing a killed article. A marker word is put wherever its text can be, and must be nowhere after.
 /// </summary>
-[Collection("own processes")]
 public sealed class ErasureTests
 {
     private const string Marker = "quokkagate";
@@ -28,7 +27,7 @@ public sealed class ErasureTests
 
     [Theory]
     [InlineData("sqlite")]
-    [InlineData("mongodb")]
+    [InlineData("mongodb", Traits = ["level", "all"])]
     public async Task No_word_of_it_stays_or_comes_back(string database)
     {
         var feedHeadline = $"Wire on {Marker}";
@@ -64,7 +63,7 @@ public sealed class ErasureTests
             "/api/sources",
             new { name = "Wire", address = $"http://127.0.0.1:{server.Port}/feed" }
         );
-        var copy = await TestSite.WaitForAsync("the source's copy", async () =>
+        var copy = await site.ExpectValueAsync("the source's copy", async () =>
             (await store.GetAsync("/api/backup/receipts"))
                 .Split('\n', StringSplitOptions.RemoveEmptyEntries)
                 .Select(line => JsonNode.Parse(line)!)
@@ -134,7 +133,7 @@ public sealed class ErasureTests
         async Task AssertErasedAsync(StoreSite where)
         {
             await where.Site.WaitForPathAsync(other);
-            await TestSite.WaitUntilAsync("the tombstone's page", async () =>
+            await where.Site.ExpectAsync("the tombstone's page", async () =>
                 await where.Site.GetStatusAsync($"/articles/{copy}") == HttpStatusCode.Gone
                 && !(await where.Site.GetTextAsync(path)).Contains($">{Marker}<")
             );
@@ -236,10 +235,9 @@ public sealed class ErasureTests
                     .Where(file => File.ReadAllBytes(file).AsSpan().IndexOf(marker) >= 0)
                     .Select(file => Path.GetFileName(file)),
             ];
-        using var client = new MongoClient(connection);
         foreach (var service in new[] { "ingestion", "storage", "rendering", "newsroom" })
         {
-            var database = client.GetDatabase("broadsheet-" + service);
+            var database = SharedServers.OpenDatabase(connection, service);
             foreach (var name in await (await database.ListCollectionNamesAsync()).ToListAsync())
                 if (
                     (await database.GetCollection<BsonDocument>(name).Find(new BsonDocument()).ToListAsync()).Any(row =>

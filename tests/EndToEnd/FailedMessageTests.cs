@@ -26,7 +26,7 @@ public abstract class FailedMessageTests(TestSite site, ITestOutputHelper output
         await DamageArticleAsync(id);
         var started = Stopwatch.GetTimestamp();
         Assert.Equal(id, await site.PostArticleAsync(Article(guid, "Second words")));
-        await TestSite.WaitUntilAsync("the article in the list of failed messages", async () =>
+        await site.ExpectAsync("the article in the list of failed messages", async () =>
             await FindMessageAsync(id) is not null
         );
         output.WriteLine($"{site.Shape}: listed after {Stopwatch.GetElapsedTime(started).TotalSeconds:0.0} s");
@@ -47,7 +47,7 @@ public abstract class FailedMessageTests(TestSite site, ITestOutputHelper output
         await RepairArticleAsync(id);
         var retried = await CommandLine.RunAsync(site, "failed", "retry", message["id"]!.GetValue<string>());
         Assert.Equal((0, "1 message sent again.\n"), retried);
-        await TestSite.WaitUntilAsync("the second version on the site", async () =>
+        await site.ExpectAsync("the second version on the site", async () =>
             (await site.GetArticlePageAsync(id))?.Contains("Second words", StringComparison.Ordinal) == true
         );
         Assert.Equal(2, await CountVersionsAsync(id));

@@ -26,7 +26,7 @@ public abstract class FeedPollingTests(TestSite site) : WebServerTestBase(site.T
         var source = await AddSourceAsync("/feed.xml");
         await PollAsync(source);
         var section = $"/feeds-{run}";
-        await TestSite.WaitUntilAsync("both items", async () =>
+        await site.ExpectAsync("both items", async () =>
             await site.GetTextAsync(section) is var page
             && page.Contains("First headline")
             && page.Contains("Second headline")
@@ -44,11 +44,11 @@ public abstract class FeedPollingTests(TestSite site) : WebServerTestBase(site.T
         );
         await PollAsync(source);
         Assert.Equal(200, statuses[^1]);
-        await TestSite.WaitUntilAsync("the edited item", async () =>
+        await site.ExpectAsync("the edited item", async () =>
             (await site.GetArticlePageAsync(first))?.Contains("First text, corrected.") == true
         );
-        // The receipt may arrive a little later than the page.
-        await TestSite.WaitUntilAsync("the receipt of the edited item", async () =>
+
+        await site.ExpectAsync("the receipt of the edited item", async () =>
             (await site.GetReceiptsAsync(first))["version"]!.GetValue<int>() == 2
         );
         Assert.Equal(1, (await site.GetReceiptsAsync(second))["version"]!.GetValue<int>());
@@ -88,7 +88,7 @@ public abstract class FeedPollingTests(TestSite site) : WebServerTestBase(site.T
         var path = await site.WaitForPathAsync(id);
         using (var answer = await site.Operator.DeleteAsync($"/api/articles/{id}"))
             Assert.Equal(202, (int)answer.StatusCode);
-        await TestSite.WaitUntilAsync("410", async () => (int)(await site.Reader.GetAsync(path)).StatusCode == 410);
+        await site.ExpectAsync("410", async () => (int)(await site.Reader.GetAsync(path)).StatusCode == 410);
 
         feed = CreateFeed(("killed", "Taken down", "Second text."), ("next", "The next item", "Its text."));
         await PollAsync(source);
@@ -97,7 +97,7 @@ public abstract class FeedPollingTests(TestSite site) : WebServerTestBase(site.T
 
         using (var answer = await site.Operator.PostAsync($"/api/articles/{id}/revive", null))
             Assert.Equal(202, (int)answer.StatusCode);
-        await TestSite.WaitUntilAsync("it back", async () =>
+        await site.ExpectAsync("it back", async () =>
             (await site.GetArticlePageAsync(id))?.Contains("First text.") == true
         );
     }
@@ -140,12 +140,16 @@ public abstract class FeedPollingTests(TestSite site) : WebServerTestBase(site.T
 
     private async Task<string> PollAsync(string source)
     {
+        // The first poll of a new source starts by itself.
+        await site.ExpectAsync("the first poll", async () =>
+            (await site.Operator.GetStringAsync($"/api/sources/{source}")).Contains("\"lastPoll")
+        );
         using var answer = await site.Operator.PostAsync($"/api/sources/{source}/poll", null);
         return await answer.Content.ReadAsStringAsync();
     }
 
     private async Task<string> WaitForIdAsync(string headline) =>
-        await TestSite.WaitForAsync($"{headline} in search", async () =>
+        await site.ExpectValueAsync($"{headline} in search", async () =>
             (await site.SearchAsync($"q=%22{Uri.EscapeDataString(headline)}%22&section=feeds-{run}"))["hits"]!
                 .AsArray()
                 .FirstOrDefault()
@@ -194,7 +198,8 @@ public abstract class FeedPollingTests(TestSite site) : WebServerTestBase(site.T
                     await response.Body.WriteAsync(item, context.RequestAborted);
                 break;
             case "/slow":
-                await Task.Delay(TimeSpan.FromMinutes(1), context.RequestAborted);
+                site.ExpireFetches();
+                await Task.Delay(Timeout.Infinite, context.RequestAborted);
                 break;
             case "/to-private":
                 // Test sites allow IPv4 loopback only. This URL is forbidden, yet stays on this machine if the guard

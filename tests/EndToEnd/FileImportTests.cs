@@ -28,11 +28,9 @@ public abstract class FileImportTests(TestSite site)
         Directory.CreateDirectory(DropFolder);
         foreach (var file in Directory.GetFiles(made))
             File.Move(file, Path.Combine(DropFolder, Path.GetFileName(file)));
-        await TestSite.WaitUntilAsync("the first files to be done", () => Task.FromResult(Count("done") > 0));
+        await site.ExpectAsync("the first files to be done", () => Task.FromResult(Count("done") > 0));
         await CrashAsync();
-        await TestSite.WaitUntilAsync("an empty folder", () =>
-            Task.FromResult(Directory.GetFiles(DropFolder).Length == 0)
-        );
+        await site.ExpectAsync("an empty folder", () => Task.FromResult(Directory.GetFiles(DropFolder).Length == 0));
         Assert.Equal(
             FileCount - InvalidFileCount,
             Directory.GetFiles(Path.Combine(DropFolder, "done"), $"{run}-drop-*").Length
@@ -66,7 +64,7 @@ public abstract class FileImportTests(TestSite site)
     }
 
     private async Task WaitForEachOnceAsync(string kind) =>
-        await TestSite.WaitUntilAsync("each article once", async () =>
+        await site.ExpectAsync("each article once", async () =>
             (await site.SearchAsync($"q=file&section={kind}-{run}"))["total"]!.GetValue<int>()
             == FileCount - InvalidFileCount
         );

@@ -14,20 +14,21 @@ namespace Broadsheet.Tests.EndToEnd;
 /// <summary>
 /// The first start of the one process without settings, and <c>--help</c> and <c>--version</c> of every program.
 /// </summary>
-[Collection("own processes"), System.Runtime.Versioning.SupportedOSPlatform("linux")]
+[System.Runtime.Versioning.SupportedOSPlatform("linux")]
+[Trait("level", "all")]
 public sealed partial class FirstStartTests(ITestOutputHelper output)
 {
     [Fact]
     public async Task The_first_start_creates_a_secret_key_and_loads_the_samples_once()
     {
         var folder = TestEnvironment.CreateFolder("first-start");
-        var port = TestEnvironment.FindFreePort();
+        var port = LoopbackPorts.Reserve();
         await using var server = CreateServer(folder, port);
         using var client = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{port}") };
         await server.StartAsync();
         var samples = Directory.GetFiles(Path.Combine(TestEnvironment.Root, "deploy/samples"), "*.json").Length;
         Assert.True(samples >= 12);
-        await TestSite.WaitUntilAsync("all samples", async () => await CountArticlesAsync(client) == samples);
+        await Poll.UntilAsync("all samples", async () => await CountArticlesAsync(client) == samples);
         Assert.Contains("dir=\"rtl\"", await client.GetStringAsync("/"));
 
         var keyFile = Path.Combine(folder, "data", "api-key");
@@ -48,16 +49,16 @@ public sealed partial class FirstStartTests(ITestOutputHelper output)
             )
         )
             Assert.Equal(HttpStatusCode.Accepted, posted.StatusCode);
-        await TestSite.WaitUntilAsync("the first article", async () => await CountArticlesAsync(client) == samples + 1);
+        await Poll.UntilAsync("the first article", async () => await CountArticlesAsync(client) == samples + 1);
         // The samples must not hide it.
-        await TestSite.WaitUntilAsync("the first article on the home page", async () =>
+        await Poll.UntilAsync("the first article on the home page", async () =>
             (await client.GetStringAsync("/")).Contains("Hello, readers", StringComparison.Ordinal)
         );
 
         await server.StopAsync();
         var started = Stopwatch.GetTimestamp();
         server.Launch();
-        await TestSite.WaitUntilAsync("the first page after a restart", async () =>
+        await Poll.UntilAsync("the first page after a restart", async () =>
             (await client.GetAsync("/")).IsSuccessStatusCode
         );
         output.WriteLine($"first page {Stopwatch.GetElapsedTime(started).TotalSeconds:0.00} s after the start");
@@ -87,12 +88,10 @@ public sealed partial class FirstStartTests(ITestOutputHelper output)
                 Assert.Equal(HttpStatusCode.Accepted, answer.StatusCode);
             }
         );
-        await TestSite.WaitUntilAsync("a thousand articles", async () =>
-            await CountArticlesAsync(client) == samples + 1_001
-        );
+        await Poll.UntilAsync("a thousand articles", async () => await CountArticlesAsync(client) == samples + 1_001);
         output.WriteLine($"{ResidentMegabytes(server.Id)} MB resident with {samples + 1_001} articles, just posted");
         // This checks the forced collections of MemoryTrimmer at its default, not what the runtime would keep.
-        await TestSite.WaitUntilAsync("memory trimmed to under 275 MB", () =>
+        await Poll.UntilAsync("memory trimmed to under 275 MB", () =>
             Task.FromResult(ResidentMegabytes(server.Id) < 275)
         );
         output.WriteLine(
@@ -104,19 +103,19 @@ public sealed partial class FirstStartTests(ITestOutputHelper output)
     public async Task A_first_start_that_is_interrupted_leaves_no_sample_out()
     {
         var folder = TestEnvironment.CreateFolder("interrupted-first-start");
-        var port = TestEnvironment.FindFreePort();
+        var port = LoopbackPorts.Reserve();
         await using var server = CreateServer(folder, port);
         using var client = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{port}") };
         var samples = Directory.GetFiles(Path.Combine(TestEnvironment.Root, "deploy/samples"), "*.json").Length;
         await server.StartAsync();
-        await TestSite.WaitUntilAsync("the first sample", async () => await CountArticlesAsync(client) > 0);
+        await Poll.UntilAsync("the first sample", async () => await CountArticlesAsync(client) > 0);
         await server.KillAsync();
         await server.StartAsync();
-        await TestSite.WaitUntilAsync("all samples", async () => await CountArticlesAsync(client) == samples);
+        await Poll.UntilAsync("all samples", async () => await CountArticlesAsync(client) == samples);
 
         var found = JsonNode.Parse(await client.GetStringAsync("/api/search?q=Edda"))!;
         var liveBlog = found["hits"]![0]!["path"]!.GetValue<string>();
-        await TestSite.WaitUntilAsync("the posts of the live blog", async () =>
+        await Poll.UntilAsync("the posts of the live blog", async () =>
             (await client.GetStringAsync(liveBlog)).Contains("What is known so far", StringComparison.Ordinal)
         );
         await server.StopAsync();
@@ -126,7 +125,7 @@ public sealed partial class FirstStartTests(ITestOutputHelper output)
     public async Task The_first_start_on_a_terminal_ends_with_a_link_that_creates_the_administrator()
     {
         var folder = TestEnvironment.CreateFolder("first-start-on-a-terminal");
-        var address = new Uri($"http://127.0.0.1:{TestEnvironment.FindFreePort()}");
+        var address = new Uri($"http://127.0.0.1:{LoopbackPorts.Reserve()}");
         var settings = new Dictionary<string, string>
         {
             ["Data"] = Path.Combine(folder, "data"),
@@ -146,7 +145,7 @@ public sealed partial class FirstStartTests(ITestOutputHelper output)
             async () => (await client.GetAsync("/health/ready")).IsSuccessStatusCode
         );
         await server.StartAsync();
-        var token = await TestSite.WaitForAsync("the link", () =>
+        var token = await Poll.ForAsync("the link", () =>
             Task.FromResult(LinkAtEnd().Match(server.Output) is { Success: true } link ? link.Groups[1].Value : null)
         );
         var keyFile = Path.Combine(folder, "data", "api-key");

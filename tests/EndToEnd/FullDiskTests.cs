@@ -10,13 +10,13 @@ namespace Broadsheet.Tests.EndToEnd;
 /// On a full disk, articles are refused with a reason and pages are served. Everything continues when there is space
 /// again.
 /// </summary>
-[Collection("own processes")]
+[Trait("level", "all")]
 public sealed class FullDiskTests
 {
     [Fact]
     public async Task Articles_are_refused_while_the_disk_is_full_and_pages_are_served()
     {
-        await using var site = new OneProcessSite();
+        await using var site = new AllInOneProcess();
         await using var disk = await SmallDisk.MountAsync(site.Data);
         try
         {
@@ -25,7 +25,7 @@ public sealed class FullDiskTests
             await site.WaitForPathAsync(first);
             disk.Fill();
 
-            await TestSite.WaitUntilAsync("articles refused", async () =>
+            await site.ExpectAsync("articles refused", async () =>
                 (await SendAsync(site, 2)).StatusCode == HttpStatusCode.InsufficientStorage
             );
             using var refused = await SendAsync(site, 3);
@@ -36,7 +36,7 @@ public sealed class FullDiskTests
             );
             Assert.NotNull(await site.GetArticlePageAsync(first));
             // The result of the last check is cached for a moment.
-            await TestSite.WaitUntilAsync("readiness with a warning", async () =>
+            await site.ExpectAsync("readiness with a warning", async () =>
                 (await site.GetTextAsync("/health/ready")).Contains("\"degraded\"", StringComparison.Ordinal)
             );
             using var ready = await site.Reader.GetAsync("/health/ready");
@@ -47,7 +47,7 @@ public sealed class FullDiskTests
 
             disk.Clear();
             var next = "";
-            await TestSite.WaitUntilAsync("articles taken in again", async () =>
+            await site.ExpectAsync("articles taken in again", async () =>
             {
                 using var answer = await SendAsync(site, 4);
                 if (answer.StatusCode == HttpStatusCode.Accepted)
@@ -55,7 +55,7 @@ public sealed class FullDiskTests
                 return next.Length > 0;
             });
             await site.WaitForPathAsync(next);
-            await TestSite.WaitUntilAsync("healthy again", async () =>
+            await site.ExpectAsync("healthy again", async () =>
                 (await site.GetTextAsync("/health/ready")).Contains("\"healthy\"", StringComparison.Ordinal)
             );
         }
@@ -66,7 +66,7 @@ public sealed class FullDiskTests
         }
     }
 
-    private static Task<HttpResponseMessage> SendAsync(OneProcessSite site, int number) =>
+    private static Task<HttpResponseMessage> SendAsync(AllInOneProcess site, int number) =>
         site.Operator.PostAsJsonAsync("/api/articles", Article(number));
 
     private static object Article(int number) =>

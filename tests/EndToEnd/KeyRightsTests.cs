@@ -11,7 +11,7 @@ public abstract class KeyRightsTests(TestSite site)
     private const string WriteKey = """{"label":"writer","scopes":["write"]}""";
 
     private readonly TestStory story = new(site);
-    private readonly DateTimeOffset later = DateTimeOffset.UtcNow.AddHours(2);
+    private readonly DateTimeOffset later = site.Now.AddHours(2);
 
     [Theory]
     [InlineData("""{"scopes":[]}""")]

@@ -61,7 +61,7 @@ public abstract class LiveBlogTests(TestSite site)
         );
         Assert.Equal((HttpStatusCode.Created, "<p>The last tram.</p>"), (status, (string)first["body"]!));
         var path = await site.WaitForPathAsync(id);
-        await TestSite.WaitUntilAsync("the post on the page", () => HasAsync(path, "Trams until seven"));
+        await site.ExpectAsync("the post on the page", () => HasAsync(path, "Trams until seven"));
 
         using var open = await OpenAsync(id);
         var post = $"{posts}/{first["id"]}";
@@ -118,7 +118,7 @@ public abstract class LiveBlogTests(TestSite site)
                 }
             );
         var path = await site.WaitForPathAsync(id);
-        await TestSite.WaitUntilAsync("the pinned post above the newest one, and the others below", async () =>
+        await site.ExpectAsync("the pinned post above the newest one, and the others below", async () =>
         {
             var page = await site.GetTextAsync(path);
             int[] places = [.. new[] { "bravo", "charlie", "alpha" }.Select(word => page.IndexOf($"<p>{word}</p>"))];
@@ -133,20 +133,20 @@ public abstract class LiveBlogTests(TestSite site)
         var posts = $"/api/articles/{id}/posts";
         await SendAsync(HttpMethod.Post, posts, new { guid = "one", body = "<p>A marked word: quagga.</p>" });
         var path = await site.WaitForPathAsync(id);
-        await TestSite.WaitUntilAsync("the post", () => HasAsync(path, "quagga"));
-        await TestSite.WaitUntilAsync("its word in search", async () => await CountHitsAsync("quagga") > 0);
+        await site.ExpectAsync("the post", () => HasAsync(path, "quagga"));
+        await site.ExpectAsync("its word in search", async () => await CountHitsAsync("quagga") > 0);
         Assert.Contains("quagga", await site.Operator.GetStringAsync("/api/export"));
 
         using (await site.Operator.DeleteAsync($"/api/articles/{id}"))
-            await TestSite.WaitUntilAsync("the page without its article", async () => !await HasAsync(path, "quagga"));
-        await TestSite.WaitUntilAsync("search without its word", async () => await CountHitsAsync("quagga") == 0);
+            await site.ExpectAsync("the page without its article", async () => !await HasAsync(path, "quagga"));
+        await site.ExpectAsync("search without its word", async () => await CountHitsAsync("quagga") == 0);
         Assert.Equal(HttpStatusCode.Conflict, (await SendAsync(HttpMethod.Post, posts, new { body = "More" })).Status);
         using (await site.Operator.PostAsync($"/api/articles/{id}/revive", null))
-            await TestSite.WaitUntilAsync("the revived page", () => HasAsync(path, "quagga"));
+            await site.ExpectAsync("the revived page", () => HasAsync(path, "quagga"));
 
-        await SendAsync(HttpMethod.Patch, $"/api/articles/{id}", new { liveEnded = DateTimeOffset.UtcNow });
+        await SendAsync(HttpMethod.Patch, $"/api/articles/{id}", new { liveEnded = site.Now });
         // The mark above the headline; articles beside it may be live.
-        await TestSite.WaitUntilAsync("the ended live blog", async () =>
+        await site.ExpectAsync("the ended live blog", async () =>
             !await HasAsync(path, "<nav class=\"breadcrumb\" aria-label=\"You are here\"><b class=\"kind now\"")
         );
         Assert.True(await HasAsync(path, "quagga"));
@@ -168,9 +168,9 @@ public abstract class LiveBlogTests(TestSite site)
         );
         Assert.True(status == HttpStatusCode.Created, post.ToJsonString());
         var path = await site.WaitForPathAsync(id);
-        await TestSite.WaitUntilAsync("the picture", () => HasAsync(path, $"/media/{mediaId}/"));
+        await site.ExpectAsync("the picture", () => HasAsync(path, $"/media/{mediaId}/"));
         using (await site.Operator.PostAsync($"/api/media/{mediaId}/kill", null))
-            await TestSite.WaitUntilAsync("the post without it", async () => !await HasAsync(path, mediaId));
+            await site.ExpectAsync("the post without it", async () => !await HasAsync(path, mediaId));
         Assert.True(await HasAsync(path, $"id=\"post-{post["id"]}\""));
     }
 

@@ -46,7 +46,7 @@ public abstract class LiveUpdateTests(TestSite site)
     {
         using var home = await OpenAsync("home");
         using var section = await OpenAsync("section:live-section");
-        var id = await site.PostArticleAsync(Article("Breaking", firstPublished: DateTimeOffset.UtcNow));
+        var id = await site.PostArticleAsync(Article("Breaking", firstPublished: site.Now));
         foreach (var page in new[] { home, section })
             Assert.Contains("\"kind\":\"new\"", await ReadUntilAsync(page.Reader, id));
         var path = await site.WaitForPathAsync(id);

@@ -35,7 +35,7 @@ public sealed class LongOutageTests(ITestOutputHelper output)
     [Fact]
     public async Task Pages_are_served_while_the_disk_is_full()
     {
-        await using var site = new OneProcessSite();
+        await using var site = new AllInOneProcess();
         await using var disk = await SmallDisk.MountAsync(site.Data);
         try
         {
@@ -65,7 +65,7 @@ public sealed class LongOutageTests(ITestOutputHelper output)
 
     private async Task RunWithoutAsync(string[] absent, string[] ready)
     {
-        await using var site = new DistributedSite { IsBalanced = true };
+        await using var site = new SiteWithOwnServers { IsBalanced = true };
         await site.InitializeAsync();
         await site.StartInstanceAsync("gateway");
         await RunOutageAsync(

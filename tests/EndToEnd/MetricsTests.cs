@@ -45,7 +45,7 @@ public abstract class MetricsTests(TestSite site, IReadOnlyDictionary<string, Ur
         var absent = expected;
         try
         {
-            await TestSite.WaitUntilAsync("all metrics", async () =>
+            await site.ExpectAsync("all metrics", async () =>
             {
                 var samples = await ReadSamplesAsync();
                 absent = [.. expected.Where(series => !samples.Any(sample => Matches(sample, series)))];
@@ -80,7 +80,7 @@ public abstract class MetricsTests(TestSite site, IReadOnlyDictionary<string, Ur
         ];
         try
         {
-            await TestSite.WaitUntilAsync(
+            await site.ExpectAsync(
                 "data in every panel",
                 async () =>
                 {
@@ -118,7 +118,7 @@ public abstract class MetricsTests(TestSite site, IReadOnlyDictionary<string, Ur
             (await site.Reader.GetAsync(path)).Dispose();
         using var missing = await site.Reader.GetAsync("/no-such-section");
         Assert.Equal(HttpStatusCode.NotFound, missing.StatusCode);
-        await TestSite.WaitUntilAsync("the article in search", async () =>
+        await site.ExpectAsync("the article in search", async () =>
             (await site.SearchAsync("q=" + section))["total"]!.GetValue<int>() == 1
         );
         await site.SearchAsync("q=nobodywrotethisword");
@@ -137,7 +137,7 @@ public abstract class MetricsTests(TestSite site, IReadOnlyDictionary<string, Ur
         var answer = await source.Content.ReadAsStringAsync();
         Assert.True(source.IsSuccessStatusCode, answer);
         var sourcePath = "/api/sources/" + JsonNode.Parse(answer)!["id"]!.GetValue<string>();
-        await TestSite.WaitUntilAsync("the first poll of the source", async () =>
+        await site.ExpectAsync("the first poll of the source", async () =>
             JsonNode.Parse(await site.Operator.GetStringAsync(sourcePath))!["lastSuccess"] is not null
         );
         using var openRequest = new HttpRequestMessage(HttpMethod.Get, "/live?topics=home");

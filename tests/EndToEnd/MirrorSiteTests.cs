@@ -34,7 +34,7 @@ public abstract class MirrorSiteTests(TestSite site)
                 await answer.Content.ReadAsStringAsync()
             );
             // All names share one cache entry. But another test may change the page at this moment.
-            await TestSite.WaitUntilAsync("a hit of what the main address brought", async () =>
+            await site.ExpectAsync("a hit of what the main address brought", async () =>
             {
                 using var main = await GetFromHostAsync(site.Address.Authority, path);
                 using var again = await GetFromHostAsync(host, path);
@@ -64,7 +64,7 @@ public abstract class MirrorSiteTests(TestSite site)
     public async Task Pages_list_only_reachable_mirrors_and_never_call_one_canonical()
     {
         var path = await PostArticleAsync("Named where it is reached");
-        await TestSite.WaitUntilAsync("the mirror on the page", async () =>
+        await site.ExpectAsync("the mirror on the page", async () =>
             (await site.GetTextAsync(path)).Contains($"href=\"{site.Mirror.ToString().TrimEnd('/')}{path}\"")
         );
         var listed = JsonNode.Parse(await site.Operator.GetStringAsync("/api/mirrors"))!.AsArray();
@@ -105,20 +105,20 @@ public abstract class MirrorSiteTests(TestSite site)
     public async Task A_disabled_mirror_stops_serving_and_leaves_pages_until_it_is_enabled()
     {
         var path = await PostArticleAsync("Switched off and on");
-        await TestSite.WaitUntilAsync("the mirror on the page", async () =>
+        await site.ExpectAsync("the mirror on the page", async () =>
             (await site.GetTextAsync(path)).Contains(site.Mirror.Authority)
         );
         try
         {
             var started = Stopwatch.GetTimestamp();
             await SetEnabledAsync(site.Mirror.Host, on: false);
-            await TestSite.WaitUntilAsync("421", async () =>
+            await site.ExpectAsync("421", async () =>
             {
                 using var answer = await GetFromHostAsync(site.Mirror.Authority, path);
                 return answer.StatusCode == HttpStatusCode.MisdirectedRequest;
             });
             var stopped = Stopwatch.GetElapsedTime(started);
-            await TestSite.WaitUntilAsync("a page without it", async () =>
+            await site.ExpectAsync("a page without it", async () =>
                 !(await site.GetTextAsync(path)).Contains(site.Mirror.Authority)
             );
             TestContext.Current.TestOutputHelper!.WriteLine(
@@ -129,12 +129,12 @@ public abstract class MirrorSiteTests(TestSite site)
         {
             await SetEnabledAsync(site.Mirror.Host, on: true);
         }
-        await TestSite.WaitUntilAsync("it served again", async () =>
+        await site.ExpectAsync("it served again", async () =>
         {
             using var answer = await GetFromHostAsync(site.Mirror.Authority, path);
             return answer.StatusCode == HttpStatusCode.OK;
         });
-        await TestSite.WaitUntilAsync("it on the page again", async () =>
+        await site.ExpectAsync("it on the page again", async () =>
             (await site.GetTextAsync(path)).Contains(site.Mirror.Authority)
         );
     }
@@ -167,7 +167,7 @@ public abstract class MirrorSiteTests(TestSite site)
                 }
             )
         );
-        await TestSite.WaitUntilAsync("the page", async () =>
+        await site.ExpectAsync("the page", async () =>
         {
             using var answer = await site.Reader.GetAsync(path);
             return answer.StatusCode == HttpStatusCode.OK;

@@ -27,9 +27,7 @@ public abstract class PageDeliveryTests(TestSite site)
                 }
             )
         );
-        await TestSite.WaitUntilAsync("it in its section", async () =>
-            (await site.GetTextAsync("/edge")).Contains("Encoded")
-        );
+        await site.ExpectAsync("it in its section", async () => (await site.GetTextAsync("/edge")).Contains("Encoded"));
         using var request = new HttpRequestMessage(HttpMethod.Get, "/edge");
         request.Headers.AcceptEncoding.Add(new StringWithQualityHeaderValue(encoding));
         using var answer = await site.Reader.SendAsync(request);
@@ -95,7 +93,7 @@ public abstract class PageDeliveryTests(TestSite site)
                 body = "<p>x</p>",
             }
         );
-        await TestSite.WaitUntilAsync("the new section", async () =>
+        await site.ExpectAsync("the new section", async () =>
             (await site.GetTextAsync("/late-section")).Contains(guid)
         );
     }

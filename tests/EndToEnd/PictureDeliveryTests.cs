@@ -37,7 +37,7 @@ public abstract partial class PictureDeliveryTests(TestSite site, ITestOutputHel
             )
         );
         // On a slow machine, the largest picture may arrive after its article.
-        var page = await TestSite.WaitForAsync("all pictures", async () =>
+        var page = await site.ExpectValueAsync("all pictures", async () =>
             await GetArticleHtmlAsync(id) is var now && Picture().Count(now) == names.Length ? now : null
         );
         var pictures = Picture().Matches(page).Select(match => match.Value).ToList();
@@ -57,7 +57,7 @@ public abstract partial class PictureDeliveryTests(TestSite site, ITestOutputHel
             )
             {
                 // Until the AVIF exists, its address returns a WebP that may be cached for a minute.
-                using var answer = await TestSite.WaitForAsync("the finished " + address, async () =>
+                using var answer = await Poll.ForAsync("the finished " + address, async () =>
                 {
                     var rendition = await site.Reader.GetAsync(address);
                     Assert.True(rendition.IsSuccessStatusCode, address);
@@ -95,7 +95,7 @@ public abstract partial class PictureDeliveryTests(TestSite site, ITestOutputHel
     [Fact]
     public async Task Unusable_pictures_are_left_out_and_their_captions_stay()
     {
-        string[] names = ["bomb.png", "setup.exe.jpg", "drawing.svg", "broken.jpg", "missing.jpg", "stalls.jpg"];
+        string[] names = ["bomb.png", "setup.exe.jpg", "drawing.svg", "broken.jpg", "missing.jpg"];
         var id = await site.PostArticleAsync(
             Article(
                 "Traps",
@@ -113,17 +113,34 @@ public abstract partial class PictureDeliveryTests(TestSite site, ITestOutputHel
     }
 
     [Fact]
+    public async Task A_picture_whose_server_stalls_is_left_out_and_its_caption_stays()
+    {
+        var page = await GetArticleHtmlAsync(
+            await site.PostArticleAsync(Article("Stalls", ["stalls.jpg"], "<p>Words.</p>"))
+        );
+        Assert.DoesNotContain("<img", page);
+        Assert.DoesNotContain($":{Port}/", page);
+        Assert.Contains("Caption of stalls.jpg", page);
+    }
+
+    [Fact]
     public async Task A_late_picture_is_added_without_marking_the_article_as_updated()
     {
         var id = await site.PostArticleAsync(Article("Late", ["late.jpg"], "<p>Words.</p>"));
-        Assert.DoesNotContain("<picture>", await GetArticleHtmlAsync(id));
+        // The site cannot settle while it waits for the picture.
+        var early = await Poll.ForAsync("the page", () =>
+        {
+            site.SkipTime(site.PicturePatience / 8);
+            return site.GetArticlePageAsync(id);
+        });
+        Assert.DoesNotContain("<picture>", CutArticle(early));
         late.SetResult();
-        await TestSite.WaitUntilAsync("the late picture", async () =>
+        await site.ExpectAsync("the late picture", async () =>
             (await GetArticleHtmlAsync(id)).Contains("<picture>", StringComparison.Ordinal)
         );
         Assert.DoesNotContain("class=\"meta updated\"", await GetArticleHtmlAsync(id));
         // The page may be visible before the receipt.
-        await TestSite.WaitUntilAsync("its receipt", async () =>
+        await site.ExpectAsync("its receipt", async () =>
             (await site.GetReceiptsAsync(id))["version"]!.GetValue<int>() > 1
         );
         Assert.Equal(2, (await site.GetReceiptsAsync(id))["version"]!.GetValue<int>());
@@ -165,17 +182,6 @@ public abstract partial class PictureDeliveryTests(TestSite site, ITestOutputHel
         Assert.Contains("program", await program.Content.ReadAsStringAsync());
     }
 
-    /// <summary>An article with a picture comes while Storage is away.</summary>
-    protected async Task CheckPictureAfterOutageAsync(Func<Task> kill, Func<Task> start)
-    {
-        await kill();
-        var id = await site.PostArticleAsync(Article("Survives", ["phone.jpg"], "<p>Words.</p>"));
-        await start();
-        await TestSite.WaitUntilAsync("the picture", async () =>
-            (await GetArticleHtmlAsync(id)).Contains("<picture>", StringComparison.Ordinal)
-        );
-    }
-
     private object Article(string headline, string[] pictures, string body) =>
         new
         {
@@ -191,15 +197,16 @@ public abstract partial class PictureDeliveryTests(TestSite site, ITestOutputHel
     private string Picture(string name) => GetAddress($"/{run}/{name}");
 
     // The article alone, without the related ones below it, which may have pictures of their own.
-    private async Task<string> GetArticleHtmlAsync(string id)
+    private async Task<string> GetArticleHtmlAsync(string id) => CutArticle(await WaitForPageAsync(id));
+
+    private static string CutArticle(string page)
     {
-        var page = await WaitForPageAsync(id);
         var start = page.IndexOf("<article class=\"story", StringComparison.Ordinal);
         return start < 0 ? "" : page[start..page.IndexOf("</article>", start, StringComparison.Ordinal)];
     }
 
     private Task<string> WaitForPageAsync(string id) =>
-        TestSite.WaitForAsync($"the page of {id}", () => site.GetArticlePageAsync(id));
+        site.ExpectValueAsync($"the page of {id}", () => site.GetArticlePageAsync(id));
 
     private static readonly Lazy<byte[]> LargeJpeg = new(() => SamplePictures.Jpeg(6_000, 4_000));
 
@@ -219,7 +226,10 @@ public abstract partial class PictureDeliveryTests(TestSite site, ITestOutputHel
     {
         var name = context.Request.Path.Value!.Split('/')[^1];
         if (name == "stalls.jpg")
+        {
+            site.ExpireFetches();
             await Task.Delay(Timeout.Infinite, context.RequestAborted);
+        }
         if (name == "late.jpg")
             await late.Task.WaitAsync(context.RequestAborted);
         var content = name switch

@@ -5,7 +5,7 @@ using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd;
 
-/// <summary>Planned changes are visible at their moment, also after a crash.</summary>
+/// <summary>A planned change survives a crash. <see cref="ArticleTimingTests"/> has plans that keep their time.</summary>
 public abstract class PlannedChangeTests(TestSite site, ITestOutputHelper output)
 {
     private readonly string run = Guid.NewGuid().ToString("N")[..8];
@@ -17,35 +17,13 @@ public abstract class PlannedChangeTests(TestSite site, ITestOutputHelper output
     protected abstract Task StartAsync();
 
     [Fact]
-    public async Task Planned_changes_are_visible_at_their_moment()
-    {
-        var articles = new List<(string Id, string Path)>();
-        for (var number = 0; number < MeasuredTimes.Rounds; number++)
-            articles.Add(await PostAsync(number));
-        var first = DateTimeOffset.UtcNow.AddSeconds(2);
-        var moments = articles.Select((_, number) => first.AddMilliseconds(300 * number)).ToList();
-        await Task.WhenAll(articles.Zip(moments, (article, moment) => PlanAsync(article.Id, moment)));
-        var delays = new MeasuredTimes();
-        foreach (var ((_, path), moment) in articles.Zip(moments))
-        {
-            var before = await site.GetTextAsync(path);
-            // On a busy machine the loop may come too late.
-            if (DateTimeOffset.UtcNow < moment)
-                Assert.DoesNotContain("planned words", before);
-            while (moment - DateTimeOffset.UtcNow is { Ticks: > 0 } wait)
-                await Task.Delay(wait);
-            await WaitForChangeAsync(path);
-            delays.Add(DateTimeOffset.UtcNow - moment);
-        }
-        output.WriteLine($"{site.Shape}: planned changes visible after their moment, {delays}");
-    }
-
-    [Fact]
     public async Task A_change_whose_moment_falls_into_a_crash_is_made_after_it()
     {
-        var (id, path) = await PostAsync(-1);
-        var moment = DateTimeOffset.UtcNow.AddSeconds(1);
-        await PlanAsync(id, moment);
+        var (id, path) = await PostAsync();
+        // A process has no clock to move. It rejects a time that has passed meanwhile, and then gets a later one.
+        var moment = site.Now;
+        for (var seconds = 1; !await TryPlanAsync(id, moment = site.Now.AddSeconds(seconds)); seconds *= 2)
+            Assert.True(site.Now > moment, "The plan was rejected.");
         await KillAsync();
         if (moment - DateTimeOffset.UtcNow is { Ticks: > 0 } wait)
             await Task.Delay(wait);
@@ -57,13 +35,13 @@ public abstract class PlannedChangeTests(TestSite site, ITestOutputHelper output
         );
     }
 
-    private async Task<(string Id, string Path)> PostAsync(int number)
+    private async Task<(string Id, string Path)> PostAsync()
     {
         var id = await site.PostArticleAsync(
             new
             {
-                guid = $"plan-{run}-{number}",
-                headline = $"Plan {run} {number}",
+                guid = $"plan-{run}",
+                headline = $"Plan {run}",
                 section = "Plans " + run,
                 language = "en",
                 body = "<p>First words.</p>",
@@ -72,17 +50,17 @@ public abstract class PlannedChangeTests(TestSite site, ITestOutputHelper output
         return (id, await site.WaitForPathAsync(id));
     }
 
-    private async Task PlanAsync(string id, DateTimeOffset time)
+    private async Task<bool> TryPlanAsync(string id, DateTimeOffset time)
     {
         using var answer = await site.Operator.PostAsJsonAsync(
             $"/api/articles/{id}/plans",
             new { time, body = "<p>Now the planned words.</p>" }
         );
-        Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync());
+        return answer.IsSuccessStatusCode;
     }
 
     private async Task WaitForChangeAsync(string path) =>
-        await TestSite.WaitUntilAsync("the planned words", async () =>
+        await site.ExpectAsync("the planned words", async () =>
             (await site.GetTextAsync(path)).Contains("planned words", StringComparison.Ordinal)
         );
 }

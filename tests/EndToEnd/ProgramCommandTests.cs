@@ -1,12 +1,13 @@
 using System.Diagnostics;
 using Broadsheet.Tests.EndToEnd.Backups;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.Unit;
 using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd;
 
 /// <summary>Commands that are given to the servers' programs.</summary>
-[Collection("own processes")]
+[Trait("level", "all")]
 public sealed class ProgramCommandTests
 {
     private readonly string folder = TestEnvironment.CreateFolder("program-command");
@@ -47,7 +48,7 @@ public sealed class ProgramCommandTests
             target.Site.Key
         );
         Assert.True(exitCode == 0, error);
-        await TestSite.WaitUntilAsync("the article", async () =>
+        await Poll.UntilAsync("the article", async () =>
             (await target.GetAsync("/")).Contains("Owls return", StringComparison.Ordinal)
         );
     }
@@ -60,7 +61,7 @@ public sealed class ProgramCommandTests
                 WorkingDirectory = folder,
                 RedirectStandardOutput = true,
                 RedirectStandardError = true,
-                Environment = { ["ASPNETCORE_URLS"] = $"http://127.0.0.1:{TestEnvironment.FindFreePort()}" },
+                Environment = { ["ASPNETCORE_URLS"] = $"http://127.0.0.1:{LoopbackPorts.Reserve()}" },
             }
         )!;
         try

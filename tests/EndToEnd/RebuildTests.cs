@@ -8,12 +8,11 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd;
 
 /// <summary><c>broadsheet rebuild</c> on a site whose read model was tampered with.</summary>
-[Collection("own processes")]
 public sealed class RebuildTests
 {
     [Theory]
     [InlineData("sqlite")]
-    [InlineData("mongodb")]
+    [InlineData("mongodb", Traits = ["level", "all"])]
     public async Task A_rebuild_rewrites_wrong_and_unreadable_rows_before_the_command_ends(string store)
     {
         await using var target = await StoreSite.StartAsync(store);
@@ -47,7 +46,7 @@ public sealed class RebuildTests
 
     private static IMongoCollection<BsonDocument>? FindCollection(OneProcessSite site) =>
         site.Settings.TryGetValue("ConnectionStrings__MongoDB", out var connection)
-            ? new MongoClient(connection).GetDatabase("broadsheet-rendering").GetCollection<BsonDocument>("articles5")
+            ? SharedServers.OpenDatabase(connection, "rendering").GetCollection<BsonDocument>("articles5")
             : null;
 
     private static object? Execute(OneProcessSite site, string statement, string id, string json)

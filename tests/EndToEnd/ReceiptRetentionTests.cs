@@ -10,7 +10,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd;
 
 /// <summary>An article whose receipt has expired. The tests of the stores show that MongoDB keeps the same.</summary>
-[Collection("own processes")]
 public sealed class ReceiptRetentionTests
 {
     private const string Line =
@@ -25,7 +24,7 @@ public sealed class ReceiptRetentionTests
         var id = (string)(await answer.Content.ReadFromJsonAsync<JsonNode>())!["id"]!;
         await site.WaitForPathAsync(id);
         await store.SendAsync("PATCH", $"/api/articles/{id}", new { headline = "Edited by the desk" });
-        var before = await TestSite.WaitForAsync("all receipts", async () =>
+        var before = await site.ExpectValueAsync("all receipts", async () =>
             await site.GetReceiptsAsync(id) is var found && found["indexed"] is not null && found["visible"] is not null
                 ? found
                 : null
@@ -42,7 +41,7 @@ public sealed class ReceiptRetentionTests
             command.ExecuteNonQuery();
         }
         await site.RestartAsync();
-        var after = await TestSite.WaitForAsync("the expiry", async () =>
+        var after = await site.ExpectValueAsync("the expiry", async () =>
             await site.GetReceiptsAsync(id) is var found && found["received"] is null ? found : null
         );
         Assert.Null(after["changes"]);
@@ -54,7 +53,7 @@ public sealed class ReceiptRetentionTests
         using var repeated = await ImportAsync();
         Assert.Equal("Edited by the desk", (string)(await site.GetReceiptsAsync(id))["article"]!["headline"]!);
         await store.SendAsync("DELETE", $"/api/articles/{id}");
-        await TestSite.WaitUntilAsync("a complete kill", async () =>
+        await store.Site.ExpectAsync("a complete kill", async () =>
             (await store.GetAsync($"/api/articles/{id}/kill")).Contains("\"isComplete\":true")
         );
         Assert.Equal(HttpStatusCode.Gone, (await site.Reader.GetAsync($"/articles/{id}")).StatusCode);

@@ -69,7 +69,7 @@ public abstract class RestartTests(TestSite site, ITestOutputHelper output)
 
     private async Task WaitForArticlesAsync(string section, IReadOnlyList<string> ids, bool orMore = false)
     {
-        await TestSite.WaitUntilAsync($"{ids.Count} articles of {section} in search", async () =>
+        await site.ExpectAsync($"{ids.Count} articles of {section} in search", async () =>
             (await site.SearchAsync("q=&section=" + section.ToLowerInvariant().Replace(' ', '-')))[
                 "total"
             ]!.GetValue<int>()
@@ -77,7 +77,7 @@ public abstract class RestartTests(TestSite site, ITestOutputHelper output)
             && (total == ids.Count || (orMore && total > ids.Count))
         );
         await RunForEachAsync(ids, id =>
-            TestSite.WaitUntilAsync($"the page of {id}", async () => await site.GetArticlePageAsync(id) is not null)
+            site.ExpectAsync($"the page of {id}", async () => await site.GetArticlePageAsync(id) is not null)
         );
     }
 

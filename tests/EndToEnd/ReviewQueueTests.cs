@@ -26,7 +26,7 @@ public abstract class ReviewQueueTests(TestSite site)
         // An article that was sent later has arrived everywhere.
         var later = new TestStory(site);
         await later.PostAsync();
-        await TestSite.WaitUntilAsync("the later article in search", async () =>
+        await site.ExpectAsync("the later article in search", async () =>
             (int)(await site.SearchAsync("q=" + later.Marker))["total"]! == 1
         );
         Assert.Null(await site.GetArticlePageAsync(story.Id));
@@ -48,7 +48,7 @@ public abstract class ReviewQueueTests(TestSite site)
     {
         await story.SendWireAsync(new { embargoed = "after the speech" });
         Assert.Equal(400, (await story.SendAsync("POST /release", new { time = "2020-01-01T00:00:00Z" })).Status);
-        await story.SendAsync("POST /release", new { time = DateTimeOffset.UtcNow.AddDays(1) });
+        await story.SendAsync("POST /release", new { time = site.Now.AddDays(1) });
         Assert.Equal("embargoed", (await story.ReadAsync())["state"]);
         await story.SendWireAsync(new { headline = "Second " + story.Marker });
         var state = await story.ReadAsync();
@@ -69,7 +69,7 @@ public abstract class ReviewQueueTests(TestSite site)
             (state["state"], state["version"], state["review.article.headline"])
         );
 
-        await story.SendAsync("POST /release", isScheduled ? new { time = DateTimeOffset.UtcNow.AddDays(1) } : null);
+        await story.SendAsync("POST /release", isScheduled ? new { time = site.Now.AddDays(1) } : null);
         state = await story.ReadAsync();
         Assert.Equal(("published", isScheduled ? "1" : "0"), (state["state"], state["plans"]));
         await story.WaitForPageAsync((isScheduled ? "Wire " : "Second ") + story.Marker);
@@ -80,7 +80,7 @@ public abstract class ReviewQueueTests(TestSite site)
     [InlineData("POST /reject", "Wire ")]
     public async Task An_article_under_embargo_stays_so_while_its_update_waits(string decision, string headline)
     {
-        var end = DateTimeOffset.UtcNow.AddDays(1);
+        var end = site.Now.AddDays(1);
         await story.SendWireAsync(new { embargoed = end });
         var before = (await story.ReadAsync())["article.embargo"];
         foreach (var ednote in new[] { "Embargo extended until further notice", Note })
@@ -115,9 +115,7 @@ public abstract class ReviewQueueTests(TestSite site)
     public async Task A_suspected_kill_names_its_candidates_and_withdraws_nothing()
     {
         await story.SendWireAsync();
-        await TestSite.WaitUntilAsync("the story in search", async () =>
-            (await story.ReadAsync())["indexed"] is not null
-        );
+        await site.ExpectAsync("the story in search", async () => (await story.ReadAsync())["indexed"] is not null);
         foreach (var uri in new[] { story.Marker, story.Marker + "-other" })
         {
             var kill = await story.SendWireAsync(

@@ -91,7 +91,7 @@ public abstract class SavedPageTests(TestSite site, ITestOutputHelper output)
         };
         foreach (var (where, look) in found)
         {
-            await TestSite.WaitUntilAsync($"{headline} on {where}", look);
+            await site.ExpectAsync($"{headline} on {where}", look);
             output.WriteLine(
                 $"{site.Shape}: {where} after {Stopwatch.GetElapsedTime(started).TotalMilliseconds:0} ms (accepted after {accepted.TotalMilliseconds:0} ms)"
             );

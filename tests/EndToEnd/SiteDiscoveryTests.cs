@@ -3,17 +3,18 @@ using System.Diagnostics;
 using System.Net;
 using System.Text.Json.Nodes;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.Unit;
 using Microsoft.AspNetCore.Http;
 using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd;
 
 /// <summary>Commands of the one program find a site on this machine whose public URL is another.</summary>
-[Collection("own processes")]
+[Trait("level", "all")]
 public sealed class SiteDiscoveryTests
 {
     private readonly string folder = TestEnvironment.CreateFolder("discovery");
-    private readonly int port = TestEnvironment.FindFreePort();
+    private readonly int port = LoopbackPorts.Reserve();
 
     private string AccessFile => Path.Combine(folder, "data", "site-access");
 
@@ -29,9 +30,7 @@ public sealed class SiteDiscoveryTests
             "--Site:Address=https://news.invalid"
         );
         await server.StartAsync();
-        await TestSite.WaitUntilAsync("the file site-access", () =>
-            Task.FromResult(new FileInfo(AccessFile).Length > 0)
-        );
+        await Poll.UntilAsync("the file site-access", () => Task.FromResult(new FileInfo(AccessFile).Length > 0));
         var access = JsonNode.Parse(await File.ReadAllTextAsync(AccessFile))!;
         var token = (string)access["token"]!;
         if (!OperatingSystem.IsWindows())
@@ -40,7 +39,7 @@ public sealed class SiteDiscoveryTests
 
         Assert.StartsWith("https://news.invalid/newsroom/join", await RunAsync(0, [], "people", "first-link"));
         Assert.Contains("first key", await RunAsync(0, [], "--Data", "data", "keys", "list"));
-        await TestSite.WaitUntilAsync("doctor to name what it has not checked", async () =>
+        await Poll.UntilAsync("doctor to name what it has not checked", async () =>
             (await RunAsync(null, [], "doctor")).Contains("add --to https://news.invalid", StringComparison.Ordinal)
         );
         // As in a container.

@@ -33,7 +33,7 @@ public sealed class SoakTests(ITestOutputHelper output)
     [Fact]
     public async Task Memory_handles_and_queues_stay_flat()
     {
-        await using var site = new DistributedSite();
+        await using var site = new SiteWithOwnServers();
         await site.InitializeAsync();
         var paths = await SteadyLoad.CreatePagesAsync(site);
         await using var load = SteadyLoad.Start(site, paths, PagesPerSecond, ArticlesPerSecond);

@@ -51,7 +51,7 @@ public abstract class SourceManagementTests(TestSite site) : WebServerTestBase(s
         var state = await SendRequestAsync(HttpMethod.Get, $"/api/sources/{ReadId(added)}");
         Assert.Equal(1, state["accepted"]!.GetValue<int>());
         var article = state["latest"]![0]!["id"]!.GetValue<string>();
-        await TestSite.WaitUntilAsync("the page's text in the article", async () =>
+        await site.ExpectAsync("the page's text in the article", async () =>
             (await site.GetArticlePageAsync(article))?.Contains(
                 "The whole story can be read on its page alone",
                 StringComparison.Ordinal
@@ -177,7 +177,7 @@ public abstract class SourceManagementTests(TestSite site) : WebServerTestBase(s
         Assert.All(answers.Where(line => line["status"]!.GetValue<int>() == 400), line =>
             Assert.Contains("cannot be read", line["detail"]!.GetValue<string>())
         );
-        await TestSite.WaitUntilAsync("117 articles", async () =>
+        await site.ExpectAsync("117 articles", async () =>
             (await site.SearchAsync($"q=line&section=lines-{run}"))["total"]!.GetValue<int>() == 117
         );
     }
@@ -212,10 +212,10 @@ public abstract class SourceManagementTests(TestSite site) : WebServerTestBase(s
             .ToList();
         Assert.Equal(Enumerable.Range(1, 230), answers.Select(line => line["line"]!.GetValue<int>()));
         Assert.Single(words.Keys.Select(number => answers[number - 1]["id"]!.GetValue<string>()).Distinct());
-        await TestSite.WaitUntilAsync("all 228", async () =>
+        await site.ExpectAsync("all 228", async () =>
             (await site.SearchAsync($"q=&section=changing-{run}"))["total"]!.GetValue<int>() == 228
         );
-        await TestSite.WaitUntilAsync("the last", async () =>
+        await site.ExpectAsync("the last", async () =>
             (await site.SearchAsync($"q=latest&section=changing-{run}"))["total"]!.GetValue<int>() == 1
         );
         foreach (var word in new[] { "earliest", "middle" })

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.Unit;
 using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd;
@@ -10,7 +11,7 @@ namespace Broadsheet.Tests.EndToEnd;
 /// A process that cannot start prints the reason in one sentence, without a stack trace, before it creates or prints
 /// anything else.
 /// </summary>
-[Collection("own processes")]
+[Trait("level", "all")]
 public sealed class StartupFailureTests
 {
     [Fact]
@@ -32,7 +33,7 @@ public sealed class StartupFailureTests
         var said = await StartAndReadErrorAsync(
             "deploy/AllInOne",
             Path.Combine(TestEnvironment.CreateFolder("wrong-settings"), "data"),
-            TestEnvironment.FindFreePort(),
+            LoopbackPorts.Reserve(),
             ("Ingestion__PollEvery", "soon"),
             ("Gateway__RenderConcurrency", "0"),
             ("Memory__CollectAboveMegabytes", "-1"),
@@ -56,7 +57,7 @@ public sealed class StartupFailureTests
             await StartAndReadErrorAsync(
                 program,
                 Path.Combine(TestEnvironment.CreateFolder("no-token"), "data"),
-                TestEnvironment.FindFreePort()
+                LoopbackPorts.Reserve()
             )
         );
 
@@ -88,7 +89,7 @@ public sealed class StartupFailureTests
         var said = await StartAndReadErrorAsync(
             program,
             Path.Combine(TestEnvironment.CreateFolder("failed-start"), "data"),
-            urls.Replace("PORT", $"{TestEnvironment.FindFreePort()}", StringComparison.Ordinal),
+            urls.Replace("PORT", $"{LoopbackPorts.Reserve()}", StringComparison.Ordinal),
             settings
         );
         Assert.Contains(reason, Assert.Single(said.Trim().Split('\n')));
@@ -97,7 +98,7 @@ public sealed class StartupFailureTests
     [Fact]
     public async Task A_damaged_article_store_is_refused_and_a_damaged_read_model_is_rebuilt()
     {
-        await using var site = new OneProcessSite();
+        await using var site = new AllInOneProcess();
         await site.InitializeAsync();
         var id = await site.PostArticleAsync(
             new
@@ -117,14 +118,14 @@ public sealed class StartupFailureTests
         foreach (var (content, sentence) in new[] { (new byte[whole.Length], "is damaged"), ([], "is empty") })
         {
             await File.WriteAllBytesAsync(store, content);
-            var said = await StartAndReadErrorAsync("deploy/AllInOne", site.Data, TestEnvironment.FindFreePort());
+            var said = await StartAndReadErrorAsync("deploy/AllInOne", site.Data, LoopbackPorts.Reserve());
             Assert.Contains($"{store} {sentence}", said);
             Assert.Contains("backup", said);
         }
         await File.WriteAllBytesAsync(store, whole);
         await File.WriteAllTextAsync(model, string.Concat(Enumerable.Repeat("rubbish ", 2_000)));
         await site.Server.StartAsync();
-        await TestSite.WaitUntilAsync("the page from the new read model", async () =>
+        await site.ExpectAsync("the page from the new read model", async () =>
             await site.GetArticlePageAsync(id) is not null
         );
         Assert.NotEmpty(Directory.GetFiles(site.Data, "rendering5.db.damaged-*"));

@@ -28,8 +28,8 @@ public abstract class SubscriberTests(TestSite site) : WebServerTestBase(site.Te
         var feed = await WaitForFeedAsync();
         Assert.Equal(HttpStatusCode.Accepted, await SubscribeAsync(feed, "/forgetful"));
         Assert.Equal(HttpStatusCode.Accepted, await SubscribeAsync(feed, "/subscriber"));
-        await TestSite.WaitUntilAsync("both questions", () => Task.FromResult(received.Count == 2));
-        var delivery = await PublishUntilDeliveredAsync();
+        await site.ExpectAsync("both questions", () => Task.FromResult(received.Count == 2));
+        var delivery = await PublishAndReadDeliveryAsync();
 
         Assert.Contains("Told ", delivery.Body, StringComparison.Ordinal);
         Assert.Equal(
@@ -50,7 +50,7 @@ public abstract class SubscriberTests(TestSite site) : WebServerTestBase(site.Te
         var feed = await WaitForFeedAsync();
         var export = new TestExport(GetAddress(""));
         var section = $"<category domain=\"category\" nicename=\"told-{run}\">Told {run}</category>";
-        var post = export.Post(1, "Imported", time: DateTime.UtcNow.AddMinutes(-10));
+        var post = export.Post(1, "Imported", time: site.Now.UtcDateTime.AddMinutes(-10));
         post = Regex.Replace(post, "<category domain=\"category\".*?</category>", section);
         await site.WaitForImportAsync(await site.UploadExportAsync(export.WordPress(post)));
         await WaitForFeedTextAsync("Imported " + export.Run);
@@ -59,13 +59,13 @@ public abstract class SubscriberTests(TestSite site) : WebServerTestBase(site.Te
         await WaitForFeedTextAsync(renamed.name);
 
         Assert.Equal(HttpStatusCode.Accepted, await SubscribeAsync(feed, "/subscriber"));
-        var delivery = await PublishUntilDeliveredAsync();
+        var delivery = await PublishAndReadDeliveryAsync();
 
         Assert.Contains("First " + run, delivery.Body, StringComparison.Ordinal);
         Assert.DoesNotContain(export.Run, delivery.Body, StringComparison.Ordinal);
 
         Task WaitForFeedTextAsync(string text) =>
-            TestSite.WaitUntilAsync($"'{text}' in the feed", async () =>
+            site.ExpectAsync($"'{text}' in the feed", async () =>
                 (await site.Reader.GetStringAsync(feed)).Contains(text, StringComparison.Ordinal)
             );
     }
@@ -95,6 +95,8 @@ public abstract class SubscriberTests(TestSite site) : WebServerTestBase(site.Te
         var webhook = JsonNode.Parse(await added.Content.ReadAsStringAsync())!;
         refusals = 1;
         var id = await PostAsync("Hooked");
+        await WaitForMessagesAsync(id, 1);
+        await site.AdvanceAsync(TimeSpan.FromSeconds(10));
         var messages = await WaitForMessagesAsync(id, 2);
         using (await site.Operator.DeleteAsync($"/api/articles/{id}"))
             messages = await WaitForMessagesAsync(id, 3);
@@ -132,7 +134,7 @@ public abstract class SubscriberTests(TestSite site) : WebServerTestBase(site.Te
     }
 
     private Task<List<ReceivedRequest>> WaitForMessagesAsync(string article, int count) =>
-        TestSite.WaitForAsync($"{count} messages", () =>
+        site.ExpectValueAsync($"{count} messages", () =>
             Task.FromResult(
                 FindPosted("/hook").FindAll(message => message.Body.Contains(article, StringComparison.Ordinal))
                     is var messages
@@ -142,15 +144,13 @@ public abstract class SubscriberTests(TestSite site) : WebServerTestBase(site.Te
             )
         )!;
 
-    // The subscription is stored a moment after the answer, so articles come until one is delivered.
-    private Task<ReceivedRequest> PublishUntilDeliveredAsync()
+    private async Task<ReceivedRequest> PublishAndReadDeliveryAsync()
     {
-        var number = 1;
-        return TestSite.WaitForAsync("a delivery", async () =>
-        {
-            await site.WaitForPathAsync(await PostAsync($"Told {number++}"));
-            return FindPosted("/subscriber").FirstOrDefault();
-        });
+        // The subscription is confirmed after the answer.
+        await site.SettleAsync();
+        await PostAsync("Told 1");
+        await site.SettleAsync();
+        return Assert.Single(FindPosted("/subscriber"));
     }
 
     private List<ReceivedRequest> FindPosted(string path) =>
@@ -160,7 +160,7 @@ public abstract class SubscriberTests(TestSite site) : WebServerTestBase(site.Te
     {
         await PostAsync("First");
         var feed = new Uri(site.Address, $"/told-{run}/feed.xml");
-        await TestSite.WaitUntilAsync("the section's feed", async () =>
+        await site.ExpectAsync("the section's feed", async () =>
         {
             using var answer = await site.Reader.GetAsync(feed);
             return answer.IsSuccessStatusCode;
@@ -191,7 +191,7 @@ public abstract class SubscriberTests(TestSite site) : WebServerTestBase(site.Te
                 section = "Told " + run,
                 language = "en",
                 body = "<p>The council met on Monday.</p>",
-                updated = DateTimeOffset.UtcNow.ToString("O", CultureInfo.InvariantCulture),
+                updated = site.Now.ToString("O", CultureInfo.InvariantCulture),
             }
         );
 

@@ -11,7 +11,7 @@ namespace Broadsheet.Tests.EndToEnd;
 public abstract class SyndicationTests(TestSite site)
 {
     // Addresses with a new article that has a video. It is dated today, because Google's sitemap excludes older ones.
-    private static string[] Files =>
+    private string[] Files =>
         [
             "/feed.xml",
             "/feed.atom",
@@ -19,7 +19,7 @@ public abstract class SyndicationTests(TestSite site)
             "/machines/feed.xml",
             "/machines/owls/feed.atom",
             "/machines/owls/feed.json",
-            $"/sitemap-{DateTime.UtcNow:yyyy-MM}.xml",
+            $"/sitemap-{site.Now.UtcDateTime:yyyy-MM}.xml",
             "/sitemap-news.xml",
             "/tv/roku.json",
             "/tv/roku-search.json",
@@ -60,15 +60,15 @@ public abstract class SyndicationTests(TestSite site)
         var id = await site.PostArticleAsync(Article(guid));
         var path = await site.WaitForPathAsync(id);
         foreach (var file in Files)
-            await TestSite.WaitUntilAsync(file, async () => await ContainsArticleAsync(file, id));
-        var month = $"/sitemap-{DateTime.UtcNow:yyyy-MM}";
-        await TestSite.WaitUntilAsync("the month in /sitemap.xml", async () =>
+            await site.ExpectAsync(file, async () => await ContainsArticleAsync(file, id));
+        var month = $"/sitemap-{site.Now.UtcDateTime:yyyy-MM}";
+        await site.ExpectAsync("the month in /sitemap.xml", async () =>
             (await site.GetTextAsync("/sitemap.xml")).Contains(month, StringComparison.Ordinal)
         );
 
         // Nothing changed in between, so nothing is sent again.
         foreach (var file in Files)
-            await TestSite.WaitUntilAsync("304 for " + file, async () =>
+            await site.ExpectAsync("304 for " + file, async () =>
             {
                 using var first = await site.Reader.GetAsync(file);
                 Assert.NotNull(first.Headers.ETag);
@@ -80,7 +80,7 @@ public abstract class SyndicationTests(TestSite site)
 
         await site.PostArticleAsync(Article(guid, "withdrawn"));
         foreach (var file in Files)
-            await TestSite.WaitUntilAsync("gone from " + file, async () => !await ContainsArticleAsync(file, id));
+            await site.ExpectAsync("gone from " + file, async () => !await ContainsArticleAsync(file, id));
         using var gone = await site.Reader.GetAsync(path);
         Assert.Equal(HttpStatusCode.Gone, gone.StatusCode);
     }
@@ -91,7 +91,7 @@ public abstract class SyndicationTests(TestSite site)
         var id = await site.PostArticleAsync(Article("machines-" + Guid.NewGuid()));
         var path = await site.WaitForPathAsync(id);
         foreach (var file in Files)
-            await TestSite.WaitUntilAsync(file, async () => await ContainsArticleAsync(file, id));
+            await site.ExpectAsync(file, async () => await ContainsArticleAsync(file, id));
         var main = Regex.Match(await site.GetTextAsync("/robots.txt"), "Sitemap: (.*)/sitemap\\.xml").Groups[1].Value;
         Assert.StartsWith("http", main);
         foreach (var file in Files)

@@ -30,7 +30,7 @@ public abstract class TakedownTests(TestSite site)
             "/feed.ninjs.json",
             "/feed.newsml.xml",
             "/sitemaps/news.xml",
-            $"/sitemaps/{DateTime.UtcNow:yyyy-MM}.xml",
+            $"/sitemaps/{site.Now.UtcDateTime:yyyy-MM}.xml",
             "/tv/roku.json",
             "/tv/roku-search.json",
             "/tv/mrss.xml",
@@ -92,7 +92,7 @@ public abstract class TakedownTests(TestSite site)
         );
         string[] outputs = [.. Outputs, await site.WaitForPathAsync(other)];
         foreach (var output in outputs)
-            await TestSite.WaitUntilAsync($"the article at {output}", () => HasMarkerAsync(output));
+            await site.ExpectAsync($"the article at {output}", () => HasMarkerAsync(output));
 
         using (
             var kill = await site.Operator.PostAsJsonAsync(
@@ -101,7 +101,7 @@ public abstract class TakedownTests(TestSite site)
             )
         )
             Assert.Equal(HttpStatusCode.Accepted, kill.StatusCode);
-        var report = await TestSite.WaitForAsync("the receipts of all processes", async () =>
+        var report = await site.ExpectValueAsync("the receipts of all processes", async () =>
         {
             using var answer = await site.Operator.GetAsync($"/api/articles/{id}/kill");
             return
@@ -143,7 +143,7 @@ public abstract class TakedownTests(TestSite site)
         var id = await PostAsync([new { mediaId, caption = "The mayor." }]);
         // The article's video leads, with the picture as its still.
         var address = $"/media/{mediaId}/640-16x9.jpg";
-        await TestSite.WaitUntilAsync("the page with its picture", async () =>
+        await site.ExpectAsync("the page with its picture", async () =>
             (await site.GetArticlePageAsync(id))?.Contains(address, StringComparison.Ordinal) == true
         );
         using (var before = await site.Reader.GetAsync(address))
@@ -155,7 +155,7 @@ public abstract class TakedownTests(TestSite site)
             Assert.True(kill.IsSuccessStatusCode, await kill.Content.ReadAsStringAsync());
         using (var after = await site.Reader.GetAsync(address))
             Assert.Equal(HttpStatusCode.Gone, after.StatusCode);
-        await TestSite.WaitUntilAsync("the page without its picture", async () =>
+        await site.ExpectAsync("the page without its picture", async () =>
             (await site.GetArticlePageAsync(id))?.Contains(mediaId, StringComparison.Ordinal) == false
         );
         using var again = await site.Operator.PostAsync("/api/media", picture);

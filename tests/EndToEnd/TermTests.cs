@@ -40,7 +40,7 @@ public abstract class TermTests(TestSite site) : WebServerTestBase(site.TestHost
         Assert.Equal("2", (await story.ReadAsync())["version"]);
         var later = await PublishAsync(new { section = $"Old {run}" }, key);
         Assert.StartsWith($"/new-{run}/2", await site.WaitForPathAsync(later.Id), StringComparison.Ordinal);
-        await TestSite.WaitUntilAsync("the later article's message", () => Task.FromResult(HasMessage(later)));
+        await site.ExpectAsync("the later article's message", () => Task.FromResult(HasMessage(later)));
         Assert.DoesNotContain(messages, message => message.Contains($"/new-{run}/local", StringComparison.Ordinal));
         await SendAsync("DELETE /api/webhooks/" + hook["id"]);
 
@@ -73,10 +73,10 @@ public abstract class TermTests(TestSite site) : WebServerTestBase(site.TestHost
         await WaitForCountAsync($"sections/b{run}", 206);
         await WaitForRedirectAsync($"/a{run}", $"/b{run}");
         foreach (var section in new[] { "a", "b" })
-            await TestSite.WaitUntilAsync("both sets in the search", async () =>
+            await site.ExpectAsync("both sets in the search", async () =>
                 (int)(await site.SearchAsync($"section={section}{run}"))["total"]! == 206
             );
-        await TestSite.WaitUntilAsync("the end of the move", async () =>
+        await site.ExpectAsync("the end of the move", async () =>
             !JsonNode.Parse((await SendAsync("GET /api/site/sections?limit=1")).Text)!["moves"]!
                 .ToJsonString()
                 .Contains(run, StringComparison.Ordinal)
@@ -105,7 +105,7 @@ public abstract class TermTests(TestSite site) : WebServerTestBase(site.TestHost
         await first.WaitForPageAsync($"<bdi>Jo Miller {run}</bdi>");
         await first.WaitForPageAsync("Guest");
         await WaitForTextAsync($"/topics/birds-{run}/feed.xml", first.Marker);
-        await TestSite.WaitUntilAsync("one topic", async () => (await second.ReadAsync())["article.topics.1"] is null);
+        await site.ExpectAsync("one topic", async () => (await second.ReadAsync())["article.topics.1"] is null);
         await PublishAsync(new { topics = new[] { $"OWLS {run}" } });
         await WaitForCountAsync($"topics/birds-{run}", 3);
     }
@@ -122,7 +122,7 @@ public abstract class TermTests(TestSite site) : WebServerTestBase(site.TestHost
         await SendAsync($"PATCH /api/site/topics/open{run}", new { position = 1 });
 
         foreach (var place in places)
-            await TestSite.WaitUntilAsync($"{place} without the topic", async () =>
+            await site.ExpectAsync($"{place} without the topic", async () =>
                 await site.GetTextAsync(place) is var text
                 && text.Contains("Open" + run, StringComparison.Ordinal)
                 && !text.Contains("Secret" + run, StringComparison.OrdinalIgnoreCase)
@@ -191,18 +191,18 @@ public abstract class TermTests(TestSite site) : WebServerTestBase(site.TestHost
         return story;
     }
 
-    private Task<TimeSpan> WaitForCountAsync(string term, int count) =>
-        TestSite.WaitUntilAsync($"{count} articles in {term}", async () =>
+    private Task WaitForCountAsync(string term, int count) =>
+        site.ExpectAsync($"{count} articles in {term}", async () =>
             (await SendAsync("GET /api/site/" + term))["articles"] == $"{count}"
         );
 
-    private Task<TimeSpan> WaitForTextAsync(string path, string text) =>
-        TestSite.WaitUntilAsync($"'{text}' at {path}", async () =>
+    private Task WaitForTextAsync(string path, string text) =>
+        site.ExpectAsync($"'{text}' at {path}", async () =>
             (await site.GetTextAsync(path)).Contains(text, StringComparison.Ordinal)
         );
 
-    private Task<TimeSpan> WaitForRedirectAsync(string from, string to) =>
-        TestSite.WaitUntilAsync($"a redirect from {from} to {to}", async () =>
+    private Task WaitForRedirectAsync(string from, string to) =>
+        site.ExpectAsync($"a redirect from {from} to {to}", async () =>
         {
             using var response = await site.Reader.GetAsync(from);
             return response.StatusCode == HttpStatusCode.MovedPermanently

@@ -42,8 +42,7 @@ public abstract class TracingTests(TestSite site, TraceCollector collector, para
             "RecordReceipts",
         ];
         var seen = collector.GetSpans(trace);
-        await TestSite
-            .WaitUntilAsync(
+        await Poll.UntilAsync(
                 "all steps of the trace",
                 () =>
                 {

@@ -37,12 +37,13 @@ public abstract class WebSubDeliveryTests(TestSite site) : WebServerTestBase(sit
             }
         );
         var source = JsonNode.Parse(await added.Content.ReadAsStringAsync())!["id"]!.GetValue<string>();
-        var request = await TestSite.WaitForAsync("the subscription", () =>
+        // The hub asks for the confirmation after its answer, which the site cannot wait for.
+        var request = await Poll.ForAsync("the subscription", () =>
             Task.FromResult(subscribed.TryPeek(out var first) ? first : null)
         );
         Assert.Equal(("subscribe", GetAddress("/feed.xml")), (request["hub.mode"], request["hub.topic"]));
         Assert.StartsWith(site.Address + "websub/", request["hub.callback"]);
-        await TestSite.WaitUntilAsync("that the hub tells of changes", async () =>
+        await site.ExpectAsync("that the hub tells of changes", async () =>
             (await GetHubStateAsync(source))["active"]?.GetValue<bool>() == true
         );
 
@@ -52,7 +53,7 @@ public abstract class WebSubDeliveryTests(TestSite site) : WebServerTestBase(sit
             var body = CreateFeed(headline);
             var started = Stopwatch.GetTimestamp();
             Assert.Equal(HttpStatusCode.Accepted, await DeliverAsync(request, body, Sign(request, body)));
-            await TestSite.WaitUntilAsync(headline, async () =>
+            await site.ExpectAsync(headline, async () =>
                 (await site.GetTextAsync($"/pushed-{run}")).Contains($"{headline} {run}", StringComparison.Ordinal)
             );
             took.Add(Stopwatch.GetElapsedTime(started).TotalMilliseconds);
@@ -75,7 +76,8 @@ public abstract class WebSubDeliveryTests(TestSite site) : WebServerTestBase(sit
         );
         Assert.DoesNotContain("Forged", await site.GetTextAsync($"/pushed-{run}"));
 
-        await TestSite.WaitUntilAsync("the renewal of the lease", () => Task.FromResult(subscribed.Count >= 2));
+        await site.AdvanceAsync(TimeSpan.FromSeconds(290));
+        await Poll.UntilAsync("the renewal of the lease", () => Task.FromResult(subscribed.Count >= 2));
         Assert.True(
             subscribed.All(again =>
                 again["hub.callback"] == request["hub.callback"] && again["hub.secret"] == request["hub.secret"]
@@ -148,7 +150,7 @@ public abstract class WebSubDeliveryTests(TestSite site) : WebServerTestBase(sit
                 ["hub.mode"] = "subscribe",
                 ["hub.topic"] = form["hub.topic"],
                 ["hub.challenge"] = challenge,
-                ["hub.lease_seconds"] = "3",
+                ["hub.lease_seconds"] = "300",
             }
         );
         if (await HubClient.GetStringAsync(address) == challenge)

@@ -28,7 +28,7 @@ public abstract class WireOrderTests(TestSite site, string dropFolder)
         Assert.Null(await SendAsync(CreateItem("withheld", hour)));
         await WaitUntilGoneAsync(id);
         Assert.Null(await SendAsync(CreateItem("usable", 14)));
-        await TestSite.WaitForAsync("the story", () => site.GetArticlePageAsync(id));
+        await site.ExpectValueAsync("the story", () => site.GetArticlePageAsync(id));
         Assert.Contains("newer version", await SendAsync(CreateItem("withheld", 13)));
     }
 
@@ -108,7 +108,7 @@ public abstract class WireOrderTests(TestSite site, string dropFolder)
         await PollAsync(CreateItem("withheld", null));
         await WaitUntilGoneAsync(id);
         await PollAsync(CreateItem("usable", 14));
-        await TestSite.WaitForAsync("the story", () => site.GetArticlePageAsync(id));
+        await site.ExpectValueAsync("the story", () => site.GetArticlePageAsync(id));
         await PollAsync(CreateItem("canceled", 15).Replace("urn:", "urn:other:"));
         var notices = (await site.Operator.GetFromJsonAsync<JsonNode>(source))!["notices"]!.AsArray();
         Assert.Contains(NoMatch, Assert.Single(notices)!.ToString());
@@ -143,12 +143,12 @@ public abstract class WireOrderTests(TestSite site, string dropFolder)
     }
 
     private Task<string> FindStoryAsync() =>
-        TestSite.WaitForAsync("the story in search", async () =>
+        site.ExpectValueAsync("the story in search", async () =>
             (string?)(await site.SearchAsync($"q={run}&correct=no"))["hits"]!.AsArray().SingleOrDefault()?["id"]
         );
 
-    private Task<TimeSpan> WaitUntilGoneAsync(string id) =>
-        TestSite.WaitUntilAsync("the withdrawal", async () => await site.GetArticlePageAsync(id) is null);
+    private Task WaitUntilGoneAsync(string id) =>
+        site.ExpectAsync("the withdrawal", async () => await site.GetArticlePageAsync(id) is null);
 
     private async Task<string> ImportAsync(params (string Name, string Content)[] files)
     {
@@ -170,7 +170,7 @@ public abstract class WireOrderTests(TestSite site, string dropFolder)
     {
         var folder = Path.Combine(Directory.CreateDirectory(dropFolder).FullName, run);
         Directory.Move(WriteFiles(files), folder);
-        await TestSite.WaitUntilAsync("an empty folder", () => Task.FromResult(Directory.GetFiles(folder).Length == 0));
+        await site.ExpectAsync("an empty folder", () => Task.FromResult(Directory.GetFiles(folder).Length == 0));
         return Path.Combine(folder, "done");
     }
 

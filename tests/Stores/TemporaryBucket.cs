@@ -13,7 +13,7 @@ internal sealed class TemporaryBucket : IAsyncDisposable
         var server = Environment.GetEnvironmentVariable(Variable);
         Assert.SkipWhen(
             string.IsNullOrEmpty(server),
-            $"No S3: install micromamba and use tests/run, or set {Variable}."
+            $"No S3: install micromamba and use tests/run --all, or set {Variable}."
         );
         Connection = server.Replace("?", $"/{Guid.NewGuid():N}?", StringComparison.Ordinal);
         Bucket = Open(Connection);

@@ -17,7 +17,7 @@ internal sealed class TemporaryDatabase : IAsyncDisposable
     {
         Assert.SkipWhen(
             Environment.GetEnvironmentVariable(Variable) is not { Length: > 0 },
-            $"No MongoDB: install micromamba or Docker and use tests/run, or set {Variable}."
+            $"No MongoDB: install micromamba or Docker and use tests/run --all, or set {Variable}."
         );
         Database = MongoDatabase.Open(CreateConnection(), "stores");
     }

@@ -8,14 +8,13 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Backups;
 
 /// <summary>A backup keeps what the site needs, and no later run destroys it.</summary>
-[Collection("own processes")]
 public sealed class BackupSafetyTests
 {
     private readonly string folder = TestEnvironment.CreateFolder("safe-backup");
 
     [Theory]
     [InlineData("sqlite")]
-    [InlineData("mongodb")]
+    [InlineData("mongodb", Traits = ["level", "all"])]
     public async Task An_empty_or_another_site_cannot_replace_a_backup(string store)
     {
         await using var origin = await StoreSite.StartAsync("sqlite");

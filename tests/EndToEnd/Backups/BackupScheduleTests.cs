@@ -1,11 +1,12 @@
 using System.Text.Json.Nodes;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.Unit;
 using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Backups;
 
 /// <summary>A site backs itself up on a schedule.</summary>
-[Collection("own processes")]
+[Trait("level", "all")]
 public sealed class BackupScheduleTests
 {
     private const string EveryTwoSeconds = "*/2 * * * * *";
@@ -17,7 +18,8 @@ public sealed class BackupScheduleTests
     {
         // A file in the place of the folder keeps even root from writing.
         await File.WriteAllTextAsync(target, "");
-        await using var store = await StoreSite.StartAsync("sqlite", site =>
+        var site = new AllInOneProcess();
+        await using var store = await StoreSite.StartAsync(site, "sqlite", _ =>
         {
             site.Settings["Backup__Target"] = target;
             site.Settings["Backup__Schedule"] = EveryTwoSeconds;
@@ -25,7 +27,6 @@ public sealed class BackupScheduleTests
             site.Settings["Telemetry__BackupFolder"] = "";
             return Task.CompletedTask;
         });
-        var site = store.Site;
         await store.PublishAsync("bridge");
         await WaitForLogAsync([site.Server], "failed and will be repeated", 1);
         Assert.DoesNotContain("   at ", site.Server.Output);
@@ -40,9 +41,9 @@ public sealed class BackupScheduleTests
 
         // Readers must now use HTTPS, which this site does not even offer.
         await site.Server.StopAsync();
-        site.Settings["Site__Address"] = $"https://localhost:{TestEnvironment.FindFreePort()}";
-        site.Settings["Site__Mirrors__0"] = $"https://127.0.0.2:{TestEnvironment.FindFreePort()}";
-        site.Settings["Site__Mirrors__1"] = $"https://127.0.0.3:{TestEnvironment.FindFreePort()}";
+        site.Settings["Site__Address"] = $"https://localhost:{LoopbackPorts.Reserve()}";
+        site.Settings["Site__Mirrors__0"] = $"https://127.0.0.2:{LoopbackPorts.Reserve()}";
+        site.Settings["Site__Mirrors__1"] = $"https://127.0.0.3:{LoopbackPorts.Reserve()}";
         var before = CountLines([site.Server], "Backed up to");
         await site.RestartAsync();
         await WaitForLogAsync([site.Server], "Backed up to", before + 1);
@@ -86,13 +87,11 @@ public sealed class BackupScheduleTests
         servers.Sum(server => server.Output.Split('\n').Count(line => line.Contains(text)));
 
     private static Task<TimeSpan> WaitForLogAsync(ServerProcess[] servers, string text, int count) =>
-        TestSite.WaitUntilAsync($"{count} log lines “{text}”", () =>
-            Task.FromResult(CountLines(servers, text) >= count)
-        );
+        Poll.UntilAsync($"{count} log lines “{text}”", () => Task.FromResult(CountLines(servers, text) >= count));
 
-    private static Task<TimeSpan> WaitForMetricAsync(OneProcessSite site, string name) =>
-        TestSite.WaitUntilAsync($"the metric {name}", async () => (await ReadMetricsAsync(site)).Contains(name));
+    private static Task<TimeSpan> WaitForMetricAsync(AllInOneProcess site, string name) =>
+        Poll.UntilAsync($"the metric {name}", async () => (await ReadMetricsAsync(site)).Contains(name));
 
-    private static Task<string> ReadMetricsAsync(OneProcessSite site) =>
+    private static Task<string> ReadMetricsAsync(AllInOneProcess site) =>
         site.Reader.GetStringAsync(new Uri(site.MetricsAddress, "/metrics"));
 }

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Diagnostics;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Broadsheet.Tests.EndToEnd.Shapes;
@@ -9,7 +8,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Backups;
 
 /// <summary>A move to another site, while the old one goes on working.</summary>
-[Collection("own processes")]
 public sealed partial class ContinuedRestoreTests
 {
     // Fields that each site changes by itself, as it polls, delivers and writes.
@@ -26,8 +24,9 @@ public sealed partial class ContinuedRestoreTests
     };
 
     [Theory]
-    [InlineData("sqlite", "mongodb", 1)]
-    [InlineData("mongodb", "sqlite", 2)]
+    [InlineData("sqlite", "sqlite", 3)]
+    [InlineData("sqlite", "mongodb", 1, Traits = ["level", "all"])]
+    [InlineData("mongodb", "sqlite", 2, Traits = ["level", "all"])]
     public async Task After_random_changes_between_backups_the_restored_site_equals_the_original(
         string from,
         string to,
@@ -43,7 +42,7 @@ public sealed partial class ContinuedRestoreTests
         for (var round = 0; round < 4; round++)
         {
             await changes.ChangeAsync();
-            await TestSite.WaitUntilAsync("all changes stored", async () =>
+            await origin.Site.ExpectAsync("all changes stored", async () =>
                 await origin.GetAsync("/api/backup/acceptances") == ""
             );
             // The last backup is in another folder, which knows nothing of the earlier ones.
@@ -51,24 +50,20 @@ public sealed partial class ContinuedRestoreTests
             await origin.RunAsync(0, "backup", folder);
             await copy.RunAsync(0, "restore", folder, "--continue");
 
-            var started = Stopwatch.GetTimestamp();
-            List<string> differences;
-            do
-            {
-                var (expected, actual) = (await ReadStateAsync(origin, changes), await ReadStateAsync(copy, changes));
-                differences =
-                [
-                    .. expected.Except(actual).Select(line => "- " + line),
-                    .. actual.Except(expected).Select(line => "+ " + line),
-                ];
-            } while (differences.Count > 0 && Stopwatch.GetElapsedTime(started) < TimeSpan.FromSeconds(20));
+            await copy.Site.SettleAsync();
+            var (expected, actual) = (await ReadStateAsync(origin, changes), await ReadStateAsync(copy, changes));
+            List<string> differences =
+            [
+                .. expected.Except(actual).Select(line => "- " + line),
+                .. actual.Except(expected).Select(line => "+ " + line),
+            ];
             Assert.True(differences.Count == 0, $"Round {round}:\n{string.Join('\n', differences)}");
         }
     }
 
     [Theory]
     [InlineData("sqlite")]
-    [InlineData("mongodb")]
+    [InlineData("mongodb", Traits = ["level", "all"])]
     public async Task A_kill_is_carried_over_a_change_of_the_new_site_whose_own_records_stay(string store)
     {
         await using var origin = await StoreSite.StartAsync("sqlite");
@@ -85,11 +80,12 @@ public sealed partial class ContinuedRestoreTests
         await origin.RunAsync(0, "backup", second);
         var output = await copy.RunAsync(0, "restore", second, "--continue");
 
-        await TestSite.WaitUntilAsync("the kill", async () => await copy.Site.GetArticlePageAsync(killed) is null);
+        await copy.Site.ExpectAsync("the kill", async () => await copy.Site.GetArticlePageAsync(killed) is null);
         Assert.Contains("Edited here", await copy.GetAsync($"/api/articles/{edited}"));
         Assert.Contains("Own key", await copy.GetAsync("/api/keys"));
         Assert.Contains("not in the backup: keys 1.", output);
-        await TestSite.WaitUntilAsync("the announcement", async () =>
+        await copy.Site.AdvanceAsync(TimeSpan.FromMinutes(1));
+        await copy.Site.ExpectAsync("the announcement", async () =>
             !(await copy.GetAsync("/api/backup/articles")).Contains("\"announced\":false", StringComparison.Ordinal)
         );
         var articles = await copy.GetAsync("/api/backup/articles");
@@ -100,7 +96,7 @@ public sealed partial class ContinuedRestoreTests
 
     [Theory]
     [InlineData("sqlite")]
-    [InlineData("mongodb")]
+    [InlineData("mongodb", Traits = ["level", "all"])]
     public async Task A_pending_webhook_message_is_delivered_by_the_restored_site(string store)
     {
         var (status, received) = (503, new ConcurrentQueue<(int Status, string? Id)>());
@@ -114,13 +110,14 @@ public sealed partial class ContinuedRestoreTests
         {
             await origin.SendAsync("POST", "/api/webhooks", new { address = $"http://127.0.0.1:{server.Port}/" });
             await origin.PublishAsync("bridge");
-            await TestSite.WaitUntilAsync("a failed attempt", () => Task.FromResult(!received.IsEmpty));
+            await origin.Site.ExpectAsync("a failed attempt", () => Task.FromResult(!received.IsEmpty));
             await origin.RunAsync(0, "backup", folder);
         }
         await using var copy = await StoreSite.StartAsync(store);
         status = 200;
         await copy.RunAsync(0, "restore", folder);
-        await TestSite.WaitUntilAsync("the message", () =>
+        await copy.Site.AdvanceAsync(TimeSpan.FromMinutes(5));
+        await copy.Site.ExpectAsync("the message", () =>
             Task.FromResult(received.Contains((200, received.First().Id)))
         );
     }

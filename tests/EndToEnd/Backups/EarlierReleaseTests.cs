@@ -4,13 +4,11 @@ using System.Net;
 using System.Text.Json.Nodes;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using MongoDB.Bson;
-using MongoDB.Driver;
 using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Backups;
 
 /// <summary>The data and the backups of 0.1 in <c>tests/EndToEnd/EarlierVersions</c> open whole.</summary>
-[Collection("own processes")]
 public sealed class EarlierReleaseTests
 {
     private const string BridgeId = "5sbkqjuxovc3lxvt";
@@ -24,7 +22,7 @@ public sealed class EarlierReleaseTests
 
     [Theory]
     [InlineData("sqlite")]
-    [InlineData("mongodb")]
+    [InlineData("mongodb", Traits = ["level", "all"])]
     public async Task The_data_opens_whole_and_its_backup_folder_takes_the_next_generation(string store)
     {
         await using var site = await StoreSite.StartAsync(
@@ -44,12 +42,13 @@ public sealed class EarlierReleaseTests
         BackupSafetyTests.AssertOwnerOnly(backup);
         await copy.RunAsync(0, "restore", backup, "--continue");
         Assert.Null(await FindKeyAsync(copy));
-        await TestSite.WaitForAsync("the revived article", () => copy.Site.GetArticlePageAsync(FerryId));
+        await copy.Site.ExpectValueAsync("the revived article", () => copy.Site.GetArticlePageAsync(FerryId));
     }
 
     [Theory]
-    [InlineData("sqlite", "mongodb")]
-    [InlineData("mongodb", "sqlite")]
+    [InlineData("sqlite", "sqlite")]
+    [InlineData("sqlite", "mongodb", Traits = ["level", "all"])]
+    [InlineData("mongodb", "sqlite", Traits = ["level", "all"])]
     public async Task A_backup_of_format_1_verifies_and_restores_whole(string from, string to)
     {
         await using var site = await StoreSite.StartAsync(to);
@@ -63,7 +62,7 @@ public sealed class EarlierReleaseTests
 
     private static async Task AssertWholeAsync(StoreSite site)
     {
-        await TestSite.WaitUntilAsync("three articles in search and the live post", async () =>
+        await site.Site.ExpectAsync("three articles in search and the live post", async () =>
             (int)(await site.Site.SearchAsync("q="))["total"]! == 3
             && (await site.Site.GetArticlePageAsync(StormId))?.Contains("Trams run", StringComparison.Ordinal) == true
         );
@@ -114,10 +113,10 @@ public sealed class EarlierReleaseTests
 
     private static async Task LoadDumpAsync(OneProcessSite site)
     {
-        using var client = new MongoClient(site.Settings["ConnectionStrings__MongoDB"]);
+        var connection = site.Settings["ConnectionStrings__MongoDB"];
         foreach (var entry in File.ReadLines(Path.Combine(Folder, "0.1-mongodb.ndjson")).Select(BsonDocument.Parse))
-            await client
-                .GetDatabase(entry["database"].AsString)
+            await SharedServers
+                .OpenDatabase(connection, entry["database"].AsString["broadsheet-".Length..])
                 .GetCollection<BsonDocument>(entry["collection"].AsString)
                 .InsertOneAsync(entry["document"].AsBsonDocument);
     }

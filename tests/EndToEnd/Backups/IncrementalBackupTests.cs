@@ -8,7 +8,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Backups;
 
 /// <summary>A routine backup reads only changes. <see cref="ContinuedRestoreTests"/> restores chains of them.</summary>
-[Collection("own processes")]
 public sealed class IncrementalBackupTests
 {
     private static readonly string[] GrowingParts = ["articles", "live-posts", "pictures", "killed-pictures"];
@@ -17,7 +16,7 @@ public sealed class IncrementalBackupTests
 
     [Theory]
     [InlineData("sqlite")]
-    [InlineData("mongodb")]
+    [InlineData("mongodb", Traits = ["level", "all"])]
     public async Task The_site_sends_only_changes_and_a_killed_picture_expires(string store)
     {
         await using var site = await StoreSite.StartAsync(store);
@@ -112,10 +111,9 @@ public sealed class IncrementalBackupTests
     {
         if (!site.Settings.TryGetValue("ConnectionStrings__MongoDB", out var connection))
             return;
-        using var client = new MongoClient(connection);
         foreach (var name in new[] { "articles", "livePosts", "backupJournal" })
-            await client
-                .GetDatabase("broadsheet-storage")
+            await SharedServers
+                .OpenDatabase(connection, "storage")
                 .GetCollection<BsonDocument>(name)
                 .UpdateManyAsync(
                     new BsonDocument(),

@@ -6,14 +6,14 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Backups;
 
 /// <summary>A running site moves its pictures to a real S3 server.</summary>
-[Collection("own processes")]
+[Trait("level", "all")]
 public sealed class MediaMoveTests
 {
     private const string Setting = "ConnectionStrings__S3";
 
     private StoreSite store = null!;
 
-    private OneProcessSite Site => store.Site;
+    private AllInOneProcess Site { get; } = new();
 
     [Fact]
     public Task Pictures_move_from_files_to_S3_through_kills_crashes_and_outages() => MoveAsync("sqlite");
@@ -25,7 +25,7 @@ public sealed class MediaMoveTests
     private async Task MoveAsync(string database)
     {
         await using var s3 = await S3Server.StartAsync();
-        await using var started = store = await StoreSite.StartAsync(database);
+        await using var started = store = await StoreSite.StartAsync(Site, database);
         var ids = new List<string>();
         for (var number = 0; number < 12; number++)
             ids.Add(await UploadAsync(number));
@@ -120,13 +120,13 @@ public sealed class MediaMoveTests
     private async Task WaitForProblemAsync(string text)
     {
         await WaitForGaugeAsync(0);
-        await TestSite.WaitUntilAsync(text, async () => (await store.GetAsync("/api/status/processes")).Contains(text));
+        await Poll.UntilAsync(text, async () => (await store.GetAsync("/api/status/processes")).Contains(text));
     }
 
     private async Task WaitForGaugeAsync(int value)
     {
         using var client = new HttpClient { BaseAddress = Site.MetricsAddress };
-        await TestSite.WaitUntilAsync($"the gauge at {value}", async () =>
+        await Poll.UntilAsync($"the gauge at {value}", async () =>
             System.Text.RegularExpressions.Regex.IsMatch(
                 await client.GetStringAsync("/metrics"),
                 $@"(?m)^broadsheet_media_store_up(\{{.*\}})? {value}\b"

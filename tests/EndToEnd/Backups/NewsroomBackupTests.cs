@@ -9,7 +9,7 @@ namespace Broadsheet.Tests.EndToEnd.Backups;
 /// <summary>
 /// A newsroom that moves from all-in-one on SQLite to separate processes on MongoDB, and goes down there.
 /// </summary>
-[Collection("own processes")]
+[Trait("level", "all")]
 public sealed class NewsroomBackupTests
 {
     [Fact]
@@ -105,7 +105,7 @@ public sealed class NewsroomBackupTests
         );
         var kill = $"/api/articles/{article}/kill";
         (await cluster.Operator.PostAsJsonAsync(kill, new { reason = "Wrong" })).EnsureSuccessStatusCode();
-        await TestSite.WaitUntilAsync("a complete kill report", async () =>
+        await cluster.ExpectAsync("a complete kill report", async () =>
             (bool)JsonNode.Parse(await cluster.Operator.GetStringAsync(kill))!["isComplete"]!
         );
     }

@@ -6,14 +6,13 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Backups;
 
 /// <summary>Articles that change on both sites during a move.</summary>
-[Collection("own processes")]
 public sealed class RestoreConflictTests
 {
     private readonly string folder = TestEnvironment.CreateFolder("conflict-backup");
 
     [Theory]
     [InlineData("sqlite")]
-    [InlineData("mongodb")]
+    [InlineData("mongodb", Traits = ["level", "all"])]
     public async Task A_takedown_on_either_site_holds_until_a_later_revival(string store)
     {
         (string Steps, bool IsPublic)[] cases =
@@ -36,6 +35,7 @@ public sealed class RestoreConflictTests
         var ids = await Task.WhenAll(cases.Select((_, index) => SendWireAsync(origin, $"item-{index}", "Published")));
         await origin.PublishAsync("untouched");
         await MoveAsync(origin, copy);
+
         foreach (var (index, (steps, _)) in cases.Index())
         foreach (var step in steps.Split(' '))
             await ChangeAsync(step[..3] == "old" ? origin : copy, ids[index], $"item-{index}", step[4..]);
@@ -45,7 +45,7 @@ public sealed class RestoreConflictTests
         foreach (var (id, (steps, isPublic)) in ids.Zip(cases))
         {
             Assert.Equal((steps, isPublic), (steps, (string?)(await ReadAsync(copy, id))["status"] == "Published"));
-            await TestSite.WaitUntilAsync(steps, async () =>
+            await copy.Site.ExpectAsync(steps, async () =>
                 (await copy.Site.GetArticlePageAsync(id) is not null) == isPublic
             );
         }
@@ -59,7 +59,7 @@ public sealed class RestoreConflictTests
 
     [Theory]
     [InlineData("sqlite")]
-    [InlineData("mongodb")]
+    [InlineData("mongodb", Traits = ["level", "all"])]
     public async Task A_webhook_gets_the_version_that_results_from_changes_on_both_sites(string store)
     {
         var received = new ConcurrentQueue<string>();
@@ -73,27 +73,29 @@ public sealed class RestoreConflictTests
         await origin.SendAsync("POST", "/api/webhooks", new { address = $"http://127.0.0.1:{server.Port}/" });
         var id = await origin.PublishAsync("bridge");
         // A message that the backup catches under way is repeated only after five minutes, and later ones wait for it.
-        await TestSite.WaitUntilAsync("the first message's receipt", async () =>
+        await origin.Site.ExpectAsync("the first message's receipt", async () =>
             (await origin.GetAsync("/api/backup/deliveries")).Contains("\"accepted\":", StringComparison.Ordinal)
         );
         await MoveAsync(origin, copy);
         await origin.SendAsync("DELETE", $"/api/articles/{id}");
-        await WaitForAsync("article.killed 2");
+        await WaitForAsync(origin, "article.killed 2");
         for (var edit = 0; edit < 3; edit++)
             await ChangeAsync(copy, id, "bridge", "edit");
-        await WaitForAsync("article.updated 4");
+        await WaitForAsync(copy, "article.updated 4");
 
         await MoveAsync(origin, copy);
 
-        await WaitForAsync("article.killed 5");
+        // A restored version is announced by the sweep.
+        await copy.Site.AdvanceAsync(TimeSpan.FromMinutes(1));
+        await WaitForAsync(copy, "article.killed 5");
 
-        Task WaitForAsync(string message) =>
-            TestSite.WaitUntilAsync(message, () => Task.FromResult(received.Contains(message)));
+        Task WaitForAsync(StoreSite sender, string message) =>
+            sender.Site.ExpectAsync(message, () => Task.FromResult(received.Contains(message)));
     }
 
     private async Task<string> MoveAsync(StoreSite origin, StoreSite copy)
     {
-        await TestSite.WaitUntilAsync("all changes stored", async () =>
+        await origin.Site.ExpectAsync("all changes stored", async () =>
             await origin.GetAsync("/api/backup/acceptances") == ""
         );
         await origin.RunAsync(0, "backup", folder);
@@ -115,7 +117,7 @@ public sealed class RestoreConflictTests
                 _ => SendWireAsync(site, guid, status),
             }
         );
-        await TestSite.WaitUntilAsync(verb, async () => (int)(await ReadAsync(site, id))["version"]! > version);
+        await site.Site.ExpectAsync(verb, async () => (int)(await ReadAsync(site, id))["version"]! > version);
     }
 
     private static Task<string> SendWireAsync(StoreSite site, string guid, string status) =>

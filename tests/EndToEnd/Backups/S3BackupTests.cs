@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Amazon.Runtime;
 using Amazon.SecurityToken;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.Unit;
 using Broadsheet.Tests.Unit.Intake.Pictures;
 using Microsoft.AspNetCore.Http;
 using Xunit;
@@ -10,7 +11,7 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Backups;
 
 /// <summary>Backups to a real S3 server.</summary>
-[Collection("own processes")]
+[Trait("level", "all")]
 public sealed class S3BackupTests
 {
     private const string Target = $"s3://{S3Server.Bucket}/daily/paper";
@@ -50,9 +51,7 @@ public sealed class S3BackupTests
         Assert.Equal(before, await ReadSiteAsync());
         Assert.Contains("The bridge opens", before[0]);
         Assert.Contains("The bridge closes", await site.GetArticlePageAsync(id));
-        await TestSite.WaitUntilAsync("a search hit", async () =>
-            (int)(await site.SearchAsync("q=bridge"))["total"]! == 1
-        );
+        await site.ExpectAsync("a search hit", async () => (int)(await site.SearchAsync("q=bridge"))["total"]! == 1);
         Assert.Contains("Selm Courier", await site.GetTextAsync("/"));
         Assert.Contains("Since 1887.", await site.GetTextAsync("/about"));
         using var returning = new NewsroomClient(site.Address);
@@ -75,7 +74,7 @@ public sealed class S3BackupTests
                     pictures,
                 }
             );
-            await TestSite.WaitUntilAsync(headline, async () =>
+            await site.ExpectAsync(headline, async () =>
                 (await site.GetArticlePageAsync(article))?.Contains(headline) == true
             );
             return article;
@@ -133,7 +132,7 @@ public sealed class S3BackupTests
 
     private static async Task AssertErrorsAreClearAsync(TestSite site, S3Server s3)
     {
-        var closed = $"127.0.0.1:{TestEnvironment.FindFreePort()}";
+        var closed = $"127.0.0.1:{LoopbackPorts.Reserve()}";
         (string Name, string Value, string Target, string Error)[] cases =
         [
             ("AWS_SECRET_ACCESS_KEY", "", Target, "no credentials for S3"),

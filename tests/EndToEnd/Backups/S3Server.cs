@@ -2,6 +2,7 @@ using Amazon.Runtime;
 using Amazon.S3;
 using Amazon.S3.Model;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.Unit;
 using Microsoft.AspNetCore.Http;
 
 namespace Broadsheet.Tests.EndToEnd.Backups;
@@ -12,7 +13,7 @@ internal sealed class S3Server : IAsyncDisposable
     public const string Bucket = "news";
     public const string KeyId = "broadsheet";
 
-    private readonly int port = TestEnvironment.FindFreePort();
+    private readonly int port = LoopbackPorts.Reserve();
     private readonly HttpClient http = new();
     private readonly ServerProcess server;
 

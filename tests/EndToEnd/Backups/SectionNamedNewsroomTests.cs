@@ -5,7 +5,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Backups;
 
 /// <summary>A site that had a static page and a section at <c>/newsroom</c> in an earlier release.</summary>
-[Collection("own processes")]
 public sealed class SectionNamedNewsroomTests
 {
     [Fact]
@@ -47,7 +46,7 @@ public sealed class SectionNamedNewsroomTests
         Assert.Equal(MakeOld(newPath), oldPath);
         foreach (var address in new[] { site.Address, site.Mirror })
             Assert.Contains("We won.", await site.Reader.GetStringAsync(new Uri(address, oldPath)));
-        await TestSite.WaitUntilAsync("both articles in the section", async () =>
+        await site.ExpectAsync("both articles in the section", async () =>
             (await site.ReadListedIdsAsync("/newsroom-section")).ToHashSet().SetEquals([oldId, newId])
         );
         Assert.Contains("Meet our reporters.", await site.GetTextAsync("/newsroom-section"));

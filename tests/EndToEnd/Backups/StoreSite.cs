@@ -5,31 +5,33 @@ using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Backups;
 
-/// <summary>An all-in-one site on SQLite, or on a MongoDB server of its own.</summary>
+/// <summary>An all-in-one site on SQLite, or on databases of its own in the shared MongoDB.</summary>
 internal sealed class StoreSite : IAsyncDisposable
 {
-    private ServerProcess? database;
+    private string? database;
 
-    public OneProcessSite Site { get; } = new();
+    public required OneProcessSite Site { get; init; }
 
     /// <summary>Starts a site on <c>sqlite</c> or <c>mongodb</c>, optionally with prepared data.</summary>
-    public static async Task<StoreSite> StartAsync(string store, Func<OneProcessSite, Task>? prepare = null)
+    public static Task<StoreSite> StartAsync(string store, Func<OneProcessSite, Task>? prepare = null) =>
+        StartAsync(new OneProcessSite(), store, prepare);
+
+    /// <summary>The same for a given site, such as a real process.</summary>
+    public static async Task<StoreSite> StartAsync(
+        OneProcessSite site,
+        string store,
+        Func<OneProcessSite, Task>? prepare = null
+    )
     {
-        var started = new StoreSite();
+        var started = new StoreSite { Site = site };
         try
         {
             if (store == "mongodb")
-            {
-                var port = TestEnvironment.FindFreePort();
-                started.database = ServerProcess.CreateBackingServer(store, port, started.Site.Folder);
-                await started.database.StartAsync();
-                started.Site.Settings["ConnectionStrings__MongoDB"] =
-                    $"mongodb://127.0.0.1:{port}/?directConnection=true";
-            }
+                site.Settings["ConnectionStrings__MongoDB"] = started.database = SharedServers.CreateMongoConnection();
             // No check of a mirror may leave this machine.
-            started.Site.Settings["Site__Mirrors__1"] = $"http://127.0.0.2:{started.Site.Address.Port}";
+            site.Settings["Site__Mirrors__1"] = $"http://127.0.0.2:{site.Address.Port}";
             await (prepare?.Invoke(started.Site) ?? Task.CompletedTask);
-            await started.Site.InitializeAsync();
+            await site.InitializeAsync();
             return started;
         }
         catch
@@ -82,8 +84,8 @@ internal sealed class StoreSite : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        if (database is not null)
-            await database.DisposeAsync();
         await Site.DisposeAsync();
+        if (database is not null)
+            await SharedServers.DropDatabasesAsync(database);
     }
 }

@@ -137,7 +137,7 @@ public sealed class ArticleHistoryPageTests(DeskSite desk)
         Assert.Contains("Letter of 3 May", form);
 
         Assert.Contains("<h1>Kill receipts</h1>", (await Editor.ActAsync(story.Id, "kill", KillForm)).Page);
-        await TestSite.WaitUntilAsync("all receipts", async () =>
+        await desk.Site.ExpectAsync("all receipts", async () =>
             (await desk.Writer.GetPageAsync($"/newsroom/articles/{story.Id}/kill")).Contains("is gone everywhere")
         );
         using var gone = await desk.Site.Reader.GetAsync(path);

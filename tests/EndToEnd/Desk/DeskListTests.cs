@@ -220,8 +220,8 @@ public sealed class DeskListTests(DeskSite desk)
 
     private Task<List<string>> ListAsync(string query) => desk.Editor.ListDeskAsync($"{query}&section={section}");
 
-    private Task<TimeSpan> WaitForSearchAsync(int total) =>
-        TestSite.WaitUntilAsync("the index", async () =>
+    private Task WaitForSearchAsync(int total) =>
+        desk.Site.ExpectAsync("the index", async () =>
             (int?)(await desk.Site.SearchAsync("q=" + section))["total"] == total
         );
 

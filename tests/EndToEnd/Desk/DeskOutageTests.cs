@@ -4,6 +4,7 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Desk;
 
 /// <summary>The desk on MongoDB and RabbitMQ while other services are down.</summary>
+[Trait("level", "all")]
 public sealed class DeskOutageTests
 {
     [Fact]
@@ -14,7 +15,7 @@ public sealed class DeskOutageTests
         using var editor = await NewsroomClient.CreateAsync(site);
         var (kept, killed) = (new TestStory(site), new TestStory(site));
         await Task.WhenAll(kept.PostAsync(), killed.PostAsync());
-        await TestSite.WaitUntilAsync("the index", async () => (await kept.ReadAsync())["indexed"] is not null);
+        await site.ExpectAsync("the index", async () => (await kept.ReadAsync())["indexed"] is not null);
         await killed.WaitForPageAsync(killed.Marker);
         var draft = await editor.CreateDraftAsync("Still here");
         // In this order, only Search finds the words.
@@ -31,7 +32,7 @@ public sealed class DeskOutageTests
         Assert.Contains("Not gone everywhere yet", receipts);
         Assert.Contains("data-pending", receipts);
         await site["rendering"].ThawAsync();
-        await TestSite.WaitUntilAsync("all receipts", async () =>
+        await site.ExpectAsync("all receipts", async () =>
             !(await editor.GetPageAsync($"/newsroom/articles/{killed.Id}/kill")).Contains("data-pending")
         );
 

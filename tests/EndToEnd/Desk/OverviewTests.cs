@@ -9,7 +9,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Desk;
 
 /// <summary>Reads, from the gateway to the overview, across a restart and through a downloaded backup.</summary>
-[Collection("own processes")]
 public sealed class OverviewTests
 {
     [Fact]
@@ -17,7 +16,7 @@ public sealed class OverviewTests
     {
         // Noon is near there, so that no day ends during the test.
         var zone = $"Etc/GMT{DateTime.UtcNow.Hour - 12:+0;-0}";
-        await using var origin = await StartAsync(zone, "01:00:00");
+        await using var origin = await StartAsync(zone);
         var site = origin.Site;
         var (ferry, match, later) = (new TestStory(site), new TestStory(site), new TestStory(site));
         await ferry.PostAsync(new { headline = "Ferry <b>runs</b> & more" });
@@ -29,12 +28,10 @@ public sealed class OverviewTests
 
         // No report was due yet, so these reads come with the last one. The new process is another gateway.
         await site.Server.StopAsync();
-        site.Settings["Gateway__ReadCountInterval"] = "00:00:01";
         await site.RestartAsync();
         await ReadAsync(site, ferry.Id, 4);
-        await TestSite.WaitUntilAsync("nine reads", async () =>
-            (int)(await GetAsync(origin, "/api/reads"))["total"]! == 9
-        );
+        await site.AdvanceAsync(TimeSpan.FromHours(1));
+        await site.ExpectAsync("nine reads", async () => (int)(await GetAsync(origin, "/api/reads"))["total"]! == 9);
 
         var report = await GetAsync(origin, "/api/reads?days=7");
         Assert.Equal([0, 0, 0, 0, 0, 0, 9], report["days"]!.AsArray().Select(day => (int)day!["reads"]!));
@@ -64,14 +61,14 @@ public sealed class OverviewTests
         await TarFile.ExtractToDirectoryAsync(await download.Content.ReadAsStreamAsync(), site.Folder, false);
         var folder = Path.Combine(site.Folder, download.Content.Headers.ContentDisposition!.FileName![..^4]);
         Assert.Contains("The last backup ended", await administrator.GetPageAsync("/newsroom/backups"));
-        await using var copy = await StartAsync(zone, "01:00:00");
+        await using var copy = await StartAsync(zone);
         await copy.RunAsync(0, "restore", folder);
         Assert.Equal(report.ToJsonString(), (await GetAsync(copy, "/api/reads?days=7")).ToJsonString());
     }
 
-    private static Task<StoreSite> StartAsync(string zone, string interval) => StoreSite.StartAsync("sqlite", site =>
+    private static Task<StoreSite> StartAsync(string zone) => StoreSite.StartAsync("sqlite", site =>
         {
-            (site.Settings["Site__TimeZone"], site.Settings["Gateway__ReadCountInterval"]) = (zone, interval);
+            site.Settings["Site__TimeZone"] = zone;
             return Task.CompletedTask;
         });
 

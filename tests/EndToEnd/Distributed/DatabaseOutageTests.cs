@@ -8,7 +8,8 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <summary>MongoDB is stopped or frozen: requests that need it are refused quickly, and the log stays short.</summary>
 [Collection("distributed with faults")]
-public sealed class DatabaseOutageTests(DistributedSite site, ITestOutputHelper output)
+[Trait("level", "all")]
+public sealed class DatabaseOutageTests(SiteWithOwnServers site, ITestOutputHelper output)
 {
     private const int MaxLineLength = 600;
     private static readonly TimeSpan AnswerLimit = TimeSpan.FromSeconds(2);
@@ -29,7 +30,7 @@ public sealed class DatabaseOutageTests(DistributedSite site, ITestOutputHelper 
         await (isFrozen ? database.FreezeAsync() : database.KillAsync());
         try
         {
-            await TestSite.WaitUntilAsync("the outage noticed by all", () =>
+            await site.ExpectAsync("the outage noticed by all", () =>
                 Task.FromResult(ServicesWithDatabase.All(name => ReadLines(name).Any(IsBeginning)))
             );
             output.WriteLine($"noticed by all after {Stopwatch.GetElapsedTime(started).TotalMilliseconds:0} ms");
@@ -51,12 +52,12 @@ public sealed class DatabaseOutageTests(DistributedSite site, ITestOutputHelper 
             else
                 await database.StartAsync();
         }
-        await TestSite.WaitUntilAsync("articles accepted again", async () =>
+        await site.ExpectAsync("articles accepted again", async () =>
         {
             using var accepted = await PostAsync();
             return accepted.StatusCode == HttpStatusCode.Accepted;
         });
-        await TestSite.WaitUntilAsync("the end of the outage in all logs", () =>
+        await site.ExpectAsync("the end of the outage in all logs", () =>
             Task.FromResult(ServicesWithDatabase.All(name => ReadLines(name).Any(IsEnd)))
         );
         foreach (var name in ServicesWithDatabase)

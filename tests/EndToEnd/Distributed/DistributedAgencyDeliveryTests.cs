@@ -5,4 +5,5 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed")]
-public sealed class DistributedAgencyDeliveryTests(DistributedSite site) : AgencyDeliveryTests(site);
+[Trait("level", "all")]
+public sealed class DistributedAgencyDeliveryTests(HostedDistributedSite site) : AgencyDeliveryTests(site);

@@ -6,12 +6,5 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed")]
-public sealed class DistributedArchiveImportTests(DistributedSite site) : ArchiveImportTests(site)
-{
-    /// <inheritdoc />
-    protected override async Task CrashAsync()
-    {
-        await site["ingestion"].KillAsync();
-        await site["ingestion"].StartAsync();
-    }
-}
+[Trait("level", "all")]
+public sealed class DistributedArchiveImportTests(HostedDistributedSite site) : ArchiveImportTests(site);

@@ -5,4 +5,5 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed")]
-public sealed class DistributedArticleDeskTests(DistributedSite site) : ArticleDeskTests(site);
+[Trait("level", "all")]
+public sealed class DistributedArticleDeskTests(HostedDistributedSite site) : ArticleDeskTests(site);

@@ -5,4 +5,5 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed")]
-public sealed class DistributedArticleLifecycleTests(DistributedSite site) : ArticleLifecycleTests(site);
+[Trait("level", "all")]
+public sealed class DistributedArticleLifecycleTests(HostedDistributedSite site) : ArticleLifecycleTests(site);

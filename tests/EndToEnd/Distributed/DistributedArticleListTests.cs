@@ -5,4 +5,5 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed")]
-public sealed class DistributedArticleListTests(DistributedSite site) : ArticleListTests(site);
+[Trait("level", "all")]
+public sealed class DistributedArticleListTests(HostedDistributedSite site) : ArticleListTests(site);

@@ -5,4 +5,5 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed")]
-public sealed class DistributedArticlePreviewTests(DistributedSite site) : ArticlePreviewTests(site);
+[Trait("level", "all")]
+public sealed class DistributedArticlePreviewTests(HostedDistributedSite site) : ArticlePreviewTests(site);

@@ -5,4 +5,5 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed")]
-public sealed class DistributedArticleTimingTests(DistributedSite site) : ArticleTimingTests(site);
+[Trait("level", "all")]
+public sealed class DistributedArticleTimingTests(HostedDistributedSite site) : ArticleTimingTests(site);

@@ -5,4 +5,5 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed")]
-public sealed class DistributedArticleWriteTests(DistributedSite site) : ArticleWriteTests(site);
+[Trait("level", "all")]
+public sealed class DistributedArticleWriteTests(HostedDistributedSite site) : ArticleWriteTests(site);

@@ -5,4 +5,5 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed")]
-public sealed class DistributedBadInputTests(DistributedSite site) : BadInputTests(site);
+[Trait("level", "all")]
+public sealed class DistributedBadInputTests(HostedDistributedSite site) : BadInputTests(site);

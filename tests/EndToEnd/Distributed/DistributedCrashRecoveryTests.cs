@@ -5,7 +5,8 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <summary>Every process of the distributed shape, the broker also with its disk wiped.</summary>
 [Collection("distributed with faults")]
-public sealed class DistributedCrashRecoveryTests(DistributedSite site, ITestOutputHelper output)
+[Trait("level", "all")]
+public sealed class DistributedCrashRecoveryTests(SiteWithOwnServers site, ITestOutputHelper output)
     : CrashRecoveryTests(site, output)
 {
     /// <inheritdoc />

@@ -6,9 +6,10 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 /// <summary>
 /// Troubles between processes, planted one after the other: the doctor names each in a sentence with a remedy.
 /// </summary>
-[Collection("distributed")]
+[Collection("distributed with faults")]
 [Trait("duration", "long")]
-public sealed class DistributedDoctorTests(DistributedSite site)
+[Trait("level", "all")]
+public sealed class DistributedDoctorTests(SiteWithOwnServers site)
 {
     [Theory]
     [InlineData("rabbitmq", "has no connection to the message broker.", "Start RabbitMQ")]

@@ -4,7 +4,7 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
-[Collection("own processes")]
+[Trait("level", "all")]
 public sealed class DistributedDraftTests : DraftTests, IClassFixture<DistributedDraftTests.Fixture>
 {
     public DistributedDraftTests(Fixture fixture)

@@ -5,4 +5,5 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed")]
-public sealed class DistributedDuplicateArticleTests(DistributedSite site) : DuplicateArticleTests(site);
+[Trait("level", "all")]
+public sealed class DistributedDuplicateArticleTests(HostedDistributedSite site) : DuplicateArticleTests(site);

@@ -5,4 +5,5 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed")]
-public sealed class DistributedEditedReleaseTests(DistributedSite site) : EditedReleaseTests(site);
+[Trait("level", "all")]
+public sealed class DistributedEditedReleaseTests(HostedDistributedSite site) : EditedReleaseTests(site);

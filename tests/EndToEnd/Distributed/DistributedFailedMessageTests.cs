@@ -7,7 +7,8 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed with faults")]
-public sealed class DistributedFailedMessageTests(DistributedSite site, ITestOutputHelper output)
+[Trait("level", "all")]
+public sealed class DistributedFailedMessageTests(SiteWithOwnServers site, ITestOutputHelper output)
     : FailedMessageTests(site, output)
 {
     private BsonValue? storedAt;

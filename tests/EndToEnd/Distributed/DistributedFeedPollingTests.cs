@@ -5,4 +5,5 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed")]
-public sealed class DistributedFeedPollingTests(DistributedSite site) : FeedPollingTests(site);
+[Trait("level", "all")]
+public sealed class DistributedFeedPollingTests(HostedDistributedSite site) : FeedPollingTests(site);

@@ -10,7 +10,8 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed")]
-public sealed class DistributedInternalAccessTests(DistributedSite site) : InternalAccessTests
+[Trait("level", "all")]
+public sealed class DistributedInternalAccessTests(HostedDistributedSite site) : InternalAccessTests
 {
     [Theory]
     [InlineData("ingestion")]

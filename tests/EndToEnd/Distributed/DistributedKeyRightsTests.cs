@@ -5,4 +5,5 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed")]
-public sealed class DistributedKeyRightsTests(DistributedSite site) : KeyRightsTests(site);
+[Trait("level", "all")]
+public sealed class DistributedKeyRightsTests(HostedDistributedSite site) : KeyRightsTests(site);

@@ -5,4 +5,5 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed")]
-public sealed class DistributedLiveBlogTests(DistributedSite site) : LiveBlogTests(site);
+[Trait("level", "all")]
+public sealed class DistributedLiveBlogTests(HostedDistributedSite site) : LiveBlogTests(site);

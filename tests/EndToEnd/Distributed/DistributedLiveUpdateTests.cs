@@ -5,4 +5,5 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed")]
-public sealed class DistributedLiveUpdateTests(DistributedSite site) : LiveUpdateTests(site);
+[Trait("level", "all")]
+public sealed class DistributedLiveUpdateTests(HostedDistributedSite site) : LiveUpdateTests(site);

@@ -4,5 +4,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
-[Collection("distributed")]
+[Collection("distributed processes")]
+[Trait("level", "all")]
 public sealed class DistributedMetricsTests(DistributedSite site) : MetricsTests(site, site.MetricsAddresses);

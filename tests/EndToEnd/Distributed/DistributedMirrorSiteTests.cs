@@ -5,4 +5,5 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed")]
-public sealed class DistributedMirrorSiteTests(DistributedSite site) : MirrorSiteTests(site);
+[Trait("level", "all")]
+public sealed class DistributedMirrorSiteTests(HostedDistributedSite site) : MirrorSiteTests(site);

@@ -5,4 +5,5 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed")]
-public sealed class DistributedOnBehalfTests(DistributedSite site) : OnBehalfTests(site);
+[Trait("level", "all")]
+public sealed class DistributedOnBehalfTests(HostedDistributedSite site) : OnBehalfTests(site);

@@ -8,7 +8,8 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 /// Everything behind the gateway is killed at once. Readers still get cached pages, and new ones after the restart.
 /// </summary>
 [Collection("distributed with faults")]
-public sealed class DistributedOutageTests(DistributedSite site, ITestOutputHelper output)
+[Trait("level", "all")]
+public sealed class DistributedOutageTests(SiteWithOwnServers site, ITestOutputHelper output)
 {
     private static readonly string[] BackendNames =
     [
@@ -43,7 +44,7 @@ public sealed class DistributedOutageTests(DistributedSite site, ITestOutputHelp
         );
         var articles = await Task.WhenAll(ids.Select(site.WaitForPathAsync));
         string[] kept = ["/", "/" + section, .. articles];
-        await TestSite.WaitUntilAsync("every page kept", async () =>
+        await site.ExpectAsync("every page kept", async () =>
             (await Task.WhenAll(kept.Select(GetCacheStateAsync))).All(state => state is "hit")
         );
 
@@ -51,7 +52,7 @@ public sealed class DistributedOutageTests(DistributedSite site, ITestOutputHelp
         foreach (var name in BackendNames)
             await site[name].KillAsync();
         // Begins when the shorter lifetime of pages without a broker is over.
-        await TestSite.WaitUntilAsync("kept pages marked as stale", async () =>
+        await site.ExpectAsync("kept pages marked as stale", async () =>
         {
             var states = await Task.WhenAll(kept.Select(GetCacheStateAsync));
             Assert.All(states, Assert.NotNull);
@@ -71,7 +72,7 @@ public sealed class DistributedOutageTests(DistributedSite site, ITestOutputHelp
         foreach (var name in BackendNames.Reverse())
             site[name].Launch();
         await Task.WhenAll(BackendNames.Select(name => site[name].WaitUntilReadyAsync()));
-        var fresh = await TestSite.WaitUntilAsync("a fresh front page", async () =>
+        var fresh = await Poll.UntilAsync("a fresh front page", async () =>
             await GetCacheStateAsync("/") is not (null or "stale")
         );
         output.WriteLine($"first fresh page {fresh.TotalMilliseconds:0} ms after the last service was ready");
@@ -87,12 +88,12 @@ public sealed class DistributedOutageTests(DistributedSite site, ITestOutputHelp
                 body = "<p>News.</p>",
             }
         );
-        var shown = await TestSite.WaitUntilAsync("news on its page and in its section", async () =>
+        var shown = await Poll.UntilAsync("news on its page and in its section", async () =>
             await site.GetArticlePageAsync(news) is not null
             && (await site.GetTextAsync("/" + section)).Contains("After the outage")
         );
         output.WriteLine($"news on its page and in its section after {shown.TotalMilliseconds:0} ms");
-        await TestSite.WaitUntilAsync("all of it in search", async () =>
+        await site.ExpectAsync("all of it in search", async () =>
             (await site.SearchAsync("q=" + section))["total"]!.GetValue<int>() == articles.Length + 1
         );
     }

@@ -5,4 +5,5 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed")]
-public sealed class DistributedPageDeliveryTests(DistributedSite site) : PageDeliveryTests(site);
+[Trait("level", "all")]
+public sealed class DistributedPageDeliveryTests(HostedDistributedSite site) : PageDeliveryTests(site);

@@ -6,7 +6,7 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
-[Collection("own processes")]
+[Trait("level", "all")]
 public sealed class DistributedPeopleTests : PeopleTests, IClassFixture<DistributedPeopleTests.Fixture>
 {
     public DistributedPeopleTests(Fixture fixture)

@@ -5,12 +5,6 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed")]
-public sealed class DistributedPictureDeliveryTests(DistributedSite site, ITestOutputHelper output)
-    : PictureDeliveryTests(site, output)
-{
-    private readonly DistributedSite site = site;
-
-    [Fact]
-    public Task A_picture_received_during_a_Storage_outage_is_shown_afterwards() =>
-        CheckPictureAfterOutageAsync(site["storage"].KillAsync, site["storage"].StartAsync);
-}
+[Trait("level", "all")]
+public sealed class DistributedPictureDeliveryTests(HostedDistributedSite site, ITestOutputHelper output)
+    : PictureDeliveryTests(site, output);

@@ -4,7 +4,8 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
-[Collection("distributed")]
+[Collection("distributed processes")]
+[Trait("level", "all")]
 public sealed class DistributedPlannedChangeTests(DistributedSite site, ITestOutputHelper output)
     : PlannedChangeTests(site, output)
 {

@@ -6,4 +6,5 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed")]
-public sealed class DistributedRedirectTests(DistributedSite site) : RedirectTests(site);
+[Trait("level", "all")]
+public sealed class DistributedRedirectTests(HostedDistributedSite site) : RedirectTests(site);

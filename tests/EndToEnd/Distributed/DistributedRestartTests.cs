@@ -7,7 +7,9 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed with faults")]
-public sealed class DistributedRestartTests(DistributedSite site, ITestOutputHelper output) : RestartTests(site, output)
+[Trait("level", "all")]
+public sealed class DistributedRestartTests(SiteWithOwnServers site, ITestOutputHelper output)
+    : RestartTests(site, output)
 {
     private static readonly string[] ServiceNames = ["gateway", "ingestion", "storage", "search", "rendering"];
 
@@ -38,12 +40,12 @@ public sealed class DistributedRestartTests(DistributedSite site, ITestOutputHel
         try
         {
             await site["mongodb"].KillAsync();
-            await TestSite.WaitUntilAsync("storage misses its store", async () =>
+            await site.ExpectAsync("storage misses its store", async () =>
                 (await GetReadinessAsync(site.GetInternalAddress("storage"))).Body["missing"]!["store"] is not null
             );
             await site["rabbitmq"].KillAsync();
             foreach (var address in new[] { site.Address, site.GetInternalAddress("rendering") })
-                await TestSite.WaitUntilAsync($"{address} reports the loss of the broker and is ready", async () =>
+                await site.ExpectAsync($"{address} reports the loss of the broker and is ready", async () =>
                     await GetReadinessAsync(address) is (true, var body)
                     && body["bus"]!.GetValue<string>() == "disconnected"
                 );

@@ -5,4 +5,5 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed")]
-public sealed class DistributedReviewQueueTests(DistributedSite site) : ReviewQueueTests(site);
+[Trait("level", "all")]
+public sealed class DistributedReviewQueueTests(HostedDistributedSite site) : ReviewQueueTests(site);

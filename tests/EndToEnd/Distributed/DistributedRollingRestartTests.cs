@@ -5,6 +5,7 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Trait("duration", "long")]
+[Trait("level", "all")]
 public sealed class DistributedRollingRestartTests(ITestOutputHelper output)
     : RollingRestartTests(output, pagesPerSecond: 500, articlesPerSecond: 20)
 {

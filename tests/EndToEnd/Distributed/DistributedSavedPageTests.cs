@@ -5,5 +5,6 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed")]
-public sealed class DistributedSavedPageTests(DistributedSite site, ITestOutputHelper output)
+[Trait("level", "all")]
+public sealed class DistributedSavedPageTests(HostedDistributedSite site, ITestOutputHelper output)
     : SavedPageTests(site, output);

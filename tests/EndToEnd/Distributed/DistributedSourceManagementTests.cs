@@ -5,4 +5,5 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed")]
-public sealed class DistributedSourceManagementTests(DistributedSite site) : SourceManagementTests(site);
+[Trait("level", "all")]
+public sealed class DistributedSourceManagementTests(HostedDistributedSite site) : SourceManagementTests(site);

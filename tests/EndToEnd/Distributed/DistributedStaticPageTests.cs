@@ -6,4 +6,5 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed")]
-public sealed class DistributedStaticPageTests(DistributedSite site) : StaticPageTests(site);
+[Trait("level", "all")]
+public sealed class DistributedStaticPageTests(HostedDistributedSite site) : StaticPageTests(site);

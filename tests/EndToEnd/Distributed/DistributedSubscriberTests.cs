@@ -5,4 +5,5 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed")]
-public sealed class DistributedSubscriberTests(DistributedSite site) : SubscriberTests(site);
+[Trait("level", "all")]
+public sealed class DistributedSubscriberTests(HostedDistributedSite site) : SubscriberTests(site);

@@ -5,4 +5,5 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed")]
-public sealed class DistributedSyndicationTests(DistributedSite site) : SyndicationTests(site);
+[Trait("level", "all")]
+public sealed class DistributedSyndicationTests(HostedDistributedSite site) : SyndicationTests(site);

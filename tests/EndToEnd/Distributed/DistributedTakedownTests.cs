@@ -5,4 +5,5 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed")]
-public sealed class DistributedTakedownTests(DistributedSite site) : TakedownTests(site);
+[Trait("level", "all")]
+public sealed class DistributedTakedownTests(HostedDistributedSite site) : TakedownTests(site);

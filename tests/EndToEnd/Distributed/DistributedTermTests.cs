@@ -5,4 +5,5 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed")]
-public sealed class DistributedTermTests(DistributedSite site) : TermTests(site);
+[Trait("level", "all")]
+public sealed class DistributedTermTests(HostedDistributedSite site) : TermTests(site);

@@ -4,7 +4,8 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
-[Collection("distributed")]
+[Collection("distributed processes")]
+[Trait("level", "all")]
 public sealed class DistributedTracingTests(DistributedSite site)
     : TracingTests(
         site,

@@ -5,4 +5,5 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed")]
-public sealed class DistributedWebSubDeliveryTests(DistributedSite site) : WebSubDeliveryTests(site);
+[Trait("level", "all")]
+public sealed class DistributedWebSubDeliveryTests(HostedDistributedSite site) : WebSubDeliveryTests(site);

@@ -5,5 +5,6 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed")]
-public sealed class DistributedWireOrderTests(DistributedSite site)
+[Trait("level", "all")]
+public sealed class DistributedWireOrderTests(HostedDistributedSite site)
     : WireOrderTests(site, Path.Combine(site.GetDataFolder("ingestion"), "drop"));

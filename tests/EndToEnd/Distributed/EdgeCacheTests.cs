@@ -13,6 +13,7 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 /// Three gateways serve their pictures through outages, and drop those that are taken down.
 /// <c>BROADSHEET_TEST_OUTAGE</c> sets the length of the outage in seconds.
 /// </summary>
+[Trait("level", "all")]
 public sealed class EdgeCacheTests(ThreeGatewaySite edge, ITestOutputHelper output) : IClassFixture<ThreeGatewaySite>
 {
     private static readonly TimeSpan OutageLength = TimeSpan.FromSeconds(
@@ -28,7 +29,7 @@ public sealed class EdgeCacheTests(ThreeGatewaySite edge, ITestOutputHelper outp
     {
         var (id, picture) = await PublishAsync();
         var page = await site.WaitForPathAsync(id);
-        await TestSite.WaitUntilAsync("the article in Search", async () =>
+        await site.ExpectAsync("the article in Search", async () =>
             (await site.SearchAsync("q=" + picture))["total"]!.GetValue<int>() == 1
         );
         // The last gateway revalidates after a second, so its copies expire during the outage.
@@ -102,7 +103,7 @@ public sealed class EdgeCacheTests(ThreeGatewaySite edge, ITestOutputHelper outp
         try
         {
             // Storage records the kill and cannot announce it.
-            await TestSite.WaitUntilAsync("the picture gone from all gateways", async () =>
+            await site.ExpectAsync("the picture gone from all gateways", async () =>
             {
                 using var unconfirmed = await site.Operator.PostAsync($"/api/media/{picture}/kill", null);
                 Assert.Equal(HttpStatusCode.ServiceUnavailable, unconfirmed.StatusCode);
@@ -113,7 +114,7 @@ public sealed class EdgeCacheTests(ThreeGatewaySite edge, ITestOutputHelper outp
         {
             await site["rabbitmq"].StartAsync();
         }
-        await TestSite.WaitUntilAsync("the repeated kill", async () =>
+        await site.ExpectAsync("the repeated kill", async () =>
         {
             using var repeated = await site.Operator.PostAsync($"/api/media/{picture}/kill", null);
             return repeated.IsSuccessStatusCode;
@@ -144,18 +145,18 @@ public sealed class EdgeCacheTests(ThreeGatewaySite edge, ITestOutputHelper outp
         return (id, picture);
     }
 
-    private Task<TimeSpan> WaitUntilCachedAsync(string path) =>
-        TestSite.WaitUntilAsync($"{path} in all caches", async () =>
+    private Task WaitUntilCachedAsync(string path) =>
+        site.ExpectAsync($"{path} in all caches", async () =>
             (await AskAllAsync(path)).All(answer => answer is (HttpStatusCode.OK, "hit"))
         );
 
     private Task<TimeSpan> WaitUntilGoneAsync(string picture) =>
-        TestSite.WaitUntilAsync("the picture gone from all gateways", async () =>
+        Poll.UntilAsync("the picture gone from all gateways", async () =>
             (await AskAllAsync(GetPath(picture))).All(answer => answer.Status == HttpStatusCode.Gone)
         );
 
-    private Task<TimeSpan> WaitForReceiptsAsync(string path) =>
-        TestSite.WaitUntilAsync("a complete report with three gateways", async () =>
+    private Task WaitForReceiptsAsync(string path) =>
+        site.ExpectAsync("a complete report with three gateways", async () =>
             await site.Operator.GetFromJsonAsync<JsonNode>(path) is { } report
             && report["isComplete"]!.GetValue<bool>()
             && report["targets"]!.AsArray().Count(target => (string?)target!["service"] == "gateway") == 3

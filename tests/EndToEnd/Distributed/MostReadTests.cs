@@ -7,7 +7,8 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <summary>The list of the most read articles is correct, and no data about readers are stored.</summary>
-[Collection("distributed")]
+[Collection("distributed processes")]
+[Trait("level", "all")]
 public sealed class MostReadTests(DistributedSite site)
 {
     private const int Articles = 8;
@@ -71,7 +72,7 @@ public sealed class MostReadTests(DistributedSite site)
 
         // From Rendering itself, because a gateway caches the list for minutes.
         var list = new Uri(site.GetInternalAddress("rendering"), "/most-read");
-        await TestSite.WaitUntilAsync("the most read articles in their order", async () =>
+        await site.ExpectAsync("the most read articles in their order", async () =>
         {
             using var message = new HttpRequestMessage(HttpMethod.Get, list);
             message.Headers.Add("Broadsheet-Token", DistributedSite.ServiceToken);
@@ -100,7 +101,9 @@ public sealed class MostReadTests(DistributedSite site)
     {
         var found = new List<(string, string)>();
         using var mongo = new MongoClient(site.MongoConnection);
-        foreach (var name in await (await mongo.ListDatabaseNamesAsync()).ToListAsync())
+        var prefix = MongoUrl.Create(site.MongoConnection).DatabaseName ?? "broadsheet";
+        var names = await (await mongo.ListDatabaseNamesAsync()).ToListAsync();
+        foreach (var name in names.Where(name => name.StartsWith(prefix, StringComparison.Ordinal)))
         {
             var database = mongo.GetDatabase(name);
             foreach (var collection in await (await database.ListCollectionNamesAsync()).ToListAsync())

@@ -4,8 +4,8 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <summary>Commands on a site with several processes of a service.</summary>
-[Collection("own processes")]
 [Trait("duration", "long")]
+[Trait("level", "all")]
 public sealed class ProcessListTests
 {
     [Fact]
@@ -23,7 +23,7 @@ public sealed class ProcessListTests
     private static async Task ScaleAndWaitForLinesAsync(DistributedSite site, int count)
     {
         await Task.WhenAll(site.ScaleAsync("gateway", count), site.ScaleAsync("search", count));
-        await TestSite.WaitUntilAsync($"{count} of gateway and Search in the status", async () =>
+        await site.ExpectAsync($"{count} of gateway and Search in the status", async () =>
         {
             var lines = (await CommandLine.RunAsync(site, "status")).Output.Split('\n');
             return (Count("gateway"), Count("search"), Count("ingestion")) == (count, count, 1);

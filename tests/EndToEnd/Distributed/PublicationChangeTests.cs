@@ -13,7 +13,7 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 /// Changes of editors reach three gateways and outlast failures. The test prints how long each change took;
 /// <c>BROADSHEET_TEST_ROUNDS</c> sets how many there are.
 /// </summary>
-[Collection("own processes")]
+[Trait("level", "all")]
 public sealed class PublicationChangeTests(ITestOutputHelper output) : IAsyncLifetime
 {
     private readonly DistributedSite site = new() { NewsroomProcesses = 1 };
@@ -64,7 +64,7 @@ public sealed class PublicationChangeTests(ITestOutputHelper output) : IAsyncLif
             );
         }
         await SendAsync("POST", "/api/site/redirects", new { from = "/old-page", to = path });
-        await TestSite.WaitUntilAsync("the redirect", async () => await AskAsync(site.Address, "/old-page") == "301");
+        await site.ExpectAsync("the redirect", async () => await AskAsync(site.Address, "/old-page") == "301");
         var backup = Path.Combine(site.Folder, "backup");
         Assert.Equal(0, (await CommandLine.RunAsync(site, "backup", backup)).ExitCode);
         Assert.Equal(0, (await CommandLine.RunAsync(site, "rebuild", "pages")).ExitCode);
@@ -78,7 +78,7 @@ public sealed class PublicationChangeTests(ITestOutputHelper output) : IAsyncLif
 
         await using var restored = await StoreSite.StartAsync("sqlite");
         await restored.RunAsync(0, "restore", backup);
-        await TestSite.WaitUntilAsync("the restored front", async () =>
+        await restored.Site.ExpectAsync("the restored front", async () =>
             (await restored.Site.Reader.GetStringAsync("/")).Contains(headline)
         );
         await AssertShownAsync(restored.Site.Address, restored.Site);
@@ -127,8 +127,8 @@ public sealed class PublicationChangeTests(ITestOutputHelper output) : IAsyncLif
         return Stopwatch.GetElapsedTime(start);
     }
 
-    private Task<TimeSpan> WaitForAllAsync(string[] paths, Func<string, bool> isRight) =>
-        TestSite.WaitUntilAsync($"{string.Join(" and ", paths)} on all gateways", async () =>
+    private Task WaitForAllAsync(string[] paths, Func<string, bool> isRight) =>
+        site.ExpectAsync($"{string.Join(" and ", paths)} on all gateways", async () =>
             (await Task.WhenAll(gateways.SelectMany(at => paths.Select(path => AskAsync(at, path))))).All(isRight)
         );
 

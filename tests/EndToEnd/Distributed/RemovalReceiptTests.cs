@@ -11,6 +11,7 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <summary>Kills and revoked keys with several processes of each service.</summary>
 [Trait("duration", "long")]
+[Trait("level", "all")]
 public sealed class RemovalReceiptTests(ITestOutputHelper output)
 {
     // Storage, the read model and the hub, which their processes share, three gateways and two Search processes.
@@ -30,7 +31,7 @@ public sealed class RemovalReceiptTests(ITestOutputHelper output)
         using var client = CreateClient(site, site.Key);
         var first = await PostAsync(site, 0);
         await KillAsync(client, first);
-        await TestSite.WaitUntilAsync("the first report of all processes", async () =>
+        await site.ExpectAsync("the first report of all processes", async () =>
             (await GetReportAsync(client, first))?["targets"]!.AsArray().Count == Targets
         );
 
@@ -40,7 +41,7 @@ public sealed class RemovalReceiptTests(ITestOutputHelper output)
             var id = await PostAsync(site, round);
             var started = Stopwatch.GetTimestamp();
             await KillAsync(client, id);
-            var report = await TestSite.WaitForAsync("all receipts", async () =>
+            var report = await site.ExpectValueAsync("all receipts", async () =>
                 await GetReportAsync(client, id) is { } state && state["isComplete"]!.GetValue<bool>() ? state : null
             );
             if (round > WarmUpRounds)
@@ -53,7 +54,7 @@ public sealed class RemovalReceiptTests(ITestOutputHelper output)
         var gateway = site["gateway"];
         await gateway.FreezeAsync();
         await KillAsync(client, last);
-        await TestSite.WaitUntilAsync("only the frozen gateway left", async () =>
+        await site.ExpectAsync("only the frozen gateway left", async () =>
             await GetReportAsync(client, last) is { } state
             && state["targets"]!
                 .AsArray()
@@ -62,7 +63,7 @@ public sealed class RemovalReceiptTests(ITestOutputHelper output)
                 .SequenceEqual(["gateway"])
         );
         await gateway.ThawAsync();
-        await TestSite.WaitUntilAsync("its receipt after it woke up", async () =>
+        await site.ExpectAsync("its receipt after it woke up", async () =>
             (await GetReportAsync(client, last))?["isComplete"]!.GetValue<bool>() == true
         );
     }
@@ -80,7 +81,7 @@ public sealed class RemovalReceiptTests(ITestOutputHelper output)
         await old.StopAsync();
         using var client = CreateClient(site, site.Key);
         await KillAsync(client, id);
-        await TestSite.WaitUntilAsync("a complete report", async () =>
+        await site.ExpectAsync("a complete report", async () =>
             (await GetReportAsync(client, id))?["isComplete"]!.GetValue<bool>() == true
         );
         Assert.Contains("article:" + id, cdn.PurgedTags);
@@ -103,7 +104,7 @@ public sealed class RemovalReceiptTests(ITestOutputHelper output)
         Assert.True(revoked.IsSuccessStatusCode);
         var started = Stopwatch.GetTimestamp();
         var (last, refusals) = (started, 0);
-        await TestSite.WaitUntilAsync("50 refusals one after the other", async () =>
+        await site.ExpectAsync("50 refusals one after the other", async () =>
         {
             if (await TryAsync() == HttpStatusCode.Unauthorized)
                 return ++refusals == 50;

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Text;
 using System.Text.Json.Nodes;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.Unit;
 using RabbitMQ.Client;
 using Xunit;
 
@@ -20,8 +21,8 @@ public sealed class OpenSearchOutageTests(ITestOutputHelper output)
     [Fact]
     public async Task Nothing_is_lost_and_no_killed_article_returns()
     {
-        var (first, second) = (TestEnvironment.FindFreePort(), TestEnvironment.FindFreePort());
-        await using var site = new DistributedSite { IsBalanced = true };
+        var (first, second) = (LoopbackPorts.Reserve(2), LoopbackPorts.Reserve(2));
+        await using var site = new SiteWithOwnServers { IsBalanced = true };
         await using var manager = ServerProcess.CreateBackingServer("opensearch", first, site.Folder, 1);
         await using var dataNode = ServerProcess.CreateBackingServer("opensearch", second, site.Folder, 2, $"{first}");
         using var cluster = new HttpClient { BaseAddress = new($"http://127.0.0.1:{first}") };
@@ -82,7 +83,7 @@ public sealed class OpenSearchOutageTests(ITestOutputHelper output)
             await channel.QueueBindAsync(queue, Published, "");
             await story.PostAsync();
             await WaitForHitsAsync(story, 1);
-            var message = await TestSite.WaitForAsync("its event", async () =>
+            var message = await site.ExpectValueAsync("its event", async () =>
                 await channel.BasicGetAsync(queue, autoAck: true) is { } got
                 && Encoding.UTF8.GetString(got.Body.Span).Contains(story.Marker)
                     ? got
@@ -93,7 +94,7 @@ public sealed class OpenSearchOutageTests(ITestOutputHelper output)
         }
 
         Task WaitForHitsAsync(TestStory story, int count) =>
-            TestSite.WaitUntilAsync(
+            site.ExpectAsync(
                 $"{count} hits for {story.Id}",
                 async () => (int)(await site.SearchAsync("q=" + story.Marker))["total"]! == count,
                 Recovery
@@ -102,7 +103,7 @@ public sealed class OpenSearchOutageTests(ITestOutputHelper output)
         Task WaitForMoreAsync(SteadyLoad sender, int count)
         {
             var goal = sender.ArticleIds.Count + count;
-            return TestSite.WaitUntilAsync(
+            return site.ExpectAsync(
                 $"{goal} articles in search",
                 async () => (int)(await site.SearchAsync($"q=&section={sender.Section}"))["total"]! >= goal,
                 Recovery
@@ -110,7 +111,7 @@ public sealed class OpenSearchOutageTests(ITestOutputHelper output)
         }
 
         Task WaitForBothNodesAsync() =>
-            TestSite.WaitUntilAsync(
+            site.ExpectAsync(
                 "two nodes with all replicas",
                 async () =>
                     (

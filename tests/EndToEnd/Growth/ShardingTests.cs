@@ -9,6 +9,7 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Growth;
 
 /// <summary>The setting <c>Database__Shard</c>, on real servers.</summary>
+[Trait("level", "all")]
 public sealed class ShardingTests : IAsyncDisposable
 {
     private static readonly string[] ShardKeys =
@@ -25,7 +26,7 @@ public sealed class ShardingTests : IAsyncDisposable
     ];
 
     private readonly List<ServerProcess> servers = [];
-    private readonly OneProcessSite site = new();
+    private readonly AllInOneProcess site = new();
 
     [Fact]
     public async Task A_site_with_articles_and_pictures_is_sharded_at_its_start_and_works_on()
@@ -96,7 +97,7 @@ public sealed class ShardingTests : IAsyncDisposable
     {
         using var client = new MongoClient(connection);
         var collections = client.GetDatabase("config").GetCollection<BsonDocument>("collections");
-        await TestSite.WaitUntilAsync("all shard keys", async () =>
+        await Poll.UntilAsync("all shard keys", async () =>
             (await collections.Find("{ _id: /^broadsheet-/ }").ToListAsync())
                 .Select(found =>
                     $"{found["_id"].AsString["broadsheet-".Length..]} "

@@ -7,6 +7,7 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Https;
 
 /// <summary>The files of <c>deploy/https</c>, run by real proxies in front of a site.</summary>
+[Trait("level", "all")]
 public sealed class HttpsProxyTests(ProxiedSite fixture) : IClassFixture<ProxiedSite>
 {
     private static int lastReader = 1;
@@ -71,7 +72,7 @@ public sealed class HttpsProxyTests(ProxiedSite fixture) : IClassFixture<Proxied
         {
             using var response = await desk.PutAsJsonAsync("/api/mirrors/" + ProxiedSite.Mirror, new { on });
             response.EnsureSuccessStatusCode();
-            await TestSite.WaitUntilAsync("the mirror's new state", async () =>
+            await Poll.UntilAsync("the mirror's new state", async () =>
                 (await reader.GetAsync($"http://{ProxiedSite.Mirror}/")).StatusCode == expected
             );
         }
@@ -88,7 +89,7 @@ public sealed class HttpsProxyTests(ProxiedSite fixture) : IClassFixture<Proxied
         using var reader = proxy.CreateClient(NextReaderAddress());
         using var desk = CreateDesk(proxy);
         foreach (var domain in new[] { ProxiedSite.Domain, ProxiedSite.Mirror })
-            await TestSite.WaitForAsync<string>($"a certificate for {domain}", async () =>
+            await Poll.ForAsync<string>($"a certificate for {domain}", async () =>
                 await reader.GetStringAsync($"https://{domain}/")
             );
 

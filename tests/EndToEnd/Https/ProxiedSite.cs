@@ -12,7 +12,7 @@ public sealed class ProxiedSite : IAsyncLifetime
 
     private static readonly string Programs = Environment.GetEnvironmentVariable("BROADSHEET_TEST_PROXIES") ?? "";
 
-    public OneProcessSite Site { get; } =
+    public AllInOneProcess Site { get; } =
         new()
         {
             Settings =
@@ -28,7 +28,7 @@ public sealed class ProxiedSite : IAsyncLifetime
     /// <summary>A program of <c>tests/proxies/setup</c>. Skips the test if there are none.</summary>
     public static string RequireProgram(string path)
     {
-        Assert.SkipWhen(Programs.Length == 0, "No Caddy, Pebble and nginx to start: use tests/run on Debian.");
+        Assert.SkipWhen(Programs.Length == 0, "No Caddy, Pebble and nginx to start: use tests/run --all on Debian.");
         return Path.Combine(Programs, path);
     }
 

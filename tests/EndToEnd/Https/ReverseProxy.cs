@@ -5,6 +5,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.Unit;
 
 namespace Broadsheet.Tests.EndToEnd.Https;
 
@@ -15,8 +16,8 @@ namespace Broadsheet.Tests.EndToEnd.Https;
 internal sealed class ReverseProxy(Uri gateway) : IAsyncDisposable
 {
     private readonly string folder = TestEnvironment.CreateFolder("proxy");
-    private readonly int httpPort = TestEnvironment.FindFreePort();
-    private readonly int httpsPort = TestEnvironment.FindFreePort();
+    private readonly int httpPort = LoopbackPorts.Reserve(4);
+    private readonly int httpsPort = LoopbackPorts.Reserve(4);
     private readonly List<ServerProcess> servers = [];
     private readonly X509Certificate2Collection roots = [];
 
@@ -105,7 +106,7 @@ internal sealed class ReverseProxy(Uri gateway) : IAsyncDisposable
 
     private async Task<string> StartPebbleAsync()
     {
-        var port = TestEnvironment.FindFreePort();
+        var port = LoopbackPorts.Reserve(4);
         var (acme, management, dns) = ($"127.0.0.1:{port}", $"127.0.0.1:{port + 1}", $"127.0.0.1:{port + 2}");
         await StartServerAsync(
             "usr/bin/pebble-challtestsrv",
@@ -146,7 +147,7 @@ internal sealed class ReverseProxy(Uri gateway) : IAsyncDisposable
         using var client = new HttpClient(
             new SocketsHttpHandler { UseProxy = false, SslOptions = { CertificateChainPolicy = CreateChainPolicy() } }
         );
-        var root = await TestSite.WaitForAsync<string>("Pebble's root certificate", async () =>
+        var root = await Poll.ForAsync<string>("Pebble's root certificate", async () =>
             await client.GetStringAsync($"https://{management}/roots/0")
         );
         roots.Clear();

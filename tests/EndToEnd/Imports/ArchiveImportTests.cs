@@ -13,9 +13,6 @@ public abstract class ArchiveImportTests(TestSite site) : WebServerTestBase(site
 {
     private readonly ConcurrentQueue<string> requests = [];
 
-    /// <summary>Kills the process that imports, and starts it again.</summary>
-    protected abstract Task CrashAsync();
-
     [Fact]
     public async Task A_dry_run_changes_nothing_and_the_import_puts_each_thing_in_its_place()
     {
@@ -47,7 +44,7 @@ public abstract class ArchiveImportTests(TestSite site) : WebServerTestBase(site
 
         var counts = (await site.WaitForImportAsync(id, "ready")).Counts;
         // Without Newsroom, a draft waits in review.
-        var hasNewsroom = site is not DistributedSite { NewsroomProcesses: 0 };
+        var hasNewsroom = site is not HostedDistributedSite;
         Assert.Equal((3, 1, 2), (counts.Published, counts.Scheduled, counts.Pages));
         Assert.Equal(hasNewsroom ? (1, 1) : (0, 2), (counts.Drafts, counts.Review));
         Assert.Matches("lost: .*minutes.pdf", await site.ReadReportAsync(id));
@@ -121,7 +118,7 @@ public abstract class ArchiveImportTests(TestSite site) : WebServerTestBase(site
     {
         var export = new TestExport(GetAddress(""));
         using var added = await site.Operator.PostAsJsonAsync("/api/webhooks", new { address = GetAddress("/hook") });
-        var (text, time) = (new TestStory(site).Body, DateTime.UtcNow.AddMinutes(-10));
+        var (text, time) = (new TestStory(site).Body, site.Now.UtcDateTime.AddMinutes(-10));
         var file = export.WordPress(export.Post(1, "One", text, time: time), export.Post(2, "Two", text, time: time));
         await site.WaitForImportAsync(await site.UploadExportAsync(file));
 
@@ -130,51 +127,34 @@ public abstract class ArchiveImportTests(TestSite site) : WebServerTestBase(site
         Assert.Null((await site.GetReceiptsAsync(articles["Two"]))["article"]!["story"]);
         await EditAsync(articles["Two"], "Edited " + export.Run);
         // A webhook's messages keep their order, so one about the import would have come before.
-        await TestSite.WaitUntilAsync("the edit's message", () => Task.FromResult(ListMessages(export).Count > 0));
+        await site.ExpectAsync("the edit's message", () => Task.FromResult(ListMessages(export).Count > 0));
         Assert.Contains("article.updated", Assert.Single(ListMessages(export)));
         await site.Operator.DeleteAsync($"/api/webhooks/{(await added.Content.ReadFromJsonAsync<JsonNode>())!["id"]}");
     }
 
-    [Fact]
-    public async Task A_killed_import_goes_on_and_a_repeated_one_leaves_edits_and_kills_alone()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_post_whose_receipt_lacks_its_fingerprint_is_new_only_if_the_running_import_stored_it(bool isOwn)
     {
-        const int Count = 1_200;
         var export = new TestExport(GetAddress(""));
-        var id = await site.UploadExportAsync(Write("Report"));
-        var before = await site.WaitForImportAsync(id, job => job.Counts.Added > 0);
-        await CrashAsync();
-        Assert.Equal("running", before.State);
+        var file = export.WordPress(export.Post(1, "Interrupted"));
+        await using var other = new OneProcessSite();
+        await other.InitializeAsync();
+        await other.WaitForImportAsync(await other.UploadExportAsync(file));
+        var id = (await other.ListArticlesAsync(export, "published"))["Interrupted"];
+        // Storage's confirmation leaves this much of a receipt if Ingestion has died before it wrote its own part.
+        var receipt = new
+        {
+            id,
+            version = 1,
+            stored = site.Now.AddMinutes(isOwn ? 30 : -30),
+        };
+        (await site.Operator.PostAsJsonAsync("/api/backup/receipts", receipt)).EnsureSuccessStatusCode();
 
-        var first = await TestSite.WaitForAsync("the first posts", async () =>
-            await site.ListArticlesAsync(export, "published") is var found
-            && Enumerable.Range(1, 4).All(number => found.ContainsKey($"P{number}"))
-                ? found
-                : null
-        );
-        await EditAsync(first["P1"], "Edited " + export.Run);
-        (await site.Operator.DeleteAsync($"/api/articles/{first["P2"]}")).EnsureSuccessStatusCode();
-        (
-            await site.Operator.PatchAsJsonAsync($"/api/articles/{first["P3"]}", new { status = "withdrawn" })
-        ).EnsureSuccessStatusCode();
-        Assert.Equal(Count, (await site.WaitForImportAsync(id)).Counts.Added);
+        var counts = (await site.WaitForImportAsync(await site.UploadExportAsync(file))).Counts;
 
-        var same = (await site.WaitForImportAsync(await site.UploadExportAsync(Write("Report")))).Counts;
-        Assert.Equal((0, 0, Count), (same.Added, same.Updated, same.Skipped));
-        var newer = (await site.WaitForImportAsync(await site.UploadExportAsync(Write("Newer")))).Counts;
-        Assert.Equal((0, 1), (newer.Added, newer.Updated));
-        var articles = await site.ListArticlesAsync(export, "published");
-        Assert.Equal(Count - 2, articles.Count);
-        Assert.Contains("Report 1.", await site.GetArticlePageAsync(articles["Edited"]));
-        await TestSite.WaitUntilAsync("the newer text", async () =>
-            (await site.GetArticlePageAsync(first["P4"]))!.Contains("Newer 4.")
-        );
-
-        string Write(string word) =>
-            export.WordPress(
-                Enumerable
-                    .Range(1, Count)
-                    .Select(n => export.Post(n, $"P{n}", $"<p>{(n <= 4 ? word : "Report")} {n}.</p>"))
-            );
+        Assert.Equal(isOwn ? (1, 0) : (0, 1), (counts.Added, counts.Updated));
     }
 
     [Fact]

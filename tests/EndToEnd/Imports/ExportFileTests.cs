@@ -26,17 +26,19 @@ public sealed class ExportFileTests(ExportFileTests.SmallSite fixture) : IClassF
             export.Attachment(2, "lead.webp"),
             export.Attachment(3, "absent.webp")
         );
-        File.Move(Write(Path.Combine(drop, "paper.part"), file), Path.Combine(drop, "paper.xml"));
+        var whole = Write(Path.Combine(drop, "paper.part"), file);
+        File.SetLastWriteTimeUtc(whole, DateTime.UtcNow.AddMinutes(-1));
+        File.Move(whole, Path.Combine(drop, "paper.xml"));
         var cut = Write(Path.Combine(drop, "cut.part"), export.WordPress(export.Post(4, "Cut"))[..^30]);
         File.SetLastWriteTimeUtc(cut, DateTime.UtcNow.AddHours(-1));
         File.Move(cut, Path.Combine(drop, "cut.xml"));
 
         var report = Path.Combine(drop, "done/paper.xml.reason.txt");
-        await TestSite.WaitUntilAsync("the report", async () =>
+        await site.ExpectAsync("the report", async () =>
             File.Exists(report)
             && (await File.ReadAllTextAsync(report)).Contains("absent.webp is missing. It is not among")
         );
-        await TestSite.WaitUntilAsync("the rejection", () =>
+        await site.ExpectAsync("the rejection", () =>
             Task.FromResult(File.Exists(Path.Combine(drop, "failed/cut.xml")))
         );
         File.Delete(Path.Combine(drop, "failed/cut.xml"));
@@ -95,9 +97,7 @@ public sealed class ExportFileTests(ExportFileTests.SmallSite fixture) : IClassF
         Assert.StartsWith("/harbour/2012/05/05/", path);
         Assert.Contains("08:30", await site.GetTextAsync(path));
         await SetTimeZoneAsync(null);
-        await TestSite.WaitUntilAsync("the time in UTC", async () =>
-            !(await site.GetTextAsync(path)).Contains("08:30")
-        );
+        await site.ExpectAsync("the time in UTC", async () => !(await site.GetTextAsync(path)).Contains("08:30"));
 
         async Task SetTimeZoneAsync(string? timeZone) =>
             (await site.Operator.PatchAsJsonAsync("/api/site/settings", new { timeZone })).EnsureSuccessStatusCode();

@@ -15,7 +15,7 @@ internal static class ImportRequests
     }
 
     public static Task<ImportState> WaitForImportAsync(this TestSite site, string id, Func<ImportState, bool> isMet) =>
-        TestSite.WaitForAsync(
+        site.ExpectValueAsync(
             "a state of the import",
             async () =>
                 await site.Operator.GetFromJsonAsync<ImportState>($"/api/imports/{id}") is { } job
@@ -76,5 +76,5 @@ internal static class ImportRequests
     }
 
     public static Task<string> WaitForTargetAsync(this TestSite site, string path) =>
-        TestSite.WaitForAsync($"a redirect of {path}", () => site.FollowAsync(path));
+        site.ExpectValueAsync($"a redirect of {path}", () => site.FollowAsync(path));
 }

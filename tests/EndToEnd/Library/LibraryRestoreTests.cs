@@ -31,7 +31,8 @@ public sealed class LibraryRestoreTests
             await drop.ExecuteNonQueryAsync();
         }
         await source.Site.RestartAsync();
-        await TestSite.WaitUntilAsync("both pictures", async () => (await used.SearchAsync("")).Count == 2);
+        // The backfill of the catalogue does not report whether it is idle.
+        await Poll.UntilAsync("both pictures", async () => (await used.SearchAsync("")).Count == 2);
         Assert.Equal([used.Id], await used.SearchAsync("q=lead+" + used.Word));
         Assert.Equal(200, (await unused.SendAsync("GET")).Status);
 
@@ -48,7 +49,7 @@ public sealed class LibraryRestoreTests
         Assert.Contains(used.Id, await target.GetAsync("/api/media?kind=picture&filter=rights-ended&q=" + used.Word));
         Assert.Contains(used.Story.Id, await target.GetAsync($"/api/media/{used.Id}/uses"));
         await target.SendAsync("PATCH", "/api/media/" + used.Id, new { rightsEnd = "2999-01-01T00:00:00Z" });
-        await TestSite.WaitUntilAsync("the picture's return", async () =>
+        await target.Site.ExpectAsync("the picture's return", async () =>
             (await target.Site.GetTextAsync(path)).Contains("-16x9-10x20.jpg", StringComparison.Ordinal)
         );
     }

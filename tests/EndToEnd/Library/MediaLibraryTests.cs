@@ -8,7 +8,7 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Library;
 
 /// <summary>The media library by its API and its forms, and what readers get of it.</summary>
-public abstract class MediaLibraryTests(TestSite site, ITestOutputHelper output)
+public abstract class MediaLibraryTests(TestSite site)
 {
     [Fact]
     public async Task An_upload_is_found_by_the_words_in_its_file_and_tells_no_place()
@@ -33,7 +33,7 @@ public abstract class MediaLibraryTests(TestSite site, ITestOutputHelper output)
         Assert.Empty(ListTraces(await site.Operator.GetByteArrayAsync("/api/backup/pictures/" + picture.Id)));
         foreach (var name in new[] { "960.jpg", "320-1x1.webp", "320-16x9.avif" })
         {
-            using var rendition = await TestSite.WaitForAsync("the finished " + name, async () =>
+            using var rendition = await Poll.ForAsync("the finished " + name, async () =>
                 await site.Reader.GetAsync($"/media/{picture.Id}/{name}") is { Headers.ETag: not null } done
                     ? done
                     : null
@@ -92,21 +92,22 @@ public abstract class MediaLibraryTests(TestSite site, ITestOutputHelper output)
 
         // Caches have the pages and the picture when the end comes, and no request announces it.
         Assert.Equal(200, await picture.GetStatusAsync());
-        var end = DateTimeOffset.UtcNow.AddSeconds(4);
+        var end = site.Now.AddMinutes(3);
         await picture.SendAsync("PATCH", new { rightsEnd = end });
-        await TestSite.WaitUntilAsync("the end of the picture", async () => await picture.GetStatusAsync() == 410);
-        Assert.True(DateTimeOffset.UtcNow >= end.AddMilliseconds(-1), "The picture left too early.");
+        await WaitForPagesAsync(all, page => page.Contains(picture.Id, StringComparison.Ordinal));
+        Assert.Equal(200, await picture.GetStatusAsync());
+        await site.AdvancePastAsync(end);
+        Assert.Equal(410, await picture.GetStatusAsync());
         await WaitForPagesAsync(all, page =>
             !page.Contains(picture.Id, StringComparison.Ordinal)
             && !page.Contains(picture.Word, StringComparison.Ordinal)
         );
-        output.WriteLine($"Off all pages {(DateTimeOffset.UtcNow - end).TotalMilliseconds:0} ms after the end");
         Assert.Equal([picture.Id], await picture.SearchAsync("filter=rights-ended&q=" + picture.Word));
         Assert.NotEmpty(await site.Operator.GetByteArrayAsync($"/api/media/{picture.Id}/preview"));
 
         await picture.SendAsync("PATCH", new { rightsEnd = end.AddYears(1) });
         await WaitForPagesAsync(all, page => page.Contains(picture.Id, StringComparison.Ordinal));
-        using var back = await TestSite.WaitForAsync("the picture", async () =>
+        using var back = await site.ExpectValueAsync("the picture", async () =>
             await site.Reader.GetAsync($"/media/{picture.Id}/320.jpg") is { IsSuccessStatusCode: true } ok ? ok : null
         );
         Assert.Equal(TimeSpan.FromDays(1), back.Headers.CacheControl!.MaxAge);
@@ -144,7 +145,7 @@ public abstract class MediaLibraryTests(TestSite site, ITestOutputHelper output)
         await story.SendAsync("POST /kill", new { reason = "Court order" });
         Assert.InRange((await story.SendAsync("POST /erase")).Status, 200, 202);
         await story.PostAsync(new { pictures, standfirst = "Sent again" });
-        await TestSite.WaitUntilAsync("Storage's receipt", async () =>
+        await site.ExpectAsync("Storage's receipt", async () =>
             (await story.SendAsync("GET"))["waiting"] is "0" or null
         );
 
@@ -184,7 +185,7 @@ public abstract class MediaLibraryTests(TestSite site, ITestOutputHelper output)
         Assert.Contains("Typed words", await late.Content.ReadAsStringAsync());
         Assert.Equal(200, await picture.GetStatusAsync());
         await editor.SubmitAsync(page, version, end);
-        await TestSite.WaitUntilAsync("the end of the picture", async () => await picture.GetStatusAsync() == 410);
+        await site.ExpectAsync("the end of the picture", async () => await picture.GetStatusAsync() == 410);
         Assert.Contains("media.rightsChanged", await site.Operator.GetStringAsync("/api/audit"));
     }
 
@@ -204,7 +205,7 @@ public abstract class MediaLibraryTests(TestSite site, ITestOutputHelper output)
 
     private async Task<bool> ShowsRedAsync(string path)
     {
-        var file = await TestSite.WaitForAsync(path, async () =>
+        var file = await site.ExpectValueAsync(path, async () =>
             await site.Reader.GetAsync(path) is { IsSuccessStatusCode: true } ok
                 ? await ok.Content.ReadAsByteArrayAsync()
                 : null
@@ -214,14 +215,9 @@ public abstract class MediaLibraryTests(TestSite site, ITestOutputHelper output)
         return red.Max() > 0;
     }
 
-    // Well below the lifetime of a cached page, so that only an eviction passes.
     private async Task WaitForPagesAsync(string[] paths, Func<string, bool> isRight)
     {
         foreach (var path in paths)
-            await TestSite.WaitUntilAsync(
-                path,
-                async () => isRight(await site.Reader.GetStringAsync(path)),
-                TimeSpan.FromSeconds(30)
-            );
+            await site.ExpectAsync(path, async () => isRight(await site.Reader.GetStringAsync(path)));
     }
 }

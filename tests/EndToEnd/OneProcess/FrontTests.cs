@@ -6,8 +6,7 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <summary>Fronts, from the API and the newsroom's forms to the cached page.</summary>
-[Collection("one process")]
-public sealed class FrontTests(OneProcessSite site)
+public sealed class FrontTests(OneProcessSite site) : IClassFixture<OneProcessSite>
 {
     private readonly TestFront front = new(site);
 
@@ -53,17 +52,20 @@ public sealed class FrontTests(OneProcessSite site)
     {
         var ids = await front.PublishAsync(3);
         await front.SetDraftAsync(new { articleId = ids[1] });
-        var (at, end) = (DateTimeOffset.UtcNow.AddSeconds(4), DateTimeOffset.UtcNow.AddSeconds(7));
+        var (at, end) = (site.Now.AddMinutes(3), site.Now.AddMinutes(7));
         var cancelled = (await front.SendAsync("POST /launches", new { at = at.AddSeconds(1) }))["planned.0.number"];
         await front.SendAsync("DELETE /launches/" + cancelled);
         await front.SetDraftAsync(new { articleId = ids[2], until = end });
         var number = (await front.SendAsync("POST /launches", new { at }))["planned.0.number"];
         await front.SetDraftAsync(new { articleId = ids[1] });
 
-        await front.WaitForOrderAsync(ids[2], ids[0], ids[1]);
-        Assert.True(DateTimeOffset.UtcNow >= at.AddMilliseconds(-1));
         await front.WaitForOrderAsync(ids);
-        Assert.True(DateTimeOffset.UtcNow >= end.AddMilliseconds(-1));
+        await site.AdvancePastAsync(at);
+        await front.WaitForOrderAsync(ids[2], ids[0], ids[1]);
+        await site.AdvanceAsync(TimeSpan.FromMinutes(1));
+        await front.WaitForOrderAsync(ids[2], ids[0], ids[1]);
+        await site.AdvancePastAsync(end);
+        await front.WaitForOrderAsync(ids);
         Assert.Equal(409, (await front.TryAsync("DELETE /launches/" + number)).Status);
     }
 
@@ -71,7 +73,7 @@ public sealed class FrontTests(OneProcessSite site)
     public async Task An_article_that_is_not_public_never_shows_and_its_erasure_takes_its_own_headline()
     {
         var ids = await front.PublishAsync(4);
-        var held = await front.PostAsync(new { embargo = DateTimeOffset.UtcNow.AddDays(1) });
+        var held = await front.PostAsync(new { embargo = site.Now.AddDays(1) });
         var secret = "secret" + front.Section;
         await front.SetDraftAsync([
             .. new[] { held, ids[3], ids[2] }.Select(articleId => new { articleId, headline = secret + articleId }),
@@ -92,7 +94,7 @@ public sealed class FrontTests(OneProcessSite site)
         Assert.DoesNotContain(secret + ids[3], (await front.SendAsync("GET")).Text);
         Assert.Contains(secret + ids[2], (await front.SendAsync("POST /draft/undo")).Text);
         // The live launch is in the draft's history, in the site record and in Rendering's and Storage's copies.
-        await TestSite.WaitUntilAsync("no database with the headline", () =>
+        await site.ExpectAsync("no database with the headline", () =>
             Task.FromResult(!Directory.EnumerateFiles(site.Data, "*.db*").Any(file => Has(file, secret + ids[3])))
         );
         Assert.Contains(Directory.EnumerateFiles(site.Data, "*.db*"), file => Has(file, secret + ids[2]));
@@ -125,15 +127,12 @@ public sealed class FrontTests(OneProcessSite site)
         var page = await front.WaitForOrderAsync(ids);
         Assert.All(pictures, picture => Assert.Contains(picture, page));
 
-        await ChangeAsync(
-            HttpMethod.Patch,
-            "/api/media/" + pictures[0],
-            new { rightsEnd = DateTimeOffset.UtcNow.AddSeconds(1) }
-        );
+        await ChangeAsync(HttpMethod.Patch, "/api/media/" + pictures[0], new { rightsEnd = site.Now.AddMinutes(3) });
+        await site.AdvanceAsync(TimeSpan.FromMinutes(3));
         await ChangeAsync(HttpMethod.Post, $"/api/media/{pictures[1]}/kill", new { reason = "No licence" });
         await ChangeAsync(HttpMethod.Post, $"/api/articles/{lender}/kill", new { reason = "Wrong" });
         foreach (var picture in pictures)
-            await TestSite.WaitUntilAsync("a page without " + picture, async () =>
+            await site.ExpectAsync("a page without " + picture, async () =>
                 !(await front.GetPageAsync()).Contains(picture, StringComparison.Ordinal)
             );
         await front.WaitForOrderAsync(ids);
@@ -159,7 +158,7 @@ public sealed class FrontTests(OneProcessSite site)
             Assert.Equal("pin", (await home.SendAsync("GET"))["places.0.origin"]);
             using var editor = await NewsroomClient.CreateAsync(site);
             await editor.SubmitAsync("/newsroom/fronts/home", ("action", "unpin"), ("article", ids[0]));
-            await TestSite.WaitUntilAsync("the end of the pin", async () =>
+            await site.ExpectAsync("the end of the pin", async () =>
                 TestFront.ReadOrder(await home.GetPageAsync()).First(ids.Contains) == ids[2]
             );
         }

@@ -7,8 +7,8 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <summary>Gives <c>openapi.json</c> to the tools that integrators use, in <c>tests/client</c>.</summary>
-[Collection("one process")]
-public sealed class GeneratedClientTests(OneProcessSite site)
+[Trait("level", "all")]
+public sealed class GeneratedClientTests(OneProcessSite site) : IClassFixture<OneProcessSite>
 {
     private static readonly string Folder = Path.Combine(TestEnvironment.Root, "tests", "client");
 

@@ -7,9 +7,10 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <summary>Kill reports and CDN purges of a site that is restarted.</summary>
+[Trait("level", "all")]
 public sealed class KillAcrossRestartTests : IAsyncDisposable
 {
-    private readonly OneProcessSite site = new();
+    private readonly AllInOneProcess site = new();
 
     [Theory]
     [InlineData(false)]
@@ -22,14 +23,14 @@ public sealed class KillAcrossRestartTests : IAsyncDisposable
         site.Settings["Cdn__PurgeAddress"] = cdn.Address;
         site.Settings["Cdn__PurgeHeaders__" + cdn.TokenHeader] = cdn.Token;
         await site.InitializeAsync();
-        await TestSite.WaitUntilAsync("the first purge", () => Task.FromResult(!cdn.Purges.IsEmpty));
+        await site.ExpectAsync("the first purge", () => Task.FromResult(!cdn.Purges.IsEmpty));
         var (id, path) = await PublishAsync();
-        await TestSite.WaitUntilAsync("its purge", () => Task.FromResult(cdn.PurgedTags.Contains("article:" + id)));
+        await site.ExpectAsync("its purge", () => Task.FromResult(cdn.PurgedTags.Contains("article:" + id)));
         Assert.Equal(HttpStatusCode.OK, await cdn.GetAsync(site.Reader, path));
 
         cdn.Token = "expired";
         await KillAsync(id);
-        await TestSite.WaitUntilAsync("a warning", async () =>
+        await site.ExpectAsync("a warning", async () =>
             JsonNode.Parse(await site.GetTextAsync("/health/ready"))!["warnings"]!["cdn"] is not null
         );
         Assert.False(await IsCompleteAsync(id));
@@ -39,7 +40,7 @@ public sealed class KillAcrossRestartTests : IAsyncDisposable
         cdn.Token = "secret";
         cdn.Purges.Clear();
         await site.RestartAsync();
-        await TestSite.WaitUntilAsync("a complete report", () => IsCompleteAsync(id));
+        await site.ExpectAsync("a complete report", () => IsCompleteAsync(id));
         Assert.Equal(HttpStatusCode.Gone, await cdn.GetAsync(site.Reader, path));
         Assert.DoesNotContain("site", cdn.PurgedTags);
     }
@@ -51,10 +52,10 @@ public sealed class KillAcrossRestartTests : IAsyncDisposable
         var (id, _) = await PublishAsync();
         await site.Server.KillAsync();
         // The name of a process follows from its port.
-        await using var next = new OneProcessSite { Settings = { ["Data"] = site.Data } };
+        await using var next = new AllInOneProcess { Settings = { ["Data"] = site.Data } };
         await next.InitializeAsync();
         await KillAsync(id, next);
-        await TestSite.WaitUntilAsync("a complete report", () => IsCompleteAsync(id, next));
+        await site.ExpectAsync("a complete report", () => IsCompleteAsync(id, next));
     }
 
     [Fact]
@@ -67,7 +68,7 @@ public sealed class KillAcrossRestartTests : IAsyncDisposable
         await site.InitializeAsync();
         var (id, _) = await PublishAsync();
         await KillAsync(id);
-        await TestSite.WaitUntilAsync("only the hub left", async () =>
+        await site.ExpectAsync("only the hub left", async () =>
             JsonNode.Parse(await site.Operator.GetStringAsync($"/api/articles/{id}/kill"))!["targets"]!
                 .AsArray()
                 .Where(target => (string?)target!["state"] != "done")
@@ -77,7 +78,7 @@ public sealed class KillAcrossRestartTests : IAsyncDisposable
         await site.Server.KillAsync();
         site.Settings.Clear();
         await site.RestartAsync();
-        await TestSite.WaitUntilAsync("a complete report", () => IsCompleteAsync(id));
+        await site.ExpectAsync("a complete report", () => IsCompleteAsync(id));
     }
 
     [Fact]

@@ -12,8 +12,7 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <summary>The operators' pages in the newsroom, where an administrator needs no key.</summary>
-[Collection("one process")]
-public sealed class NewsroomOperationsTests(OneProcessSite site)
+public sealed class NewsroomOperationsTests(OneProcessSite site) : IClassFixture<OneProcessSite>
 {
     [Fact]
     public async Task Every_page_is_in_the_frame_and_the_language_of_the_person_and_links_into_the_newsroom()
@@ -100,15 +99,13 @@ public sealed class NewsroomOperationsTests(OneProcessSite site)
         var webhook = Regex.Matches(page, "/newsroom/webhooks/[0-9a-f]{32}")[^1].Value;
 
         await new TestStory(site).PostAsync();
-        await TestSite.WaitUntilAsync("the delivery", async () =>
+        await site.ExpectAsync("the delivery", async () =>
             (await person.GetPageAsync(webhook)).Contains("HTTP 200", StringComparison.Ordinal)
         );
         Assert.DoesNotContain("whsec_", await person.GetPageAsync(webhook));
         Assert.Equal(400, (int)(await person.PostFormAsync(webhook + "/replay", ("since", "soon"))).StatusCode);
         await person.SubmitAsync(webhook + "/replay", ("all", "yes"));
-        await TestSite.WaitUntilAsync("the same message again", () =>
-            Task.FromResult(posts.Count > posts.Distinct().Count())
-        );
+        await site.ExpectAsync("the same message again", () => Task.FromResult(posts.Count > posts.Distinct().Count()));
         await person.SubmitAsync(webhook + "/remove");
         Assert.DoesNotContain(webhook[^32..], await site.Operator.GetStringAsync("/api/webhooks"));
         Assert.Equal(
@@ -151,8 +148,8 @@ public sealed class NewsroomOperationsTests(OneProcessSite site)
                 consumer = "store-article",
                 exception = "FormatException",
                 reason = "Unreadable",
-                firstFailed = DateTimeOffset.UtcNow,
-                lastFailed = DateTimeOffset.UtcNow,
+                firstFailed = site.Now,
+                lastFailed = site.Now,
                 content = new { body = "<i>Body" },
             };
             (await site.Operator.PostAsJsonAsync("/api/backup/failed-messages", message)).EnsureSuccessStatusCode();

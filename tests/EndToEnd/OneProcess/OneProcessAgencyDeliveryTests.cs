@@ -4,5 +4,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
-public sealed class OneProcessAgencyDeliveryTests(OneProcessSite site) : AgencyDeliveryTests(site);
+public sealed class OneProcessAgencyDeliveryTests(OneProcessSite site)
+    : AgencyDeliveryTests(site),
+        IClassFixture<OneProcessSite>;

@@ -5,13 +5,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
-public sealed class OneProcessArchiveImportTests(OneProcessSite site) : ArchiveImportTests(site)
-{
-    /// <inheritdoc />
-    protected override async Task CrashAsync()
-    {
-        await site.Server.KillAsync();
-        await site.Server.StartAsync();
-    }
-}
+public sealed class OneProcessArchiveImportTests(OneProcessSite site)
+    : ArchiveImportTests(site),
+        IClassFixture<OneProcessSite>;

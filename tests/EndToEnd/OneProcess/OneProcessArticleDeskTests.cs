@@ -4,5 +4,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
-public sealed class OneProcessArticleDeskTests(OneProcessSite site) : ArticleDeskTests(site);
+public sealed class OneProcessArticleDeskTests(OneProcessSite site)
+    : ArticleDeskTests(site),
+        IClassFixture<OneProcessSite>;

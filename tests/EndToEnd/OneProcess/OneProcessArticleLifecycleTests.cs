@@ -4,5 +4,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
-public sealed class OneProcessArticleLifecycleTests(OneProcessSite site) : ArticleLifecycleTests(site);
+public sealed class OneProcessArticleLifecycleTests(OneProcessSite site)
+    : ArticleLifecycleTests(site),
+        IClassFixture<OneProcessSite>;

@@ -4,5 +4,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
-public sealed class OneProcessArticleListTests(OneProcessSite site) : ArticleListTests(site);
+public sealed class OneProcessArticleListTests(OneProcessSite site)
+    : ArticleListTests(site),
+        IClassFixture<OneProcessSite>;

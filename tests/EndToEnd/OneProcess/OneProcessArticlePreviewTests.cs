@@ -4,5 +4,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
-public sealed class OneProcessArticlePreviewTests(OneProcessSite site) : ArticlePreviewTests(site);
+public sealed class OneProcessArticlePreviewTests(OneProcessSite site)
+    : ArticlePreviewTests(site),
+        IClassFixture<OneProcessSite>;

@@ -4,5 +4,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
-public sealed class OneProcessArticleTimingTests(OneProcessSite site) : ArticleTimingTests(site);
+public sealed class OneProcessArticleTimingTests(OneProcessSite site)
+    : ArticleTimingTests(site),
+        IClassFixture<OneProcessSite>;

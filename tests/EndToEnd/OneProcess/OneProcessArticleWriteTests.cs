@@ -4,5 +4,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
-public sealed class OneProcessArticleWriteTests(OneProcessSite site) : ArticleWriteTests(site);
+public sealed class OneProcessArticleWriteTests(OneProcessSite site)
+    : ArticleWriteTests(site),
+        IClassFixture<OneProcessSite>;

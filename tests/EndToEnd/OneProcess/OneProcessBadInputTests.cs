@@ -4,5 +4,4 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
-public sealed class OneProcessBadInputTests(OneProcessSite site) : BadInputTests(site);
+public sealed class OneProcessBadInputTests(OneProcessSite site) : BadInputTests(site), IClassFixture<OneProcessSite>;

@@ -4,9 +4,9 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <summary>One process, killed three times.</summary>
-[Collection("one process")]
-public sealed class OneProcessCrashRecoveryTests(OneProcessSite site, ITestOutputHelper output)
-    : CrashRecoveryTests(site, output)
+public sealed class OneProcessCrashRecoveryTests(AllInOneProcess site, ITestOutputHelper output)
+    : CrashRecoveryTests(site, output),
+        IClassFixture<AllInOneProcess>
 {
     /// <inheritdoc />
     protected override IReadOnlyList<(string, Func<Task>)> Crashes =>

@@ -12,14 +12,13 @@ namespace Broadsheet.Tests.EndToEnd.OneProcess;
 /// <summary>
 /// Troubles of one machine, planted one after the other: the doctor names each in a sentence with a remedy.
 /// </summary>
-[Collection("one process")]
 [Trait("duration", "long")]
 public sealed class OneProcessDoctorTests
 {
     [Fact]
     public async Task Troubles_of_a_running_site_are_named()
     {
-        await using var site = new OneProcessSite();
+        await using var site = new AllInOneProcess();
         await using var disk = await SmallDisk.MountAsync(site.Data);
         try
         {
@@ -57,7 +56,7 @@ public sealed class OneProcessDoctorTests
     [Fact]
     public async Task The_reason_of_a_failed_start_is_named()
     {
-        await using var site = new OneProcessSite();
+        await using var site = new AllInOneProcess();
         await site.InitializeAsync();
         await site.Server.StopAsync();
         site.Settings["Gateway__RenderConcurrency"] = "0";
@@ -94,7 +93,7 @@ public sealed class OneProcessDoctorTests
             HashAlgorithmName.SHA256,
             RSASignaturePadding.Pkcs1
         ).CreateSelfSigned(yesterday.AddDays(-90), yesterday);
-        await using var site = new OneProcessSite();
+        await using var site = new AllInOneProcess();
         await using var gateway = await LocalWebServer.StartAsync(
             context => context.Response.WriteAsJsonAsync(new { status = "healthy" }),
             certificate
@@ -107,9 +106,9 @@ public sealed class OneProcessDoctorTests
         );
     }
 
-    private static Dictionary<string, string> WithData(OneProcessSite site) => new() { ["Data"] = site.Data };
+    private static Dictionary<string, string> WithData(AllInOneProcess site) => new() { ["Data"] = site.Data };
 
-    private static async Task AddSourceAsync(OneProcessSite site, string name, string address)
+    private static async Task AddSourceAsync(AllInOneProcess site, string name, string address)
     {
         using var added = await site.Operator.PostAsJsonAsync("/api/sources", new { name, address });
         Assert.Equal(HttpStatusCode.Created, added.StatusCode);
@@ -130,7 +129,7 @@ public sealed class OneProcessDoctorTests
         );
     }
 
-    private static void SetVersion(OneProcessSite site, int version)
+    private static void SetVersion(AllInOneProcess site, int version)
     {
         using var file = new SqliteConnection($"Data Source={Path.Combine(site.Data, "storage.db")};Pooling=false");
         file.Open();

@@ -4,5 +4,4 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
-public sealed class OneProcessDraftTests(OneProcessSite site) : DraftTests(site);
+public sealed class OneProcessDraftTests(OneProcessSite site) : DraftTests(site), IClassFixture<OneProcessSite>;

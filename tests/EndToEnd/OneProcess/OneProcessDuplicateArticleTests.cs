@@ -4,5 +4,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
-public sealed class OneProcessDuplicateArticleTests(OneProcessSite site) : DuplicateArticleTests(site);
+public sealed class OneProcessDuplicateArticleTests(OneProcessSite site)
+    : DuplicateArticleTests(site),
+        IClassFixture<OneProcessSite>;

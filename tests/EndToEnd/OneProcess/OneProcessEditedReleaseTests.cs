@@ -4,5 +4,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
-public sealed class OneProcessEditedReleaseTests(OneProcessSite site) : EditedReleaseTests(site);
+public sealed class OneProcessEditedReleaseTests(OneProcessSite site)
+    : EditedReleaseTests(site),
+        IClassFixture<OneProcessSite>;

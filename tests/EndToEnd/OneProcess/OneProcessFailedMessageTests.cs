@@ -6,7 +6,8 @@ namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
 [Collection("one process")]
-public sealed class OneProcessFailedMessageTests(OneProcessSite site, ITestOutputHelper output)
+[Trait("level", "all")]
+public sealed class OneProcessFailedMessageTests(AllInOneProcess site, ITestOutputHelper output)
     : FailedMessageTests(site, output)
 {
     /// <inheritdoc />

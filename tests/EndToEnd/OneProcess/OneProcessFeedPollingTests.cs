@@ -4,5 +4,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
-public sealed class OneProcessFeedPollingTests(OneProcessSite site) : FeedPollingTests(site);
+public sealed class OneProcessFeedPollingTests(OneProcessSite site)
+    : FeedPollingTests(site),
+        IClassFixture<OneProcessSite>;

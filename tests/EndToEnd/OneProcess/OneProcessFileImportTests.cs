@@ -5,7 +5,8 @@ namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
 [Collection("one process")]
-public sealed class OneProcessFileImportTests(OneProcessSite site) : FileImportTests(site)
+[Trait("level", "all")]
+public sealed class OneProcessFileImportTests(AllInOneProcess site) : FileImportTests(site)
 {
     /// <inheritdoc />
     protected override string DropFolder => Path.Combine(site.Data, "drop");

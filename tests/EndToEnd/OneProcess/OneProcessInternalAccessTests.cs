@@ -5,18 +5,24 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
-public sealed class OneProcessInternalAccessTests(OneProcessSite site) : InternalAccessTests
+public sealed class OneProcessInternalAccessTests(OneProcessSite site)
+    : InternalAccessTests,
+        IClassFixture<OneProcessSite>
 {
     [Fact]
     public async Task The_internal_ports_reject_requests_without_the_service_token()
     {
-        // Each start creates another token.
+        // Another thread writes the log.
+        await Poll.UntilAsync("three ports in the log", () =>
+            Task.FromResult(Listening().Count(site.Server.Output) == 3)
+        );
         var addresses = Listening()
             .Matches(site.Server.Output)
             .Select(match => new Uri(match.Groups[1].Value))
-            .Where(address => address.Port != site.Address.Port);
-        foreach (var address in new[] { addresses.Last(), addresses.SkipLast(1).Last() })
+            .Where(address => address.Port != site.Address.Port)
+            .ToList();
+        Assert.Equal(2, addresses.Count);
+        foreach (var address in addresses)
             await AssertAllRejectedAsync(address);
     }
 

@@ -4,5 +4,4 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
-public sealed class OneProcessKeyRightsTests(OneProcessSite site) : KeyRightsTests(site);
+public sealed class OneProcessKeyRightsTests(OneProcessSite site) : KeyRightsTests(site), IClassFixture<OneProcessSite>;

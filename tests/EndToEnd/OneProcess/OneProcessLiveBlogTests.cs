@@ -4,5 +4,4 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
-public sealed class OneProcessLiveBlogTests(OneProcessSite site) : LiveBlogTests(site);
+public sealed class OneProcessLiveBlogTests(OneProcessSite site) : LiveBlogTests(site), IClassFixture<OneProcessSite>;

@@ -4,5 +4,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
-public sealed class OneProcessLiveUpdateTests(OneProcessSite site) : LiveUpdateTests(site);
+public sealed class OneProcessLiveUpdateTests(OneProcessSite site)
+    : LiveUpdateTests(site),
+        IClassFixture<OneProcessSite>;

@@ -5,6 +5,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
-public sealed class OneProcessMediaLibraryTests(OneProcessSite site, ITestOutputHelper output)
-    : MediaLibraryTests(site, output);
+public sealed class OneProcessMediaLibraryTests(OneProcessSite site)
+    : MediaLibraryTests(site),
+        IClassFixture<OneProcessSite>;

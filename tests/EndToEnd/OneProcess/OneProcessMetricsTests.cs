@@ -5,5 +5,6 @@ namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
 [Collection("one process")]
-public sealed class OneProcessMetricsTests(OneProcessSite site)
+[Trait("level", "all")]
+public sealed class OneProcessMetricsTests(AllInOneProcess site)
     : MetricsTests(site, new Dictionary<string, Uri> { ["all-in-one"] = site.MetricsAddress });

@@ -4,5 +4,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
-public sealed class OneProcessMirrorSiteTests(OneProcessSite site) : MirrorSiteTests(site);
+public sealed class OneProcessMirrorSiteTests(OneProcessSite site)
+    : MirrorSiteTests(site),
+        IClassFixture<OneProcessSite>;

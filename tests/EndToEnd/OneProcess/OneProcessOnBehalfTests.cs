@@ -4,5 +4,4 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
-public sealed class OneProcessOnBehalfTests(OneProcessSite site) : OnBehalfTests(site);
+public sealed class OneProcessOnBehalfTests(OneProcessSite site) : OnBehalfTests(site), IClassFixture<OneProcessSite>;

@@ -4,5 +4,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
-public sealed class OneProcessPageDeliveryTests(OneProcessSite site) : PageDeliveryTests(site);
+public sealed class OneProcessPageDeliveryTests(OneProcessSite site)
+    : PageDeliveryTests(site),
+        IClassFixture<OneProcessSite>;

@@ -5,7 +5,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("own processes")]
 public sealed class OneProcessPeopleTests(OneProcessPeopleTests.Fixture fixture)
     : PeopleTests(fixture),
         IClassFixture<OneProcessPeopleTests.Fixture>
@@ -41,13 +40,13 @@ public sealed class OneProcessPeopleTests(OneProcessPeopleTests.Fixture fixture)
         Assert.Matches("""broadsheet_sign_ins_total\{.*method="link",result="accepted"} [1-9]""", metrics);
     }
 
-    private OneProcessSite Own => (OneProcessSite)Site;
+    private AllInOneProcess Own => (AllInOneProcess)Site;
 
     /// <inheritdoc />
     public sealed class Fixture : PeopleSite
     {
         /// <inheritdoc />
-        public override OneProcessSite Site { get; } = new();
+        public override AllInOneProcess Site { get; } = new();
 
         /// <inheritdoc />
         public override Task<(int ExitCode, string Output)> RunAsync(params string[] arguments) =>
@@ -59,7 +58,7 @@ public sealed class OneProcessPeopleTests(OneProcessPeopleTests.Fixture fixture)
             await ConfigureAsync(Site.Settings);
             await Site.InitializeAsync();
             Entrances = [Site.Address, Site.Address];
-            await TestSite.WaitUntilAsync("the end of the start", () =>
+            await Poll.UntilAsync("the end of the start", () =>
                 Task.FromResult(Site.Server.Output.Contains("The site is at", StringComparison.Ordinal))
             );
         }

@@ -4,6 +4,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
 public sealed class OneProcessPictureDeliveryTests(OneProcessSite site, ITestOutputHelper output)
-    : PictureDeliveryTests(site, output);
+    : PictureDeliveryTests(site, output),
+        IClassFixture<OneProcessSite>;

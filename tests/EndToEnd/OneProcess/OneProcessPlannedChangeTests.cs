@@ -5,7 +5,8 @@ namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
 [Collection("one process")]
-public sealed class OneProcessPlannedChangeTests(OneProcessSite site, ITestOutputHelper output)
+[Trait("level", "all")]
+public sealed class OneProcessPlannedChangeTests(AllInOneProcess site, ITestOutputHelper output)
     : PlannedChangeTests(site, output)
 {
     protected override Task KillAsync() => site.Server.KillAsync();

@@ -5,5 +5,4 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
-public sealed class OneProcessRedirectTests(OneProcessSite site) : RedirectTests(site);
+public sealed class OneProcessRedirectTests(OneProcessSite site) : RedirectTests(site), IClassFixture<OneProcessSite>;

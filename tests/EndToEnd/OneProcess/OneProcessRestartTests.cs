@@ -5,7 +5,8 @@ namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
 [Collection("one process")]
-public sealed class OneProcessRestartTests(OneProcessSite site, ITestOutputHelper output) : RestartTests(site, output)
+[Trait("level", "all")]
+public sealed class OneProcessRestartTests(AllInOneProcess site, ITestOutputHelper output) : RestartTests(site, output)
 {
     /// <inheritdoc />
     protected override async Task RestartAsync()

@@ -4,5 +4,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
-public sealed class OneProcessReviewQueueTests(OneProcessSite site) : ReviewQueueTests(site);
+public sealed class OneProcessReviewQueueTests(OneProcessSite site)
+    : ReviewQueueTests(site),
+        IClassFixture<OneProcessSite>;

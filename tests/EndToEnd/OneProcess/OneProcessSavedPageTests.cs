@@ -4,6 +4,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
 public sealed class OneProcessSavedPageTests(OneProcessSite site, ITestOutputHelper output)
-    : SavedPageTests(site, output);
+    : SavedPageTests(site, output),
+        IClassFixture<OneProcessSite>;

@@ -4,5 +4,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
-public sealed class OneProcessSourceManagementTests(OneProcessSite site) : SourceManagementTests(site);
+public sealed class OneProcessSourceManagementTests(OneProcessSite site)
+    : SourceManagementTests(site),
+        IClassFixture<OneProcessSite>;

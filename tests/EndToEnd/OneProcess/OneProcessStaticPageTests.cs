@@ -5,5 +5,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
-public sealed class OneProcessStaticPageTests(OneProcessSite site) : StaticPageTests(site);
+public sealed class OneProcessStaticPageTests(OneProcessSite site)
+    : StaticPageTests(site),
+        IClassFixture<OneProcessSite>;

@@ -4,5 +4,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
-public sealed class OneProcessSubscriberTests(OneProcessSite site) : SubscriberTests(site);
+public sealed class OneProcessSubscriberTests(OneProcessSite site)
+    : SubscriberTests(site),
+        IClassFixture<OneProcessSite>;

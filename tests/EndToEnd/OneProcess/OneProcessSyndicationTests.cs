@@ -4,5 +4,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
-public sealed class OneProcessSyndicationTests(OneProcessSite site) : SyndicationTests(site);
+public sealed class OneProcessSyndicationTests(OneProcessSite site)
+    : SyndicationTests(site),
+        IClassFixture<OneProcessSite>;

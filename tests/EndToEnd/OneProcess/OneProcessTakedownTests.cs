@@ -4,5 +4,4 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
-public sealed class OneProcessTakedownTests(OneProcessSite site) : TakedownTests(site);
+public sealed class OneProcessTakedownTests(OneProcessSite site) : TakedownTests(site), IClassFixture<OneProcessSite>;

@@ -4,5 +4,4 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
-public sealed class OneProcessTermTests(OneProcessSite site) : TermTests(site);
+public sealed class OneProcessTermTests(OneProcessSite site) : TermTests(site), IClassFixture<OneProcessSite>;

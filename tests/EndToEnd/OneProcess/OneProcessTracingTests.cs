@@ -5,5 +5,6 @@ namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
 [Collection("one process")]
-public sealed class OneProcessTracingTests(OneProcessSite site)
+[Trait("level", "all")]
+public sealed class OneProcessTracingTests(AllInOneProcess site)
     : TracingTests(site, site.Traces, "broadsheet-all-in-one");

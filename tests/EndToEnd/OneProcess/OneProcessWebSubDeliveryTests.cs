@@ -4,5 +4,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
-public sealed class OneProcessWebSubDeliveryTests(OneProcessSite site) : WebSubDeliveryTests(site);
+public sealed class OneProcessWebSubDeliveryTests(OneProcessSite site)
+    : WebSubDeliveryTests(site),
+        IClassFixture<OneProcessSite>;

@@ -4,6 +4,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
 public sealed class OneProcessWireOrderTests(OneProcessSite site)
-    : WireOrderTests(site, Path.Combine(site.Data, "drop"));
+    : WireOrderTests(site, Path.Combine(site.Data, "drop")),
+        IClassFixture<OneProcessSite>;

@@ -58,7 +58,7 @@ public sealed class SettingsTests(SettingsTests.OwnSite own) : IClassFixture<Set
         Assert.Equal((200, "name"), (saved.Status, saved["changes.0.field"]));
         Assert.Contains($"ETag: \"{saved["version"]}\"", saved.Headers);
         foreach (var path in paths)
-            await TestSite.WaitUntilAsync($"a new {path}", async () => await site.GetTextAsync(path) != before[path]);
+            await site.ExpectAsync($"a new {path}", async () => await site.GetTextAsync(path) != before[path]);
         foreach (var path in named)
             Assert.Contains("Times", await site.GetTextAsync(path));
         Assert.DoesNotContain("Source:", await site.GetTextAsync(article));
@@ -76,7 +76,7 @@ public sealed class SettingsTests(SettingsTests.OwnSite own) : IClassFixture<Set
         Assert.Equal(412, (await SendAsync("PATCH", new { name = "Late" }, first["version"])).Status);
         var restored = await SendAsync($"POST /versions/{first["version"]}/restore", version: saved["version"]);
         Assert.Equal((first["settings"], first["version"]), (restored["settings"], restored["restoredFrom"]));
-        await TestSite.WaitUntilAsync("the old icon", async () =>
+        await site.ExpectAsync("the old icon", async () =>
             await site.GetTextAsync("/favicon.ico") == before["/favicon.ico"]
         );
         var versions = await SendAsync("GET /versions?limit=2");
@@ -235,7 +235,7 @@ public sealed class SettingsTests(SettingsTests.OwnSite own) : IClassFixture<Set
 
         async Task RestartAsync(string file)
         {
-            await site.Server.DisposeAsync();
+            await site.Server.StopAsync();
             await File.WriteAllTextAsync(path, file);
             await site.RestartAsync();
         }
@@ -265,16 +265,16 @@ public sealed class SettingsTests(SettingsTests.OwnSite own) : IClassFixture<Set
     private Task<TestStory.Reply> UploadAsync(string svg) =>
         new TestStory(site).SendAsync($"POST {Api}/pictures", svg, type: "image/svg+xml");
 
-    private Task<TimeSpan> WaitForTextAsync(string path, string text) =>
-        TestSite.WaitUntilAsync($"'{text}' at {path}", async () =>
+    private Task WaitForTextAsync(string path, string text) =>
+        site.ExpectAsync($"'{text}' at {path}", async () =>
             (await (await site.Reader.GetAsync(path)).Content.ReadAsStringAsync()).Contains(
                 text,
                 StringComparison.Ordinal
             )
         );
 
-    private Task<TimeSpan> WaitForPathAsync(TestStory story, string start) =>
-        TestSite.WaitUntilAsync($"a URL below {start}", async () =>
+    private Task WaitForPathAsync(TestStory story, string start) =>
+        site.ExpectAsync($"a URL below {start}", async () =>
             (await site.WaitForPathAsync(story.Id)).StartsWith(start, StringComparison.Ordinal)
         );
 

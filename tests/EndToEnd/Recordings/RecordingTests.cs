@@ -11,8 +11,7 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Recordings;
 
 /// <summary>Uploaded video and audio. The samples are two seconds of a colour and a tone, from FFmpeg.</summary>
-[Collection("one process")]
-public sealed class RecordingTests(OneProcessSite site)
+public sealed class RecordingTests(OneProcessSite site) : IClassFixture<OneProcessSite>
 {
     [Theory]
     [InlineData("phone.mp4", "video/mp4", 2.0, 64, 48)]
@@ -76,7 +75,7 @@ public sealed class RecordingTests(OneProcessSite site)
         Assert.Contains(message, await response.Content.ReadAsStringAsync());
     }
 
-    [Fact]
+    [Fact, Trait("level", "all")]
     public async Task Recordings_reach_the_feeds_survive_a_restore_and_leave_with_their_article()
     {
         ServerProcess.RequireBackingServers();
@@ -129,7 +128,7 @@ public sealed class RecordingTests(OneProcessSite site)
             Assert.Equal(episode[1_048_000..2_100_001], await part.Content.ReadAsByteArrayAsync());
 
             await store.SendAsync("POST", $"/api/articles/{id}/kill", new { reason = "Wrong recording" });
-            await TestSite.WaitUntilAsync("the audio to go", async () => await AskAsync(audioUrl) == 410);
+            await site.ExpectAsync("the audio to go", async () => await AskAsync(audioUrl) == 410);
             Assert.Equal(410, await AskAsync(videoUrl));
             await store.RunAsync(0, "erase", id, "--yes");
             Assert.Equal((404, 404), (await AskAsync(audioUrl), await AskAsync(videoUrl)));

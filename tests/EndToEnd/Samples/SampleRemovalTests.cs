@@ -8,7 +8,7 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Samples;
 
 /// <summary>Removing the samples from a site on which people have begun to work, in both deployment modes.</summary>
-[Collection("own processes")]
+[Trait("level", "all")]
 public sealed class SampleRemovalTests
 {
     private static readonly string[] Pages =
@@ -27,7 +27,7 @@ public sealed class SampleRemovalTests
     [Fact]
     public async Task All_in_one_ends_like_a_site_that_never_had_samples()
     {
-        await using var site = new OneProcessSite { HasSamples = true };
+        await using var site = new AllInOneProcess { HasSamples = true };
         await site.InitializeAsync();
         await CheckRemovalAsync(site, site.Folder, async () =>
         {
@@ -63,7 +63,7 @@ public sealed class SampleRemovalTests
         await site["rendering"].KillAsync();
 
         var interrupted = site.Operator.DeleteAsync("/api/samples");
-        await TestSite.WaitUntilAsync("the first erasure", async () =>
+        await site.ExpectAsync("the first erasure", async () =>
             (int)(await site.SendAsync(HttpMethod.Get, "/api/samples"))["articles"]! < samples.Count
         );
         await site["storage"].KillAsync();
@@ -118,7 +118,7 @@ public sealed class SampleRemovalTests
             $"/api/drafts/{opened["id"]}/article",
             new { headline = "Half done", body = "<p>Ours.</p>" }
         );
-        await TestSite.WaitUntilAsync("the kill", async () =>
+        await site.ExpectAsync("the kill", async () =>
             await site.GetStatusAsync((string)killed["path"]!) == HttpStatusCode.Gone
         );
         // Fills the gateway's cache.
@@ -155,7 +155,7 @@ public sealed class SampleRemovalTests
                 await site.Operator.PostAsync($"/api/backup/{part}", new StringContent(before[part]))
             ).EnsureSuccessStatusCode();
         await restart();
-        await TestSite.WaitUntilAsync("the receipt of the repeated copy", async () =>
+        await site.ExpectAsync("the receipt of the repeated copy", async () =>
             await site.Operator.GetStringAsync("/api/backup/acceptances") == ""
         );
         foreach (var target in new[] { "pages", "search" })

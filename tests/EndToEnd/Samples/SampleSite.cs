@@ -19,7 +19,7 @@ public static partial class SampleSite
     /// <summary>Waits until all samples are stored and shown, and returns them.</summary>
     public static async Task<List<JsonNode>> WaitForSamplesAsync(this TestSite site)
     {
-        var lines = await TestSite.WaitForAsync(
+        var lines = await site.ExpectValueAsync(
             "all samples and the posts of their live blog",
             async () =>
             {

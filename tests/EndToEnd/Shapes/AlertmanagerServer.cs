@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
+using Broadsheet.Tests.Unit;
 using Microsoft.AspNetCore.Http;
 
 namespace Broadsheet.Tests.EndToEnd.Shapes;
@@ -30,7 +31,7 @@ internal sealed class AlertmanagerServer : IAsyncDisposable
     public static bool IsAvailable => File.Exists(Program);
 
     /// <summary>Its address for Prometheus.</summary>
-    public Uri Address { get; } = new($"http://127.0.0.1:{TestEnvironment.FindFreePort()}");
+    public Uri Address { get; } = new($"http://127.0.0.1:{LoopbackPorts.Reserve()}");
 
     /// <summary>All notifications so far.</summary>
     public IReadOnlyCollection<Notification> Notifications => notifications;

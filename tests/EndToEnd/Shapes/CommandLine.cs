@@ -1,4 +1,6 @@
 using System.Diagnostics;
+using Broadsheet.Tests.EndToEnd.Hosted;
+using Broadsheet.Tool;
 
 namespace Broadsheet.Tests.EndToEnd.Shapes;
 
@@ -7,9 +9,12 @@ public static class CommandLine
 {
     /// <summary>Runs a command with the site's address and key. Returns the exit code and all output.</summary>
     public static Task<(int ExitCode, string Output)> RunAsync(TestSite site, params string[] arguments) =>
-        RunAsync(site, new Dictionary<string, string>(), arguments);
+        // These two commands use the working folder and the standard output as a stream, which are the process's.
+        site.IsHosted && arguments[0] is not ("import" or "export")
+            ? RunHostedAsync(site, arguments)
+            : RunAsync(site, new Dictionary<string, string>(), arguments);
 
-    /// <summary>Runs a command with further environment variables.</summary>
+    /// <summary>Runs a command as a process, with further environment variables.</summary>
     public static async Task<(int ExitCode, string Output)> RunAsync(
         TestSite site,
         IReadOnlyDictionary<string, string> environment,
@@ -29,5 +34,13 @@ public static class CommandLine
         var output = await process.StandardOutput.ReadToEndAsync();
         await process.WaitForExitAsync();
         return (process.ExitCode, output + await error);
+    }
+
+    private static async Task<(int ExitCode, string Output)> RunHostedAsync(TestSite site, string[] arguments)
+    {
+        using var output = new StringWriter();
+        ConsoleRouter.RouteTo(output);
+        string[] target = arguments.Contains("--to") ? [] : ["--to", site.Address.ToString()];
+        return (await ToolCommands.RunAsync([.. arguments, .. target, "--key", site.Key]), output.ToString());
     }
 }

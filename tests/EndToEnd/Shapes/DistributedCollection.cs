@@ -2,6 +2,6 @@ using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Shapes;
 
-/// <summary>Tests that share one distributed site.</summary>
+/// <summary>Tests that share one distributed site in the test process.</summary>
 [CollectionDefinition("distributed")]
-public sealed class DistributedCollection : ICollectionFixture<DistributedSite>;
+public sealed class DistributedCollection : ICollectionFixture<HostedDistributedSite>;

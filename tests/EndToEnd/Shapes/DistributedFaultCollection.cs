@@ -2,8 +2,6 @@ using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Shapes;
 
-/// <summary>
-/// Tests that kill servers of a distributed site. They have a site of their own, so that the others need not wait.
-/// </summary>
+/// <summary>Tests that kill or freeze the broker or the database, and so cannot use the shared ones.</summary>
 [CollectionDefinition("distributed with faults")]
-public sealed class DistributedFaultCollection : ICollectionFixture<DistributedSite>;
+public sealed class DistributedFaultCollection : ICollectionFixture<SiteWithOwnServers>;

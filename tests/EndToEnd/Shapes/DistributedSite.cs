@@ -1,16 +1,17 @@
 using System.Globalization;
+using Broadsheet.Tests.Unit;
 using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Shapes;
 
 /// <summary>
-/// Four services and a gateway in five processes, with their own RabbitMQ and MongoDB. Newsroom runs only if
+/// Four services and a gateway in five processes, on RabbitMQ and MongoDB. Newsroom runs only if
 /// <see cref="NewsroomProcesses"/> asks for it.
 /// </summary>
-public sealed class DistributedSite : TestSite, IScalableSite
+public class DistributedSite : TestSite, IScalableSite
 {
     private const int ClusterSize = 3;
-    private readonly int port = TestEnvironment.FindFreePort();
+    private readonly int port = LoopbackPorts.Reserve();
     private static readonly string[] RequiredServices = ["ingestion", "storage", "search", "rendering"];
     private readonly Dictionary<string, Uri> metricsAddresses = [];
     private readonly Dictionary<string, ServerProcess> servers = [];
@@ -74,11 +75,17 @@ public sealed class DistributedSite : TestSite, IScalableSite
     /// <summary>The token that its services send each other.</summary>
     public const string ServiceToken = "service-token-of-the-end-to-end-suite-0123456789";
 
+    /// <summary>Connection string of its RabbitMQ.</summary>
+    public string BrokerConnection { get; private set; } = "";
+
     /// <summary>The AMQP port of its RabbitMQ.</summary>
-    public int BrokerPort { get; private set; }
+    public int BrokerPort => new Uri(BrokerConnection).Port;
 
     /// <summary>Connection string of its MongoDB.</summary>
     public string MongoConnection { get; private set; } = "";
+
+    /// <summary>Whether it starts its own broker and database, instead of using the <see cref="SharedServers"/>.</summary>
+    protected virtual bool HasOwnServers => IsClustered || IsSharded || !SharedServers.AreRunning;
 
     /// <summary>Address of a service for the other services.</summary>
     public Uri GetInternalAddress(string service) => new($"http://127.0.0.1:{ports[service]}");
@@ -95,28 +102,24 @@ public sealed class DistributedSite : TestSite, IScalableSite
             return;
         ServerProcess.RequireBackingServers();
         await Traces.StartAsync();
-        var rabbit = BrokerPort = TestEnvironment.FindFreePort();
-        await Task.WhenAll(StartBrokersAsync(rabbit), StartDatabasesAsync());
+        if (HasOwnServers)
+            await Task.WhenAll(StartBrokersAsync(LoopbackPorts.Reserve(4)), StartDatabasesAsync());
+        else
+            (BrokerConnection, MongoConnection) = (
+                SharedServers.TakeBrokerConnection(),
+                SharedServers.CreateMongoConnection()
+            );
 
         string[] services = NewsroomProcesses > 0 ? [.. RequiredServices, "newsroom"] : RequiredServices;
         foreach (var service in services)
-            ports[service] = TestEnvironment.FindFreePort();
+            ports[service] = LoopbackPorts.Reserve();
         ports["gateway"] = port;
-        foreach (var (name, value) in Traces.Settings)
+        foreach (var (name, value) in CreateSettings(Folder).Concat(Traces.Settings))
             settings[name] = value;
-        settings["ConnectionStrings__RabbitMQ"] = $"amqp://guest:guest@127.0.0.1:{rabbit}";
+        settings["ConnectionStrings__RabbitMQ"] = BrokerConnection;
         settings["ConnectionStrings__MongoDB"] = MongoConnection;
-        settings["Site__Address"] = Address.ToString();
-        settings["Site__Mirrors__0"] = Mirror.ToString();
-        settings["Site__Mirrors__1"] = "https://" + UnreachableMirror;
-        settings["Ingestion__ApiKey"] = TestKey;
         settings["Gateway__ReadCountInterval"] = "00:00:01";
         settings["Services__Token"] = ServiceToken;
-        settings["Telemetry__BackupFolder"] = Folder;
-        settings["Ingestion__Fetch__AllowedNetworks__0"] = "127.0.0.0/8";
-        settings["Ingestion__Fetch__TimeLimit"] = "00:00:05";
-        settings["Ingestion__Pictures__Patience"] = "00:00:01";
-        settings["Ingestion__WebSub__ShortestPause"] = "00:00:01";
         foreach (var service in services)
             settings[$"Services__{service}"] = $"http://127.0.0.1:{ports[service]}";
         if (IsBalanced)
@@ -127,7 +130,7 @@ public sealed class DistributedSite : TestSite, IScalableSite
         string[] programs = [.. services, "gateway"];
         foreach (var program in programs)
         {
-            metricsAddresses[program] = new Uri($"http://127.0.0.1:{TestEnvironment.FindFreePort()}");
+            metricsAddresses[program] = new Uri($"http://127.0.0.1:{LoopbackPorts.Reserve()}");
             if (IsBalanced || (program == "newsroom" && NewsroomProcesses > 1))
                 balancers[program] = new LoadBalancer(ports[program]);
         }
@@ -151,7 +154,7 @@ public sealed class DistributedSite : TestSite, IScalableSite
     /// <summary>Starts another gateway at an address of its own, with settings of its own.</summary>
     public async Task<Uri> StartGatewayWithAsync(params (string Setting, string Value)[] different)
     {
-        var gatewayPort = TestEnvironment.FindFreePort();
+        var gatewayPort = LoopbackPorts.Reserve();
         var folder = Directory.CreateDirectory(Path.Combine(Folder, $"gateway-{gatewayPort}")).FullName;
         var environment = new Dictionary<string, string>(settings) { ["Data"] = Path.Combine(folder, "data") };
         foreach (var (setting, value) in different)
@@ -165,13 +168,14 @@ public sealed class DistributedSite : TestSite, IScalableSite
 
     private async Task StartBrokersAsync(int port)
     {
+        BrokerConnection = $"amqp://guest:guest@127.0.0.1:{port}";
         if (!IsClustered)
         {
             Add(ServerProcess.CreateBackingServer("rabbitmq", port, Folder));
             await this["rabbitmq"].StartAsync();
             return;
         }
-        var epmd = TestEnvironment.FindFreePort();
+        var epmd = LoopbackPorts.Reserve();
         Add(ServerProcess.CreateBackingServer("epmd", epmd, Folder));
         await this["epmd"].StartAsync();
         var balancer = balancers["rabbitmq"] = new LoadBalancer(port, hasHealth: false);
@@ -180,7 +184,7 @@ public sealed class DistributedSite : TestSite, IScalableSite
                 .Range(1, ClusterSize)
                 .Select(async number =>
                 {
-                    var node = TestEnvironment.FindFreePort();
+                    var node = LoopbackPorts.Reserve(4);
                     var server = ServerProcess.CreateBackingServer(
                         "rabbitmq",
                         node,
@@ -262,7 +266,7 @@ public sealed class DistributedSite : TestSite, IScalableSite
     )
     {
         var hasBalancer = balancers.ContainsKey(program);
-        instancePort = hasBalancer ? TestEnvironment.FindFreePort() : ports[program];
+        instancePort = hasBalancer ? LoopbackPorts.Reserve() : ports[program];
         // Several processes of a service have a folder each for their logs. Search and Ingestion share their data
         // folder, as they share a volume in docker-compose.yml.
         var folder = hasBalancer
@@ -314,5 +318,8 @@ public sealed class DistributedSite : TestSite, IScalableSite
         foreach (var balancer in balancers.Values)
             await balancer.DisposeAsync();
         await Traces.DisposeAsync();
+        if (!HasOwnServers && MongoConnection.Length > 0)
+            await SharedServers.DropDatabasesAsync(MongoConnection);
+        GC.SuppressFinalize(this);
     }
 }

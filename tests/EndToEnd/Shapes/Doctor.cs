@@ -26,7 +26,7 @@ internal static class Doctor
         var last = "";
         try
         {
-            await TestSite.WaitUntilAsync(problem, async () =>
+            await Poll.UntilAsync(problem, async () =>
             {
                 var (exitCode, said) = await CommandLine.RunAsync(
                     site,

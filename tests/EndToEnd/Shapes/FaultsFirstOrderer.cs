@@ -4,8 +4,8 @@ using Xunit.v3;
 namespace Broadsheet.Tests.EndToEnd.Shapes;
 
 /// <summary>
-/// Runs the tests that kill servers first. They mostly wait, so other tests should run beside them. At the end they
-/// would run alone.
+/// Runs the collections of shared sites first, with the tests that kill servers at the front. Each runs its classes one
+/// after another, so at the end it would run alone.
 /// </summary>
 public sealed class FaultsFirstOrderer : ITestCollectionOrderer
 {
@@ -17,6 +17,7 @@ public sealed class FaultsFirstOrderer : ITestCollectionOrderer
         [
             .. testCollections
                 .OrderByDescending(collection => collection.TestCollectionDisplayName == "distributed with faults")
+                .ThenByDescending(collection => collection.TestCollectionClassName is not null)
                 .ThenBy(collection => collection.TestCollectionDisplayName, StringComparer.Ordinal),
         ];
 }

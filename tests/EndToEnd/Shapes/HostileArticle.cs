@@ -22,7 +22,7 @@ public static class HostileArticle
     public static async Task<string> PostAndGetPageAsync(TestSite site)
     {
         var id = await PostAsync(site);
-        return await TestSite.WaitForAsync("the hostile article's page", () => site.GetArticlePageAsync(id));
+        return await site.ExpectValueAsync("the hostile article's page", () => site.GetArticlePageAsync(id));
     }
 
     /// <summary>Posts it and returns its id.</summary>

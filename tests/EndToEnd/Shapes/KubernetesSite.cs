@@ -54,7 +54,7 @@ public sealed class KubernetesSite : TestSite, IScalableSite
     private static async Task WaitForRolloutAsync(string program)
     {
         await RunAsync("rollout", "status", GetResource(program), $"--timeout={RolloutTimeout.TotalSeconds}s");
-        await WaitUntilAsync(
+        await Poll.UntilAsync(
             $"the end of the old processes of {program}",
             async () =>
             {

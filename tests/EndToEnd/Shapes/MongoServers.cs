@@ -1,4 +1,5 @@
 using System.Globalization;
+using Broadsheet.Tests.Unit;
 using MongoDB.Bson;
 using MongoDB.Driver;
 
@@ -54,7 +55,7 @@ internal static class MongoServers
         params string[] cluster
     )
     {
-        var port = TestEnvironment.FindFreePort();
+        var port = LoopbackPorts.Reserve();
         var server = ServerProcess.CreateBackingServer(kind, port, folder, number, cluster);
         add(server);
         await server.StartAsync();

@@ -1,11 +1,11 @@
 using Xunit;
 
-// Two sites run at a time, because one often waits while the other works. More would not be faster on two cores.
-[assembly: CollectionBehavior(MaxParallelThreads = 2)]
+// Sites spend much of their time waiting for the disk and for pauses of their jobs, so four keep two cores busy.
+[assembly: CollectionBehavior(MaxParallelThreads = 4)]
 [assembly: TestCollectionOrderer(typeof(Broadsheet.Tests.EndToEnd.Shapes.FaultsFirstOrderer))]
 
 namespace Broadsheet.Tests.EndToEnd.Shapes;
 
-/// <summary>Tests that share one site in one process.</summary>
+/// <summary>Tests that share one real all-in-one process. They may kill it and start it again.</summary>
 [CollectionDefinition("one process")]
-public sealed class OneProcessCollection : ICollectionFixture<OneProcessSite>;
+public sealed class OneProcessCollection : ICollectionFixture<AllInOneProcess>;

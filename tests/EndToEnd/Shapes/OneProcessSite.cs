@@ -1,9 +1,12 @@
+using Broadsheet.Tests.EndToEnd.Hosted;
+using Broadsheet.Tests.Unit;
+
 namespace Broadsheet.Tests.EndToEnd.Shapes;
 
-/// <summary>The site in one process, with SQLite files in a new folder.</summary>
-public sealed class OneProcessSite : TestSite
+/// <summary>All-in-one, hosted in the test process, with SQLite files in a new folder.</summary>
+public class OneProcessSite : TestSite
 {
-    private readonly int port = TestEnvironment.FindFreePort();
+    private readonly int port = LoopbackPorts.Reserve();
 
     /// <inheritdoc />
     public override string Shape => "one process";
@@ -17,14 +20,8 @@ public sealed class OneProcessSite : TestSite
     /// <summary>The data folder.</summary>
     public string Data => Path.Combine(Folder, "data");
 
-    /// <summary>The process.</summary>
-    public ServerProcess Server { get; private set; } = null!;
-
-    /// <summary>URL at which Prometheus reads its metrics.</summary>
-    public Uri MetricsAddress { get; } = new($"http://127.0.0.1:{TestEnvironment.FindFreePort()}");
-
-    /// <summary>Receives its traces.</summary>
-    public TraceCollector Traces { get; } = new();
+    /// <summary>The program.</summary>
+    public TestServer Server { get; private set; } = null!;
 
     /// <summary>Whether it is started with the sample articles and the sample publication.</summary>
     public bool HasSamples { get; init; }
@@ -33,39 +30,19 @@ public sealed class OneProcessSite : TestSite
     public Dictionary<string, string> Settings { get; } = [];
 
     /// <inheritdoc />
-    protected override async Task StartAsync()
-    {
-        await Traces.StartAsync();
-        await RestartAsync();
-    }
+    protected override SiteActivity? Activity { get; } = new();
 
-    /// <summary>Starts the stopped process with the current <see cref="Settings"/>.</summary>
+    /// <summary>Starts the stopped program with the current <see cref="Settings"/>.</summary>
     public async Task RestartAsync()
     {
-        var settings = new Dictionary<string, string>(Traces.Settings)
-        {
-            ["Data"] = Data,
-            ["Site__Address"] = Address.ToString(),
-            ["Site__Mirrors__0"] = Mirror.ToString(),
-            ["Site__Mirrors__1"] = "https://" + UnreachableMirror,
-            ["Telemetry__MetricsAddress"] = MetricsAddress.OriginalString,
-            ["Telemetry__BackupFolder"] = Folder,
-            ["Ingestion__ApiKey"] = TestKey,
-            ["Ingestion__Fetch__AllowedNetworks__0"] = "127.0.0.0/8",
-            ["Ingestion__Fetch__TimeLimit"] = "00:00:05",
-            ["Ingestion__Pictures__Patience"] = "00:00:01",
-            ["Ingestion__WebSub__ShortestPause"] = "00:00:01",
-        };
+        var settings = CreateSettings(Folder);
+        settings["Data"] = Data;
         foreach (var (name, value) in Settings)
             settings[name] = value;
-        Server = ServerProcess.CreateProgram(
-            "deploy/AllInOne",
-            port,
-            Folder,
-            settings,
-            HasSamples ? [] : ["--no-samples"]
-        );
+        Server = CreateServer(settings, HasSamples ? [] : ["--no-samples"]);
         await Server.StartAsync();
+        if (IsHosted)
+            await SettleAsync();
     }
 
     /// <inheritdoc />
@@ -74,6 +51,13 @@ public sealed class OneProcessSite : TestSite
         await base.DisposeAsync();
         if (Server is not null)
             await Server.DisposeAsync();
-        await Traces.DisposeAsync();
+        GC.SuppressFinalize(this);
     }
+
+    /// <inheritdoc />
+    protected override Task StartAsync() => RestartAsync();
+
+    /// <summary>Creates the program without starting it.</summary>
+    protected virtual TestServer CreateServer(Dictionary<string, string> settings, string[] arguments) =>
+        new HostedProgram("AllInOne", port, Folder, settings, Activity!, arguments);
 }

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Broadsheet.Tests.Unit;
 
 namespace Broadsheet.Tests.EndToEnd.Shapes;
 
@@ -56,7 +57,7 @@ internal sealed class PrometheusServer : IAsyncDisposable
     )
     {
         var folder = TestEnvironment.CreateFolder("prometheus");
-        var port = TestEnvironment.FindFreePort();
+        var port = LoopbackPorts.Reserve();
         var targets = addresses.Select(address =>
             $$"""      - { targets: ["{{address.Value.Authority}}"], labels: { service: {{address.Key}} } }"""
         );

@@ -15,23 +15,15 @@ public sealed class ServerProcess(
     IReadOnlyDictionary<string, string> environment,
     string folder,
     Func<Task<bool>> ready
-) : IAsyncDisposable
+) : TestServer(name, folder)
 {
-    private static readonly TimeSpan StartLimit = TimeSpan.FromMinutes(5);
-    private readonly string log = Path.Combine(folder, name + ".log");
     private Process? process;
 
-    /// <summary>Its name in messages.</summary>
-    public string Name => name;
-
     /// <summary>Process id while it runs.</summary>
-    public int Id => process?.Id ?? throw new InvalidOperationException($"{name} does not run.");
+    public int Id => process?.Id ?? throw new InvalidOperationException($"{Name} does not run.");
 
-    /// <summary>Whether it was started and has not ended.</summary>
-    public bool IsRunning => process is { HasExited: false };
-
-    /// <summary>Its output so far.</summary>
-    public string Output => File.Exists(log) ? File.ReadAllText(log) : "";
+    /// <inheritdoc />
+    public override bool IsRunning => process is { HasExited: false };
 
     /// <summary>
     /// A .NET program of this repository, named by its project or file, listening on <paramref name="port"/>. For tests
@@ -43,10 +35,8 @@ public sealed class ServerProcess(
         string folder,
         IReadOnlyDictionary<string, string> environment,
         params string[] arguments
-    )
-    {
-        var client = new HttpClient { Timeout = TimeSpan.FromSeconds(5) };
-        return new ServerProcess(
+    ) =>
+        new(
             Path.GetFileNameWithoutExtension(project).Split('.')[^1].ToLowerInvariant(),
             "dotnet",
             [
@@ -55,21 +45,12 @@ public sealed class ServerProcess(
             ],
             new Dictionary<string, string>(environment) { ["ASPNETCORE_URLS"] = $"http://127.0.0.1:{port}" },
             folder,
-            async () =>
-            {
-                using var answer = await client.GetAsync(new Uri($"http://127.0.0.1:{port}/health/ready"));
-                return answer.IsSuccessStatusCode
-                    && (await answer.Content.ReadAsStringAsync()).Contains(
-                        "\"bus\":\"connected\"",
-                        StringComparison.Ordinal
-                    );
-            }
+            () => IsProgramReadyAsync(port)
         );
-    }
 
     /// <summary>A server of <c>tests/backing</c>, ready when its port answers.</summary>
     /// <param name="kind">As <c>tests/backing/run</c> names it.</param>
-    /// <param name="port">Its first port.</param>
+    /// <param name="port">Its first port; RabbitMQ and OpenSearch use up to four in a row.</param>
     /// <param name="folder">Holds its log, and its data in a subfolder.</param>
     /// <param name="number">Its number if it is one of several, else null.</param>
     /// <param name="cluster">Further arguments of <c>tests/backing/run</c>, for a member of a cluster.</param>
@@ -108,12 +89,15 @@ public sealed class ServerProcess(
     /// <summary>The folder with the servers of <c>tests/backing</c>. Skips the test if there is none.</summary>
     public static string RequireBackingServers()
     {
-        Assert.SkipUnless(HasBackingServers, "No RabbitMQ and MongoDB to start: install micromamba and use tests/run.");
+        Assert.SkipUnless(
+            HasBackingServers,
+            "No RabbitMQ and MongoDB to start: install micromamba and use tests/run --all."
+        );
         return BackingRoot;
     }
 
-    /// <summary>Starts it and waits until it is ready.</summary>
-    public async Task StartAsync()
+    /// <inheritdoc />
+    public override async Task StartAsync()
     {
         Launch();
         await WaitUntilReadyAsync();
@@ -126,45 +110,16 @@ public sealed class ServerProcess(
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,
-            WorkingDirectory = folder,
+            WorkingDirectory = Folder,
         };
         foreach (var (key, value) in environment)
             start.Environment[key] = value;
         process = Process.Start(start)!;
-        var output = TextWriter.Synchronized(
-            new StreamWriter(File.Open(log, FileMode.Append, FileAccess.Write, FileShare.ReadWrite))
-            {
-                AutoFlush = true,
-            }
-        );
+        var output = TextWriter.Synchronized(OpenLog());
         process.OutputDataReceived += (_, line) => output.WriteLine(line.Data);
         process.ErrorDataReceived += (_, line) => output.WriteLine(line.Data);
         process.BeginOutputReadLine();
         process.BeginErrorReadLine();
-    }
-
-    /// <summary>Waits until it is ready.</summary>
-    public async Task WaitUntilReadyAsync()
-    {
-        var started = Stopwatch.GetTimestamp();
-        while (true)
-        {
-            if (process is null or { HasExited: true })
-                throw new InvalidOperationException($"{name} ended at its start:\n{ReadLogTail()}");
-            try
-            {
-                if (await ready())
-                    return;
-            }
-            catch (Exception exception)
-                when (exception is HttpRequestException or SocketException or TaskCanceledException)
-            {
-                // Not yet.
-            }
-            if (Stopwatch.GetElapsedTime(started) > StartLimit)
-                throw new TimeoutException($"{name} was not ready after {StartLimit.TotalSeconds} s:\n{ReadLogTail()}");
-            await Task.Delay(50);
-        }
     }
 
     /// <summary>Kills the process (SIGKILL).</summary>
@@ -250,19 +205,20 @@ public sealed class ServerProcess(
     }
 
     /// <summary>SIGTERM, and waits until it has ended.</summary>
-    public async Task StopAsync()
+    public override async Task StopAsync()
     {
         if (process is null)
             return;
         using (var term = SendSignal(["-TERM", process.Id.ToString(CultureInfo.InvariantCulture)]))
             await term.WaitForExitAsync();
-        await process.WaitForExitAsync().WaitAsync(TimeSpan.FromSeconds(45));
+        await process.WaitForExitAsync().WaitAsync(StopLimit);
         process.Dispose();
         process = null;
     }
 
     /// <inheritdoc />
-    public async ValueTask DisposeAsync() => await KillAsync();
+    public override async ValueTask DisposeAsync() => await KillAsync();
 
-    private string ReadLogTail() => string.Join('\n', Output.Split('\n').TakeLast(30));
+    /// <inheritdoc />
+    protected override Task<bool> IsReadyAsync() => ready();
 }

@@ -24,10 +24,12 @@ public sealed class SkipUnavailableAttribute : BeforeAfterTestAttribute
         );
         var fixtures = test.TestCase.TestCollection.CollectionFixtureTypes;
         if (
-            fixtures.Contains(typeof(DistributedSite))
+            fixtures.Any(typeof(DistributedSite).IsAssignableFrom)
             || test.TestCase.TestClass.ClassFixtureTypes.Contains(typeof(ThreeGatewaySite))
         )
             ServerProcess.RequireBackingServers();
+        if (fixtures.Contains(typeof(HostedDistributedSite)))
+            HostedDistributedSite.RequireServers();
         if (fixtures.Contains(typeof(RunningSite)))
             Assert.SkipUnless(RunningSite.IsGiven, "No running site: set BROADSHEET_TEST_SITE to its URL.");
     }

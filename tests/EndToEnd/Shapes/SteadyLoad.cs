@@ -82,7 +82,7 @@ public sealed class SteadyLoad : IAsyncDisposable
         string[] paths = ["/", "/" + section, .. await Task.WhenAll(ids.Select(site.WaitForPathAsync))];
         using var newConnections = CreateClient(site);
         foreach (var path in paths)
-            await TestSite.WaitUntilAsync($"{path} in every cache", async () =>
+            await Poll.UntilAsync($"{path} in every cache", async () =>
             {
                 for (var read = 0; read < 6; read++)
                 {
@@ -125,14 +125,14 @@ public sealed class SteadyLoad : IAsyncDisposable
     /// <summary>Waits until every accepted article is on the site, and asserts that each is there once.</summary>
     public async Task AssertNothingLostOrDoubledAsync()
     {
-        await TestSite.WaitUntilAsync(
+        await Poll.UntilAsync(
             $"{ids.Count} articles in search",
             async () => (await site.SearchAsync($"q=&section={Section}"))["total"]!.GetValue<int>() >= ids.Count,
             ArrivalTimeout
         );
         Assert.Equal(ids.Count, (await site.SearchAsync($"q=&section={Section}"))["total"]!.GetValue<int>());
         var expected = ids.Values.Order().ToList();
-        await TestSite.WaitUntilAsync(
+        await Poll.UntilAsync(
             "every article in its section",
             async () => (await site.ReadListedIdsAsync("/" + Section)).Distinct().Count() >= expected.Count,
             ArrivalTimeout

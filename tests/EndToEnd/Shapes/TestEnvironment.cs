@@ -1,13 +1,8 @@
-using System.Net;
-using System.Net.Sockets;
-
 namespace Broadsheet.Tests.EndToEnd.Shapes;
 
-/// <summary>Paths of the built product and free ports for the tests.</summary>
+/// <summary>Paths of the built product and folders for the tests.</summary>
 public static class TestEnvironment
 {
-    private static readonly HashSet<int> GivenPorts = [];
-
     /// <summary>The top folder: the one with the solution.</summary>
     public static string Root { get; } = FindRoot();
 
@@ -56,45 +51,6 @@ public static class TestEnvironment
         var folder = Path.Combine(Root, "tests", "out", $"{name}-{Guid.NewGuid().ToString("N")[..8]}");
         Directory.CreateDirectory(folder);
         return folder;
-    }
-
-    /// <summary>
-    /// A free port whose next three ports are free too. Ports that systems use for outgoing connections (from 32768 on
-    /// Linux, 49152 elsewhere) are avoided, because a connection could take one before the server starts. No port is
-    /// returned twice, because servers start after all ports of a site are chosen.
-    /// </summary>
-    public static int FindFreePort()
-    {
-        for (var tries = 0; tries < 1_000; tries++)
-        {
-            var port = Random.Shared.Next(10_000, 32_000);
-            lock (GivenPorts)
-                if (!Enumerable.Range(port, 4).All(GivenPorts.Add))
-                    continue;
-            var listeners = new List<TcpListener>();
-            try
-            {
-                for (var offset = 0; offset < 4; offset++)
-                    listeners.Add(Listen(port + offset));
-                return port;
-            }
-            catch (SocketException)
-            {
-                // One of the four is in use, so try others.
-            }
-            finally
-            {
-                listeners.ForEach(listener => listener.Stop());
-            }
-        }
-        throw new InvalidOperationException("No four ports in a row between 10000 and 32000 are free.");
-
-        static TcpListener Listen(int port)
-        {
-            var listener = new TcpListener(IPAddress.Loopback, port);
-            listener.Start();
-            return listener;
-        }
     }
 
     private static string FindRoot()

@@ -22,7 +22,7 @@ public sealed partial class TestFront(TestSite site, string? id = null)
     /// <summary>Publishes articles with the headlines Story 0, Story 1 …, the first being the newest.</summary>
     public async Task<string[]> PublishAsync(int count)
     {
-        var now = DateTimeOffset.UtcNow;
+        var now = site.Now;
         var ids = await Task.WhenAll(
             Enumerable
                 .Range(0, count)
@@ -85,7 +85,7 @@ public sealed partial class TestFront(TestSite site, string? id = null)
 
     /// <summary>Waits until the cards of the page begin with these articles, and returns the page.</summary>
     public Task<string> WaitForOrderAsync(params string[] ids) =>
-        TestSite.WaitForAsync($"the order {string.Join(' ', ids)}", async () =>
+        site.ExpectValueAsync($"the order {string.Join(' ', ids)}", async () =>
             await GetPageAsync() is var page && ReadOrder(page).Take(ids.Length).SequenceEqual(ids) ? page : null
         );
 

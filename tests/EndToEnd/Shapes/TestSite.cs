@@ -1,11 +1,12 @@
-using System.Diagnostics;
 using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Broadsheet.Tests.EndToEnd.Hosted;
 using Xunit;
+using Xunit.Sdk;
 
 namespace Broadsheet.Tests.EndToEnd.Shapes;
 
@@ -13,10 +14,10 @@ namespace Broadsheet.Tests.EndToEnd.Shapes;
 public abstract partial class TestSite : IAsyncLifetime
 {
     /// <summary>Time after which a test fails because something is missing.</summary>
-    public static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(60);
+    public static readonly TimeSpan DefaultTimeout = TimeSpan.FromMinutes(2);
 
-    // The first pause of a wait.
-    private static readonly TimeSpan ShortestPause = TimeSpan.FromMilliseconds(20);
+    /// <summary>Time that a site gives a feed or a picture to arrive.</summary>
+    public static readonly TimeSpan FetchTimeLimit = TimeSpan.FromSeconds(5);
 
     /// <summary>The key that every site under test is given.</summary>
     protected const string TestKey = "test-key-of-the-end-to-end-suite-0123456789";
@@ -39,11 +40,26 @@ public abstract partial class TestSite : IAsyncLifetime
     /// <summary>Host name by which the site reaches a server of the tests; null if it cannot.</summary>
     public virtual string? TestHostName => "127.0.0.1";
 
+    /// <summary>Whether it runs in the test process. Only then it can settle, and has a clock that tests move.</summary>
+    public bool IsHosted => Activity is not null;
+
+    /// <summary>Whether a browser sends requests, so that a settled site may still be about to get one.</summary>
+    public bool HasBrowser { get; set; }
+
+    /// <summary>The time at the site.</summary>
+    public DateTimeOffset Now => (Activity?.Clock ?? TimeProvider.System).GetUtcNow();
+
+    /// <summary>Time for which an article waits for its pictures before it is published without them.</summary>
+    public TimeSpan PicturePatience => IsHosted ? TimeSpan.FromMinutes(1) : TimeSpan.FromSeconds(1);
+
     /// <summary>Plain client: no redirects followed, nothing decompressed, no key.</summary>
     public HttpClient Reader { get; private set; } = null!;
 
     /// <summary>Client with the key.</summary>
     public HttpClient Operator { get; private set; } = null!;
+
+    /// <summary>Watches a hosted site; null for one in other processes.</summary>
+    protected virtual SiteActivity? Activity => null;
 
     /// <inheritdoc />
     public async ValueTask InitializeAsync()
@@ -66,6 +82,26 @@ public abstract partial class TestSite : IAsyncLifetime
     /// <summary>Starts the site.</summary>
     protected abstract Task StartAsync();
 
+    /// <summary>The settings that every site under test starts from.</summary>
+    protected Dictionary<string, string> CreateSettings(string folder) =>
+        new()
+        {
+            ["Site__Address"] = Address.ToString(),
+            ["Site__Mirrors__0"] = Mirror.ToString(),
+            ["Site__Mirrors__1"] = "https://" + UnreachableMirror,
+            ["Telemetry__BackupFolder"] = folder,
+            ["Ingestion__ApiKey"] = TestKey,
+            ["Ingestion__Fetch__AllowedNetworks__0"] = "127.0.0.0/8",
+            ["Ingestion__Fetch__TimeLimit"] = FetchTimeLimit.ToString(),
+            ["Ingestion__Pictures__Patience"] = PicturePatience.ToString(),
+            ["Ingestion__WebSub__ShortestPause"] = "00:00:01",
+            // The list of the most read articles would otherwise appear on pages in the middle of a slow test.
+            ["Gateway__ReadCountInterval"] = "01:00:00",
+        };
+
+    private SiteActivity RequireActivity() =>
+        Activity ?? throw new InvalidOperationException("Only a site in the test process can settle or skip time.");
+
     private HttpClient NewClient() =>
         new(
             new SocketsHttpHandler
@@ -79,7 +115,7 @@ public abstract partial class TestSite : IAsyncLifetime
         )
         {
             BaseAddress = Address,
-            Timeout = TimeSpan.FromSeconds(30),
+            Timeout = DefaultTimeout,
         };
 
     /// <summary>Posts an article and returns its id.</summary>
@@ -118,7 +154,7 @@ public abstract partial class TestSite : IAsyncLifetime
     }
 
     /// <summary>The path of the article's page; waits for it.</summary>
-    public async Task<string> WaitForPathAsync(string id) => await WaitForAsync($"a page of {id}", async () =>
+    public async Task<string> WaitForPathAsync(string id) => await ExpectValueAsync($"a page of {id}", async () =>
         {
             using var link = await Reader.GetAsync($"/articles/{id}");
             return link.StatusCode == HttpStatusCode.Found ? link.Headers.Location!.ToString() : null;
@@ -166,40 +202,56 @@ public abstract partial class TestSite : IAsyncLifetime
         }
     }
 
-    /// <summary>
-    /// Repeats a question until the answer is not null or false, and returns it. Fails with <paramref name="what"/>
-    /// after <see cref="DefaultTimeout"/>.
-    /// </summary>
-    public static async Task<T> WaitForAsync<T>(string what, Func<Task<T?>> ask, TimeSpan? patience = null)
-        where T : class
+    /// <summary>Returns when the outboxes are empty, the bus is idle and the jobs that are due have run.</summary>
+    public Task SettleAsync() => RequireActivity().SettleAsync();
+
+    /// <summary>Moves the clock of the settled site, and lets it settle again.</summary>
+    public async Task AdvanceAsync(TimeSpan duration)
     {
-        var started = Stopwatch.GetTimestamp();
-        var limit = patience ?? DefaultTimeout;
-        Exception? last = null;
-        while (Stopwatch.GetElapsedTime(started) < limit)
-        {
-            try
-            {
-                if (await ask() is { } answer)
-                    return answer;
-            }
-            catch (HttpRequestException exception)
-            {
-                last = exception;
-            }
-            // Long waits ask less often, so that the questions do not slow down what they wait for.
-            await Task.Delay(ShortestPause + Stopwatch.GetElapsedTime(started) / 20);
-        }
-        throw new TimeoutException($"Not seen within {limit.TotalSeconds} s: {what}. {last?.Message}");
+        await SettleAsync();
+        SkipTime(duration);
+        await SettleAsync();
     }
 
-    /// <summary>Repeats a question until the answer is true, and returns the time that it took.</summary>
-    public static async Task<TimeSpan> WaitUntilAsync(string what, Func<Task<bool>> ask, TimeSpan? patience = null)
+    /// <summary>
+    /// Moves the clock at once, also while the site is busy. For a site in other processes the time has to pass, and the
+    /// next <see cref="ExpectAsync"/> waits for that.
+    /// </summary>
+    public void SkipTime(TimeSpan duration) => Activity?.Clock.Advance(duration);
+
+    /// <summary>Ends the downloads that are running as if their time were over. Other sites wait that long.</summary>
+    public void ExpireFetches() => Activity?.Clock.ExpireTimeouts(FetchTimeLimit);
+
+    /// <summary>Moves the clock of the settled site to just after a time, and lets it settle again.</summary>
+    public Task AdvancePastAsync(DateTimeOffset time) => AdvanceAsync(time - Now + TimeSpan.FromMilliseconds(5));
+
+    /// <summary>
+    /// Lets the site settle, then asserts once that <paramref name="ask"/> returns something, and returns that. A site
+    /// in other processes cannot say that it has settled, so it is asked until <paramref name="patience"/> is over.
+    /// </summary>
+    public async Task<T> ExpectValueAsync<T>(string what, Func<Task<T?>> ask, TimeSpan? patience = null)
+        where T : class
     {
-        var started = Stopwatch.GetTimestamp();
-        await WaitForAsync(what, async () => await ask() ? "" : null, patience);
-        return Stopwatch.GetElapsedTime(started);
+        if (!IsHosted)
+            return await Poll.ForAsync(what, ask, patience);
+        if (HasBrowser)
+        {
+            var answer = await Poll.ForAsync(what, AskSettledAsync, patience);
+            await SettleAsync();
+            return answer;
+        }
+        return await AskSettledAsync() ?? throw FailException.ForFailure($"The settled site lacks {what}.");
+
+        async Task<T?> AskSettledAsync()
+        {
+            await SettleAsync();
+            return await ask();
+        }
     }
+
+    /// <summary>As <see cref="ExpectValueAsync"/>, for a condition.</summary>
+    public Task ExpectAsync(string what, Func<Task<bool>> ask, TimeSpan? patience = null) =>
+        ExpectValueAsync(what, async () => await ask() ? "" : null, patience);
 
     [GeneratedRegex("<a rel=\"next\" href=\"([^\"]*)\"")]
     private static partial Regex Next();

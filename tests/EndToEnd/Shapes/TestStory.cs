@@ -46,7 +46,7 @@ public sealed class TestStory(TestSite site)
                         language = "en",
                         headline = "Wire " + Marker,
                         body_html = Body,
-                        versioncreated = DateTimeOffset.UtcNow.AddMinutes(wireVersion++ - 60),
+                        versioncreated = site.Now.AddMinutes(wireVersion++ - 60),
                     },
                     fields
                 )
@@ -76,13 +76,13 @@ public sealed class TestStory(TestSite site)
 
     /// <summary>The article once nothing waits for Storage.</summary>
     public Task<Reply> ReadAsync() =>
-        TestSite.WaitForAsync("the stored article", async () =>
+        site.ExpectValueAsync("the stored article", async () =>
             await SendAsync("GET") is var reply && reply["waiting"] == "0" && reply["state"] is not null ? reply : null
         );
 
     /// <summary>Waits until readers get these words, or with null, no page.</summary>
     public Task WaitForPageAsync(string? words) =>
-        TestSite.WaitUntilAsync($"a page with '{words}'", async () =>
+        site.ExpectAsync($"a page with '{words}'", async () =>
             await site.GetArticlePageAsync(Id) is { } page
                 ? words is not null && page.Contains(words, StringComparison.Ordinal)
                 : words is null

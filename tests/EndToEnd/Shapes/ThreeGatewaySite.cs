@@ -6,7 +6,7 @@ namespace Broadsheet.Tests.EndToEnd.Shapes;
 public sealed class ThreeGatewaySite : IAsyncLifetime
 {
     /// <summary>The site; its address is the first gateway's.</summary>
-    public DistributedSite Site { get; } = new();
+    public DistributedSite Site { get; } = new SiteWithOwnServers();
 
     /// <summary>The URL of each gateway.</summary>
     public IReadOnlyList<Uri> Gateways { get; private set; } = [];

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.Unit;
 using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Upgrades;
@@ -12,7 +13,7 @@ internal static class BrokerQueues
     public static async Task<List<(string Name, bool Expires)>> ListUnusedAsync(DistributedSite site)
     {
         var root = ServerProcess.RequireBackingServers();
-        var port = $"{TestEnvironment.FindFreePort()}";
+        var port = $"{LoopbackPorts.Reserve()}";
         var start = new ProcessStartInfo(
             Path.Combine(root, "lib/rabbitmq/sbin/rabbitmqctl"),
             "--node broadsheet@localhost --quiet --formatter json list_queues name consumers arguments"

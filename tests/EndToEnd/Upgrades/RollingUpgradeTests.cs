@@ -58,7 +58,7 @@ public sealed partial class RollingUpgradeTests(ITestOutputHelper output) : WebS
     {
         var release = Environment.GetEnvironmentVariable("BROADSHEET_TEST_RELEASE");
         Assert.SkipWhen(string.IsNullOrEmpty(release), "No BROADSHEET_TEST_RELEASE: see tests/release/setup --help.");
-        await using var site = new DistributedSite
+        await using var site = new SiteWithOwnServers
         {
             IsBalanced = true,
             NewsroomProcesses = 1,
@@ -87,7 +87,7 @@ public sealed partial class RollingUpgradeTests(ITestOutputHelper output) : WebS
         await ReplaceAsync(upgrade);
         using (var signIn = await site.Reader.GetAsync("/newsroom/sign-in"))
             Assert.Equal(HttpStatusCode.OK, signIn.StatusCode);
-        await TestSite.WaitUntilAsync(
+        await Poll.UntilAsync(
             "a consumer on every queue",
             async () => (await BrokerQueues.ListUnusedAsync(site)).Count == 0,
             TimeSpan.FromMinutes(2)
@@ -107,7 +107,7 @@ public sealed partial class RollingUpgradeTests(ITestOutputHelper output) : WebS
         await load.AssertNothingLostOrDoubledAsync();
         await desk.CheckAllAsync();
         foreach (var id in load.ArticleIds.Concat(desk.PublicIds))
-            await TestSite.WaitUntilAsync($"{id} at the webhook", () =>
+            await Poll.UntilAsync($"{id} at the webhook", () =>
                 Task.FromResult(webhookMessages.Any(message => message.Contains(id, StringComparison.Ordinal)))
             );
         Assert.DoesNotContain(webhookMessages, message =>

@@ -107,7 +107,7 @@ internal sealed class UpgradeDesk(DistributedSite site) : IDisposable
             Assert.Equal(expectation.Headline, (await story.ReadAsync())["article.headline"]);
         }
         await CheckListsAsync();
-        await TestSite.WaitUntilAsync("every article once in its section", async () =>
+        await Poll.UntilAsync("every article once in its section", async () =>
             (await site.ReadListedIdsAsync("/" + Section)).Order().SequenceEqual(PublicIds.Order())
         );
     }
@@ -123,13 +123,13 @@ internal sealed class UpgradeDesk(DistributedSite site) : IDisposable
             : story == blog ? [headline, .. posts]
             : [headline, .. reports.Where(report => report.Story == story).Select(report => report.MediaId)];
         foreach (var rendering in site.GetRunning("rendering").Select(site.GetAddress))
-            await TestSite.WaitUntilAsync($"{status} for “{headline}” in Rendering at {rendering}", async () =>
+            await Poll.UntilAsync($"{status} for “{headline}” in Rendering at {rendering}", async () =>
                 await ReadPageAsync(inside, rendering, story) is var page
                 && page.Status == status
                 && words.All(page.Text.Contains)
             );
         foreach (var search in site.GetRunning("search").Select(site.GetAddress))
-            await TestSite.WaitUntilAsync($"{status} for “{headline}” in Search at {search}", async () =>
+            await Poll.UntilAsync($"{status} for “{headline}” in Search at {search}", async () =>
             {
                 var found = JsonNode.Parse(
                     await inside.GetStringAsync(new Uri(search, $"/api/search?q={story.Marker}"))
@@ -141,7 +141,7 @@ internal sealed class UpgradeDesk(DistributedSite site) : IDisposable
             });
         // A gateway may have the version before for a moment, but a public page must not fail.
         foreach (var gateway in site.GetRunning("gateway").Select(site.GetAddress))
-            await TestSite.WaitUntilAsync($"{status} for “{headline}” in the gateway at {gateway}", async () =>
+            await Poll.UntilAsync($"{status} for “{headline}” in the gateway at {gateway}", async () =>
             {
                 var page = await ReadPageAsync(site.Reader, gateway, story);
                 if (status != HttpStatusCode.Gone)
@@ -155,7 +155,7 @@ internal sealed class UpgradeDesk(DistributedSite site) : IDisposable
         var killed = expected.Values.Where(one => one.Status == HttpStatusCode.Gone).ToList();
         foreach (var gateway in site.GetRunning("gateway").Select(site.GetAddress))
         foreach (var list in Lists)
-            await TestSite.WaitUntilAsync($"{list} at {gateway} without killed articles", async () =>
+            await Poll.UntilAsync($"{list} at {gateway} without killed articles", async () =>
             {
                 using var answer = await site.Reader.GetAsync(new Uri(gateway, list));
                 var text = await answer.Content.ReadAsStringAsync();

@@ -49,7 +49,7 @@ public abstract class RedirectTests(TestSite site)
         await story.SendAsync("PUT", story.Create(new { headline = "Third", section = "Travel" }));
         await story.WaitForPageAsync("Third");
         // The permanent link can lead to the earlier path for a moment longer.
-        var moved = await TestSite.WaitForAsync("the new path", async () =>
+        var moved = await site.ExpectValueAsync("the new path", async () =>
             await site.WaitForPathAsync(story.Id) is var path && path.StartsWith("/travel/", StringComparison.Ordinal)
                 ? path
                 : null
@@ -66,9 +66,7 @@ public abstract class RedirectTests(TestSite site)
     public async Task An_embargoed_article_has_no_former_url_yet()
     {
         var (held, later) = (new TestStory(site), new TestStory(site));
-        await held.PostAsync(
-            new { formerUrls = new[] { "/" + name, $"/?p={number}" }, embargo = DateTimeOffset.UtcNow.AddDays(1) }
-        );
+        await held.PostAsync(new { formerUrls = new[] { "/" + name, $"/?p={number}" }, embargo = site.Now.AddDays(1) });
         await held.ReadAsync();
         await later.PostAsync();
         await later.WaitForPageAsync(later.Marker);

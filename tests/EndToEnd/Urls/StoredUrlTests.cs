@@ -5,12 +5,11 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Urls;
 
 /// <summary>Old URLs and static pages on both stores, beside Markdown files.</summary>
-[Collection("own processes")]
 public sealed class StoredUrlTests
 {
     [Theory]
     [InlineData("sqlite")]
-    [InlineData("mongodb")]
+    [InlineData("mongodb", Traits = ["level", "all"])]
     public async Task Old_urls_and_pages_outlast_a_rebuild_and_files_stay_fixed(string store)
     {
         var folder = TestEnvironment.CreateFolder("pages");

@@ -36,7 +36,7 @@ internal static class UrlChecks
     /// <summary>Waits for the first URL to give an answer of <see cref="AskAsync"/>, and asserts it of all.</summary>
     public static async Task ExpectAsync(this TestSite site, string expected, params string[] urls)
     {
-        await TestSite.WaitUntilAsync($"{expected} at {urls[0]}, not {await site.AskAsync(urls[0])}", async () =>
+        await site.ExpectAsync($"{expected} at {urls[0]}, not {await site.AskAsync(urls[0])}", async () =>
             await site.AskAsync(urls[0]) == expected
         );
         foreach (var url in urls.Skip(1))
@@ -45,7 +45,7 @@ internal static class UrlChecks
 
     /// <summary>Waits until a page has a text, or until it lacks it.</summary>
     public static Task ExpectTextAsync(this TestSite site, string url, string text, bool isThere = true) =>
-        TestSite.WaitUntilAsync($"{url} {(isThere ? "with" : "without")} {text}", async () =>
+        site.ExpectAsync($"{url} {(isThere ? "with" : "without")} {text}", async () =>
             (await site.GetTextAsync(url)).Contains(text, StringComparison.Ordinal) == isThere
         );
 }

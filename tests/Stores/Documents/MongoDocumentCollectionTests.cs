@@ -8,6 +8,7 @@ using Xunit;
 namespace Broadsheet.Tests.Stores.Documents;
 
 /// <inheritdoc />
+[Trait("level", "all")]
 public sealed class MongoDocumentCollectionTests : DocumentCollectionTests, IAsyncLifetime
 {
     private readonly TemporaryDatabase temporary = new();

@@ -7,6 +7,7 @@ using Xunit;
 namespace Broadsheet.Tests.Stores.Ingestion;
 
 /// <summary>The schedule of backups, which several processes share through MongoDB.</summary>
+[Trait("level", "all")]
 public sealed class BackupLogTests : IAsyncDisposable
 {
     private static readonly DateTimeOffset Three = new(2026, 5, 4, 3, 0, 0, TimeSpan.Zero);

@@ -6,6 +6,7 @@ using Xunit;
 namespace Broadsheet.Tests.Stores.Ingestion;
 
 /// <inheritdoc />
+[Trait("level", "all")]
 public sealed class MongoAcceptanceStoreTests : AcceptanceStoreTests, IAsyncLifetime
 {
     private readonly TemporaryDatabase temporary = new();

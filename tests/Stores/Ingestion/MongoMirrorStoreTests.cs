@@ -5,6 +5,7 @@ using Xunit;
 namespace Broadsheet.Tests.Stores.Ingestion;
 
 /// <inheritdoc />
+[Trait("level", "all")]
 public sealed class MongoMirrorStoreTests : MirrorStoreTests, IAsyncLifetime
 {
     private readonly TemporaryDatabase temporary = new();

@@ -4,6 +4,7 @@ using Xunit;
 namespace Broadsheet.Tests.Stores.Ingestion;
 
 /// <inheritdoc />
+[Trait("level", "all")]
 public sealed class MongoPurgeQueueTests : PurgeQueueTests, IAsyncLifetime
 {
     private readonly TemporaryDatabase temporary = new();

@@ -8,6 +8,7 @@ using Xunit;
 namespace Broadsheet.Tests.Stores.Ingestion;
 
 /// <inheritdoc />
+[Trait("level", "all")]
 public sealed class MongoSourceAndKeyStoreTests : SourceAndKeyStoreTests, IAsyncLifetime
 {
     private readonly TemporaryDatabase temporary = new();

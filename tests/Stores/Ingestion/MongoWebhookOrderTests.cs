@@ -5,6 +5,7 @@ using Xunit;
 namespace Broadsheet.Tests.Stores.Ingestion;
 
 /// <inheritdoc />
+[Trait("level", "all")]
 public sealed class MongoWebhookOrderTests : WebhookOrderTests, IAsyncLifetime
 {
     private readonly TemporaryDatabase temporary = new();

@@ -111,6 +111,7 @@ public abstract class ReadStoreTests
     }
 
     /// <inheritdoc />
+    [Trait("level", "all")]
     public sealed class OnMongo : ReadStoreTests, IAsyncDisposable
     {
         private readonly TemporaryDatabase temporary = new();

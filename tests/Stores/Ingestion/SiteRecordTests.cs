@@ -15,11 +15,11 @@ public sealed class SiteRecordTests : IAsyncLifetime
 {
     private const string Topic = SiteRecordKinds.Topic;
 
-    private readonly TemporaryDatabase mongo = new();
     private readonly TemporaryFolder folder = new();
     private readonly FakeTimeProvider time = new(new(2026, 5, 3, 12, 0, 0, TimeSpan.Zero));
     private readonly List<IAsyncDisposable> hosts = [];
     private readonly SqliteDatabase sqlite;
+    private TemporaryDatabase? mongo;
 
     public SiteRecordTests() => sqlite = new(folder.GetFilePath("test.db"), "SELECT 1");
 
@@ -31,12 +31,13 @@ public sealed class SiteRecordTests : IAsyncLifetime
             await host.DisposeAsync();
         sqlite.Dispose();
         folder.Dispose();
-        await mongo.DisposeAsync();
+        if (mongo is not null)
+            await mongo.DisposeAsync();
     }
 
     [Theory]
     [InlineData("sqlite")]
-    [InlineData("mongodb")]
+    [InlineData("mongodb", Traits = ["level", "all"])]
     public async Task Of_many_changes_of_one_version_exactly_one_is_stored(string database)
     {
         var (store, memory) = Open(database);
@@ -53,7 +54,7 @@ public sealed class SiteRecordTests : IAsyncLifetime
 
     [Theory]
     [InlineData("sqlite")]
-    [InlineData("mongodb")]
+    [InlineData("mongodb", Traits = ["level", "all"])]
     public async Task An_import_neither_overwrites_nor_revives(string database)
     {
         var (store, memory) = Open(database);
@@ -70,7 +71,7 @@ public sealed class SiteRecordTests : IAsyncLifetime
 
     [Theory]
     [InlineData("sqlite")]
-    [InlineData("mongodb")]
+    [InlineData("mongodb", Traits = ["level", "all"])]
     public async Task A_replica_that_missed_every_event_catches_up_also_with_a_restore(string database)
     {
         var (store, _) = Open(database);
@@ -113,7 +114,7 @@ public sealed class SiteRecordTests : IAsyncLifetime
         if (database == "sqlite")
             services.AddKeyedSingleton("test", sqlite);
         else
-            services.AddKeyedSingleton("test", mongo.Database);
+            services.AddKeyedSingleton("test", (mongo ??= new()).Database);
         services.AddSiteRecords("test");
         var provider = services.BuildServiceProvider();
         hosts.Add(provider);

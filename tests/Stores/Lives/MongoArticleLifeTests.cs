@@ -4,6 +4,7 @@ using Xunit;
 namespace Broadsheet.Tests.Stores.Lives;
 
 /// <inheritdoc />
+[Trait("level", "all")]
 public sealed class MongoArticleLifeTests : ArticleLifeTests, IAsyncDisposable
 {
     private readonly TemporaryDatabase temporary = new();

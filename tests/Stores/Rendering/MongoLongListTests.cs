@@ -8,6 +8,7 @@ using Xunit;
 namespace Broadsheet.Tests.Stores.Rendering;
 
 /// <inheritdoc />
+[Trait("level", "all")]
 public sealed class MongoLongListTests : LongListTests, IAsyncDisposable
 {
     private readonly TemporaryDatabase temporary = new();

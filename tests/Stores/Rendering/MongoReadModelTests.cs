@@ -7,6 +7,7 @@ using Xunit;
 namespace Broadsheet.Tests.Stores.Rendering;
 
 /// <summary>In MongoDB at <c>BROADSHEET_TEST_MONGODB</c>, each test in a database of its own.</summary>
+[Trait("level", "all")]
 public sealed class MongoReadModelTests : ReadModelTests
 {
     private IMongoDatabase? database;
@@ -16,7 +17,7 @@ public sealed class MongoReadModelTests : ReadModelTests
         var address = Environment.GetEnvironmentVariable("BROADSHEET_TEST_MONGODB");
         Assert.SkipWhen(
             string.IsNullOrEmpty(address),
-            "No MongoDB: install micromamba or Docker and use tests/run, or set BROADSHEET_TEST_MONGODB."
+            "No MongoDB: install micromamba or Docker and use tests/run --all, or set BROADSHEET_TEST_MONGODB."
         );
         var connection = new MongoUrlBuilder(address)
         {

@@ -1,6 +1,9 @@
+using Xunit;
+
 namespace Broadsheet.Tests.Stores.Rendering;
 
 /// <inheritdoc />
+[Trait("level", "all")]
 public sealed class MongoReaderOutputTests : ReaderOutputTests
 {
     private readonly TemporaryDatabase temporary = new();

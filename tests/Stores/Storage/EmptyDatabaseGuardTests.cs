@@ -8,6 +8,7 @@ namespace Broadsheet.Tests.Stores.Storage;
 /// <summary>
 /// An empty article database is refused if the other services' databases show that there were articles.
 /// </summary>
+[Trait("level", "all")]
 public sealed class EmptyDatabaseGuardTests : IAsyncDisposable
 {
     private readonly TemporaryDatabase temporary = new();

@@ -6,6 +6,7 @@ using Xunit;
 namespace Broadsheet.Tests.Stores.Storage;
 
 /// <inheritdoc />
+[Trait("level", "all")]
 public sealed class FileS3MediaStoreTests : S3MediaStoreTests
 {
     private readonly TemporaryFolder folder = new();

@@ -9,6 +9,7 @@ using Xunit;
 namespace Broadsheet.Tests.Stores.Storage;
 
 /// <inheritdoc />
+[Trait("level", "all")]
 public sealed class MongoArticleStoreTests : ArticleStoreTests, IAsyncLifetime
 {
     private readonly TemporaryDatabase temporary = new();

@@ -1,8 +1,10 @@
 using Broadsheet.Storage.Articles;
+using Xunit;
 
 namespace Broadsheet.Tests.Stores.Storage;
 
 /// <inheritdoc />
+[Trait("level", "all")]
 public sealed class MongoArticleUpgradeTests : ArticleUpgradeTests, IAsyncDisposable
 {
     private readonly TemporaryDatabase temporary = new();

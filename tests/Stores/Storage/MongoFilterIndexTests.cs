@@ -2,10 +2,12 @@ using Broadsheet.Storage.Articles;
 using Broadsheet.Tests.Unit;
 using MongoDB.Bson;
 using MongoDB.Driver;
+using Xunit;
 
 namespace Broadsheet.Tests.Stores.Storage;
 
 /// <inheritdoc />
+[Trait("level", "all")]
 public sealed class MongoFilterIndexTests : FilterIndexTests, IAsyncDisposable
 {
     private readonly TemporaryDatabase temporary = new();

@@ -4,6 +4,7 @@ using Xunit;
 namespace Broadsheet.Tests.Stores.Storage;
 
 /// <inheritdoc />
+[Trait("level", "all")]
 public sealed class MongoMediaStoreTests : MediaStoreTests, IAsyncLifetime
 {
     private readonly TemporaryDatabase temporary = new();

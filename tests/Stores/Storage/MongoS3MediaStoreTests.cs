@@ -1,9 +1,11 @@
 using Broadsheet.Storage.Media;
 using Broadsheet.Stores.Documents;
+using Xunit;
 
 namespace Broadsheet.Tests.Stores.Storage;
 
 /// <inheritdoc />
+[Trait("level", "all")]
 public sealed class MongoS3MediaStoreTests : S3MediaStoreTests
 {
     private readonly TemporaryDatabase temporary = new();

@@ -4,6 +4,7 @@ using Xunit;
 namespace Broadsheet.Tests.Stores.Storage;
 
 /// <inheritdoc />
+[Trait("level", "all")]
 public sealed class MongoTakeoverTests(SharedDatabase shared) : TakeoverTests, IClassFixture<SharedDatabase>
 {
     internal override IArticleStore Store { get; } = new MongoArticleStore(shared.Open());

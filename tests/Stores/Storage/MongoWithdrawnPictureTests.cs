@@ -7,6 +7,7 @@ using Xunit;
 namespace Broadsheet.Tests.Stores.Storage;
 
 /// <inheritdoc />
+[Trait("level", "all")]
 public sealed class MongoWithdrawnPictureTests(SharedDatabase database)
     : WithdrawnPictureTests,
         IClassFixture<SharedDatabase>

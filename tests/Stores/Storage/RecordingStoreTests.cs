@@ -8,6 +8,7 @@ using Xunit;
 namespace Broadsheet.Tests.Stores.Storage;
 
 /// <summary>Recordings in S3, and uploads that do not end. The end-to-end tests cover files and MongoDB.</summary>
+[Trait("level", "all")]
 public sealed class RecordingStoreTests : IAsyncLifetime
 {
     private readonly TemporaryBucket s3 = new();

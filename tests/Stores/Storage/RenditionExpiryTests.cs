@@ -30,7 +30,7 @@ public sealed class RenditionExpiryTests : IAsyncDisposable
 
     [Theory]
     [InlineData("sqlite")]
-    [InlineData("mongodb")]
+    [InlineData("mongodb", Traits = ["level", "all"])]
     public async Task A_rendition_expires_a_lifetime_after_its_last_use_and_the_archive_is_read_only_once(
         string database
     )

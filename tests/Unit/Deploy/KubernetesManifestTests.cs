@@ -8,6 +8,7 @@ namespace Broadsheet.Tests.Unit.Deploy;
 /// <summary>
 /// The manifests in <c>deploy/kubernetes</c> obey <see cref="ManifestRules"/>, and the rules find mistakes.
 /// </summary>
+[Trait("level", "all")]
 public sealed class KubernetesManifestTests
 {
     // Accepted findings, each with the reason.

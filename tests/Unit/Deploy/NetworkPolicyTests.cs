@@ -7,6 +7,7 @@ namespace Broadsheet.Tests.Unit.Deploy;
 /// The NetworkPolicies allow the calls of the programs' registered clients, and no others. Nothing here opens a
 /// connection.
 /// </summary>
+[Trait("level", "all")]
 public sealed class NetworkPolicyTests
 {
     private const string Internet = "203.0.113.1";

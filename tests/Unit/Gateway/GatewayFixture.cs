@@ -51,7 +51,7 @@ public class GatewayFixture : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        servicePort = FindFreePort();
+        servicePort = LoopbackPorts.Reserve();
         var builder = WebApplication
             .CreateBuilder(new WebApplicationOptions { EnvironmentName = "Production" })
             .AddDefaults("test")
@@ -65,7 +65,7 @@ public class GatewayFixture : IAsyncLifetime
         builder.Configuration["Services:rendering"] = $"http://127.0.0.1:{servicePort}";
         builder.Configuration["Services:storage"] = $"http://127.0.0.1:{servicePort}";
         builder.Configuration["Services:ingestion"] = $"http://127.0.0.1:{servicePort}";
-        builder.Configuration["Services:search"] = $"http://127.0.0.1:{FindFreePort()}";
+        builder.Configuration["Services:search"] = $"http://127.0.0.1:{LoopbackPorts.Reserve()}";
         builder.Configuration["Services:Token"] = Token;
         builder.Configuration["Gateway:TrustedProxies:0"] = "10.0.0.0/8";
         Configure(builder);
@@ -291,12 +291,5 @@ public class GatewayFixture : IAsyncLifetime
         if (tags.Length > 0)
             context.Response.Headers[PageHeaderNames.CacheTag] = tags;
         return context.Response.WriteAsync(text);
-    }
-
-    private static int FindFreePort()
-    {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
     }
 }

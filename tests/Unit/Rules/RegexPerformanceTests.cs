@@ -8,7 +8,7 @@ namespace Broadsheet.Tests.Unit.Rules;
 /// <summary>
 /// The time of every regular expression grows in proportion to its input, for hostile input too.
 /// </summary>
-[Collection("measuring"), Trait("measures", "time")]
+[Collection("measuring"), Trait("measures", "time"), Trait("level", "all")]
 public sealed class RegexPerformanceTests
 {
     // Maximum length of test inputs. An expression of quadratic time needs about half a second for it.

@@ -167,5 +167,6 @@ public abstract class ArticleIndexTests(Engine engine) : IDisposable
         }
     }
 
+    [Trait("level", "all")]
     public sealed class OnOpenSearch() : ArticleIndexTests(Engine.OpenSearch);
 }

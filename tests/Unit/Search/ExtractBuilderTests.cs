@@ -189,5 +189,6 @@ public abstract class ExtractBuilderTests(Engine engine) : IDisposable
 
     public sealed class OnLucene() : ExtractBuilderTests(Engine.Lucene);
 
+    [Trait("level", "all")]
     public sealed class OnOpenSearch() : ExtractBuilderTests(Engine.OpenSearch);
 }

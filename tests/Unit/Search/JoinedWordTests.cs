@@ -97,5 +97,6 @@ public abstract class JoinedWordTests(Engine engine, JoinedWordTests.Articles ar
 
     public sealed class OnLucene(Articles articles) : JoinedWordTests(Engine.Lucene, articles);
 
+    [Trait("level", "all")]
     public sealed class OnOpenSearch(Articles articles) : JoinedWordTests(Engine.OpenSearch, articles);
 }

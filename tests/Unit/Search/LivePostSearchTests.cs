@@ -126,5 +126,6 @@ public abstract class LivePostSearchTests(Engine engine) : IDisposable
 
     public sealed class OnLucene() : LivePostSearchTests(Engine.Lucene);
 
+    [Trait("level", "all")]
     public sealed class OnOpenSearch() : LivePostSearchTests(Engine.OpenSearch);
 }

@@ -8,6 +8,7 @@ using Xunit;
 namespace Broadsheet.Tests.Unit.Search;
 
 /// <summary>Search when OpenSearch fails or rejects it.</summary>
+[Trait("level", "all")]
 public sealed class OpenSearchOutageTests : OpenSearchServiceTestBase
 {
     [Fact(Timeout = 180_000)]

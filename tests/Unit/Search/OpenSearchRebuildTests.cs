@@ -5,6 +5,7 @@ using Xunit;
 namespace Broadsheet.Tests.Unit.Search;
 
 /// <summary>Filling and replacing the index in OpenSearch.</summary>
+[Trait("level", "all")]
 public sealed class OpenSearchRebuildTests : OpenSearchServiceTestBase
 {
     private static readonly RebuildRequested Request = new() { Service = "search", RequestedAt = FakeExport.Noon };

@@ -286,5 +286,6 @@ public abstract class QueryRunnerTests(Engine engine) : IDisposable
 
     public sealed class OnLucene() : QueryRunnerTests(Engine.Lucene);
 
+    [Trait("level", "all")]
     public sealed class OnOpenSearch() : QueryRunnerTests(Engine.OpenSearch);
 }

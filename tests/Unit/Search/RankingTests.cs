@@ -146,5 +146,6 @@ public abstract class RankingTests(Engine engine, RankingTests.Articles articles
 
     public sealed class OnLucene(Articles articles) : RankingTests(Engine.Lucene, articles);
 
+    [Trait("level", "all")]
     public sealed class OnOpenSearch(Articles articles) : RankingTests(Engine.OpenSearch, articles);
 }

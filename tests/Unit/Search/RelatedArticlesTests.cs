@@ -110,5 +110,6 @@ public abstract class RelatedArticlesTests(Engine engine) : IDisposable
 
     public sealed class OnLucene() : RelatedArticlesTests(Engine.Lucene);
 
+    [Trait("level", "all")]
     public sealed class OnOpenSearch() : RelatedArticlesTests(Engine.OpenSearch);
 }

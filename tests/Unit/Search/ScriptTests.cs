@@ -125,5 +125,6 @@ public abstract class ScriptTests(Engine engine, ScriptTests.Articles articles) 
 
     public sealed class OnLucene(Articles articles) : ScriptTests(Engine.Lucene, articles);
 
+    [Trait("level", "all")]
     public sealed class OnOpenSearch(Articles articles) : ScriptTests(Engine.OpenSearch, articles);
 }

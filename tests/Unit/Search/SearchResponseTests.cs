@@ -263,5 +263,6 @@ public abstract class SearchResponseTests(Engine engine) : IDisposable
 
     public sealed class OnLucene() : SearchResponseTests(Engine.Lucene);
 
+    [Trait("level", "all")]
     public sealed class OnOpenSearch() : SearchResponseTests(Engine.OpenSearch);
 }

@@ -27,7 +27,7 @@ public sealed class SearchServiceTests : IAsyncLifetime
         Directory.Delete(root, recursive: true);
     }
 
-    [Theory(Timeout = 60_000), InlineData(Engine.Lucene), InlineData(Engine.OpenSearch)]
+    [Theory(Timeout = 60_000), InlineData(Engine.Lucene), InlineData(Engine.OpenSearch, Traits = ["level", "all"])]
     public async Task Every_event_gets_a_receipt_once_its_article_is_searchable(Engine engine)
     {
         var (bus, log) = await StartAsync(engine: engine);
@@ -56,7 +56,7 @@ public sealed class SearchServiceTests : IAsyncLifetime
         Assert.Contains("\"total\":0", await SearchAsync("q="));
     }
 
-    [Theory(Timeout = 60_000), InlineData(Engine.Lucene), InlineData(Engine.OpenSearch)]
+    [Theory(Timeout = 60_000), InlineData(Engine.Lucene), InlineData(Engine.OpenSearch, Traits = ["level", "all"])]
     public async Task A_batch_is_indexed_and_acknowledged_together(Engine engine)
     {
         var (bus, log) = await StartAsync(engine: engine);
@@ -141,7 +141,7 @@ public sealed class SearchServiceTests : IAsyncLifetime
         Assert.Contains("\"index\":", await readiness.Content.ReadAsStringAsync());
     }
 
-    [Theory(Timeout = 60_000), InlineData(Engine.Lucene), InlineData(Engine.OpenSearch)]
+    [Theory(Timeout = 60_000), InlineData(Engine.Lucene), InlineData(Engine.OpenSearch, Traits = ["level", "all"])]
     public async Task An_invalid_query_returns_problem_details_and_results_are_not_cached(Engine engine)
     {
         await StartAsync(engine: engine);

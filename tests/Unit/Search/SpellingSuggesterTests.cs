@@ -40,5 +40,6 @@ public abstract class SpellingSuggesterTests(Engine engine) : IDisposable
 
     public sealed class OnLucene() : SpellingSuggesterTests(Engine.Lucene);
 
+    [Trait("level", "all")]
     public sealed class OnOpenSearch() : SpellingSuggesterTests(Engine.OpenSearch);
 }

@@ -264,5 +264,6 @@ public abstract class TextAnalyzerTests(Engine engine) : IDisposable
 
     public sealed class OnLucene() : TextAnalyzerTests(Engine.Lucene);
 
+    [Trait("level", "all")]
     public sealed class OnOpenSearch() : TextAnalyzerTests(Engine.OpenSearch);
 }

@@ -8,7 +8,7 @@ namespace Broadsheet.Tests.Unit.Intake.ProcessingTime;
 /// The processing time of input from outside grows linearly with its length, and is short even at the size limit. Each
 /// kind of input is doubled three times up to that limit. It may also be refused with a reason.
 /// </summary>
-[Collection("measuring"), Trait("measures", "time")]
+[Collection("measuring"), Trait("measures", "time"), Trait("level", "all")]
 public sealed class ProcessingTimeTests
 {
     private const double MaxExponent = 1.2;

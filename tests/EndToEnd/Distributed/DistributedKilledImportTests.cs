@@ -1,0 +1,18 @@
+using Broadsheet.Tests.EndToEnd.Imports;
+using Broadsheet.Tests.EndToEnd.Shapes;
+using Xunit;
+
+namespace Broadsheet.Tests.EndToEnd.Distributed;
+
+/// <inheritdoc />
+[Collection("distributed processes")]
+[Trait("level", "all")]
+public sealed class DistributedKilledImportTests(DistributedSite site) : KilledImportTests(site)
+{
+    /// <inheritdoc />
+    protected override async Task CrashAsync()
+    {
+        await site["ingestion"].KillAsync();
+        await site["ingestion"].StartAsync();
+    }
+}
