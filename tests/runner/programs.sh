@@ -1,0 +1,185 @@
+# shellcheck shell=bash disable=SC2154 # tests/run sets the options.
+# Part of tests/run: builds and runs the test programs, shows their progress, and reports.
+
+declare -A projects=([unit]=Unit [stores]=Stores [endtoend]=EndToEnd [browser]=Browser)
+declare -A running=()
+finished=() failures=() skip_reasons=()
+passed=0 failed=0 skipped=0
+suffix=''
+[ "$level" != rest ] || suffix=-rest
+
+stop_programs() {
+  local pid
+  for pid in "${running[@]}"; do kill "$pid" 2>/dev/null || true; done
+}
+
+build_tests() {
+  local target=Broadsheet.slnx analysers=true
+  if [ ${#parts[@]} = 1 ]; then
+    target=tests/${projects[${parts[0]}]}
+  elif [ "$level" = quick ]; then
+    target=tests/Quick.slnf
+  fi
+  # Analysers take most of the time between an edit and its test.
+  if [ -n "$filter" ] && ! is_ci; then analysers=false; fi
+  announce "building $target (three minutes the first time)"
+  dotnet build "$target" -c "$configuration" -v quiet -p:RunAnalyzers=$analysers
+}
+
+# Real processes start about a hundred times, so they are compiled ahead, as in the container image. The separate
+# restore allows publishing without another build.
+compile_programs_ahead() {
+  local publication=(deploy/AllInOne --use-current-runtime -p:PublishReadyToRun=true -v quiet)
+  announce "compiling the programs ahead"
+  if dotnet restore "${publication[@]}" && dotnet publish "${publication[@]}" -c "$configuration" --no-build \
+    --self-contained false -p:AppendRuntimeIdentifierToOutputPath=false -o "$PWD/tests/out/programs"; then
+    export BROADSHEET_TEST_PROGRAMS=$PWD/tests/out/programs
+  else
+    echo "The programs are not compiled ahead: the end-to-end tests take longer."
+  fi
+}
+
+# Sets program to the command of a part's test program, with the filter. Rows of a theory have their own level, so
+# they are listed before the run.
+set_program() {
+  program=("tests/${projects[$1]}/bin/$configuration/net10.0/Broadsheet.Tests.${projects[$1]}")
+  [ -x "${program[0]}" ] || { echo "run: ${program[0]} is not built; leave out --no-build" >&2; exit 2; }
+  program+=(-noColor -noLogo -noAutoReporters -preEnumerateTheories)
+  [ -z "$filter" ] || program+=(-method "*$filter*")
+}
+
+# Keeps the parts in which the filter matches, and goes down to the quick level if that has all matches.
+choose_parts_with_matches() {
+  local part matching=() needs_all=0
+  for part in "${parts[@]}"; do
+    [ "$part" = format ] || set_program "$part"
+    if [ "$part" = format ]; then
+      needs_all=1
+    elif [ "$("${program[@]}" -list methods/json)" = '[]' ]; then
+      continue
+    elif [ "$part" = browser ] || [[ $("${program[@]}" -list traits) =~ level|duration ]]; then
+      needs_all=1
+    fi
+    matching+=("$part")
+  done
+  parts=("${matching[@]}")
+  [ $needs_all = 1 ] || [ "$level" = rest ] || level=quick
+}
+
+# start_program NAME: NAME is a part, or "timing" for the unit tests that measure processor time. Those have a process
+# of their own, because the garbage of other tests would disturb them.
+start_program() {
+  local part=$1 calls=4000
+  [ "$part" != timing ] || part=unit
+  set_program "$part"
+  case "$1" in
+    unit) program+=(-trait- measures=time) ;;
+    timing) program+=(-trait measures=time) ;;
+    endtoend)
+      if [ -n "${BROADSHEET_TEST_SITE:-}" ]; then program+=(-trait shape=running); else program+=(-trait- shape=running); fi
+      [ "$long" = 1 ] || [ -n "$filter${BROADSHEET_TEST_SITE:-}" ] || program+=(-trait- duration=long) ;;
+  esac
+  # Every test of timing and of the browser is beyond the quick level. Two -trait options would mean either.
+  if [ "$level" = quick ]; then
+    program+=(-trait- level=all)
+  elif [ "$level" = rest ] && [ "$1" != timing ] && [ "$1" != browser ]; then
+    program+=(-trait level=all)
+    [ "$long" = 0 ] || program+=(-trait duration=long)
+  fi
+  # Most code of a site runs only for seconds. There it does not pay off to compile a method again after 30 calls (1E),
+  # with optimisation, but only after 16,384 (4000). Both numbers are hexadecimal.
+  [ "$part" != unit ] || calls=1E
+  BROADSHEET_TEST_LONG=1 DOTNET_TC_CallCountThreshold=$calls \
+    "${program[@]}" -reporter verbose -xml "tests/out/$1$suffix.xml" >"tests/out/$1$suffix.txt" 2>&1 &
+  running[$1]=$!
+}
+
+# describe_progress NAME: prints something like "unit 1200/5300 (1 failed)".
+describe_progress() {
+  awk -v name="$1" '
+    /test cases? to be run/ { match($0, /[0-9]+ test case/); total = substr($0, RSTART, RLENGTH) + 0 }
+    /\[FINISHED\]/ { done++ }
+    /\[FAIL\]$/ { failed++ }
+    END { printf "%s %d%s%s", name, done, total ? "/" total : "", failed ? " (" failed " failed)" : "" }
+  ' "tests/out/$1$suffix.txt"
+}
+
+# Two programs run at a time, the longest first, because tests often wait for a disk, a server or a page.
+run_programs() {
+  local name waiting=() shown=$SECONDS progress
+  for name in endtoend unit browser stores; do ! wants "$name" || waiting+=("$name"); done
+  if wants unit && [ "$level" != quick ]; then waiting+=(timing); fi
+  [ ${#waiting[@]} = 0 ] || announce "running ${waiting[*]}"
+  while [ $((${#waiting[@]} + ${#running[@]})) -gt 0 ]; do
+    while [ ${#running[@]} -lt 2 ] && [ ${#waiting[@]} -gt 0 ]; do
+      start_program "${waiting[0]}"
+      waiting=("${waiting[@]:1}")
+    done
+    sleep 0.5
+    for name in "${!running[@]}"; do
+      ! kill -0 "${running[$name]}" 2>/dev/null || continue
+      unset "running[$name]"
+      finished+=("$name")
+      announce "finished: $(describe_progress "$name")"
+    done
+    if [ $((SECONDS - shown)) -ge 20 ] && [ ${#running[@]} -gt 0 ]; then
+      shown=$SECONDS progress=''
+      for name in "${!running[@]}"; do progress+="${progress:+, }$(describe_progress "$name")"; done
+      announce "$progress"
+    fi
+  done
+}
+
+# add_failure WHAT COMMAND
+add_failure() { failures+=("[FAIL] $1"$'\n'"       $2"); }
+
+# count_program NAME: prints the failures of a program, and adds its results to the totals.
+count_program() {
+  local log=tests/out/$1$suffix.txt part=${1/timing/unit} totals test bad left
+  totals=$(grep -E 'Total: [0-9]+, Errors: ' "$log" | tail -1 || true)
+  # A filter need not match in every program.
+  if [ -z "$totals" ] && [ -n "$filter" ] && grep -q ' Total: 0$' "$log"; then return; fi
+  if [ -z "$totals" ]; then
+    grep -vE '\[(STARTING|FINISHED)\]' "$log" | tail -40 || true
+    add_failure "$1 ended without a result; see $log" "tests/run --only $part"
+    failed=$((failed + 1))
+    return
+  fi
+  number() { grep -oE "$1: [0-9]+" <<<"$totals" | grep -oE '[0-9]+' || echo 0; }
+  bad=$(($(number Errors) + $(number Failed))) left=$(($(number Skipped) + $(number 'Not Run')))
+  passed=$((passed + $(number Total) - $(number Failed) - left)) failed=$((failed + bad)) skipped=$((skipped + left))
+  # The line after each skipped test is its reason.
+  mapfile -t -O ${#skip_reasons[@]} skip_reasons < <(sed -n '/\[SKIP\]$/{n;s/^ *//p;}' "$log")
+  [ $bad -gt 0 ] || return 0
+  echo "== failures of $1"
+  sed -E '/\[(STARTING|FINISHED)\]/d; /^  (Discover|Starting|Finished)/d; /\[SKIP\]$/{N;d;}' "$log"
+  while read -r test; do
+    add_failure "$test" "tests/run --only $part --filter $(sed -E 's/^Broadsheet\.Tests\.[A-Za-z]+\.//; s/\(.*//' <<<"$test")"
+  done < <(sed -n 's/ \[FAIL\]$//p' "$log")
+  [ "$(number Errors)" = 0 ] || add_failure "$1 had errors outside its tests; see $log" "tests/run --only $part"
+}
+
+report() {
+  local name count reason expected='Cannot mount a tmpfs|BROADSHEET_TEST_(HOST|NAMESPACE)'
+  for name in "${finished[@]}"; do count_program "$name"; done
+  # CI allows only the skips that this script cannot prevent: a privilege, the network of a running site, the corpora.
+  [ -n "${BROADSHEET_CORPORA:-}" ] || expected+='|BROADSHEET_CORPORA'
+  if [ ${#skip_reasons[@]} -gt 0 ]; then
+    echo "== skipped (tests/out/*.txt names the tests)"
+    while read -r count reason; do
+      echo "$count: $reason"
+      if is_ci && [[ ! $reason =~ $expected ]]; then
+        add_failure "$count skipped, which CI does not allow: $reason" "grep -B1 -F '${reason:0:30}' tests/out/*.txt"
+        failed=$((failed + count)) skipped=$((skipped - count))
+      fi
+    done < <(printf '%s\n' "${skip_reasons[@]}" | sort | uniq -c)
+  fi
+  if [ $((passed + failed + skipped)) = 0 ]; then
+    failures+=("[FAIL] No test's name contains $filter.")
+    failed=1
+  fi
+  announce "done"
+  [ ${#failures[@]} = 0 ] || printf '%s\n' "${failures[@]}"
+  echo "$passed passed, $failed failed, $skipped skipped"
+  [ $failed = 0 ]
+}
