@@ -1,5 +1,5 @@
 # The whole site in containers. deploy/up creates the file .env, starts the site and prints its links.
-# docs/compose.md is the manual, and .env.example describes the settings.
+# docs/deployment/compose.md is the manual, and .env.example describes the settings.
 name: broadsheet
 
 # The services and the gateway can run several times: docker compose up -d --scale rendering=3 --scale search=2
@@ -29,8 +29,8 @@ x-service: &service
   mem_limit: 1g
   stop_grace_period: 40s
   networks: [inside]
-  # /publication has the site's name, sections and editions: docs/publication.md. /data is in memory for the services
-  # that store nothing of their own.
+  # /publication has the site's name, sections and editions: docs/administrators/site-settings.md. /data is in memory
+  # for the services that store nothing of their own.
   volumes: ["./publication:/publication:ro", { type: tmpfs, target: /data }]
   # This only sets the order of starting and stopping. Each service starts without the broker and the database, and
   # waits for them.
@@ -181,7 +181,7 @@ services:
       Gateway__TrustedProxies__103: ${BROADSHEET_PROXY:+fd00::/8}
     ports: ["${BROADSHEET_PROXY:+127.0.0.1:}${BROADSHEET_PORTS:-${BROADSHEET_PORT:-8080}}:8080"]
 
-  # Obtains certificates and terminates TLS: docs/https.md. BROADSHEET_PROXY=caddy in .env starts it.
+  # Obtains certificates and terminates TLS: docs/deployment/https.md. BROADSHEET_PROXY=caddy in .env starts it.
   caddy:
     <<: *hardened
     profiles: [caddy]
@@ -198,7 +198,7 @@ services:
     # /data has the certificates and the ACME account.
     volumes: ["./deploy/https:/etc/caddy:ro", caddy:/data]
 
-  # One index for all processes of Search: docs/compose.md. It has no password, and no port on this machine.
+  # One index for all processes of Search: docs/deployment/compose.md. It has no password, and no port on this machine.
   opensearch:
     <<: *hardened
     profiles: [opensearch]
@@ -217,7 +217,8 @@ services:
       <<: *port-check
       test: [CMD, bash, -c, "exec 3<>/dev/tcp/127.0.0.1/9200"]
 
-  # An S3 server for the pictures: docs/compose.md. Its master and filer have no password, so they are on loopback.
+  # An S3 server for the pictures: docs/deployment/compose.md. Its master and filer have no password, so they are on
+  # loopback.
   s3:
     <<: *hardened
     profiles: [s3]

@@ -156,7 +156,7 @@ public abstract partial class ArticleDeskTests(TestSite site)
     public async Task Each_request_of_the_documentation_works_as_it_stands()
     {
         InstalledProgram.Require("curl");
-        var page = await File.ReadAllTextAsync(Path.Combine(TestEnvironment.Root, "docs/articles.md"));
+        var page = await File.ReadAllTextAsync(Path.Combine(TestEnvironment.Root, "docs/api/articles.md"));
         var home = Directory.CreateTempSubdirectory("broadsheet-docs-").FullName;
         // The page names the default address; this sends its requests to the site under test.
         await File.WriteAllTextAsync(

@@ -47,13 +47,13 @@ public sealed partial class DocumentExampleTests(OneProcessSite site) : IClassFi
 
     [Theory]
     [InlineData("README.md", 3)]
-    [InlineData("docs/api.md", 15)]
-    [InlineData("docs/library.md", 5)]
-    [InlineData("docs/newsroom.md", 3)]
-    [InlineData("docs/overview.md", 1)]
-    [InlineData("docs/publication.md", 2)]
-    [InlineData("docs/redirects.md", 11)]
-    [InlineData("docs/sources.md", 4)]
+    [InlineData("docs/api/examples.md", 15)]
+    [InlineData("docs/editors/media-library.md", 5)]
+    [InlineData("docs/editors/newsroom.md", 3)]
+    [InlineData("docs/editors/overview-dashboard.md", 1)]
+    [InlineData("docs/administrators/site-settings.md", 2)]
+    [InlineData("docs/administrators/redirects.md", 11)]
+    [InlineData("docs/administrators/sources.md", 4)]
     public async Task Every_curl_example_of_a_document_succeeds(string document, int minimum)
     {
         InstalledProgram.Require("curl");

@@ -1,5 +1,5 @@
 # A site that survives the loss of any machine: several processes of each service, three brokers, three databases.
-# docs/kubernetes.md lists what the cluster needs first. Copy ../example to set your domain and image.
+# docs/deployment/kubernetes.md lists what the cluster needs first. Copy ../example to set your domain and image.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: broadsheet

@@ -105,7 +105,7 @@ public static class PortCheck
                         ? $"Another program listens on {url} already: stop it, or {advice}."
                     : exception.SocketErrorCode == SocketError.AccessDenied
                         ? $"This user may not listen on {url}: ports below 1024 need CAP_NET_BIND_SERVICE. "
-                            + $"Put a proxy in front (docs/https.md), or {advice}."
+                            + $"Put a proxy in front (docs/deployment/https.md), or {advice}."
                     : $"Nothing can listen on {url} ({exception.Message}): {advice}.",
                 exception
             );

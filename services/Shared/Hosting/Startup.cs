@@ -96,7 +96,7 @@ public static class Startup
             InvalidOperationException
                 when exception.Message.StartsWith("Unable to configure HTTPS", StringComparison.Ordinal) =>
                 "An https listener needs a certificate: set Gateway__CertificateFile and Gateway__CertificateKeyFile "
-                    + "for a gateway, or listen on http behind a proxy. See docs/https.md.",
+                    + "for a gateway, or listen on http behind a proxy. See docs/deployment/https.md.",
             CryptographicException =>
                 $"A certificate cannot be read ({exception.Message}): check its file and password.",
             _ => explanations

@@ -3,7 +3,9 @@ using Xunit;
 
 namespace Broadsheet.Tests.Unit.Deploy;
 
-/// <summary>The overlay <c>production</c> renders as <c>docs/kubernetes.md</c> says, also below a user's own.</summary>
+/// <summary>
+/// The overlay <c>production</c> renders as <c>docs/deployment/kubernetes.md</c> says, also below a user's own.
+/// </summary>
 [Trait("level", "all")]
 public sealed class ProductionOverlayTests
 {

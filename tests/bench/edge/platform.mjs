@@ -16,7 +16,7 @@ const program = name =>
     `Broadsheet.${name === 'deploy/AllInOne' ? 'AllInOne' : name === 'gateway' ? 'Gateway' : name.slice(9)}.dll`,
   );
 
-// Publishes a program as docs/operations.md says, compiled ahead and with .NET included. Returns its path.
+// Publishes a program as docs/deployment/install.md says, compiled ahead and with .NET included. Returns its path.
 export function published(name, place) {
   const built = spawnSync(
     'dotnet',

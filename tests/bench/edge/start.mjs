@@ -3,7 +3,7 @@
 //
 //   tests/bench/run start [--articles 10000] [--rounds 5] [--data FOLDER] [--no-build]
 //
-// The program is published as docs/operations.md says. The articles are sent once into a data folder, which
+// The program is published as docs/deployment/install.md says. The articles are sent once into a data folder, which
 // --data keeps for the next run. Then the process is started on it and killed, --rounds times. A start reads the
 // articles of the last two minutes again, so the benchmark waits until none are that new.
 import { existsSync, mkdirSync } from 'node:fs';

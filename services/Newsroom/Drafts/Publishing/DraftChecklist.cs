@@ -11,7 +11,7 @@ internal static class DraftChecklist
 {
     private const int LongHeadline = 110;
 
-    // The article API rejects or cuts longer values (docs/article-fields.md).
+    // The article API rejects or cuts longer values (docs/reference/article-fields.md).
     private static readonly (string Field, int Count, int Length)[] Limits =
     [
         ("headline", 1, 500),

@@ -6,7 +6,7 @@ import { markNodes, parseInert, readBlocks } from './readHtml';
 import { panelFields, schema } from './schema';
 import { writeNode } from './writeHtml';
 
-/** An article as the API has it: see docs/article-fields.md. Other fields pass through unchanged. */
+/** An article as the API has it: see docs/reference/article-fields.md. Other fields pass through unchanged. */
 export interface Article {
   headline?: string | null;
   standfirst?: string | null;

@@ -30,7 +30,7 @@ export function listTextViews(host: TextHost): Record<string, NodeViewConstructo
       const isEmpty = node.childCount === 0 || (node.childCount === 1 && isEmptyParagraph(node.firstChild));
       return { 'data-placeholder': isEmpty ? host.t(`text.${name}`) : null };
     };
-  // The limits are those of the API: see docs/article-fields.md and HtmlStructure.
+  // The limits are those of the API: see docs/reference/article-fields.md and HtmlStructure.
   const limit =
     (most: number, key: string): Describe =>
     node => ({ 'data-warning': node.textContent.length > most ? host.t(`text.${key}`, most) : null });
