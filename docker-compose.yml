@@ -29,7 +29,7 @@ x-service: &service
   mem_limit: 1g
   stop_grace_period: 40s
   networks: [inside]
-  # /publication has the site's name, sections and editions: docs/administrators/site-settings.md. /data is in memory
+  # /publication has the site's name, sections and editions: docs/reference/publication.md. /data is in memory
   # for the services that store nothing of their own.
   volumes: ["./publication:/publication:ro", { type: tmpfs, target: /data }]
   # This only sets the order of starting and stopping. Each service starts without the broker and the database, and

@@ -51,9 +51,9 @@ public sealed partial class DocumentExampleTests(OneProcessSite site) : IClassFi
     [InlineData("docs/api/media.md", 5)]
     [InlineData("docs/api/drafts.md", 3)]
     [InlineData("docs/api/read-counts.md", 1)]
-    [InlineData("docs/administrators/site-settings.md", 2)]
-    [InlineData("docs/administrators/redirects.md", 11)]
-    [InlineData("docs/administrators/sources.md", 4)]
+    [InlineData("docs/api/site-settings.md", 2)]
+    [InlineData("docs/api/redirects-and-pages.md", 11)]
+    [InlineData("docs/api/sources.md", 4)]
     public async Task Every_curl_example_of_a_document_succeeds(string document, int minimum)
     {
         InstalledProgram.Require("curl");

@@ -128,7 +128,7 @@ public static class PublicationFile
                 .FindProblems(text, typeof(SiteOptions))
                 .DefaultIfEmpty(exception.GetBaseException().Message)
                 .Select(problem => $"{path}, {problem}{Environment.NewLine}");
-            throw new InvalidDataException(string.Concat(problems) + "See docs/administrators/site-settings.md.", exception);
+            throw new InvalidDataException(string.Concat(problems) + "See docs/reference/publication.md.", exception);
         }
     }
 }
