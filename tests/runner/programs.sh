@@ -10,7 +10,7 @@ suffix=''
 
 stop_programs() {
   local pid
-  for pid in "${running[@]}"; do kill "$pid" 2>/dev/null || true; done
+  for pid in "${running[@]}"; do kill -9 -- "-$pid" 2>/dev/null || true; done
 }
 
 build_tests() {
@@ -72,6 +72,8 @@ start_program() {
   local part=$1 calls=4000
   [ "$part" != timing ] || part=unit
   set_program "$part"
+  # A real process of a distributed site takes the processor time of several hosted sites.
+  [ "$part" != endtoend ] || [ "$level" = quick ] || program+=(-maxThreads 3)
   case "$1" in
     unit) program+=(-trait- measures=time) ;;
     timing) program+=(-trait measures=time) ;;
@@ -89,18 +91,19 @@ start_program() {
   # Most code of a site runs only for seconds. There it does not pay off to compile a method again after 30 calls (1E),
   # with optimisation, but only after 16,384 (4000). Both numbers are hexadecimal.
   [ "$part" != unit ] || calls=1E
-  BROADSHEET_TEST_LONG=1 DOTNET_TC_CallCountThreshold=$calls \
-    "${program[@]}" -reporter verbose -xml "tests/out/$1$suffix.xml" >"tests/out/$1$suffix.txt" 2>&1 &
+  # Idle threads sleep at once, instead of spinning on a core that others need. The process group lets an interrupted
+  # run end the sites of a program too.
+  BROADSHEET_TEST_LONG=1 DOTNET_TC_CallCountThreshold=$calls DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0 \
+    setsid "${program[@]}" -reporter verbose -xml "tests/out/$1$suffix.xml" >"tests/out/$1$suffix.txt" 2>&1 &
   running[$1]=$!
 }
 
-# describe_progress NAME: prints something like "unit 1200/5300 (1 failed)".
+# describe_progress NAME: prints something like "unit 1200 (1 failed)".
 describe_progress() {
   awk -v name="$1" '
-    /test cases? to be run/ { match($0, /[0-9]+ test case/); total = substr($0, RSTART, RLENGTH) + 0 }
     /\[FINISHED\]/ { done++ }
     /\[FAIL\]$/ { failed++ }
-    END { printf "%s %d%s%s", name, done, total ? "/" total : "", failed ? " (" failed " failed)" : "" }
+    END { printf "%s %d%s", name, done, failed ? " (" failed " failed)" : "" }
   ' "tests/out/$1$suffix.txt"
 }
 
@@ -125,7 +128,7 @@ run_programs() {
     if [ $((SECONDS - shown)) -ge 20 ] && [ ${#running[@]} -gt 0 ]; then
       shown=$SECONDS progress=''
       for name in "${!running[@]}"; do progress+="${progress:+, }$(describe_progress "$name")"; done
-      announce "$progress"
+      announce "tests done: $progress${waiting[*]:+; then ${waiting[*]}}"
     fi
   done
 }

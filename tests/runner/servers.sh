@@ -5,6 +5,7 @@ if [ $EUID = 0 ]; then cache=/var/tmp; else cache=${XDG_CACHE_HOME:-$HOME/.cache
 cache=${BROADSHEET_TEST_CACHE:-$cache/broadsheet-tests}
 export BROADSHEET_TEST_CACHE=$cache
 server_pids=() setup_pid='' container=''
+declare -A starting=()
 
 stop_servers() {
   local pid
@@ -114,13 +115,12 @@ start_server() {
 }
 
 start_servers() {
-  local -A starting=()
-  local name backing=${BROADSHEET_TEST_BACKING:-}
+  local backing=${BROADSHEET_TEST_BACKING:-}
   [ -z "${BROADSHEET_TEST_SITE:-}" ] || wants unit stores browser || return 0
   if wants stores endtoend browser && [ -z "${BROADSHEET_TEST_MONGODB:-}" ]; then
     port=''
     if [ -n "$backing" ]; then
-      start_server mongodb
+      IN_MEMORY=1 start_server mongodb
     elif has docker && container=$(docker run --detach --ulimit nofile=64000 --publish 127.0.0.1::27017 mongo:8.0); then
       port=$(docker port "$container" 27017 | sed 's/.*://')
       starting[mongodb]=$port
@@ -140,5 +140,9 @@ start_servers() {
     export BROADSHEET_TEST_OPENSEARCH=http://127.0.0.1:$port
   fi
   [ ${#starting[@]} = 0 ] || announce "starting ${!starting[*]}"
+}
+
+wait_for_servers() {
+  local name
   for name in "${!starting[@]}"; do wait_for_port "${starting[$name]}" "$name"; done
 }
