@@ -1,3 +1,4 @@
+using Broadsheet.Tests.EndToEnd.Shapes;
 using Microsoft.Playwright;
 using Xunit;
 using static Microsoft.Playwright.Assertions;
@@ -82,7 +83,7 @@ public sealed class TextPictureTests(BrowserFixture browser) : IClassFixture<Bro
         await other.TypeAsync("{Home}A new first line{Enter}");
         await Expect(editor.Page.Locator(".text-body > p")).ToHaveCountAsync(3);
         await (
-            await upload.Task.WaitAsync(TimeSpan.FromSeconds(30), TestContext.Current.CancellationToken)
+            await upload.Task.WaitAsync(TestSite.DefaultTimeout, TestContext.Current.CancellationToken)
         ).ContinueAsync();
 
         Assert.Matches(

@@ -66,7 +66,7 @@ public sealed class ProgramCommandTests
         )!;
         try
         {
-            using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+            using var timeout = new CancellationTokenSource(TestSite.DefaultTimeout);
             await process.WaitForExitAsync(timeout.Token);
             return (process.ExitCode, await process.StandardError.ReadToEndAsync());
         }

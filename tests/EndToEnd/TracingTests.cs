@@ -42,18 +42,14 @@ public abstract class TracingTests(TestSite site, TraceCollector collector, para
             "RecordReceipts",
         ];
         var seen = collector.GetSpans(trace);
-        await Poll.UntilAsync(
-                "all steps of the trace",
-                () =>
-                {
-                    seen = collector.GetSpans(trace);
-                    return Task.FromResult(
-                        steps.All(step => seen.Any(span => Matches(span.Name, step)))
-                            && processes.All(process => seen.Any(span => span.Service == process))
-                    );
-                },
-                TimeSpan.FromSeconds(20)
-            )
+        await Poll.UntilAsync("all steps of the trace", () =>
+            {
+                seen = collector.GetSpans(trace);
+                return Task.FromResult(
+                    steps.All(step => seen.Any(span => Matches(span.Name, step)))
+                        && processes.All(process => seen.Any(span => span.Service == process))
+                );
+            })
             .ContinueWith(result =>
                 Assert.True(
                     result.IsCompletedSuccessfully,

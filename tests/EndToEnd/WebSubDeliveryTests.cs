@@ -20,7 +20,7 @@ public abstract class WebSubDeliveryTests(TestSite site) : WebServerTestBase(sit
 {
     private readonly string run = Guid.NewGuid().ToString("N")[..8];
     private readonly ConcurrentQueue<Dictionary<string, string>> subscribed = new();
-    private static readonly HttpClient HubClient = new() { Timeout = TimeSpan.FromSeconds(20) };
+    private static readonly HttpClient HubClient = new() { Timeout = TestSite.DefaultTimeout };
     private string feed = "";
 
     [Fact]

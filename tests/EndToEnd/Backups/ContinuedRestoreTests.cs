@@ -139,14 +139,9 @@ public sealed partial class ContinuedRestoreTests
         foreach (var id in changes.ArticleIds)
         {
             var page = await site.Site.GetArticlePageAsync(id);
-            // Each site counts its own readers, so the most read articles beside the text differ.
             var names = Names()
                 .Matches(
-                    page?[..page.LastIndexOf("</article>", StringComparison.Ordinal)].Split(
-                        ["block related", "class=\"ranking\""],
-                        StringSplitOptions.None
-                    )[0]
-                        ?? ""
+                    page?[..page.LastIndexOf("</article>", StringComparison.Ordinal)].Split("block related")[0] ?? ""
                 );
             state.Add($"page {id} {string.Join(' ', names)}");
         }

@@ -13,7 +13,10 @@ public sealed class MediaMoveTests
 
     private StoreSite store = null!;
 
-    private AllInOneProcess Site { get; } = new();
+    private AllInOneProcess Process { get; } = new();
+
+    // That process, and at the end the site that its backup is restored to.
+    private OneProcessSite Site => store.Site;
 
     [Fact]
     public Task Pictures_move_from_files_to_S3_through_kills_crashes_and_outages() => MoveAsync("sqlite");
@@ -25,7 +28,8 @@ public sealed class MediaMoveTests
     private async Task MoveAsync(string database)
     {
         await using var s3 = await S3Server.StartAsync();
-        await using var started = store = await StoreSite.StartAsync(Site, database);
+
+        await using var started = store = await StoreSite.StartAsync(Process, database);
         var ids = new List<string>();
         for (var number = 0; number < 12; number++)
             ids.Add(await UploadAsync(number));
@@ -35,7 +39,7 @@ public sealed class MediaMoveTests
         var kept = ids[2..];
         var masters = await ReadMastersAsync(kept);
         Assert.Contains("Set ConnectionStrings__S3", await store.RunAsync(2, "media", "move"));
-        var loaded = await File.ReadAllTextAsync($"/proc/{Site.Server.Id}/maps");
+        var loaded = await File.ReadAllTextAsync($"/proc/{Process.Server.Id}/maps");
         Assert.Equal((true, false), (loaded.Contains("Broadsheet.Storage.dll"), loaded.Contains("AWSSDK")));
 
         // A picture is killed while its master is on the way, and the site crashes while the last one is.
@@ -47,7 +51,7 @@ public sealed class MediaMoveTests
             if (request.Method != "PUT" || !request.Path.Value!.EndsWith("masters/" + crashedAt))
                 return true;
             hasCrashed = true;
-            await Site.Server.KillAsync();
+            await Process.Server.KillAsync();
             return false;
         });
         await RestartAsync(Connect(s3, $"http://127.0.0.1:{proxy.Port}"));
@@ -112,7 +116,7 @@ public sealed class MediaMoveTests
 
     private async Task RestartAsync(string connection)
     {
-        await Site.Server.KillAsync();
+        await Process.Server.KillAsync();
         Site.Settings[Setting] = connection;
         await Site.RestartAsync();
     }
@@ -125,7 +129,7 @@ public sealed class MediaMoveTests
 
     private async Task WaitForGaugeAsync(int value)
     {
-        using var client = new HttpClient { BaseAddress = Site.MetricsAddress };
+        using var client = new HttpClient { BaseAddress = Process.MetricsAddress };
         await Poll.UntilAsync($"the gauge at {value}", async () =>
             System.Text.RegularExpressions.Regex.IsMatch(
                 await client.GetStringAsync("/metrics"),

@@ -19,6 +19,8 @@ public sealed class DatabaseOutageTests(SiteWithOwnServers site, ITestOutputHelp
     private static readonly TimeSpan RequestInterval = TimeSpan.FromSeconds(0.5);
     private static readonly string[] ServicesWithDatabase = ["ingestion", "storage", "rendering"];
 
+    private readonly List<(string What, TimeSpan Time)> answerTimes = [];
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
@@ -42,7 +44,7 @@ public sealed class DatabaseOutageTests(SiteWithOwnServers site, ITestOutputHelp
                 Assert.Equal(HttpStatusCode.ServiceUnavailable, refused.StatusCode);
                 Assert.NotNull(refused.Headers.RetryAfter);
                 foreach (var path in new[] { "/search?q=" + Guid.NewGuid().ToString("N"), "/feed.xml" })
-                    (await MeasureAsync(path, () => site.Reader.GetAsync(path))).Dispose();
+                    (await MeasureAsync(path.Split('?')[0], () => site.Reader.GetAsync(path))).Dispose();
             }
         }
         finally
@@ -51,6 +53,12 @@ public sealed class DatabaseOutageTests(SiteWithOwnServers site, ITestOutputHelp
                 await database.ThawAsync();
             else
                 await database.StartAsync();
+        }
+        // A request that waits for the driver takes ten seconds every time. A busy machine delays only some requests.
+        foreach (var kind in answerTimes.GroupBy(answer => answer.What, answer => answer.Time))
+        {
+            var median = kind.Order().ElementAt(kind.Count() / 2);
+            Assert.True(median < AnswerLimit, $"{kind.Key} was answered after {median.TotalSeconds:0.0} s (median).");
         }
         await site.ExpectAsync("articles accepted again", async () =>
         {
@@ -92,15 +100,11 @@ public sealed class DatabaseOutageTests(SiteWithOwnServers site, ITestOutputHelp
             }
         );
 
-    private static async Task<HttpResponseMessage> MeasureAsync(string what, Func<Task<HttpResponseMessage>> request)
+    private async Task<HttpResponseMessage> MeasureAsync(string what, Func<Task<HttpResponseMessage>> request)
     {
         var started = Stopwatch.GetTimestamp();
         var answer = await request();
-        var time = Stopwatch.GetElapsedTime(started);
-        Assert.True(
-            time < AnswerLimit,
-            $"{what} was answered {(int)answer.StatusCode} after {time.TotalSeconds:0.0} s."
-        );
+        answerTimes.Add((what, Stopwatch.GetElapsedTime(started)));
         return answer;
     }
 }

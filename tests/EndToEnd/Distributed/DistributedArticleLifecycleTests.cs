@@ -4,6 +4,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
-[Collection("distributed")]
+[Collection("distributed processes")]
 [Trait("level", "all")]
-public sealed class DistributedArticleLifecycleTests(HostedDistributedSite site) : ArticleLifecycleTests(site);
+public sealed class DistributedArticleLifecycleTests(TracedSite site) : ArticleLifecycleTests(site);

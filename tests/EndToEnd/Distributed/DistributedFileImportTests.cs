@@ -6,7 +6,7 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 /// <inheritdoc />
 [Collection("distributed processes")]
 [Trait("level", "all")]
-public sealed class DistributedFileImportTests(DistributedSite site) : FileImportTests(site)
+public sealed class DistributedFileImportTests(TracedSite site) : FileImportTests(site)
 {
     /// <inheritdoc />
     protected override string DropFolder => Path.Combine(site.GetDataFolder("ingestion"), "drop");

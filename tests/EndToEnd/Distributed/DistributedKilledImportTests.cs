@@ -7,7 +7,7 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 /// <inheritdoc />
 [Collection("distributed processes")]
 [Trait("level", "all")]
-public sealed class DistributedKilledImportTests(DistributedSite site) : KilledImportTests(site)
+public sealed class DistributedKilledImportTests(TracedSite site) : KilledImportTests(site)
 {
     /// <inheritdoc />
     protected override async Task CrashAsync()

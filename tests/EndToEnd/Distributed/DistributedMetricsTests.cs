@@ -6,4 +6,4 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 /// <inheritdoc />
 [Collection("distributed processes")]
 [Trait("level", "all")]
-public sealed class DistributedMetricsTests(DistributedSite site) : MetricsTests(site, site.MetricsAddresses);
+public sealed class DistributedMetricsTests(TracedSite site) : MetricsTests(site, site.MetricsAddresses);

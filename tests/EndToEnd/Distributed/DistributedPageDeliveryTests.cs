@@ -4,6 +4,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
-[Collection("distributed")]
+[Collection("distributed processes")]
 [Trait("level", "all")]
-public sealed class DistributedPageDeliveryTests(HostedDistributedSite site) : PageDeliveryTests(site);
+public sealed class DistributedPageDeliveryTests(TracedSite site) : PageDeliveryTests(site);

@@ -6,7 +6,7 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 /// <inheritdoc />
 [Collection("distributed processes")]
 [Trait("level", "all")]
-public sealed class DistributedPlannedChangeTests(DistributedSite site, ITestOutputHelper output)
+public sealed class DistributedPlannedChangeTests(TracedSite site, ITestOutputHelper output)
     : PlannedChangeTests(site, output)
 {
     protected override Task KillAsync() => site["storage"].KillAsync();

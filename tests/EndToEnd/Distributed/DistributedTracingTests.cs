@@ -6,7 +6,7 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 /// <inheritdoc />
 [Collection("distributed processes")]
 [Trait("level", "all")]
-public sealed class DistributedTracingTests(DistributedSite site)
+public sealed class DistributedTracingTests(TracedSite site)
     : TracingTests(
         site,
         site.Traces,

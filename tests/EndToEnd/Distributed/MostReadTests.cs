@@ -9,7 +9,7 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 /// <summary>The list of the most read articles is correct, and no data about readers are stored.</summary>
 [Collection("distributed processes")]
 [Trait("level", "all")]
-public sealed class MostReadTests(DistributedSite site)
+public sealed class MostReadTests(TracedSite site)
 {
     private const int Articles = 8;
     private const int FewestRequests = 300;

@@ -7,7 +7,7 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 /// <summary>An article with a picture comes while Storage is down.</summary>
 [Collection("distributed processes")]
 [Trait("level", "all")]
-public sealed class PictureOutageTests(DistributedSite site)
+public sealed class PictureOutageTests(TracedSite site)
 {
     [Fact]
     public async Task A_picture_received_during_a_Storage_outage_is_shown_afterwards()

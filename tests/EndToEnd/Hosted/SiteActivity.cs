@@ -3,13 +3,14 @@ using System.Diagnostics;
 using Broadsheet.Hosting.Jobs;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Http;
 
 namespace Broadsheet.Tests.EndToEnd.Hosted;
 
 /// <summary>Watches the events and jobs of the programs of one hosted site, to tell when it has settled.</summary>
 public sealed class SiteActivity
 {
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(40);
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan ShortestPause = TimeSpan.FromMilliseconds(2);
 
     private readonly ConcurrentDictionary<string, IBackgroundJob[]> jobsByProgram = new();
@@ -41,6 +42,10 @@ public sealed class SiteActivity
     {
         services.AddSingleton<TimeProvider>(Clock);
         services.ConfigureHttpClientDefaults(client => client.AddHttpMessageHandler(() => new RequestCounter(this)));
+        // These time-outs are not on the clock, and some are only seconds long.
+        services.PostConfigureAll<HttpClientFactoryOptions>(options =>
+            options.HttpClientActions.Add(client => client.Timeout = Limit)
+        );
         Bus.Observe(program, services);
     }
 

@@ -4,7 +4,32 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-[Collection("one process")]
 [Trait("level", "all")]
-public sealed class OneProcessTracingTests(AllInOneProcess site)
-    : TracingTests(site, site.Traces, "broadsheet-all-in-one");
+public sealed class OneProcessTracingTests(OneProcessTracingTests.Fixture fixture)
+    : TracingTests(fixture.Site, fixture.Traces, "broadsheet-all-in-one"),
+        IClassFixture<OneProcessTracingTests.Fixture>
+{
+    /// <summary>A process that exports its traces.</summary>
+    public sealed class Fixture : IAsyncLifetime
+    {
+        public AllInOneProcess Site { get; } = new();
+
+        public TraceCollector Traces { get; } = new();
+
+        /// <inheritdoc />
+        public async ValueTask InitializeAsync()
+        {
+            await Traces.StartAsync();
+            foreach (var (name, value) in Traces.Settings)
+                Site.Settings[name] = value;
+            await Site.InitializeAsync();
+        }
+
+        /// <inheritdoc />
+        public async ValueTask DisposeAsync()
+        {
+            await Site.DisposeAsync();
+            await Traces.DisposeAsync();
+        }
+    }
+}

@@ -128,7 +128,7 @@ public sealed class RecordingTests(OneProcessSite site) : IClassFixture<OneProce
             Assert.Equal(episode[1_048_000..2_100_001], await part.Content.ReadAsByteArrayAsync());
 
             await store.SendAsync("POST", $"/api/articles/{id}/kill", new { reason = "Wrong recording" });
-            await site.ExpectAsync("the audio to go", async () => await AskAsync(audioUrl) == 410);
+            await store.Site.ExpectAsync("the audio to go", async () => await AskAsync(audioUrl) == 410);
             Assert.Equal(410, await AskAsync(videoUrl));
             await store.RunAsync(0, "erase", id, "--yes");
             Assert.Equal((404, 404), (await AskAsync(audioUrl), await AskAsync(videoUrl)));

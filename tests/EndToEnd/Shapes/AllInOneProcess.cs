@@ -2,7 +2,7 @@ using Broadsheet.Tests.Unit;
 
 namespace Broadsheet.Tests.EndToEnd.Shapes;
 
-/// <summary>All-in-one as a process of its own, for tests of starts, signals, crashes, metrics and traces.</summary>
+/// <summary>All-in-one as a process of its own, for tests of starts, signals, crashes and metrics.</summary>
 public sealed class AllInOneProcess : OneProcessSite
 {
     /// <summary>The process.</summary>
@@ -11,31 +11,12 @@ public sealed class AllInOneProcess : OneProcessSite
     /// <summary>URL at which Prometheus reads its metrics.</summary>
     public Uri MetricsAddress { get; } = new($"http://127.0.0.1:{LoopbackPorts.Reserve()}");
 
-    /// <summary>Receives its traces.</summary>
-    public TraceCollector Traces { get; } = new();
-
     /// <inheritdoc />
     protected override Hosted.SiteActivity? Activity => null;
 
     /// <inheritdoc />
-    public override async ValueTask DisposeAsync()
-    {
-        await base.DisposeAsync();
-        await Traces.DisposeAsync();
-    }
-
-    /// <inheritdoc />
-    protected override async Task StartAsync()
-    {
-        await Traces.StartAsync();
-        await base.StartAsync();
-    }
-
-    /// <inheritdoc />
     protected override TestServer CreateServer(Dictionary<string, string> settings, string[] arguments)
     {
-        foreach (var (name, value) in Traces.Settings)
-            settings.TryAdd(name, value);
         settings.TryAdd("Telemetry__MetricsAddress", MetricsAddress.OriginalString);
         return ServerProcess.CreateProgram("deploy/AllInOne", Address.Port, Folder, settings, arguments);
     }

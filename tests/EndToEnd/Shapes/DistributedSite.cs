@@ -63,9 +63,6 @@ public class DistributedSite : TestSite, IScalableSite
     /// <summary>Addresses at which Prometheus reads the metrics, by service.</summary>
     public IReadOnlyDictionary<string, Uri> MetricsAddresses => metricsAddresses;
 
-    /// <summary>Receives its traces.</summary>
-    public TraceCollector Traces { get; } = new();
-
     /// <summary>All processes of the services and the gateway, in the order of their first start.</summary>
     public IReadOnlyList<ServerProcess> Instances => instances;
 
@@ -101,7 +98,6 @@ public class DistributedSite : TestSite, IScalableSite
         if (!ServerProcess.HasBackingServers && TestContext.Current.Test is null)
             return;
         ServerProcess.RequireBackingServers();
-        await Traces.StartAsync();
         if (HasOwnServers)
             await Task.WhenAll(StartBrokersAsync(LoopbackPorts.Reserve(4)), StartDatabasesAsync());
         else
@@ -114,7 +110,7 @@ public class DistributedSite : TestSite, IScalableSite
         foreach (var service in services)
             ports[service] = LoopbackPorts.Reserve();
         ports["gateway"] = port;
-        foreach (var (name, value) in CreateSettings(Folder).Concat(Traces.Settings))
+        foreach (var (name, value) in CreateSettings(Folder))
             settings[name] = value;
         settings["ConnectionStrings__RabbitMQ"] = BrokerConnection;
         settings["ConnectionStrings__MongoDB"] = MongoConnection;
@@ -317,7 +313,6 @@ public class DistributedSite : TestSite, IScalableSite
             await server.DisposeAsync();
         foreach (var balancer in balancers.Values)
             await balancer.DisposeAsync();
-        await Traces.DisposeAsync();
         if (!HasOwnServers && MongoConnection.Length > 0)
             await SharedServers.DropDatabasesAsync(MongoConnection);
         GC.SuppressFinalize(this);

@@ -27,7 +27,7 @@ public sealed class NewsroomClient : IDisposable
         )
         {
             BaseAddress = address,
-            Timeout = TimeSpan.FromSeconds(30),
+            Timeout = TestSite.DefaultTimeout,
         };
         Http.DefaultRequestHeaders.Add("Origin", address.GetLeftPart(UriPartial.Authority));
     }
