@@ -78,6 +78,8 @@ public sealed partial class TextRoundTripTests(BrowserFixture browser) : IClassF
         {
             var before = await ReadAsync(site, id);
             await editor.Page.GotoAsync($"/newsroom/articles/{id}/edit");
+            // The editor opens its journal first, and binds its buttons only together with the text.
+            await editor.Page.Locator(".text-body").WaitForAsync();
             // The dialog sends the editor's text to the server, even if nothing was typed.
             await OpenAndCloseDialogAsync(editor);
             Assert.Equal("unchanged", (string?)(await editor.PublishAsync())["outcome"]);

@@ -95,7 +95,10 @@ public sealed partial class BackupTests(ITestOutputHelper output)
         await load.FinishAsync();
         Assert.Empty(load.PageFailures);
         Assert.Empty(load.ArticleFailures);
-        var paths = await Task.WhenAll(load.ArticleIds.Select(origin.WaitForPathAsync));
+        // One after another: all at once would be more than the gateway queues for Rendering.
+        string[] paths = [];
+        foreach (var id in load.ArticleIds)
+            paths = [.. paths, await origin.WaitForPathAsync(id)];
         await RunAsync(origin, "backup", folder);
         await RunAsync(copy, "restore", folder, "--continue");
         var (expected, restored) = (await ReadVersionsAsync(origin), await ReadVersionsAsync(copy));

@@ -5,7 +5,7 @@ declare -A projects=([unit]=Unit [stores]=Stores [endtoend]=EndToEnd [browser]=B
 declare -A running=()
 finished=() failures=() skip_reasons=()
 passed=0 failed=0 skipped=0
-suffix=''
+chosen_level=$level suffix=''
 [ "$level" != rest ] || suffix=-rest
 
 stop_programs() {
@@ -83,7 +83,7 @@ start_program() {
   esac
   # Every test of timing and of the browser is beyond the quick level. Two -trait options would mean either.
   if [ "$level" = quick ]; then
-    program+=(-trait- level=all)
+    program+=(-trait- level=all -trait- duration=long)
   elif [ "$level" = rest ] && [ "$1" != timing ] && [ "$1" != browser ]; then
     program+=(-trait level=all)
     [ "$long" = 0 ] || program+=(-trait duration=long)
@@ -138,13 +138,14 @@ add_failure() { failures+=("[FAIL] $1"$'\n'"       $2"); }
 
 # count_program NAME: prints the failures of a program, and adds its results to the totals.
 count_program() {
-  local log=tests/out/$1$suffix.txt part=${1/timing/unit} totals test bad left
+  local log=tests/out/$1$suffix.txt part=${1/timing/unit} totals test name bad left again
+  again="tests/run --$level --only $part${filter:+ --filter $(printf %q "$filter")}"
   totals=$(grep -E 'Total: [0-9]+, Errors: ' "$log" | tail -1 || true)
   # A filter need not match in every program.
   if [ -z "$totals" ] && [ -n "$filter" ] && grep -q ' Total: 0$' "$log"; then return; fi
   if [ -z "$totals" ]; then
     grep -vE '\[(STARTING|FINISHED)\]' "$log" | tail -40 || true
-    add_failure "$1 ended without a result; see $log" "tests/run --only $part"
+    add_failure "$1 ended without a result; see $log" "$again"
     failed=$((failed + 1))
     return
   fi
@@ -157,9 +158,11 @@ count_program() {
   echo "== failures of $1"
   sed -E '/\[(STARTING|FINISHED)\]/d; /^  (Discover|Starting|Finished)/d; /\[SKIP\]$/{N;d;}' "$log"
   while read -r test; do
-    add_failure "$test" "tests/run --only $part --filter $(sed -E 's/^Broadsheet\.Tests\.[A-Za-z]+\.//; s/\(.*//' <<<"$test")"
+    # The name of the class and the method, without type arguments and the values of a theory.
+    name=$(sed -E 's/^Broadsheet\.Tests\.[A-Za-z]+\.//; s/[(<].*//' <<<"$test")
+    add_failure "$test" "tests/run --only $part --filter $(printf %q "$name")"
   done < <(sed -n 's/ \[FAIL\]$//p' "$log")
-  [ "$(number Errors)" = 0 ] || add_failure "$1 had errors outside its tests; see $log" "tests/run --only $part"
+  [ "$(number Errors)" = 0 ] || add_failure "$1 had errors outside its tests; see $log" "$again"
 }
 
 report() {
@@ -179,6 +182,7 @@ report() {
   fi
   if [ $((passed + failed + skipped)) = 0 ]; then
     failures+=("[FAIL] No test's name contains $filter.")
+    [ "$chosen_level" = all ] || failures+=("       Only the tests of --$chosen_level were searched.")
     failed=1
   fi
   announce "done"

@@ -35,7 +35,11 @@ public sealed class SiteClock : TimeProvider
     /// <summary>Moves the clock. The timers that become due have fired when this returns.</summary>
     public void Advance(TimeSpan duration)
     {
-        ArgumentOutOfRangeException.ThrowIfLessThan(duration, TimeSpan.Zero);
+        if (duration < TimeSpan.Zero)
+            throw new ArgumentOutOfRangeException(
+                nameof(duration),
+                "That time has passed. Take deadlines from site.Now."
+            );
         Interlocked.Add(ref offsetTicks, duration.Ticks);
         foreach (var timer in timers.Keys.Where(timer => !timer.IsTimeout))
             timer.FollowClock();

@@ -32,9 +32,11 @@ public class OneProcessSite : TestSite
     /// <inheritdoc />
     protected override SiteActivity? Activity { get; } = new();
 
-    /// <summary>Starts the stopped program with the current <see cref="Settings"/>.</summary>
+    /// <summary>Starts the program with the current <see cref="Settings"/>. One that runs is stopped first.</summary>
     public async Task RestartAsync()
     {
+        if (Server is { IsRunning: true })
+            await Server.StopAsync();
         var settings = CreateSettings(Folder);
         settings["Data"] = Data;
         foreach (var (name, value) in Settings)

@@ -39,7 +39,7 @@ internal sealed partial record SourceFile(string Path, string[] Lines)
         Lines.Select(line => NamespaceLine().Match(line)).FirstOrDefault(match => match.Success)?.Groups[1].Value;
 
     /// <summary>Names of the types that stand directly in the namespace.</summary>
-    public IEnumerable<string> TopLevelTypes => FindTypes(indentation: 0);
+    public IEnumerable<string> TopLevelTypes => field ??= [.. FindTypes(indentation: 0)];
 
     /// <summary>Names of the types that stand directly in another type.</summary>
     public IEnumerable<string> NestedTypes => FindTypes(indentation: 4);
