@@ -139,6 +139,7 @@ internal static class ListNames
     public static bool IsOnHome(string list) =>
         IsSection(list)
         || list.StartsWith("edition:", StringComparison.Ordinal)
+        || list.StartsWith("breaking:", StringComparison.Ordinal)
         || list.StartsWith("pins:", StringComparison.Ordinal);
 
     /// <summary>The tag of pages that show the list; null if another tag covers them.</summary>

@@ -580,6 +580,25 @@ public abstract class ReadModelTests : IAsyncLifetime
     private protected virtual IReadModel OpenSecond(IReadModel model) => model;
 
     [Fact]
+    public async Task Breaking_news_reaches_the_home_content_at_once_and_leaves_it_with_its_withdrawal()
+    {
+        Assert.Empty(await ReadBreakingAsync());
+        await AddVersionAsync(Article(1) with { Urgency = 1 });
+        Assert.Single(await ReadBreakingAsync());
+        await AddVersionAsync(Article(1, version: 2, status: ArticleStatus.Withdrawn) with { Urgency = 1 });
+        Assert.Empty(await ReadBreakingAsync());
+
+        async Task<IReadOnlyList<Article>> ReadBreakingAsync()
+        {
+            // MongoDB caches lists only once something has written their versions.
+            await AddVersionAsync(Article(2));
+            return (
+                await model.GetHomeContentAsync(SectionAddresses.All, 100, _ => [(ListNames.Breaking(""), 1)], None)
+            ).Lists[0];
+        }
+    }
+
+    [Fact]
     public async Task Home_content_is_refreshed_after_a_change_by_any_process()
     {
         var other = OpenSecond(model);
