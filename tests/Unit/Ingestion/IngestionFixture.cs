@@ -86,7 +86,12 @@ internal sealed class IngestionFixture : IAsyncDisposable
     /// <summary>A client with a key, or without one if it is null.</summary>
     public HttpClient CreateClient(string? key = ApiKey)
     {
-        var handler = new SocketsHttpHandler { UseCookies = false, AllowAutoRedirect = false };
+        var handler = new SocketsHttpHandler
+        {
+            UseCookies = false,
+            AllowAutoRedirect = false,
+            Expect100ContinueTimeout = RequestTimeout,
+        };
         var client = new HttpClient(handler) { BaseAddress = Address, Timeout = RequestTimeout };
         client.DefaultRequestHeaders.Authorization = key is null ? null : new AuthenticationHeaderValue("Bearer", key);
         return client;

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Headers;
 using System.Security.Cryptography;
 using System.Text;
 using Broadsheet.Hosting;
@@ -169,14 +168,6 @@ public sealed class UnauthenticatedRequestTests : IAsyncLifetime
             var (content, status) in new (HttpContent, HttpStatusCode)[]
             {
                 (new FormUrlEncodedContent([new("key", new string('x', 5_000))]), HttpStatusCode.RequestEntityTooLarge),
-                (
-                    ToChunked(new FormUrlEncodedContent([new("key", new string('x', 500_000))])),
-                    HttpStatusCode.RequestEntityTooLarge
-                ),
-                (
-                    new MultipartFormDataContent { { new ByteArrayContent(new byte[3_000_000]), "key", "key.bin" } },
-                    HttpStatusCode.UnsupportedMediaType
-                ),
                 (new FormUrlEncodedContent([new("key", "wrong")]), HttpStatusCode.Unauthorized),
                 (new FormUrlEncodedContent([new("key", IngestionFixture.ApiKey)]), HttpStatusCode.Redirect),
             }
@@ -184,6 +175,23 @@ public sealed class UnauthenticatedRequestTests : IAsyncLifetime
         {
             using var answer = await client.PostAsync("/ops/sign-in", content);
             Assert.Equal(status, answer.StatusCode);
+        }
+        // A client that is still sending may see the closed connection instead of the answer, so these stop in time.
+        using (var connection = await service.ConnectAsync())
+        {
+            await connection.WriteAsync(
+                CreateHead("POST", "/ops/sign-in", "application/x-www-form-urlencoded", "Transfer-Encoding: chunked")
+            );
+            Assert.StartsWith("HTTP/1.1 100", await connection.ReadHeadAsync("A form of unknown length"));
+            await connection.WriteAsync($"{500_000:x}\r\nkey={new string('x', 5_000)}");
+            Assert.StartsWith("HTTP/1.1 413", await connection.ReadHeadAsync("A form that is too long"));
+        }
+        using (var connection = await service.ConnectAsync())
+        {
+            await connection.WriteAsync(
+                CreateHead("POST", "/ops/sign-in", "multipart/form-data; boundary=x", "Content-Length: 3000000")
+            );
+            Assert.StartsWith("HTTP/1.1 415", await connection.ReadHeadAsync("A file"));
         }
         Assert.Empty(Directory.GetFiles(IngestionFixture.TemporaryFolder));
     }
@@ -222,6 +230,8 @@ public sealed class UnauthenticatedRequestTests : IAsyncLifetime
                 };
             using var taken = await client.PostAsync("/ops/sources/import", Form(3_000_000));
             Assert.Equal(HttpStatusCode.Redirect, taken.StatusCode);
+            // So the client does not send a body that the server refuses by closing the connection.
+            client.DefaultRequestHeaders.ExpectContinue = true;
             using var large = await client.PostAsync("/ops/sources/import", Form(6_000_000));
             Assert.Equal(HttpStatusCode.RequestEntityTooLarge, large.StatusCode);
             using var elsewhere = await client.PostAsync("/ops/sources/find", Form(1));
@@ -277,12 +287,6 @@ public sealed class UnauthenticatedRequestTests : IAsyncLifetime
         return request;
     }
 
-    private static StreamContent ToChunked(HttpContent content) =>
-        new(new UnsizedStream(content.ReadAsStream()))
-        {
-            Headers = { ContentType = MediaTypeHeaderValue.Parse("application/x-www-form-urlencoded") },
-        };
-
     private static string CreateHead(string method, string path, string type, string length) =>
         $"{method} {path} HTTP/1.1\r\nHost: a.example\r\nContent-Type: {type}\r\n{length}\r\nExpect: 100-continue\r\n\r\n";
 
@@ -326,11 +330,4 @@ public sealed class UnauthenticatedRequestTests : IAsyncLifetime
             RoutePatternParameterPart { ParameterPolicies: [{ Content: "length(32)" }] } => new('a', 32),
             _ => "aaaaaaaaaaaa",
         };
-
-    /// <summary>A body whose length is not known before it ends, so that it is sent in chunks.</summary>
-    private sealed class UnsizedStream(Stream inner) : ForwardOnlyStream
-    {
-        public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>
-            inner.ReadAsync(buffer, cancellationToken);
-    }
 }
