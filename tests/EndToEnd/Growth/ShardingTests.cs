@@ -21,6 +21,7 @@ public sealed class ShardingTests : IAsyncDisposable
         "storage.claims _id",
         "storage.livePosts _id",
         "storage.masters.chunks files_id",
+        "storage.recordingChunks _id",
         "storage.renditions.chunks files_id",
         "storage.versions _id",
     ];
