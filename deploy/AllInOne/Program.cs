@@ -27,5 +27,6 @@ if (CommandHelp.RejectUnknown([.. settings], "broadsheet --help lists the comman
 return HealthProbe.RunIfRequested([.. settings], SiteProcess.DefaultUrl)
     ?? SiteProcess.Run(
         settings,
-        hasSamples: !args.Contains("--no-samples") && (word != "serve" || args.Contains("--samples"))
+        hasSamples: !args.Contains("--no-samples") && (word != "serve" || args.Contains("--samples")),
+        SiteProcess.Modules
     );

@@ -1,6 +1,7 @@
 using Broadsheet.Gateway;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Messaging;
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Ingestion;
 using Broadsheet.Newsroom;
 using Broadsheet.Rendering;
@@ -16,25 +17,22 @@ using Microsoft.Extensions.Options;
 namespace Broadsheet.AllInOne;
 
 /// <summary><c>broadsheet serve</c>: all services and the gateway in one process.</summary>
-internal static class SiteProcess
+public static class SiteProcess
 {
     public const string DefaultUrl = "http://localhost:8080";
 
-    private static readonly (
-        Action<WebApplicationBuilder> Add,
-        Action<IBusRegistrationConfigurator> Consumers,
-        Action<IEndpointRouteBuilder>? Map
-    )[] Modules =
+    /// <summary>The modules of all services. A new service is registered here.</summary>
+    public static IReadOnlyList<SiteModule> Modules { get; } =
     [
-        (IngestionService.Add, IngestionService.Consumers, IngestionService.Map),
-        (StorageService.Add, StorageService.Consumers, StorageService.Map),
-        (SearchService.Add, SearchService.Consumers, SearchService.Map),
-        (RenderingService.Add, RenderingService.Consumers, null),
-        (NewsroomService.Add, NewsroomService.Consumers, NewsroomService.Map),
+        .. IngestionService.Modules,
+        new StorageService(),
+        new SearchService(),
+        new RenderingService(),
+        new NewsroomService(),
     ];
 
     /// <summary>Runs the site until it is stopped, and returns the exit code.</summary>
-    public static int Run(IEnumerable<string> settings, bool hasSamples)
+    public static int Run(IEnumerable<string> settings, bool hasSamples, IReadOnlyList<SiteModule> modules)
     {
         MemoryTrimmer.ConfigureAllocator();
         // The gateway sends Rendering any path that a reader asks for. So Rendering has a port of its own, where no
@@ -42,7 +40,7 @@ internal static class SiteProcess
         using BoundPort services = new(),
             rendering = new();
         return Startup.Run(
-            () => Prepare(settings, hasSamples, services, rendering),
+            () => Prepare(settings, hasSamples, modules, services, rendering),
             app => Map(app, services.Number, rendering.Number),
             meanwhile: app =>
             {
@@ -58,6 +56,7 @@ internal static class SiteProcess
     private static WebApplicationBuilder Prepare(
         IEnumerable<string> settings,
         bool hasSamples,
+        IReadOnlyList<SiteModule> modules,
         BoundPort servicesPort,
         BoundPort renderingPort
     )
@@ -82,14 +81,17 @@ internal static class SiteProcess
         renderingPort.HandToServer(builder.Services);
         builder.UseListeningAddress(publicUrls);
         builder.GenerateServiceToken();
-        foreach (var service in ServiceOptions.Names)
+        foreach (var service in modules.Select(module => module.Manifest.Service))
             builder.Configuration[$"Services:{service}"] =
                 $"http://127.0.0.1:{(service == "rendering" ? renderingPort : servicesPort).Number}";
 
-        foreach (var module in Modules)
-            module.Add(builder);
+        foreach (var module in modules)
+            builder.AddModule(module);
         GatewayService.Add(builder);
-        builder.AddBus([.. Modules.Select(module => module.Consumers), GatewayService.Consumers]);
+        builder.AddBus([
+            .. modules.Select(module => (Action<IBusRegistrationConfigurator>)module.AddConsumers),
+            GatewayService.Consumers,
+        ]);
 
         int[] innerPorts = [servicesPort.Number, renderingPort.Number];
         builder.Services.AddSingleton(services =>
@@ -113,16 +115,19 @@ internal static class SiteProcess
     {
         // Added after the check of the public ports, which would find these two taken.
         app.Configuration["urls"] += $";http://127.0.0.1:{servicesPort};http://127.0.0.1:{renderingPort}";
+        var modules = app.Services.GetServices<SiteModule>().ToList();
+        var readers = modules.OfType<RenderingService>().Single();
+        modules.Remove(readers);
         MapInnerPort(app, servicesPort, services =>
         {
-            NewsroomService.Use(services);
+            modules.ForEach(module => module.Use(services));
             services.UseWhen(
                 context => context.GetEndpoint()?.Metadata.GetMetadata<IAuthorizeData>() is not null,
                 restricted => restricted.UseAuthorization()
             );
-            services.UseEndpoints(routes => Array.ForEach(Modules, module => module.Map?.Invoke(routes)));
+            services.UseEndpoints(routes => modules.ForEach(routes.MapModule));
         });
-        MapInnerPort(app, renderingPort, pages => pages.UseEndpoints(RenderingService.Map));
+        MapInnerPort(app, renderingPort, pages => pages.UseEndpoints(readers.Map));
         app.UseDefaults().SkipDefaultAuthentication();
         GatewayService.Map(app);
     }

@@ -2,6 +2,7 @@ using Broadsheet.Gateway.Hosts;
 using Broadsheet.Gateway.Limits;
 using Broadsheet.Gateway.Responses;
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Site;
 using Microsoft.AspNetCore.DataProtection.KeyManagement;
 using Microsoft.Extensions.Options;
@@ -14,46 +15,8 @@ namespace Broadsheet.Gateway.Routing;
 /// <summary>The public routes of the services, and the responses while a service is down.</summary>
 internal static class ApiRoutes
 {
-    // All public routes except pages. Other addresses of the services are unreachable from outside.
-    private static readonly (string Path, string Service)[] Routes =
-    [
-        ("/api/articles/{**rest}", "ingestion"),
-        ("/api/documents/{**rest}", "ingestion"),
-        ("/api/preview", "ingestion"),
-        ("/api/export", "ingestion"),
-        ("/api/me", "ingestion"),
-        ("/api/reads", "ingestion"),
-        ("/api/sources/{**rest}", "ingestion"),
-        ("/api/sources.opml", "ingestion"),
-        ("/api/media/{**rest}", "ingestion"),
-        ("/api/recordings/{**rest}", "ingestion"),
-        ("/api/site/{**rest}", "ingestion"),
-        ("/api/imports/{**rest}", "ingestion"),
-        ("/api/mirrors/{**rest}", "ingestion"),
-        ("/api/keys/{**rest}", "ingestion"),
-        ("/api/webhooks/{**rest}", "ingestion"),
-        ("/api/failed/{**rest}", "ingestion"),
-        ("/api/backup/{**rest}", "ingestion"),
-        ("/api/status/{**rest}", "ingestion"),
-        ("/api/rebuild/{**rest}", "ingestion"),
-        ("/api/samples", "ingestion"),
-        ("/api/openapi/{**rest}", "ingestion"),
-        ("/api/openapi.json", "ingestion"),
-        ("/api/search/{**rest}", "search"),
-        ("/api/drafts/{**rest}", "newsroom"),
-        ("/api/people/{**rest}", "newsroom"),
-        ("/api/audit", "newsroom"),
-        ("/newsroom/{**rest}", "newsroom"),
-        // The operators' pages, the site's own hub, and the callback for the hubs of sources.
-        ("/ops/{**rest}", "ingestion"),
-        ("/websub", "ingestion"),
-        ("/websub/{token}", "ingestion"),
-        // PictureMiddleware serves the renditions. Storage explains other names below a picture.
-        (RenditionPath, "storage"),
-    ];
-
     /// <summary>Patterns of the public addresses.</summary>
-    public static IEnumerable<string> PublicPaths => Routes.Select(route => route.Path);
+    public static IEnumerable<string> PublicPaths => ModuleManifest.BuiltIn.SelectMany(module => module.PublicPaths);
 
     private const string RenditionPath = "/media/{id:regex(^[0-9a-f]{{32}}$)}/{name}";
 
@@ -64,38 +27,15 @@ internal static class ApiRoutes
     // Reconnects now and then, so that new instances get traffic and old ones can stop.
     private static readonly TimeSpan ConnectionLifetime = TimeSpan.FromMinutes(1);
 
-    /// <summary>Registers the reverse proxy with the routes above.</summary>
+    /// <summary>Registers the reverse proxy with the public paths of all modules.</summary>
     public static void AddApiRoutes(this WebApplicationBuilder builder)
     {
-        var configured = Routes
-            .Where(route => builder.Configuration.GetServiceNames().Contains(route.Service))
-            .ToList();
-        var routes = configured.Select(route => new RouteConfig
-        {
-            RouteId = route.Path,
-            ClusterId = route.Service,
-            Match = new RouteMatch
-            {
-                Path = route.Path,
-                Methods = route.Path == RenditionPath ? [HttpMethods.Get, HttpMethods.Head] : null,
-            },
-        });
-        var services = configured
-            .Select(route => route.Service)
-            .Distinct()
-            .Select(service => new ClusterConfig
-            {
-                ClusterId = service,
-                Destinations = new Dictionary<string, DestinationConfig>
-                {
-                    [service] = new() { Address = builder.Configuration.GetServiceAddress(service).ToString() },
-                },
-                HttpRequest = new ForwarderRequestConfig { ActivityTimeout = ActivityTimeout },
-            });
+        builder.Services.AddSingleton<IProxyConfigProvider>(services =>
+            CreateConfig(services.GetRequiredService<ModuleCatalog>(), builder.Configuration)
+        );
         var token = ServiceToken.FromConfiguration(builder.Configuration);
         builder
             .Services.AddReverseProxy()
-            .LoadFromMemory([.. routes], [.. services])
             .AddTransforms(transforms =>
             {
                 transforms
@@ -129,11 +69,41 @@ internal static class ApiRoutes
         builder.Logging.AddFilter("Yarp", LogLevel.Error);
     }
 
-    /// <summary>Maps the routes above, with their checks and error responses.</summary>
+    /// <summary>Maps these routes, with their checks and error responses.</summary>
     public static void MapApiRoutes(this IEndpointRouteBuilder routes) =>
         routes.MapReverseProxy(proxy =>
             proxy.Use(NewsroomRoutes.ServeFormerSectionAsync).Use(CheckRequestAsync).Use(HandleFailureAsync)
         );
+
+    private static InMemoryConfigProvider CreateConfig(ModuleCatalog modules, IConfiguration configuration)
+    {
+        var configured = modules
+            .Modules.SelectMany(module => module.PublicPaths, (module, path) => (Path: path, module.Service))
+            .ToList();
+        var routes = configured.Select(route => new RouteConfig
+        {
+            RouteId = route.Path,
+            ClusterId = route.Service,
+            Match = new RouteMatch
+            {
+                Path = route.Path,
+                Methods = route.Path == RenditionPath ? [HttpMethods.Get, HttpMethods.Head] : null,
+            },
+        });
+        var services = configured
+            .Select(route => route.Service)
+            .Distinct()
+            .Select(service => new ClusterConfig
+            {
+                ClusterId = service,
+                Destinations = new Dictionary<string, DestinationConfig>
+                {
+                    [service] = new() { Address = configuration.GetServiceAddress(service).ToString() },
+                },
+                HttpRequest = new ForwarderRequestConfig { ActivityTimeout = ActivityTimeout },
+            });
+        return new([.. routes], [.. services]);
+    }
 
     private static Task CheckRequestAsync(HttpContext context, RequestDelegate next)
     {

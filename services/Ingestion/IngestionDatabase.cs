@@ -1,7 +1,4 @@
-using Broadsheet.Ingestion.Access;
-using Broadsheet.Ingestion.Admin.Backup;
-using Broadsheet.Ingestion.Admin.FailedMessages;
-using Broadsheet.Ingestion.Admin.Removals;
+using Broadsheet.Admin;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Stores;
@@ -14,21 +11,8 @@ internal sealed class IngestionDatabase(string path) : IDisposable
     public SqliteDatabase Sqlite { get; } =
         SqliteDatabase.OpenPrimary(
             path,
-            SqliteAcceptanceStore.Schema
-                + SqliteSourceStore.Schema
-                + SqliteApiKeyStore.Schema
-                + SqliteOperatorSessionStore.Schema
-                + SqliteRestoreLogStore.Schema
-                + SqliteFailedMessageStore.Schema
-                + SqlitePurgeStore.Schema
-                + SqliteRemovalStore.Schema,
-            upgrades:
-            [
-                SqliteApiKeyStore.Upgrade,
-                SqliteApiKeyStore.ScopesUpgrade,
-                SqliteApiKeyStore.SectionsUpgrade,
-                SqliteApiKeyStore.PolicyUpgrade,
-            ]
+            SqliteAcceptanceStore.Schema + SqliteSourceStore.Schema + AdminStores.Schema,
+            AdminStores.Upgrades
         );
 
     public void Dispose() => Sqlite.Dispose();

@@ -1,5 +1,5 @@
 using Broadsheet.Hosting;
-using Broadsheet.Hosting.Messaging;
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Ingestion;
 using Broadsheet.Site;
 using Broadsheet.Tool;
@@ -14,15 +14,15 @@ if (HealthProbe.RunIfRequested(args) is { } exitCode)
     return exitCode;
 return Startup.Run(
     () =>
-    {
-        var builder = ProcessDefaults.CreateBuilder(args).AddDefaults("ingestion").AddSite().RequireServiceToken();
-        IngestionService.Add(builder);
-        builder.AddBus(IngestionService.Consumers);
-        return builder;
-    },
+        ProcessDefaults
+            .CreateBuilder(args)
+            .AddDefaults("ingestion")
+            .AddSite()
+            .RequireServiceToken()
+            .AddModules(IngestionService.Modules),
     app =>
     {
         app.UseDefaults().UseServiceToken().UseAuthorization();
-        IngestionService.Map(app);
+        app.MapModules();
     }
 );

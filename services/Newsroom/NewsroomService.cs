@@ -1,3 +1,6 @@
+using Broadsheet.Hosting;
+using Broadsheet.Hosting.Backup;
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Audit;
@@ -21,8 +24,8 @@ using Broadsheet.Newsroom.Redirects;
 using Broadsheet.Newsroom.Settings;
 using Broadsheet.Newsroom.StaticPages;
 using Broadsheet.Newsroom.Terms;
+using Broadsheet.Stores;
 using Broadsheet.Stores.Documents;
-using MassTransit;
 
 namespace Broadsheet.Newsroom;
 
@@ -30,7 +33,7 @@ namespace Broadsheet.Newsroom;
 /// Lets people write, review, publish and correct articles in a browser. Stores people and drafts. Published articles
 /// stay in Storage, and are read and changed through the article API.
 /// </summary>
-public static class NewsroomService
+public sealed class NewsroomService() : SiteModule(ModuleManifest.Find("newsroom"))
 {
     /// <summary>The first line of <c>--help</c>.</summary>
     public const string About = "Broadsheet newsroom: pages on which people write, review and publish articles.";
@@ -39,9 +42,14 @@ public static class NewsroomService
     internal const string Name = "newsroom";
 
     /// <summary>Registers the services of Newsroom.</summary>
-    public static void Add(WebApplicationBuilder builder)
+    public override void Add(WebApplicationBuilder builder)
     {
-        builder.AddDatabase();
+        builder.AddDatabase(Name);
+        builder.AddReadiness("newsroom store", async (services, cancellation) =>
+        {
+            await services.GetRequiredService<DocumentCollection<Person>>().FindAsync("", cancellation);
+            return null;
+        });
         builder.Services.AddHttpContextAccessor().AddRazorComponents();
         builder.Services.AddScoped(services => services.GetRequiredService<IHttpContextAccessor>().HttpContext!);
         builder.Services.AddScoped(services => services.GetRequiredService<HttpContext>().Features.Get<Actor>()!);
@@ -63,11 +71,11 @@ public static class NewsroomService
         builder.AddLiveBlogs();
     }
 
-    /// <summary>Newsroom consumes no events.</summary>
-    public static void Consumers(IBusRegistrationConfigurator bus) { }
+    public override ModuleEraser CreateEraser(IServiceProvider services) =>
+        ActivatorUtilities.CreateInstance<DraftEraser>(services);
 
     /// <summary>Adds the middleware of Newsroom's requests. Call it after routing.</summary>
-    public static void Use(IApplicationBuilder app) => app.UseWhen(AccessMiddleware.Applies, newsroom =>
+    public override void Use(IApplicationBuilder app) => app.UseWhen(AccessMiddleware.Applies, newsroom =>
         {
             newsroom.UseForwardedHeaders(AccessMiddleware.ForwardedHeaders);
             newsroom.UseMiddleware<SessionMiddleware>();
@@ -75,14 +83,13 @@ public static class NewsroomService
         });
 
     /// <summary>Maps the pages, and the API for programs and for the pages' scripts.</summary>
-    public static void Map(IEndpointRouteBuilder routes)
+    public override void Map(IEndpointRouteBuilder routes)
     {
         // AccessMiddleware rejects requests from other sites, so forms need no token.
         var pages = routes.MapGroup("/newsroom").DisableAntiforgery().ExcludeFromDescription();
         pages.MapGet("/assets/{name}", StaticAssets.Serve).AllowAnonymous();
         routes.MapDrafts(pages);
-        routes.MapBackup();
-        routes.MapDraftErasure();
+
         routes.MapDraftImport();
         routes.MapPeople(pages);
         routes.MapAudit(pages);

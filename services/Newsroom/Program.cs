@@ -1,5 +1,5 @@
 using Broadsheet.Hosting;
-using Broadsheet.Hosting.Messaging;
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Newsroom;
 using Broadsheet.Newsroom.FirstRun;
 using Broadsheet.Site;
@@ -15,16 +15,15 @@ if (HealthProbe.RunIfRequested(args) is { } exitCode)
     return exitCode;
 return Startup.Run(
     () =>
-    {
-        var builder = ProcessDefaults.CreateBuilder(args).AddDefaults("newsroom").AddSite().RequireServiceToken();
-        NewsroomService.Add(builder);
-        builder.AddBus(NewsroomService.Consumers);
-        return builder;
-    },
+        ProcessDefaults
+            .CreateBuilder(args)
+            .AddDefaults("newsroom")
+            .AddSite()
+            .RequireServiceToken()
+            .AddModules(new NewsroomService()),
     app =>
     {
         app.UseDefaults().UseServiceToken().SkipDefaultAuthentication();
-        NewsroomService.Use(app);
-        NewsroomService.Map(app);
+        app.MapModules();
     }
 );

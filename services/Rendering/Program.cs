@@ -1,5 +1,5 @@
 using Broadsheet.Hosting;
-using Broadsheet.Hosting.Messaging;
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Rendering;
 using Broadsheet.Site;
 
@@ -11,11 +11,11 @@ if (HealthProbe.RunIfRequested(args) is { } exitCode)
     return exitCode;
 return Startup.Run(
     () =>
-    {
-        var builder = ProcessDefaults.CreateBuilder(args).AddDefaults("rendering").AddSite().RequireServiceToken();
-        RenderingService.Add(builder);
-        builder.AddBus(RenderingService.Consumers);
-        return builder;
-    },
-    app => RenderingService.Map(app.UseDefaults().UseServiceToken())
+        ProcessDefaults
+            .CreateBuilder(args)
+            .AddDefaults("rendering")
+            .AddSite()
+            .RequireServiceToken()
+            .AddModules(new RenderingService()),
+    app => app.UseDefaults().UseServiceToken().MapModules()
 );

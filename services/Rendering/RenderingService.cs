@@ -1,8 +1,10 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Fronts;
 using Broadsheet.Rendering.Pages;
@@ -23,13 +25,13 @@ namespace Broadsheet.Rendering;
 /// Renders the website's pages from its own read model. Events keep the model up to date; Storage's export rebuilds it.
 /// Each page names its tags in <c>Cache-Tag</c>, and <see cref="PagesChanged"/> names the tags that changed.
 /// </summary>
-public static class RenderingService
+public sealed class RenderingService() : SiteModule(ModuleManifest.Find("rendering"))
 {
     /// <summary>First line of <c>--help</c>.</summary>
     public const string About = "Broadsheet rendering: renders the website's pages.";
 
     /// <summary>Registers the service's dependencies.</summary>
-    public static void Add(WebApplicationBuilder builder)
+    public override void Add(WebApplicationBuilder builder)
     {
         builder.AddValidatedOptions<RenderingOptions>("Rendering");
         builder.AddStoreFailures();
@@ -89,7 +91,7 @@ public static class RenderingService
     }
 
     /// <summary>Adds the service's consumers to the bus.</summary>
-    public static void Consumers(IBusRegistrationConfigurator bus)
+    public override void AddConsumers(IBusRegistrationConfigurator bus)
     {
         bus.AddConsumerPerShape<ShowArticle>(IReadModel.Shape);
         bus.AddConsumerPerShape<ShowLivePost>(IReadModel.Shape);
@@ -99,5 +101,5 @@ public static class RenderingService
     }
 
     /// <summary>Maps the service's routes.</summary>
-    public static void Map(IEndpointRouteBuilder routes) => routes.MapPages();
+    public override void Map(IEndpointRouteBuilder routes) => routes.MapPages();
 }

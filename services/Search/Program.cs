@@ -1,5 +1,5 @@
 using Broadsheet.Hosting;
-using Broadsheet.Hosting.Messaging;
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Search;
 using Broadsheet.Site;
 
@@ -11,11 +11,11 @@ if (HealthProbe.RunIfRequested(args) is { } exitCode)
     return exitCode;
 return Startup.Run(
     () =>
-    {
-        var builder = ProcessDefaults.CreateBuilder(args).AddDefaults("search").AddSite().RequireServiceToken();
-        SearchService.Add(builder);
-        builder.AddBus(SearchService.Consumers);
-        return builder;
-    },
-    app => SearchService.Map(app.UseDefaults().UseServiceToken())
+        ProcessDefaults
+            .CreateBuilder(args)
+            .AddDefaults("search")
+            .AddSite()
+            .RequireServiceToken()
+            .AddModules(new SearchService()),
+    app => app.UseDefaults().UseServiceToken().MapModules()
 );

@@ -1,8 +1,10 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Metrics;
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Search.Engines;
 using Broadsheet.Search.Engines.Lucene;
 using Broadsheet.Search.Engines.OpenSearch;
@@ -13,7 +15,7 @@ using MassTransit;
 namespace Broadsheet.Search;
 
 /// <summary>Full-text search over all articles, by the rules of each article's language.</summary>
-public static partial class SearchService
+public sealed partial class SearchService() : SiteModule(ModuleManifest.Find("search"))
 {
     /// <summary>Name of the service in receipts.</summary>
     internal const string ServiceName = "search";
@@ -28,7 +30,7 @@ public static partial class SearchService
     /// Registers the services of Search. The engine is OpenSearch if <c>ConnectionStrings:OpenSearch</c> is set, else
     /// Lucene.
     /// </summary>
-    public static void Add(WebApplicationBuilder builder)
+    public override void Add(WebApplicationBuilder builder)
     {
         builder.AddValidatedOptions<SearchOptions>("Search");
         if (builder.Configuration.GetConnectionString("OpenSearch") is { Length: > 0 } connection)
@@ -48,7 +50,7 @@ public static partial class SearchService
     public static void Open(IServiceProvider services) => _ = services.GetService<Lazy<ArticleIndex>>()?.Value;
 
     /// <summary>Adds the consumers of Search to the bus of the process, after <see cref="Add"/>.</summary>
-    public static void Consumers(IBusRegistrationConfigurator bus)
+    public override void AddConsumers(IBusRegistrationConfigurator bus)
     {
         bus.AddConsumerPerProcess<RebuildIndex>();
         if (bus.Any(service => service.ServiceType == typeof(OpenSearchAddress)))
@@ -61,7 +63,7 @@ public static partial class SearchService
     }
 
     /// <summary>Maps the routes.</summary>
-    public static void Map(IEndpointRouteBuilder routes) =>
+    public override void Map(IEndpointRouteBuilder routes) =>
         SearchApi.Map(routes.MapGroup("").AddEndpointFilter(RejectIfUnavailableAsync));
 
     private static void AddLucene(WebApplicationBuilder builder)

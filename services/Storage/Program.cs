@@ -1,5 +1,5 @@
 using Broadsheet.Hosting;
-using Broadsheet.Hosting.Messaging;
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Site;
 using Broadsheet.Storage;
 
@@ -11,11 +11,11 @@ if (HealthProbe.RunIfRequested(args) is { } exitCode)
     return exitCode;
 return Startup.Run(
     () =>
-    {
-        var builder = ProcessDefaults.CreateBuilder(args).AddDefaults("storage").AddSite().RequireServiceToken();
-        StorageService.Add(builder);
-        builder.AddBus(StorageService.Consumers);
-        return builder;
-    },
-    app => StorageService.Map(app.UseDefaults().UseServiceToken())
+        ProcessDefaults
+            .CreateBuilder(args)
+            .AddDefaults("storage")
+            .AddSite()
+            .RequireServiceToken()
+            .AddModules(new StorageService()),
+    app => app.UseDefaults().UseServiceToken().MapModules()
 );

@@ -1,7 +1,9 @@
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Metrics;
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Storage.Backup;
 using Broadsheet.Storage.Copies;
@@ -20,13 +22,13 @@ namespace Broadsheet.Storage;
 /// Stores every version of every article, decides which versions are new and announces them. Also stores pictures and
 /// serves their renditions.
 /// </summary>
-public static class StorageService
+public sealed class StorageService() : SiteModule(ModuleManifest.Find("storage"))
 {
     /// <summary>The first line of <c>--help</c>.</summary>
     public const string About = "Broadsheet storage: stores every article version and publishes change events.";
 
     /// <summary>Registers the services of Storage.</summary>
-    public static void Add(WebApplicationBuilder builder)
+    public override void Add(WebApplicationBuilder builder)
     {
         if (builder.Configuration.GetMongoConnection() is { } connection)
         {
@@ -118,7 +120,7 @@ public static class StorageService
     }
 
     /// <summary>Adds the consumers of Storage to the bus of the process.</summary>
-    public static void Consumers(IBusRegistrationConfigurator bus)
+    public override void AddConsumers(IBusRegistrationConfigurator bus)
     {
         bus.AddConsumer<StoreArticle>();
         bus.AddConsumer<ExecuteOrder>();
@@ -128,10 +130,10 @@ public static class StorageService
     /// Maps the routes. Renditions of pictures are public. The other routes are for services and operators; the gateway
     /// does not forward them.
     /// </summary>
-    public static void Map(IEndpointRouteBuilder routes)
+    public override void Map(IEndpointRouteBuilder routes)
     {
         routes.MapGet("/articles/export", ArticleExport.StreamArticlesAsync);
-        routes.MapGet("/status", StorageStatus.ReadAsync);
+        routes.MapGet("/status", StatusRoute.ReadAsync);
         routes.MapDesk();
         routes.MapErasure();
         routes.MapRefiling();
@@ -141,4 +143,7 @@ public static class StorageService
         routes.MapLibrary();
         routes.MapStorageBackup();
     }
+
+    public override Task<bool> IsEmptyAsync(IServiceProvider services, CancellationToken cancellation) =>
+        services.GetRequiredService<IArticleStore>().IsEmptyAsync(cancellation);
 }

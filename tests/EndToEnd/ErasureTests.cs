@@ -6,7 +6,7 @@ using System.Text.Json.Nodes;
 using Broadsheet.Tests.EndToEnd.Backups;
 using Broadsheet.Tests.EndToEnd.Samples;
 using Broadsheet.Tests.EndToEnd.Shapes;
-using Broadsheet.Tests.Unit.Intake.Pictures;
+using Broadsheet.Tests.Unit.Pictures;
 using Microsoft.AspNetCore.Http;
 using MongoDB.Bson;
 using MongoDB.Driver;

@@ -3,7 +3,7 @@ using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Broadsheet.Tests.EndToEnd.Shapes;
-using Broadsheet.Tests.Unit.Intake.Pictures;
+using Broadsheet.Tests.Unit.Pictures;
 using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd;

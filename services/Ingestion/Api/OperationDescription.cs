@@ -1,4 +1,5 @@
-using Broadsheet.Ingestion.Intake.Api;
+using Broadsheet.Api;
+using Broadsheet.Stores;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.AspNetCore.Routing.Patterns;
 using Microsoft.OpenApi;

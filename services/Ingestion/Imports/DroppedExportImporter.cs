@@ -1,8 +1,9 @@
 using Broadsheet.Contracts;
+using Broadsheet.Formats.Agency;
+using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Ingestion.Intake;
 using Broadsheet.Ingestion.Intake.Files;
-using Broadsheet.Ingestion.Policy;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Ingestion.Imports;

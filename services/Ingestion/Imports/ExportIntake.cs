@@ -1,12 +1,12 @@
+using Broadsheet.Api;
 using Broadsheet.Contracts;
+using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Archives;
-using Broadsheet.Ingestion.Access;
+using Broadsheet.Hosting.Backup;
 using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Ingestion.Intake.Review;
-using Broadsheet.Ingestion.Policy;
 using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
-using Broadsheet.Web;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Ingestion.Imports;

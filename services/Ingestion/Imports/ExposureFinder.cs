@@ -1,9 +1,9 @@
+using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Ingestion.Intake.Acceptances;
-using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Ingestion.Intake.Review;
-using Broadsheet.Ingestion.Publication;
-using Broadsheet.Ingestion.Publication.Pages;
+using Broadsheet.Publication;
+using Broadsheet.Publication.Pages;
 using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Options;

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Ingestion.Intake.Acceptances;
 
 namespace Broadsheet.Ingestion.Imports;

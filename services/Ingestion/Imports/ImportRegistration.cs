@@ -1,4 +1,4 @@
-using Broadsheet.Ingestion.Admin.Backup;
+using Broadsheet.Hosting;
 using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Stores.Documents;
 
@@ -10,10 +10,10 @@ internal static class ImportRegistration
     public static void AddImports(this WebApplicationBuilder builder)
     {
         var services = builder.Services;
-        services.AddDocuments(IngestionBackup.Service, ImportJob.Schema);
-        services.AddDocuments(IngestionBackup.Service, ImportPart.Schema);
-        services.AddDocuments(IngestionBackup.Service, ImportMedium.Schema);
-        services.AddDocuments(IngestionBackup.Service, ImportedItem.Schema);
+        services.AddDocuments(ServiceOptions.IngestionName, ImportJob.Schema);
+        services.AddDocuments(ServiceOptions.IngestionName, ImportPart.Schema);
+        services.AddDocuments(ServiceOptions.IngestionName, ImportMedium.Schema);
+        services.AddDocuments(ServiceOptions.IngestionName, ImportedItem.Schema);
         services.AddSingleton<ImportStore>().AddSingleton<ImportControl>().AddSingleton<ImportWorker>();
         services.AddSingleton<MediaKeeper>().AddSingleton<PostImporter>().AddSingleton<ListImporter>();
         services.AddSingleton<IExportIntake, ExportIntake>();

@@ -1,10 +1,9 @@
+using Broadsheet.Api;
+using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Formats.Agency;
 using Broadsheet.Hosting.Disk;
-using Broadsheet.Ingestion.Access;
 using Broadsheet.Ingestion.Intake;
-using Broadsheet.Ingestion.Intake.Api;
-using Broadsheet.Ingestion.Intake.Pictures;
-using Broadsheet.Ingestion.Policy;
 using Broadsheet.Text;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;

@@ -1,10 +1,10 @@
 using System.Net;
+using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Archives;
-using Broadsheet.Ingestion.Intake.Pictures;
-using Broadsheet.Ingestion.Publication.Pages;
-using Broadsheet.Ingestion.Publication.Redirects;
-using Broadsheet.Ingestion.Publication.Terms;
+using Broadsheet.Publication.Pages;
+using Broadsheet.Publication.Redirects;
+using Broadsheet.Publication.Terms;
 using Broadsheet.Site;
 using Broadsheet.Text;
 using Microsoft.Extensions.Options;
@@ -16,7 +16,7 @@ internal sealed class ListImporter(
     TermImporter terms,
     PageImporter pages,
     RedirectImporter redirects,
-    IHttpClientFactory clients,
+    MediaClient storage,
     IOptions<SiteOptions> site
 )
 {
@@ -127,11 +127,6 @@ internal sealed class ListImporter(
             _ => terms.GetAuthorPath(term.Name, language),
         };
 
-    private async Task<byte[]?> ReadPhotoAsync(ImportedItem? photo, CancellationToken cancellation)
-    {
-        if (photo?.Picture is null)
-            return null;
-        using var response = await clients.CreateClient(MediaClient.Client).GetAsync(photo.Path, cancellation);
-        return response.IsSuccessStatusCode ? await response.Content.ReadAsByteArrayAsync(cancellation) : null;
-    }
+    private async Task<byte[]?> ReadPhotoAsync(ImportedItem? photo, CancellationToken cancellation) =>
+        photo?.Picture is null ? null : await storage.ReadRenditionAsync(photo.Path, cancellation);
 }

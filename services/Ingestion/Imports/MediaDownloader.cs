@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using Broadsheet.Contracts;
+using Broadsheet.Fetching;
 using Broadsheet.Formats.Archives;
-using Broadsheet.Ingestion.Fetching;
 
 namespace Broadsheet.Ingestion.Imports;
 

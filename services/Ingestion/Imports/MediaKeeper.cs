@@ -1,6 +1,6 @@
+using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
-using Broadsheet.Ingestion.Intake.Pictures;
-using Broadsheet.Ingestion.Publication.Library;
+using Broadsheet.Publication.Library;
 using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
 
@@ -12,7 +12,6 @@ namespace Broadsheet.Ingestion.Imports;
 /// </summary>
 internal sealed class MediaKeeper(
     PictureUploader pictures,
-    RecordingUploader recordings,
     MediaCatalog catalog,
     MediaClient storage,
     DocumentCollection<ImportedItem> imported
@@ -104,7 +103,7 @@ internal sealed class MediaKeeper(
         CancellationToken cancellation
     )
     {
-        var uploaded = await recordings.UploadAsync(content, cancellation);
+        var uploaded = await storage.UploadRecordingAsync(content, cancellation);
         if (uploaded.Value is not { } recording)
             return uploaded.Problem!;
         var entry = new MediaEntry

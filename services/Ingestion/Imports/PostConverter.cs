@@ -1,7 +1,7 @@
+using Broadsheet.Content.Articles;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Archives;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Site;
 using Broadsheet.Text;
 
@@ -24,7 +24,7 @@ internal sealed class PostConverter(
     // Generous, because nobody can send the post again in another form.
     private static readonly TimeSpan Budget = TimeSpan.FromSeconds(20);
 
-    private readonly SourceDefaults defaults = PendingArticleFactory.GetDefaults(site, null) with
+    private readonly SourceDefaults defaults = ClientDefaults.Create(site, null) with
     {
         Language = language,
         Forgiving = true,

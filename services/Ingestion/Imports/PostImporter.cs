@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
+using Broadsheet.Clients.Newsroom;
 using Broadsheet.Contracts;
-using Broadsheet.Ingestion.Admin.Backup;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Ingestion.Intake.Articles;
@@ -19,7 +19,7 @@ internal sealed class PostImporter(
     IAcceptanceStore acceptances,
     DocumentCollection<ReviewItem> reviews,
     DocumentCollection<ImportedItem> imported,
-    IHttpClientFactory clients
+    NewsroomClient newsroom
 )
 {
     // A fingerprint ends with the version that the import wrote. Any higher version is somebody's change.
@@ -147,10 +147,8 @@ internal sealed class PostImporter(
         drafts.RemoveAll(draft => sent.Any(item => item.Id == draft.Id));
         if (drafts.Count > 0)
         {
-            using var response = await clients
-                .CreateNewsroomClient()
-                .PostAsJsonAsync(DraftImport.Path, drafts, JsonDefaults.Options, cancellation);
-            response.EnsureSuccessStatusCode();
+            if (await newsroom.ImportDraftsAsync(drafts, cancellation) is { } problem)
+                throw new HttpRequestException(problem.Detail);
             await Task.WhenAll(drafts.Select(draft => imported.SetAsync(new(draft.Id), cancellation)));
         }
         tally.Added += drafts.Count;

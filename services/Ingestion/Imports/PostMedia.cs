@@ -1,5 +1,5 @@
+using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
-using Broadsheet.Ingestion.Intake.Pictures;
 using Broadsheet.Site;
 
 namespace Broadsheet.Ingestion.Imports;

@@ -1,7 +1,7 @@
 using System.ComponentModel.DataAnnotations;
-using Broadsheet.Ingestion.Fetching;
-using Broadsheet.Ingestion.Intake.Pictures;
-using Broadsheet.Ingestion.Policy;
+using Broadsheet.Content.Pictures;
+using Broadsheet.Fetching;
+using Broadsheet.Formats.Agency;
 using Broadsheet.Text;
 
 namespace Broadsheet.Ingestion.Intake;

@@ -1,11 +1,14 @@
+using Broadsheet.Api;
+using Broadsheet.Clients;
+using Broadsheet.Content.Pictures;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Metrics;
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Ingestion.Intake.Files;
 using Broadsheet.Ingestion.Intake.LivePosts;
-using Broadsheet.Ingestion.Intake.Pictures;
 using Broadsheet.Ingestion.Intake.Review;
 
 namespace Broadsheet.Ingestion.Intake;
@@ -45,36 +48,16 @@ internal static class IntakeRegistration
         builder.Services.AddHostedService<SampleLoader>();
         builder.Services.AddHostedService<IntakeWarmUp>();
         builder.Services.AddSingleton<DroppedExports>().AddHostedService<DropFolderWatcher>();
-        builder
-            .Services.AddHttpClient(MediaClient.Client, client =>
-            {
-                client.ConfigureForService(builder.Configuration, "storage");
-                client.Timeout = TimeSpan.FromSeconds(10);
-            })
-            .ConfigurePrimaryHttpMessageHandler(() =>
-                new SocketsHttpHandler
-                {
-                    ConnectTimeout = TimeSpan.FromSeconds(2),
-                    UseProxy = false,
-                    PooledConnectionLifetime = TimeSpan.FromMinutes(1),
-                }
-            );
-        builder.Services.AddHttpClient(KilledArticleFinder.Client, client =>
-        {
-            client.ConfigureForService(builder.Configuration, "search");
-            client.Timeout = TimeSpan.FromSeconds(3);
-        });
+        builder.AddStorageClient();
+        builder.AddSearchClient();
+        builder.AddPictureImport();
         builder.Services.AddSingleton<KilledArticleFinder>();
         builder.Services.AddSingleton<DeliveryNotices>();
-        builder.Services.AddSingleton<MediaClient>().AddSingleton<RecordingUploader>();
-        builder.Services.AddSingleton<StorageClient>();
         builder.Services.AddSingleton<PendingWrites>();
+        builder.Services.AddSingleton<IIntake, IntakeProgress>();
         builder.Services.AddSingleton<ArticlePreviewer>().AddSingleton<PreviewApi>();
         builder.Services.AddSingleton<ArticleEditSender>();
         builder.Services.AddSingleton<LivePostSender>();
-        builder.Services.AddSingleton<PictureImporter>();
-        builder.Services.AddSingleton<CaptionImporter>();
-        builder.Services.AddSingleton<PictureAttacher>();
         builder.Services.AddSingleton<AttachedPictures>();
     }
 

@@ -1,3 +1,4 @@
+using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Text;
 using Broadsheet.Text;

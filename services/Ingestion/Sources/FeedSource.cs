@@ -1,5 +1,4 @@
-using Broadsheet.Ingestion.Fetching;
-using Broadsheet.Ingestion.Policy;
+using Broadsheet.Fetching;
 using Broadsheet.Ingestion.Sources.Agencies;
 
 namespace Broadsheet.Ingestion.Sources;

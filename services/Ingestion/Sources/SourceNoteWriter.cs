@@ -1,6 +1,6 @@
 using System.Globalization;
+using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
-using Broadsheet.Ingestion.Intake;
 using Broadsheet.Text;
 
 namespace Broadsheet.Ingestion.Sources;

@@ -1,6 +1,6 @@
-using Broadsheet.Hosting;
+using Broadsheet.Content.Pictures;
+using Broadsheet.Fetching;
 using Broadsheet.Hosting.Metrics;
-using Broadsheet.Ingestion.Fetching;
 using Broadsheet.Ingestion.Intake;
 using Broadsheet.Ingestion.Sources.Admin;
 using Broadsheet.Ingestion.Sources.Polling;

@@ -26,7 +26,7 @@ internal static class LinkCommand
         try
         {
             var builder = ProcessDefaults.CreateBuilder([]).AddDefaults("newsroom").AddSite();
-            NewsroomService.Add(builder);
+            new NewsroomService().Add(builder);
             await using var app = builder.Build();
             await using var scope = app.Services.CreateAsyncScope();
             var context = new DefaultHttpContext();

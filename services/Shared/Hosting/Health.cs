@@ -26,7 +26,7 @@ namespace Broadsheet.Hosting;
 public static partial class Health
 {
     internal const string LivePath = "/health/live";
-    internal const string ReadyPath = "/health/ready";
+    public const string ReadyPath = "/health/ready";
     internal const string StartupPath = "/health/startup";
 
     // Name of the check that MassTransit adds.

@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Logging;
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Hosting.Settings;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -82,6 +83,7 @@ public static class ProcessDefaults
         builder.Services.AddProblems();
         builder.Services.Configure<JsonOptions>(json => JsonDefaults.Configure(json.SerializerOptions));
         builder.AddValidatedOptions<ServiceOptions>("Services");
+        builder.Services.AddSingleton<ModuleCatalog>();
         builder.AddValidatedOptions<DiskOptions>("Disk");
         builder.Services.AddSingleton<DiskSpaceMonitor>();
         builder.Services.AddHostedService(services => services.GetRequiredService<DiskSpaceMonitor>());

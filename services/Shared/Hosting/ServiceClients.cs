@@ -13,10 +13,14 @@ public static class ServiceClients
     /// Adds the named client for a service (<c>storage</c>, <c>search</c> …) at <c>Services:{name}</c>, by default
     /// <c>http://{name}:8080</c>, with retries, time limits and a circuit breaker.
     /// </summary>
-    public static void AddServiceClient(this IHostApplicationBuilder builder, string service) =>
-        builder
-            .Services.AddHttpClient(service, client => client.ConfigureForService(builder.Configuration, service))
-            .AddStandardResilienceHandler();
+    public static void AddServiceClient(this IHostApplicationBuilder builder, string service)
+    {
+        // A second registration in the same process would retry each retry.
+        if (builder.Properties.TryAdd((typeof(ServiceClients), service), true))
+            builder
+                .Services.AddHttpClient(service, client => client.ConfigureForService(builder.Configuration, service))
+                .AddStandardResilienceHandler();
+    }
 
     /// <summary>Gives a client the address of a service and the service token.</summary>
     public static void ConfigureForService(this HttpClient client, IConfiguration configuration, string service)
@@ -28,10 +32,6 @@ public static class ServiceClients
     /// <summary>Whether the site has a newsroom: <c>Services:Newsroom</c> is set.</summary>
     public static bool HasNewsroom(this IConfiguration configuration) =>
         !string.IsNullOrWhiteSpace(configuration[$"Services:{ServiceOptions.NewsroomName}"]);
-
-    /// <summary>The names of the services that this site has.</summary>
-    public static IEnumerable<string> GetServiceNames(this IConfiguration configuration) =>
-        ServiceOptions.Names.Where(name => name != ServiceOptions.NewsroomName || configuration.HasNewsroom());
 
     /// <summary>The address at which a service answers other services.</summary>
     /// <exception cref="StartException">The configured address is not an http or https address.</exception>

@@ -1,15 +1,22 @@
 using System.ComponentModel.DataAnnotations;
+using Broadsheet.Hosting.Modules;
 
 namespace Broadsheet.Hosting;
 
 /// <summary>URLs of the services and their common token, configured under <c>Services</c>.</summary>
 public sealed class ServiceOptions
 {
-    /// <summary>The name of the only service that a site may lack.</summary>
+    /// <summary>The name of the service whose program also hosts Publication, Webhooks and Admin.</summary>
+    public const string IngestionName = "ingestion";
+
+    /// <summary>The name of Newsroom, which a site may lack.</summary>
     public const string NewsroomName = "newsroom";
 
-    /// <summary>The names of all services. Each has its address below.</summary>
-    public static readonly IReadOnlyList<string> Names = ["ingestion", "storage", "search", "rendering", NewsroomName];
+    /// <summary>The names of all services. The URL of each is the setting <c>Services:NAME</c>.</summary>
+    public static readonly IReadOnlyList<string> Names =
+    [
+        .. ModuleManifest.BuiltIn.Select(module => module.Service).Distinct(),
+    ];
 
     /// <summary>Minimum length of a token, in characters.</summary>
     public const int ShortestToken = 24;

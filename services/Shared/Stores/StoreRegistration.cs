@@ -1,4 +1,5 @@
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Messaging;
 using Microsoft.AspNetCore.Diagnostics;
 using Microsoft.AspNetCore.Hosting;
@@ -54,6 +55,35 @@ public static class StoreRegistration
 
         MongoSharder GetSharder(IServiceProvider provider) => provider.GetRequiredKeyedService<MongoSharder>(service);
     }
+
+    /// <summary>Adds a service's database under its name: MongoDB if it is configured, else <c>NAME.db</c>.</summary>
+    public static void AddDatabase(this IHostApplicationBuilder builder, string service)
+    {
+        builder.AddStoreFailures();
+        if (builder.Configuration.GetMongoConnection() is { } connection)
+        {
+            builder.Services.AddKeyedSingleton(service, (_, _) => MongoDatabase.Open(connection, service));
+            return;
+        }
+        builder.Services.AddKeyedSingleton(service, (services, _) =>
+            SqliteDatabase.OpenPrimary(services.GetRequiredService<DataFolder>().GetFilePath($"{service}.db"), "")
+        );
+        builder.AddStartCheck(services => services.GetRequiredKeyedService<SqliteDatabase>(service));
+    }
+
+    /// <summary>Adds a store in whichever database is registered with the service's name as its key.</summary>
+    public static void AddStore<T>(
+        this IServiceCollection services,
+        string service,
+        Func<SqliteDatabase, T> inSqlite,
+        Func<IMongoDatabase, T> inMongo
+    )
+        where T : class =>
+        services.AddSingleton(provider =>
+            provider.GetKeyedService<SqliteDatabase>(service) is { } file
+                ? inSqlite(file)
+                : inMongo(provider.GetRequiredKeyedService<IMongoDatabase>(service))
+        );
 
     private static void AddMongoMonitor(IServiceCollection services, string connection) =>
         services

@@ -1,9 +1,9 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Storage.LivePosts;
 using Broadsheet.Storage.Media;
 using Broadsheet.Storage.Recordings;
-using Broadsheet.Stores.Backup;
 using MassTransit;
 
 namespace Broadsheet.Storage.Articles;

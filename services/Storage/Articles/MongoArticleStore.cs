@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Concurrency;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.Storage.Copies;

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.Storage.Copies;
 using Broadsheet.Storage.LivePosts;

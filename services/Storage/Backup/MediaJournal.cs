@@ -1,6 +1,6 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Backup;
 using Broadsheet.Storage.Media;
-using Broadsheet.Stores.Backup;
 
 namespace Broadsheet.Storage.Backup;
 

@@ -1,11 +1,11 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Backup;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Storage.Copies;
 using Broadsheet.Storage.LivePosts;
 using Broadsheet.Storage.Media;
-using Broadsheet.Stores.Backup;
 
 namespace Broadsheet.Storage.Backup;
 
@@ -129,12 +129,6 @@ internal static class StorageBackup
 
     public static void MapStorageBackup(this IEndpointRouteBuilder routes)
     {
-        routes.MapGet(
-            "/backup",
-            async (IArticleStore store, IEnumerable<BackupPart> parts, CancellationToken cancellation) =>
-                parts.Describe(Service, await store.IsEmptyAsync(cancellation))
-        );
-        routes.MapBackupParts("/backup", Service);
         routes.MapGet(
             $"/backup/pictures/{PictureId}",
             async (string id, IMediaStore store, CancellationToken cancellation) =>

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Backup;
 using Broadsheet.Site;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Storage.Backup;
-using Broadsheet.Stores.Backup;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.Net.Http.Headers;

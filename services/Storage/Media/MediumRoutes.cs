@@ -13,6 +13,9 @@ internal static class MediumRoutes
 
     public static void MapLibrary(this IEndpointRouteBuilder routes)
     {
+        routes.MapGet("/articles/media", (IMediaStore store, CancellationToken cancellation) =>
+            store.ListAsync(cancellation)
+        );
         routes.MapPost("/articles/media/statuses", ListStatusesAsync);
         routes.MapGet($"/articles/media/{MediaRoutes.Id}/uses", ListUsesAsync);
         routes.MapGet($"/articles/media/{MediaRoutes.Id}/preview", GetPreviewAsync);

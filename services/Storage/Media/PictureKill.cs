@@ -1,9 +1,9 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.S3;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Storage.LivePosts;
-using Broadsheet.Stores.Backup;
 using MassTransit;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;

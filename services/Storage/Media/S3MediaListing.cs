@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 using Broadsheet.Contracts;
-using Broadsheet.Stores.Backup;
+using Broadsheet.Hosting.Backup;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Storage.Media;

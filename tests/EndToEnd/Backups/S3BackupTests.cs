@@ -4,7 +4,7 @@ using Amazon.Runtime;
 using Amazon.SecurityToken;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Broadsheet.Tests.Unit;
-using Broadsheet.Tests.Unit.Intake.Pictures;
+using Broadsheet.Tests.Unit.Pictures;
 using Microsoft.AspNetCore.Http;
 using Xunit;
 

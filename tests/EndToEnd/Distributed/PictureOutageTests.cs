@@ -1,5 +1,5 @@
 using Broadsheet.Tests.EndToEnd.Shapes;
-using Broadsheet.Tests.Unit.Intake.Pictures;
+using Broadsheet.Tests.Unit.Pictures;
 using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Distributed;

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using Broadsheet.Tests.EndToEnd.Shapes;
-using Broadsheet.Tests.Unit.Intake.Pictures;
+using Broadsheet.Tests.Unit.Pictures;
 using Microsoft.AspNetCore.Http;
 using MongoDB.Bson;
 using MongoDB.Driver;

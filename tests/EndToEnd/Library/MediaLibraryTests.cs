@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text;
 using Broadsheet.Tests.EndToEnd.Shapes;
-using Broadsheet.Tests.Unit.Intake.Pictures;
+using Broadsheet.Tests.Unit.Pictures;
 using NetVips;
 using Xunit;
 

@@ -3,7 +3,7 @@ using System.Security;
 using System.Text;
 using System.Text.Json.Nodes;
 using Broadsheet.Tests.EndToEnd.Shapes;
-using Broadsheet.Tests.Unit.Intake.Pictures;
+using Broadsheet.Tests.Unit.Pictures;
 using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Library;

@@ -1,6 +1,6 @@
 using System.Net;
 using Broadsheet.Tests.EndToEnd.Shapes;
-using Broadsheet.Tests.Unit.Intake.Pictures;
+using Broadsheet.Tests.Unit.Pictures;
 using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.OneProcess;

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Broadsheet.Tests.EndToEnd.Library;
 using Broadsheet.Tests.EndToEnd.Shapes;
-using Broadsheet.Tests.Unit.Intake.Pictures;
+using Broadsheet.Tests.Unit.Pictures;
 using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Urls;

@@ -2,7 +2,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
-using Broadsheet.Stores.Backup;
+using Broadsheet.Hosting.Backup;
 using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;

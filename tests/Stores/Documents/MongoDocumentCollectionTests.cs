@@ -1,5 +1,5 @@
-using Broadsheet.Ingestion.Outbound;
 using Broadsheet.Stores.Documents;
+using Broadsheet.Webhooks;
 using Microsoft.Extensions.DependencyInjection;
 using MongoDB.Bson;
 using MongoDB.Driver;

@@ -1,4 +1,4 @@
-using Broadsheet.Ingestion.Access;
+using Broadsheet.Admin.Access;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.WebSub;
 using Broadsheet.Stores.Documents;

@@ -1,8 +1,10 @@
+using Broadsheet.Admin.Access;
+using Broadsheet.Api;
 using Broadsheet.Contracts;
-using Broadsheet.Ingestion.Access;
-using Broadsheet.Ingestion.Fetching;
+using Broadsheet.Fetching;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.WebSub;
+using Broadsheet.Search.Queries;
 using Broadsheet.Stores.Documents;
 using Xunit;
 

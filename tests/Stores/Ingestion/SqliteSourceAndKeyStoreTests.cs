@@ -1,5 +1,6 @@
+using Broadsheet.Admin.Access;
+using Broadsheet.Api;
 using Broadsheet.Ingestion;
-using Broadsheet.Ingestion.Access;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.WebSub;
 using Broadsheet.Stores;

@@ -6,7 +6,7 @@ using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
-using Broadsheet.Hosting.Messaging;
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Rendering;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
@@ -205,7 +205,7 @@ internal sealed class SimulatedSite : IAsyncDisposable
         builder.Configuration["ConnectionStrings:MongoDB"] = createMongoConnection();
         builder.AddDefaults("test").AddSite();
         builder.Logging.ClearProviders();
-        RenderingService.Add(builder);
+        builder.AddModule(new RenderingService());
         builder.Services.Replace(ServiceDescriptor.Singleton<TimeProvider>(Time));
         builder.Services.AddSingleton(bus);
         builder.Services.AddHttpClient("search").ConfigurePrimaryHttpMessageHandler(() => new EmptySearch());

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using System.Xml.Linq;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Rendering;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Site;
@@ -39,7 +40,7 @@ public abstract class ReaderOutputTests : IAsyncLifetime
         builder.Configuration["Site:Address"] = "https://site.example";
         builder.Configuration["ConnectionStrings:MongoDB"] = CreateMongoConnection();
         builder.AddDefaults("test").AddSite();
-        RenderingService.Add(builder);
+        builder.AddModule(new RenderingService());
         builder.Logging.ClearProviders();
         builder
             .Services.RemoveAll<IHostedService>()
@@ -47,7 +48,7 @@ public abstract class ReaderOutputTests : IAsyncLifetime
             .AddSingleton<TimeProvider>(new FakeTimeProvider(Noon));
         app = builder.Build();
         app.Urls.Add("http://127.0.0.1:0");
-        RenderingService.Map(app);
+        app.MapModules();
         await app.StartAsync();
         app.Services.GetRequiredService<ReadModelUpdater>().IsComplete = true;
         reader.BaseAddress = new Uri(app.Urls.Single());

@@ -1,5 +1,8 @@
 using System.Collections.Concurrent;
+using Broadsheet.Contracts;
+using Broadsheet.Search.Queries;
 using Broadsheet.Storage.Articles;
+using Broadsheet.Storage.Backup;
 using Broadsheet.Tests.Unit;
 using MongoDB.Bson;
 using MongoDB.Driver;

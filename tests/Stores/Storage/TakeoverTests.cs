@@ -1,9 +1,11 @@
+using Broadsheet.Content.Articles;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.Polling;
+using Broadsheet.Search.Queries;
 using Broadsheet.Storage.Articles;
+using Broadsheet.Storage.Backup;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
 using Xunit;

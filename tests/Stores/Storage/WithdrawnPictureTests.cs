@@ -1,5 +1,6 @@
 using System.Net;
 using Broadsheet.Contracts;
+using Broadsheet.Publication.Library;
 using Broadsheet.Site;
 using Broadsheet.Storage;
 using Broadsheet.Storage.Articles;

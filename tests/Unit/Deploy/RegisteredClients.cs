@@ -1,6 +1,7 @@
 using Broadsheet.Gateway;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Messaging;
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Ingestion;
 using Broadsheet.Newsroom;
 using Broadsheet.Rendering;
@@ -22,11 +23,11 @@ internal static class RegisteredClients
     private static readonly Dictionary<string, Action<WebApplicationBuilder>> Programs = new()
     {
         ["Broadsheet.Gateway.dll"] = GatewayService.Add,
-        ["Broadsheet.Ingestion.dll"] = IngestionService.Add,
-        ["Broadsheet.Newsroom.dll"] = NewsroomService.Add,
-        ["Broadsheet.Rendering.dll"] = RenderingService.Add,
-        ["Broadsheet.Search.dll"] = SearchService.Add,
-        ["Broadsheet.Storage.dll"] = StorageService.Add,
+        ["Broadsheet.Ingestion.dll"] = builder => IngestionService.Modules.ToList().ForEach(builder.AddModule),
+        ["Broadsheet.Newsroom.dll"] = new NewsroomService().Add,
+        ["Broadsheet.Rendering.dll"] = new RenderingService().Add,
+        ["Broadsheet.Search.dll"] = new SearchService().Add,
+        ["Broadsheet.Storage.dll"] = new StorageService().Add,
     };
 
     /// <summary>Registers the program's services with the given variables. Nothing is started.</summary>

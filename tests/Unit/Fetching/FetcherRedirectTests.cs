@@ -2,7 +2,6 @@ using System.IO.Compression;
 using System.Net.Sockets;
 using System.Text;
 using Broadsheet.Contracts;
-using Broadsheet.Ingestion.Fetching;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Fetching;

@@ -2,7 +2,7 @@ using System.IO.Compression;
 using System.Net.Sockets;
 using System.Text;
 using Broadsheet.Contracts;
-using Broadsheet.Ingestion.Fetching;
+using Broadsheet.Fetching;
 using Microsoft.Extensions.Time.Testing;
 using Xunit;
 

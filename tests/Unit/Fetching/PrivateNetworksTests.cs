@@ -1,5 +1,5 @@
 using System.Net;
-using Broadsheet.Ingestion.Fetching;
+using Broadsheet.Fetching;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Fetching;

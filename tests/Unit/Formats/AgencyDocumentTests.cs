@@ -1,7 +1,9 @@
+using Broadsheet.Content.Articles;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Agency;
+using Broadsheet.Formats.Archives;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Tests.Unit.Formats.Archives;
 using Broadsheet.Text.Html;
 using Xunit;
 

@@ -1,5 +1,6 @@
+using Broadsheet.Content.Articles;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Tests.Unit.Formats.Archives;
 using Broadsheet.Text.Html;
 using Xunit;
 

@@ -1,8 +1,9 @@
 using System.Text;
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
+using Broadsheet.Content.Articles;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Tests.Unit.Formats.Archives;
 using Broadsheet.Text.Html;
 using Xunit;
 

@@ -5,6 +5,7 @@ using System.Reflection;
 using Broadsheet.Gateway;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Messaging;
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Hosting.Settings;
 using Broadsheet.Ingestion;
 using Broadsheet.Ingestion.Intake;
@@ -238,10 +239,11 @@ public sealed class SettingsCheckTests
         foreach (var (key, value) in settings)
             builder.Configuration[key] = value;
         builder.AddDefaults("test").AddSite();
-        IngestionService.Add(builder);
-        StorageService.Add(builder);
-        SearchService.Add(builder);
-        RenderingService.Add(builder);
+        foreach (var module in IngestionService.Modules)
+            builder.AddModule(module);
+        builder.AddModule(new StorageService());
+        builder.AddModule(new SearchService());
+        builder.AddModule(new RenderingService());
         GatewayService.Add(builder);
         builder.AddBus();
         return builder;

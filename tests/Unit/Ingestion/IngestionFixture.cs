@@ -2,7 +2,7 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Sockets;
 using Broadsheet.Hosting;
-using Broadsheet.Hosting.Messaging;
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Ingestion;
 using Broadsheet.Site;
 using Microsoft.AspNetCore.Builder;
@@ -70,11 +70,10 @@ internal sealed class IngestionFixture : IAsyncDisposable
         ];
         foreach (var (name, value) in all)
             builder.Configuration[name] = value;
-        IngestionService.Add(builder);
-        builder.AddBus(IngestionService.Consumers);
+        builder.AddModules(IngestionService.Modules);
         service.app = builder.Build().UseDefaults();
         service.app.UseAuthorization();
-        IngestionService.Map(service.app);
+        service.app.MapModules();
         await service.app.StartAsync();
         service.Address = new Uri(service.app.Urls.Single());
         return service;

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Broadsheet.Ingestion.Admin.Ops;
+using Broadsheet.Api.Ops;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Tests.Unit.Rules;
 using Xunit;

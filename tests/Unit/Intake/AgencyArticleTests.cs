@@ -1,10 +1,10 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Broadsheet.Content.Articles;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Text;
-using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Tests.Unit.Formats;
 using Broadsheet.Tests.Unit.Rules;
 using Xunit;

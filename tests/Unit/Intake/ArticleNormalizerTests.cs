@@ -1,7 +1,9 @@
 using System.Globalization;
+using Broadsheet.Content.Articles;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Newsroom.Drafts;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Intake;

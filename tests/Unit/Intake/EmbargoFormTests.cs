@@ -1,10 +1,10 @@
 using System.Text;
 using System.Text.Json;
+using Broadsheet.Content.Articles;
 using Broadsheet.Contracts;
 using Broadsheet.Formats;
 using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Tests.Unit.Formats;
 using Xunit;
 

@@ -1,4 +1,6 @@
 using System.Text;
+using Broadsheet.Api;
+using Broadsheet.Content.Articles;
 using Broadsheet.Contracts;
 using Broadsheet.Formats;
 using Broadsheet.Formats.Agency;
@@ -6,8 +8,7 @@ using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Feeds;
 using Broadsheet.Formats.Pages;
 using Broadsheet.Hosting;
-using Broadsheet.Ingestion.Access;
-using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Tests.Unit.Formats.Archives;
 using Broadsheet.Text.Html;
 using Microsoft.AspNetCore.Http;
 using Xunit;

@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
+using Broadsheet.Admin.FailedMessages;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Ingestion;
-using Broadsheet.Ingestion.Admin.FailedMessages;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using MassTransit;
 using MassTransit.Testing;

@@ -1,5 +1,5 @@
+using Broadsheet.Content.Articles;
 using Broadsheet.Contracts;
-using Broadsheet.Ingestion.Intake.Articles;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Intake;

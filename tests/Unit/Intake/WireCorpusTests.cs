@@ -1,9 +1,10 @@
 using System.Text.RegularExpressions;
+using Broadsheet.Content.Articles;
 using Broadsheet.Contracts;
 using Broadsheet.Formats;
 using Broadsheet.Formats.Agency;
+using Broadsheet.Formats.Archives;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Tests.Unit.Formats;
 using Broadsheet.Tests.Unit.Rules;
 using Broadsheet.Text.Html;

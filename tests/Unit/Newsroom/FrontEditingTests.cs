@@ -1,5 +1,5 @@
-using Broadsheet.Ingestion.Publication.Fronts;
 using Broadsheet.Newsroom.Fronts;
+using Broadsheet.Publication.Fronts;
 using Broadsheet.Site.Fronts;
 using Xunit;
 

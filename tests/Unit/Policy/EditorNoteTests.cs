@@ -1,6 +1,6 @@
 using Broadsheet.Contracts;
+using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Ingestion.Policy;
 using Broadsheet.Tests.Unit.Formats;
 using Xunit;
 

@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Messaging;
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Rendering;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Site;
@@ -58,7 +59,7 @@ public abstract class RenderingServiceTestBase : IAsyncLifetime
         builder.Configuration["Site:Address"] = "https://site.example";
         builder.Configuration["Site:AiTraining"] = "false";
         builder.AddDefaults("test").AddSite();
-        RenderingService.Add(builder);
+        builder.AddModule(new RenderingService());
         builder.AddBus();
         builder.Services.AddHttpClient("search").ConfigurePrimaryHttpMessageHandler(() => Search);
         // There is no Storage to catch up with.
@@ -75,7 +76,7 @@ public abstract class RenderingServiceTestBase : IAsyncLifetime
         )
             builder.Services.Remove(background);
         app = builder.Build();
-        RenderingService.Map(app);
+        app.MapModules();
         await app.StartAsync();
         Reader = app.GetTestClient();
         await Model.StoreAsync(

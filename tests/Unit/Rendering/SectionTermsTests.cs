@@ -1,4 +1,4 @@
-using Broadsheet.Ingestion.Publication.Terms;
+using Broadsheet.Publication.Terms;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Site;

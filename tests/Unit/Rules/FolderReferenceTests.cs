@@ -8,6 +8,7 @@ public sealed class FolderReferenceTests
     [Theory]
     [InlineData("gateway")]
     [InlineData("services/Ingestion")]
+    [InlineData("services/Admin")]
     [InlineData("services/Newsroom")]
     [InlineData("services/Shared/Hosting")]
     [InlineData("services/Ingestion/Intake")]

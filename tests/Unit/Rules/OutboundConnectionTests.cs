@@ -1,38 +1,24 @@
 using System.Text.RegularExpressions;
+using Broadsheet.Formats.Archives;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Rules;
 
 /// <summary>
 /// Every request to the internet goes through <c>Fetcher</c>, which refuses private networks. Nothing else in Ingestion
-/// and its libraries opens a connection.
+/// and its libraries opens a connection, except for the typed clients of the site's own services.
 /// </summary>
 public sealed partial class OutboundConnectionTests
 {
-    // These files connect to other services of the site itself.
-    private static readonly string[] ExemptFiles =
-    [
-        "IntakeRegistration.cs",
-        "KilledArticleFinder.cs",
-        "MediaClient.cs",
-        "StorageClient.cs",
-        "SiteStatusReader.cs",
-        "BackupApi.cs",
-        "FeedClient.cs",
-        "CatalogBackfill.cs",
-        "FrontReporter.cs",
-        "FrontSlotChecker.cs",
-        "FrontsApi.cs",
-        "ListImporter.cs",
-        "RecordingUploader.cs",
-        "RenderingProbe.cs",
-        "SettingsApi.cs",
-        "TermCatalog.cs",
-    ];
-
     private static readonly string[] Projects =
     [
         "services/Ingestion",
+        "services/Publication",
+        "services/Webhooks",
+        "services/Admin",
+        "services/Shared/Api",
+        "services/Shared/Content",
+        "services/Shared/Fetching",
         "services/Shared/Formats",
         "services/Shared/Text",
     ];
@@ -42,7 +28,7 @@ public sealed partial class OutboundConnectionTests
         Assert.Equal(
             ["FetcherRegistration.cs", "SsrfGuardedConnector.cs"],
             ReadSourceFiles()
-                .Where(file => !ExemptFiles.Any(file.Name.StartsWith) && ClientCreationPattern().IsMatch(file.Text))
+                .Where(file => ClientCreationPattern().IsMatch(file.Text))
                 .Select(file => file.Name)
                 .Order()
         );
@@ -51,7 +37,6 @@ public sealed partial class OutboundConnectionTests
     public void Every_outbound_HTTP_client_is_the_guarded_one()
     {
         var taken = ReadSourceFiles()
-            .Where(file => !ExemptFiles.Any(file.Name.StartsWith))
             .SelectMany(file => ClientNamePattern().Matches(file.Text).Select(match => match.Groups["name"].Value))
             .Distinct()
             .ToList();

@@ -1,11 +1,17 @@
 using System.Reflection;
+using Broadsheet.Admin;
+using Broadsheet.Api;
+using Broadsheet.Clients;
+using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
+using Broadsheet.Fetching;
 using Broadsheet.Formats.Feeds;
 using Broadsheet.Gateway;
 using Broadsheet.Hosting;
 using Broadsheet.Imaging;
 using Broadsheet.Ingestion;
 using Broadsheet.Newsroom;
+using Broadsheet.Publication;
 using Broadsheet.Rendering;
 using Broadsheet.S3;
 using Broadsheet.Search;
@@ -15,6 +21,7 @@ using Broadsheet.Stores;
 using Broadsheet.Text;
 using Broadsheet.Tool;
 using Broadsheet.Web;
+using Broadsheet.Webhooks;
 
 namespace Broadsheet.Tests.Unit.Rules;
 
@@ -33,7 +40,14 @@ internal static class ProductAssemblies
         typeof(SqliteDatabase).Assembly,
         typeof(SafeHtml).Assembly,
         typeof(ImportCommand).Assembly,
+        typeof(ApiGroups).Assembly,
+        typeof(ServiceClient).Assembly,
+        typeof(PictureAttacher).Assembly,
+        typeof(Fetcher).Assembly,
         typeof(IngestionService).Assembly,
+        typeof(PublicationModule).Assembly,
+        typeof(WebhooksModule).Assembly,
+        typeof(AdminModule).Assembly,
         typeof(StorageService).Assembly,
         typeof(SearchService).Assembly,
         typeof(RenderingService).Assembly,

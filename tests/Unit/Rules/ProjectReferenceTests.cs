@@ -1,8 +1,4 @@
 using System.Xml.Linq;
-using Broadsheet.Gateway;
-using Broadsheet.Rendering;
-using Broadsheet.Search;
-using Broadsheet.Storage;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Rules;
@@ -34,9 +30,19 @@ public sealed class ProjectReferenceTests
         ["services/Shared/Site"] = ("Contracts Hosting", ""),
         ["services/Shared/Stores"] = ("Contracts Hosting", "Microsoft.Data.Sqlite MongoDB.Driver"),
         ["services/Shared/Web"] = ("Contracts", ""),
+        ["services/Shared/Api"] = ("Contracts Formats Hosting Site Text Web", ""),
+        ["services/Shared/Clients"] = ("Contracts Hosting Site", "Yarp.ReverseProxy"),
+        ["services/Shared/Fetching"] = ("Contracts Hosting Site Text", ""),
+        ["services/Shared/Content"] = ("Clients Contracts Fetching Formats Hosting Imaging Site Text", ""),
+        ["services/Publication"] = (
+            "Api Clients Content Contracts Fetching Formats Hosting Imaging Site Stores Text Web",
+            ""
+        ),
+        ["services/Webhooks"] = ("Api Clients Contracts Fetching Hosting Site Stores Text Web", ""),
+        ["services/Admin"] = ("Api Clients Contracts Formats Hosting Site Stores Text Tool Web", "Cronos"),
         ["services/Ingestion"] = (
-            "Contracts Formats Hosting Imaging Site Stores Text Tool Web",
-            "Cronos Microsoft.AspNetCore.OpenApi"
+            "Admin Api Clients Content Contracts Fetching Formats Hosting Imaging Publication Site Stores Text Tool Web Webhooks",
+            "Microsoft.AspNetCore.OpenApi"
         ),
         ["services/Storage"] = ("Contracts Hosting Imaging S3 Site Stores", "DiffPlex"),
         ["services/Search"] = ("Contracts Hosting Site", "Lucene.Net Lucene.Net.Analysis.Common"),
@@ -81,7 +87,7 @@ public sealed class ProjectReferenceTests
     }
 
     [Fact]
-    public void Every_shared_library_serves_two_programs()
+    public void Every_shared_library_serves_two_programs_or_modules()
     {
         var programs = Allowed.Keys.Where(project => !project.Contains("/Shared/") && project != "deploy/AllInOne");
         Assert.All(Allowed.Keys.Where(project => project.Contains("/Shared/")), library =>

@@ -1,13 +1,13 @@
 using Broadsheet.Gateway.Routing;
 using Broadsheet.Hosting;
-using Broadsheet.Hosting.Messaging;
+using Broadsheet.Hosting.Backup;
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Ingestion;
 using Broadsheet.Newsroom;
 using Broadsheet.Rendering;
 using Broadsheet.Search;
 using Broadsheet.Site;
 using Broadsheet.Storage;
-using Broadsheet.Stores.Backup;
 using MassTransit;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
@@ -63,24 +63,15 @@ public sealed class PublicNamesTests : IDisposable
         var builder = WebApplication.CreateBuilder();
         builder.Configuration["Data"] = folder;
         builder.AddDefaults("test").AddSite().Logging.ClearProviders();
-        IngestionService.Add(builder);
-        StorageService.Add(builder);
-        SearchService.Add(builder);
-        RenderingService.Add(builder);
-        NewsroomService.Add(builder);
-        builder.AddBus(
-            IngestionService.Consumers,
-            StorageService.Consumers,
-            SearchService.Consumers,
-            RenderingService.Consumers,
-            NewsroomService.Consumers
-        );
+        builder.AddModules([
+            .. IngestionService.Modules,
+            new StorageService(),
+            new SearchService(),
+            new RenderingService(),
+            new NewsroomService(),
+        ]);
         var app = builder.Build();
-        IngestionService.Map(app);
-        StorageService.Map(app);
-        SearchService.Map(app);
-        RenderingService.Map(app);
-        NewsroomService.Map(app);
+        app.MapModules();
         return app;
     }
 

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Messaging;
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Search;
 using Broadsheet.Search.Indexing;
 using Broadsheet.Site;
@@ -26,12 +27,12 @@ internal sealed class SearchProcess : IAsyncDisposable
         builder.WebHost.UseTestServer();
         builder.Logging.ClearProviders().AddProvider(Logs);
         builder.Services.AddSingleton(time);
-        SearchService.Add(builder);
+        builder.AddModule(new SearchService());
         builder.Services.AddSingleton<BusConnectionMonitor>();
-        builder.Services.AddMassTransitTestHarness(SearchService.Consumers);
+        builder.Services.AddMassTransitTestHarness(new SearchService().AddConsumers);
         builder.Services.AddHttpClient("storage").ConfigurePrimaryHttpMessageHandler(() => storage);
         app = builder.Build().UseDefaults();
-        SearchService.Map(app);
+        app.MapModules();
         Bus = Get<IBus>();
         Log = new BusLog(Bus);
     }

@@ -1,9 +1,10 @@
 using System.Collections.Concurrent;
 using System.Net;
 using Broadsheet.Contracts;
-using Broadsheet.Ingestion.Fetching;
+using Broadsheet.Fetching;
 using Broadsheet.Ingestion.Sources.Admin;
 using Broadsheet.Ingestion.Sources.Polling;
+using Broadsheet.Search.Queries;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;

@@ -1,6 +1,7 @@
 using System.Text;
+using Broadsheet.Fetching;
 using Broadsheet.Formats.Feeds;
-using Broadsheet.Ingestion.Fetching;
+using Broadsheet.Hosting.Backup;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.Admin;
 using Broadsheet.Ingestion.Sources.WebSub;

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Text;
-using Broadsheet.Ingestion.Fetching;
 using Broadsheet.Ingestion.Intake;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.Polling;

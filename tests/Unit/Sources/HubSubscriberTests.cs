@@ -1,12 +1,14 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Text;
+using Broadsheet.Fetching;
 using Broadsheet.Formats.Feeds;
+using Broadsheet.Hosting.Backup;
 using Broadsheet.Ingestion;
-using Broadsheet.Ingestion.Fetching;
 using Broadsheet.Ingestion.Intake;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.WebSub;
+using Broadsheet.Search.Queries;
 using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
 using Microsoft.AspNetCore.WebUtilities;

@@ -1,6 +1,6 @@
+using Broadsheet.Content.Articles;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.Polling;
 using Xunit;

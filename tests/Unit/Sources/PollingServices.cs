@@ -1,10 +1,10 @@
+using Broadsheet.Clients.Storage;
+using Broadsheet.Fetching;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Ingestion;
-using Broadsheet.Ingestion.Fetching;
 using Broadsheet.Ingestion.Intake;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Api;
-using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.Admin;
@@ -45,11 +45,15 @@ internal sealed class PollingServices : IDisposable
         Queue = queue ?? new ReadingQueue(time);
         var fetcher = new Fetcher(network, this.options.Value.Fetch, time);
         var subscriptions = new SqliteDocumentCollection<Subscription>(file.Sqlite, SubscriptionStore.Schema);
-        var finder = new KilledArticleFinder(network, NullLogger<KilledArticleFinder>.Instance);
+        var finder = new KilledArticleFinder(new(network), NullLogger<KilledArticleFinder>.Instance);
         var bus = new BusConnectionMonitor(NullLogger<BusConnectionMonitor>.Instance);
         Reviews = new SqliteDocumentCollection<ReviewItem>(file.Sqlite, ReviewItem.Schema);
         var outbox = new Outbox(Acceptances, null!, null!, null!, null!, null!, time, NullLogger<Outbox>.Instance);
-        var storage = new StorageClient(network, new PendingWrites(Acceptances, bus, this.options, time));
+        var storage = new StorageClient(
+            network,
+            null!,
+            new IntakeProgress(new(Acceptances, bus, this.options, time), Acceptances, null!, this.options, null!)
+        );
         var intake = new ArticleIntake(
             outbox,
             Acceptances,

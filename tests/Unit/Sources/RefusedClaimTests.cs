@@ -1,10 +1,11 @@
+using Broadsheet.Content.Articles;
 using Broadsheet.Contracts;
 using Broadsheet.Ingestion;
-using Broadsheet.Ingestion.Admin.Ops;
 using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Ingestion.Ops;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.Admin;
-using Broadsheet.Stores;
+using Broadsheet.Tests.Unit.Formats.Archives;
 using Broadsheet.Tests.Unit.Rendering;
 using Microsoft.Extensions.Time.Testing;
 using Xunit;

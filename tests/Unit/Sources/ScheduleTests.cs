@@ -1,6 +1,6 @@
 using Broadsheet.Contracts;
+using Broadsheet.Fetching;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Ingestion.Fetching;
 using Broadsheet.Ingestion.Intake;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.Polling;

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text;
-using Broadsheet.Ingestion.Fetching;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.Polling;
+using Broadsheet.Search.Queries;
 using Microsoft.Extensions.Time.Testing;
 using Xunit;
 

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text;
-using Broadsheet.Ingestion.Fetching;
+using Broadsheet.Fetching;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.Admin;
 using Xunit;

@@ -1,8 +1,9 @@
+using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
-using Broadsheet.Ingestion.Intake.Pictures;
+using Broadsheet.Formats.Archives;
 using Broadsheet.Site;
 using Broadsheet.Storage.Media;
-using Broadsheet.Tests.Unit.Intake.Pictures;
+using Broadsheet.Tests.Unit.Pictures;
 using NetVips;
 using Xunit;
 

@@ -1,4 +1,4 @@
-using Broadsheet.Ingestion.Admin.Status;
+using Broadsheet.Admin.Status;
 using Broadsheet.S3;
 using Microsoft.Extensions.Configuration;
 using Xunit;

@@ -1,6 +1,6 @@
+using Broadsheet.Content.Articles;
 using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Ingestion.Intake.Articles;
 
 namespace Broadsheet.Bench.Ingestion;
 

@@ -1,9 +1,10 @@
 using System.Diagnostics;
 using System.Text.RegularExpressions;
+using Broadsheet.Content.Articles;
 using Broadsheet.Contracts;
+using Broadsheet.Formats.Archives;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Feeds;
-using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Text.Html;
 
 namespace Broadsheet.Bench.Ingestion;

@@ -1,11 +1,11 @@
 using System.Diagnostics;
+using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
-using Broadsheet.Ingestion.Intake.Pictures;
 using Broadsheet.Site;
 using Broadsheet.Storage.Media;
-using Broadsheet.Tests.Unit.Intake.Pictures;
+using Broadsheet.Tests.Unit.Pictures;
 using NetVips;
-using Samples = Broadsheet.Tests.Unit.Intake.Pictures.SamplePictures;
+using Samples = Broadsheet.Tests.Unit.Pictures.SamplePictures;
 
 if (args.Contains("--help"))
 {

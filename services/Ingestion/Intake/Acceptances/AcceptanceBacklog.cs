@@ -1,4 +1,5 @@
 using Broadsheet.Hosting.Metrics;
+using Broadsheet.Hosting.Modules;
 
 namespace Broadsheet.Ingestion.Intake.Acceptances;
 

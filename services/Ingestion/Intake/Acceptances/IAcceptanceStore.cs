@@ -1,6 +1,6 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Metrics;
-using Broadsheet.Stores.Backup;
 
 namespace Broadsheet.Ingestion.Intake.Acceptances;
 

@@ -1,3 +1,4 @@
+using Broadsheet.Hosting.Backup;
 using Broadsheet.Stores.Backup;
 using MongoDB.Bson;
 using MongoDB.Driver;

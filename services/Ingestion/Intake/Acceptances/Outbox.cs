@@ -1,13 +1,13 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Threading.Channels;
+using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
-using Broadsheet.Hosting;
 using Broadsheet.Hosting.Concurrency;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Metrics;
-using Broadsheet.Ingestion.Intake.Pictures;
+using Broadsheet.Hosting.Modules;
 using MassTransit;
 
 namespace Broadsheet.Ingestion.Intake.Acceptances;

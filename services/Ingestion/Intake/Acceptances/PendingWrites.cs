@@ -17,13 +17,6 @@ internal sealed class PendingWrites(
     // An article first waits for its pictures.
     private readonly TimeSpan maxWait = options.Value.Pictures.Patience + TimeSpan.FromSeconds(5);
 
-    /// <summary>The problem of a request that needs a write which has not arrived in time.</summary>
-    public static Problem Late { get; } =
-        new(
-            "An earlier change of this article is still on its way to the store. Try again in a moment.",
-            StatusCodes.Status503ServiceUnavailable
-        );
-
     /// <summary>Waits for the writes of one article. False if some are late, or the broker is down.</summary>
     public Task<bool> WaitForArticleAsync(string id, CancellationToken cancellation) =>
         WaitAsync(async () => await store.CountWaitingAsync(id, cancellation) == 0, cancellation);

@@ -1,3 +1,4 @@
+using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Metrics;
 using MassTransit;

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.Stores;

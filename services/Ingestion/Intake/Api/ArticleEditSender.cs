@@ -1,8 +1,10 @@
+using Broadsheet.Api;
+using Broadsheet.Clients.Storage;
+using Broadsheet.Content.Articles;
+using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Ingestion.Access;
 using Broadsheet.Ingestion.Intake.Articles;
-using Broadsheet.Ingestion.Intake.Pictures;
 using Broadsheet.Site;
 using Broadsheet.Text;
 using Microsoft.Extensions.Options;
@@ -13,7 +15,6 @@ namespace Broadsheet.Ingestion.Intake.Api;
 internal sealed class ArticleEditSender(
     StorageClient storage,
     PictureAttacher pictures,
-    ArticlePreviewer previewer,
     IOptions<SiteOptions> site,
     IOptions<IngestionOptions> options,
     TimeProvider time
@@ -124,14 +125,15 @@ internal sealed class ArticleEditSender(
             return await storage.EditAsync(current.Id, edit, cancellation);
         try
         {
-            var report = await previewer.CheckPicturesAsync(
+            var lookup = new MediumLookup(storage.Media, cancellation);
+            var report = await ArticlePreviewer.CheckPicturesAsync(
                 ReferenceEquals(next.Pictures, current.Pictures) ? [] : next.Pictures,
                 next.Body,
-                cancellation
+                lookup
             );
             if (report.Refusal is not null)
                 return report.Refusal;
-            var attached = await pictures.AttachPicturesAsync(next, cancellation);
+            var attached = await pictures.AttachPicturesAsync(next, cancellation, lookup);
             if (attached.ShouldRetry)
                 return MediaClient.Unavailable;
             var late = attached.PendingPictures is null

@@ -1,7 +1,7 @@
 using System.Globalization;
+using Broadsheet.Api;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Ingestion.Access;
 using Broadsheet.Site;
 using Microsoft.Extensions.Options;
 

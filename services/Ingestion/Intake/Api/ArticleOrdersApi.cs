@@ -1,5 +1,6 @@
+using Broadsheet.Api;
+using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
-using Broadsheet.Ingestion.Access;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Site;
 using Broadsheet.Text;
@@ -118,7 +119,7 @@ internal static class ArticleOrdersApi
             is null
                 or { Version: Erasure.Version }
         )
-            return ArticlesApi.ArticleNotFound(id);
+            return ApiProblems.ArticleNotFound(id);
         if (EntityVersion.Parse(request.Headers.IfMatch) is not { } expected)
             return EntityVersion.Unreadable.ToHttpResult();
         var now = services.GetRequiredService<TimeProvider>().Now();

@@ -1,8 +1,11 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Broadsheet.Content.Articles;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
+using Broadsheet.Hosting.Backup;
 using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Ingestion.Sources.Agencies;
 using Broadsheet.Site;
 
 namespace Broadsheet.Ingestion.Intake.Api;
@@ -127,7 +130,7 @@ internal static class ArticlePatch
             Body = current.Body.Length == 0 && !fields.Contains("body") ? "-" : UploadUrls.Resolve(sent.Body, site),
         };
         return ArticleNormalizer
-            .ToArticle(draft, PendingArticleFactory.GetDefaults(site, draft.SourceName), now, changes)
+            .ToArticle(draft, ClientDefaults.Create(site, draft.SourceName), now, changes)
             .Then<ArticleEdit>(cleaned => new ArticleEdit
             {
                 Version = current.Version,

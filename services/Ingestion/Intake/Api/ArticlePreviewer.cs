@@ -1,6 +1,7 @@
+using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Ingestion.Intake.Acceptances;
-using Broadsheet.Ingestion.Intake.Pictures;
 using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
@@ -13,7 +14,6 @@ namespace Broadsheet.Ingestion.Intake.Api;
 /// </summary>
 internal sealed class ArticlePreviewer(
     StorageClient storage,
-    MediaClient media,
     PendingWrites pending,
     DocumentCollection<ReviewItem> reviews,
     TimeProvider time
@@ -40,20 +40,17 @@ internal sealed class ArticlePreviewer(
         ).Contains(false);
         var isLimited = articles.Any(article => article.Origin?.Sections is not null);
         if (isLimited && isLate)
-            return [.. articles.Select(_ => new ChangeReport { Refusal = PendingWrites.Late })];
+            return [.. articles.Select(_ => new ChangeReport { Refusal = IIntake.Late })];
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         if (knownIds.Count == 0 && !isLimited)
             timeout.CancelAfter(TimeoutForNew);
+        var lookup = new MediumLookup(storage.Media, cancellation);
         try
         {
             if ((await storage.PreviewAsync([.. articles.Select(ToCopy)], timeout.Token)).Value is { } reports)
                 return await Task.WhenAll(articles.Zip(reports, async (article, report) =>
                     {
-                        var pictures = await CheckPicturesAsync(
-                            article.Article.Pictures,
-                            article.Article.Body,
-                            cancellation
-                        );
+                        var pictures = await CheckPicturesAsync(article.Article.Pictures, article.Article.Body, lookup);
                         return report with
                         {
                             Refusal = report.Refusal
@@ -79,15 +76,15 @@ internal sealed class ArticlePreviewer(
 
     /// <summary>Refuses an unknown upload, and names killed pictures and missing alternative texts.</summary>
     /// <exception cref="HttpRequestException">Storage cannot be reached.</exception>
-    public async Task<ChangeReport> CheckPicturesAsync(
+    public static async Task<ChangeReport> CheckPicturesAsync(
         IReadOnlyList<Picture> pictures,
         string body,
-        CancellationToken cancellation
+        MediumLookup lookup
     )
     {
         var notices = new List<string>();
         foreach (var picture in pictures.Where(picture => picture.MediaId is not null))
-            if ((await media.FindAsync(picture.MediaId!, cancellation)).Problem is { } problem)
+            if ((await lookup.FindAsync(picture.MediaId!)).Problem is { } problem)
             {
                 var detail = $"pictures: {picture.MediaId}: {problem.Detail}";
                 if (problem.Status == StatusCodes.Status404NotFound && picture.Address is null)

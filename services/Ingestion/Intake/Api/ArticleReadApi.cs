@@ -1,6 +1,8 @@
 using System.Globalization;
+using Broadsheet.Api;
+using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
-using Broadsheet.Ingestion.Access;
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Ingestion.Intake.Acceptances;
 
 namespace Broadsheet.Ingestion.Intake.Api;
@@ -146,12 +148,16 @@ internal static class ArticleReadApi
             if (EntityVersion.Parse(context.Request.Headers.IfMatch) is not { } expected)
                 return EntityVersion.Unreadable.ToHttpResult();
             if (!isSettled)
-                return PendingWrites.Late.ToHttpResult();
+                return IIntake.Late.ToHttpResult();
             query = query.Add("by", RequestActor.GetName(context.Request));
             if (expected > 0)
                 query = query.Add("version", expected.ToString(CultureInfo.InvariantCulture));
         }
-        await context.RequestServices.GetRequiredService<StorageClient>().ForwardAsync(context, method, path + query);
+        await context
+            .RequestServices.GetRequiredService<StorageClient>()
+            .ForwardAsync(context, method, path + query, RequestActor.GetSections(context.Request), outdated =>
+                ResponseRedactor.RedactProblem(context.Request, outdated).ToHttpResult()
+            );
         return Results.Empty;
     }
 }

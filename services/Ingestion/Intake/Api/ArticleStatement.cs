@@ -1,9 +1,8 @@
+using Broadsheet.Api;
+using Broadsheet.Content.Articles;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Ingestion.Access;
 using Broadsheet.Ingestion.Intake.Acceptances;
-using Broadsheet.Ingestion.Intake.Articles;
-using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Site;
 using Broadsheet.Text;
 using Microsoft.Extensions.Options;

@@ -1,11 +1,10 @@
+using Broadsheet.Api;
+using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Formats;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Formats.Text;
-using Broadsheet.Ingestion.Access;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Articles;
-using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Site;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
@@ -106,7 +105,7 @@ internal static class ArticlesApi
         var sentChanges = item?.Pending?.Changes is [_, ..] listed ? listed : null;
         if (await store.FindAsync(id, cancellation) is not { Version: not Erasure.Version } receipts)
             return sent is null
-                ? ArticleNotFound(id)
+                ? ApiProblems.ArticleNotFound(id)
                 : TypedResults.Ok(
                     new ArticleReceipts(id, 0, 0, item!.Since, null, null, null, null, null, null)
                     {
@@ -165,13 +164,6 @@ internal static class ArticlesApi
             }
         );
     }
-
-    /// <summary>The answer for an article that was never accepted.</summary>
-    public static ProblemHttpResult ArticleNotFound(string id) =>
-        TypedResults.Problem(
-            $"No article {id} has been accepted. Its id is in the answer to the request that sent it.",
-            statusCode: StatusCodes.Status404NotFound
-        );
 
     /// <summary>The answer for an accepted article, with the addresses to follow it.</summary>
     public static AcceptedArticle ToAcceptedArticle(string id, SiteOptions site) =>

@@ -1,4 +1,6 @@
+using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Backup;
 using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Stores.Documents;

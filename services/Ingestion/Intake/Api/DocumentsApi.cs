@@ -1,16 +1,13 @@
+using Broadsheet.Api;
+using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Formats;
 using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Archives;
 using Broadsheet.Formats.Text;
-using Broadsheet.Ingestion.Access;
-using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Articles;
-using Broadsheet.Ingestion.Intake.Pictures;
-using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Site;
 using Broadsheet.Text;
-using Broadsheet.Web;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
 

@@ -1,3 +1,4 @@
+using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Policy;

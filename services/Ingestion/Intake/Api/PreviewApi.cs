@@ -1,8 +1,10 @@
+using Broadsheet.Api;
+using Broadsheet.Clients.Storage;
+using Broadsheet.Content.Articles;
+using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Ingestion.Access;
 using Broadsheet.Ingestion.Intake.Articles;
-using Broadsheet.Ingestion.Intake.Pictures;
 using Broadsheet.Site;
 using Broadsheet.Text;
 using Microsoft.Extensions.Options;
@@ -15,7 +17,6 @@ namespace Broadsheet.Ingestion.Intake.Api;
 internal sealed class PreviewApi(
     StorageClient storage,
     PictureAttacher pictures,
-    ArticlePreviewer previewer,
     IOptions<SiteOptions> site,
     IOptions<IngestionOptions> options,
     TimeProvider time
@@ -130,10 +131,11 @@ internal sealed class PreviewApi(
         CancellationToken cancellation
     )
     {
-        var report = await previewer.CheckPicturesAsync(article.Pictures, article.Body, cancellation);
+        var lookup = new MediumLookup(storage.Media, cancellation);
+        var report = await ArticlePreviewer.CheckPicturesAsync(article.Pictures, article.Body, lookup);
         if (report.Refusal is not null)
             return report.Refusal;
-        var attached = await pictures.AttachStoredAsync(article, cancellation);
+        var attached = await pictures.AttachStoredAsync(article, lookup);
         return attached.ShouldRetry
             ? MediaClient.Unavailable
             : new ArticlePreview

@@ -1,5 +1,5 @@
+using Broadsheet.Api;
 using Broadsheet.Contracts;
-using Broadsheet.Ingestion.Access;
 
 namespace Broadsheet.Ingestion.Intake.Api;
 

@@ -1,10 +1,11 @@
 using System.Globalization;
+using Broadsheet.Api;
 using Broadsheet.Contracts;
-using Broadsheet.Ingestion.Access;
+using Broadsheet.Formats.Agency;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Review;
-using Broadsheet.Ingestion.Policy;
 using Broadsheet.Site;
+using Broadsheet.Stores;
 using Broadsheet.Text;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;

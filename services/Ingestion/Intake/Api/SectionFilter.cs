@@ -1,5 +1,6 @@
+using Broadsheet.Api;
+using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
-using Broadsheet.Ingestion.Access;
 using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Site;
 
@@ -35,18 +36,6 @@ internal static class SectionFilter
                     ? await next(context)
                     : (state.Problem ?? SectionLimit.DescribeRefusal(sections)).ToHttpResult();
             }
-        );
-
-    /// <summary>Closes an endpoint to keys with a section limit.</summary>
-    public static RouteHandlerBuilder RequireAllSections(this RouteHandlerBuilder endpoint) =>
-        endpoint.AddEndpointFilter(
-            async (context, next) =>
-                RequestActor.GetSections(context.HttpContext.Request) is null
-                    ? await next(context)
-                    : new Problem(
-                        "This can change articles of every section. Use a key without a section limit.",
-                        StatusCodes.Status403Forbidden
-                    ).ToHttpResult()
         );
 
     /// <summary>

@@ -1,3 +1,4 @@
+using Broadsheet.Content.Articles;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Articles;
@@ -53,19 +54,6 @@ internal static class PendingArticleFactory
                 }
             );
 
-    /// <summary>
-    /// Defaults of articles from clients. Links in the site's own texts may be relative; those of other sources would
-    /// lead to pages that the site does not have.
-    /// </summary>
-    public static SourceDefaults GetDefaults(SiteOptions site, string? source) =>
-        new()
-        {
-            Key = "api",
-            Name = site.Name,
-            Address =
-                string.IsNullOrWhiteSpace(source) || site.IsOwnName(source) ? WebAddress.Resolve(site.Address) : null,
-        };
-
     /// <summary>The normalised article of a draft, within the time limit for one document.</summary>
     public static Result<PendingArticle> Create(
         ArticleDraft draft,
@@ -77,7 +65,7 @@ internal static class PendingArticleFactory
         ReadingBudget.Run(options.ReadingBudget, () =>
             Create(
                 PublicationPolicy.Decide(draft, policy ?? new(), site.TimeZone, now),
-                GetDefaults(site, draft.SourceName),
+                ClientDefaults.Create(site, draft.SourceName),
                 now
             )
         );

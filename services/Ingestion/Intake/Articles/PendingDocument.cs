@@ -1,7 +1,7 @@
+using Broadsheet.Content.Articles;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Agency;
 using Broadsheet.Ingestion.Intake.Acceptances;
-using Broadsheet.Ingestion.Policy;
 using Broadsheet.Site;
 using Broadsheet.Text;
 

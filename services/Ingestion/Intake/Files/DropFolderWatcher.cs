@@ -5,9 +5,7 @@ using Broadsheet.Hosting.Jobs;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Ingestion.Intake.Articles;
-using Broadsheet.Ingestion.Intake.Pictures;
 using Broadsheet.Ingestion.Intake.Review;
-using Broadsheet.Ingestion.Policy;
 using Broadsheet.Site;
 using Microsoft.Extensions.Options;
 

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Threading.Channels;
+using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Archives;
-using Broadsheet.Ingestion.Policy;
 
 namespace Broadsheet.Ingestion.Intake.Files;
 

@@ -1,3 +1,4 @@
+using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Hosting.Disk;
@@ -5,7 +6,6 @@ using Broadsheet.Hosting.Jobs;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Ingestion.Intake.LivePosts;
-using Broadsheet.Ingestion.Intake.Pictures;
 using Broadsheet.Site;
 using Microsoft.Extensions.Options;
 

@@ -1,8 +1,8 @@
+using Broadsheet.Clients.Storage;
+using Broadsheet.Content.Articles;
+using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Ingestion.Intake.Api;
-using Broadsheet.Ingestion.Intake.Articles;
-using Broadsheet.Ingestion.Intake.Pictures;
 using Broadsheet.Site;
 using Broadsheet.Text;
 using Microsoft.Extensions.Options;
@@ -85,7 +85,7 @@ internal sealed class LivePostSender(
                     FirstPublished = request.Published,
                     Language = "en",
                 },
-                PendingArticleFactory.GetDefaults(site.Value, source: null),
+                ClientDefaults.Create(site.Value, source: null),
                 now
             )
             .Then<Article>(article =>

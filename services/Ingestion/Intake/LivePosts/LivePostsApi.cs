@@ -1,5 +1,6 @@
+using Broadsheet.Api;
+using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
-using Broadsheet.Ingestion.Access;
 using Broadsheet.Ingestion.Intake.Api;
 
 namespace Broadsheet.Ingestion.Intake.LivePosts;

@@ -1,13 +1,11 @@
+using Broadsheet.Clients.Search;
 using Broadsheet.Contracts;
 
 namespace Broadsheet.Ingestion.Intake.Review;
 
 /// <summary>Lists the articles that a kill may mean, so that a person only has to choose one.</summary>
-internal sealed partial class KilledArticleFinder(IHttpClientFactory clients, ILogger<KilledArticleFinder> logger)
+internal sealed partial class KilledArticleFinder(SearchClient client, ILogger<KilledArticleFinder> logger)
 {
-    /// <summary>Name of the HTTP client.</summary>
-    public const string Client = "killed articles";
-
     private const int MaxCandidates = 5;
 
     /// <summary>The best hits of some searches. Fewer or none if Search does not respond.</summary>
@@ -17,25 +15,18 @@ internal sealed partial class KilledArticleFinder(IHttpClientFactory clients, IL
     )
     {
         var found = new List<KillCandidate>();
-        try
+        foreach (var search in searches)
         {
-            foreach (var search in searches)
+            var result = await client.FindExactAsync(search, cancellation);
+            if (!result.Ok)
             {
-                var path = $"/api/search?q={Uri.EscapeDataString(search)}&correct=no";
-                var result = await clients
-                    .CreateClient(Client)
-                    .GetFromJsonAsync<SearchResult>(path, JsonDefaults.Options, cancellation);
-                found.AddRange(result?.Hits ?? []);
+                Log.NoResponse(logger, result.Problem.Detail);
+                break;
             }
-        }
-        catch (Exception exception) when (!cancellation.IsCancellationRequested)
-        {
-            Log.NoResponse(logger, exception.Message);
+            found.AddRange(result.Value.Hits.Select(hit => new KillCandidate(hit.Id, hit.Headline, hit.Path)));
         }
         return [.. found.DistinctBy(candidate => candidate.Id).Take(MaxCandidates)];
     }
-
-    private sealed record SearchResult(IReadOnlyList<KillCandidate> Hits);
 
     private static partial class Log
     {

@@ -1,6 +1,6 @@
 using Broadsheet.Contracts;
+using Broadsheet.Fetching;
 using Broadsheet.Formats.Pages;
-using Broadsheet.Ingestion.Fetching;
 using Broadsheet.Ingestion.Intake;
 using Broadsheet.Ingestion.Sources.Agencies;
 using Broadsheet.Ingestion.Sources.Polling;

@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
 using Broadsheet.Contracts;
-using Broadsheet.Ingestion.Fetching;
 using Broadsheet.Ingestion.Sources.Polling;
 using Broadsheet.Ingestion.Sources.WebSub;
 using Broadsheet.Stores.Documents;

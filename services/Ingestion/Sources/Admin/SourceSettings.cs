@@ -1,9 +1,9 @@
 using System.Text.Json.Serialization;
 using Broadsheet.Contracts;
+using Broadsheet.Fetching;
+using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Text;
-using Broadsheet.Ingestion.Fetching;
-using Broadsheet.Ingestion.Policy;
 using Broadsheet.Ingestion.Sources.Agencies;
 using Broadsheet.Text;
 

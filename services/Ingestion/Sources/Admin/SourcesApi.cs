@@ -1,6 +1,6 @@
 using System.Text;
+using Broadsheet.Api;
 using Broadsheet.Contracts;
-using Broadsheet.Ingestion.Access;
 using Broadsheet.Site;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
+using Broadsheet.Hosting.Backup;
 using Broadsheet.Text;
 
 namespace Broadsheet.Ingestion.Sources.Agencies;

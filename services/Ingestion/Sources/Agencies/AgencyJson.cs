@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Broadsheet.Hosting.Backup;
 
 namespace Broadsheet.Ingestion.Sources.Agencies;
 

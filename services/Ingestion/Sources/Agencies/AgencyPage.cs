@@ -1,6 +1,7 @@
 using System.Text.Json;
+using Broadsheet.Fetching;
 using Broadsheet.Formats.Text;
-using Broadsheet.Ingestion.Fetching;
+using Broadsheet.Hosting.Backup;
 using Broadsheet.Text;
 
 namespace Broadsheet.Ingestion.Sources.Agencies;

@@ -1,5 +1,5 @@
 using Broadsheet.Contracts;
-using Broadsheet.Ingestion.Fetching;
+using Broadsheet.Fetching;
 using Broadsheet.Ingestion.Sources.Agencies;
 using Broadsheet.Text;
 

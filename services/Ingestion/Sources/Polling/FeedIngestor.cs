@@ -1,13 +1,14 @@
+using Broadsheet.Content.Articles;
 using Broadsheet.Contracts;
+using Broadsheet.Fetching;
 using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Feeds;
 using Broadsheet.Formats.Pages;
-using Broadsheet.Ingestion.Fetching;
+using Broadsheet.Hosting.Backup;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Ingestion.Intake.Articles;
-using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Ingestion.Policy;
 using Broadsheet.Site;
 using Broadsheet.Text;

@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using Broadsheet.Contracts;
+using Broadsheet.Fetching;
 using Broadsheet.Formats.Agency;
-using Broadsheet.Ingestion.Fetching;
 using Broadsheet.Ingestion.Intake;
 using Broadsheet.Ingestion.Sources.Agencies;
 using Broadsheet.Ingestion.Sources.WebSub;

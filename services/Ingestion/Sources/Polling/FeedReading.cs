@@ -1,7 +1,7 @@
 using Broadsheet.Contracts;
+using Broadsheet.Fetching;
 using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Feeds;
-using Broadsheet.Ingestion.Fetching;
 using Broadsheet.Ingestion.Sources.Agencies;
 
 namespace Broadsheet.Ingestion.Sources.Polling;

@@ -1,6 +1,6 @@
 using System.Globalization;
-using Broadsheet.Ingestion.Access;
-using Broadsheet.Ingestion.Fetching;
+using Broadsheet.Api;
+using Broadsheet.Fetching;
 using Broadsheet.Ingestion.Intake;
 using Broadsheet.Ingestion.Sources.WebSub;
 using Microsoft.Extensions.Options;

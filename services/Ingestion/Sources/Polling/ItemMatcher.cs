@@ -1,6 +1,6 @@
+using Broadsheet.Content.Articles;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Text;
 
 namespace Broadsheet.Ingestion.Sources.Polling;

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using Broadsheet.Contracts;
+using Broadsheet.Fetching;
 using Broadsheet.Hosting.Jobs;
-using Broadsheet.Ingestion.Fetching;
 using Broadsheet.Ingestion.Intake;
 using Microsoft.Extensions.Options;
 

@@ -1,9 +1,10 @@
 using System.Globalization;
 using System.Net;
 using Broadsheet.Contracts;
+using Broadsheet.Fetching;
 using Broadsheet.Formats.Feeds;
+using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Jobs;
-using Broadsheet.Ingestion.Fetching;
 using Broadsheet.Ingestion.Intake;
 using Broadsheet.Site;
 using Broadsheet.Stores.Documents;

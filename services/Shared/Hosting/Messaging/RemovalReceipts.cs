@@ -6,6 +6,9 @@ namespace Broadsheet.Hosting.Messaging;
 /// <summary>Receipts of this process for withdrawn articles that it no longer shows.</summary>
 public static class RemovalReceipts
 {
+    /// <summary>Name of the WebSub hub in receipts.</summary>
+    public const string HubName = "hub";
+
     /// <summary>Publishes a receipt of a service for each withdrawn version.</summary>
     public static Task PublishAsync(
         IBus bus,

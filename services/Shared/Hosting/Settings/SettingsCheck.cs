@@ -3,6 +3,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Globalization;
 using System.Reflection;
+using Broadsheet.Hosting.Backup;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -39,6 +40,7 @@ internal static partial class SettingsCheck
             var unknown in services
                 .GetServices<SettingsSection>()
                 .SelectMany(section => FindUnknown(configuration.GetSection(section.Name), section.Type))
+                .Except(ServiceOptions.Names.Select(name => $"Services:{name}"), StringComparer.OrdinalIgnoreCase)
         )
             Log.Unknown(logger, SettingName.Format(configuration, unknown));
     }

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Broadsheet.Hosting.Backup;
 using MongoDB.Bson;
 using MongoDB.Driver;
 

@@ -1,3 +1,5 @@
+using Broadsheet.Hosting.Backup;
+
 namespace Broadsheet.Stores.Backup;
 
 /// <summary>

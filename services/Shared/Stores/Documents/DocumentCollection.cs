@@ -1,4 +1,4 @@
-using Broadsheet.Stores.Backup;
+using Broadsheet.Hosting.Backup;
 
 namespace Broadsheet.Stores.Documents;
 

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using Broadsheet.Hosting.Backup;
 using Broadsheet.Stores.Backup;
 using MongoDB.Bson;
 using MongoDB.Bson.Serialization;

@@ -1,8 +1,8 @@
 using System.Net.Http.Json;
+using Broadsheet.Admin.Removals;
 using Broadsheet.Contracts;
 using Broadsheet.Gateway.Cdn;
 using Broadsheet.Ingestion;
-using Broadsheet.Ingestion.Admin.Removals;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -1,8 +1,8 @@
+using Broadsheet.Admin.FailedMessages;
 using Broadsheet.Contracts;
 using Broadsheet.Gateway.Cache;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Metrics;
-using Broadsheet.Ingestion.Admin.FailedMessages;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Tests.Unit.Ingestion;

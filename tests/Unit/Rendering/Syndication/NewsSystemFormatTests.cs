@@ -1,14 +1,16 @@
 using System.Text.Json.Nodes;
 using System.Xml;
 using System.Xml.Schema;
+using Broadsheet.Content.Articles;
 using Broadsheet.Contracts;
 using Broadsheet.Formats;
 using Broadsheet.Formats.Agency;
+using Broadsheet.Formats.Archives;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Feeds;
-using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Rendering.Syndication;
 using Broadsheet.Rendering.Syndication.Tv;
+using Broadsheet.Tests.Unit.Formats.Archives;
 using Broadsheet.Tests.Unit.Rules;
 using Json.Schema;
 using Xunit;

@@ -102,7 +102,7 @@ internal sealed class RssRules(FeedReport report)
             "guid",
             "pubDate",
             "source",
-            Content + "encoded"
+            FeedValidator.Content + "encoded"
         );
         report.ReportIf(item.Elements("enclosure").Skip(1).Any(), "DuplicateEnclosure", item);
         CheckElements(
@@ -176,10 +176,10 @@ internal sealed class RssRules(FeedReport report)
             report.ReportIf(source.Attribute("url") is { } url && !IsWebAddress(url.Value), "InvalidFullLink", source);
             report.CheckPlainText(source, "ContainsHTML");
         }
-        foreach (var html in item.Elements("description").Concat(item.Elements(Content + "encoded")))
+        foreach (var html in item.Elements("description").Concat(item.Elements(FeedValidator.Content + "encoded")))
             report.CheckHtml(html);
         var elements = item.Elements().ToList();
-        if (elements.FindIndex(element => element.Name == Content + "encoded") is >= 0 and var encoded)
+        if (elements.FindIndex(element => element.Name == FeedValidator.Content + "encoded") is >= 0 and var encoded)
             report.ReportIf(
                 elements.FindIndex(element => element.Name == "description") is var description
                     && (description < 0 || description > encoded),

@@ -1,0 +1,71 @@
+using Broadsheet.Api;
+using Broadsheet.Contracts;
+using Broadsheet.Hosting;
+using Broadsheet.Site;
+using Microsoft.AspNetCore.Authentication;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Admin.Access;
+
+/// <summary>Authenticates by API key. The endpoint finds the key as the feature <see cref="ApiKeyRecord"/>.</summary>
+internal sealed class ApiKeyAuthentication(
+    IOptionsMonitor<AuthenticationSchemeOptions> options,
+    ApiKeyVerifier keys,
+    IConfiguration configuration,
+    IOptions<SiteOptions> site
+) : ScopeAuthentication(options)
+{
+    public const string Policy = ApiGroups.KeyPolicy;
+
+    private Problem? refusal;
+
+    protected override async Task<AuthenticateResult> HandleAuthenticateAsync()
+    {
+        var person = OnBehalfOf.Read(Request);
+        var newsroom = person is null ? null : FindNewsroomKey(Request, configuration);
+        if ((newsroom ?? await keys.FindAsync(Request.Headers.Authorization, Context.RequestAborted)) is not { } key)
+            return AuthenticateResult.NoResult();
+        var taxonomy = site.Value.GetTaxonomy();
+        key = key with { Sections = taxonomy.FollowRenames(key.Sections) };
+        person = person is null ? null : person with { Sections = taxonomy.FollowRenames(person.Sections) };
+        var caller = OnBehalfOf.FindProblem(Request)
+            ?? (person is null ? Result.Success(key) : Delegation.Apply(key, person, isVerified: newsroom is not null));
+        refusal = caller.Problem;
+        Context.Features.Set(caller.Value);
+        return caller.Ok ? Grant(caller.Value.Scopes) : AuthenticateResult.NoResult();
+    }
+
+    // Newsroom calls this service directly. Its key counts for nothing through the gateway, which sets this header, so
+    // that a leaked service token opens nothing from outside.
+    public static ApiKeyRecord? FindNewsroomKey(HttpRequest request, IConfiguration configuration) =>
+        !request.Headers.ContainsKey("X-Forwarded-Host")
+        && ServiceToken.DeriveNewsroomKey(configuration) is { } key
+        && ApiKeyRecord.ComputeHash(request.Headers.Authorization.ToString())
+            == ApiKeyRecord.ComputeHash($"Bearer {key}")
+            ? new() { Hash = ApiKeyRecord.ComputeHash(key), MadeAt = DateTimeOffset.UnixEpoch }
+            : null;
+
+    protected override Task HandleChallengeAsync(AuthenticationProperties properties)
+    {
+        if (refusal is not null)
+            return RejectAsync(refusal.Detail, refusal.Status);
+        Response.Headers.WWWAuthenticate = "Bearer";
+        return RejectAsync(
+            "Send a key of this site as the header \"Authorization: Bearer KEY\". The first one is in "
+                + "the file api-key of the data folder.",
+            StatusCodes.Status401Unauthorized
+        );
+    }
+
+    protected override Task HandleForbiddenAsync(AuthenticationProperties properties) =>
+        RejectAsync(
+            OnBehalfOf.Read(Request) is not null
+                ? $"This needs the scope {ScopePolicy.GetScope(Context)}, which the person or the key lacks."
+                : $"This key has no scope {ScopePolicy.GetScope(Context)}. "
+                    + "Use a key with it; POST /api/keys or /ops/keys creates one.",
+            StatusCodes.Status403Forbidden
+        );
+
+    private Task RejectAsync(string detail, int status) =>
+        Results.Problem(detail, statusCode: status).ExecuteAsync(Context);
+}

@@ -1,0 +1,107 @@
+using Broadsheet.Admin.Access;
+using Broadsheet.Admin.Backup;
+using Broadsheet.Admin.FailedMessages;
+using Broadsheet.Admin.Keys;
+using Broadsheet.Admin.Ops;
+using Broadsheet.Admin.Processes;
+using Broadsheet.Admin.Removals;
+using Broadsheet.Admin.Samples;
+using Broadsheet.Admin.Status;
+using Broadsheet.Api;
+using Broadsheet.Api.Ops;
+using Broadsheet.Clients;
+using Broadsheet.Contracts;
+using Broadsheet.Hosting.Backup;
+using Broadsheet.Hosting.Messaging;
+using Broadsheet.Hosting.Metrics;
+using Broadsheet.Hosting.Modules;
+using MassTransit;
+
+namespace Broadsheet.Admin;
+
+/// <summary>
+/// Serves operators: API keys, status, backups, erasure, kill reports, failed messages and the frame of
+/// <c>/ops</c>. It knows the other modules only through <see cref="SiteModule"/>.
+/// </summary>
+public sealed class AdminModule() : SiteModule(ModuleManifest.Find("admin"))
+{
+    public override void Add(WebApplicationBuilder builder)
+    {
+        builder.AddStorageClient();
+        builder.AddModuleClient();
+        builder.Services.AddAdminStores(Manifest.Service);
+        builder.Services.AddAdminBackup();
+        builder.AddBackupSchedule();
+        builder.Services.AddSingleton<IFailedAcceptances>(services =>
+            services.GetRequiredService<IFailedMessageStore>()
+        );
+        builder.Services.AddSingleton<FailedMessageMetrics>();
+        builder.AddMeasurement("failed messages", (services, cancellation) =>
+            services.GetRequiredService<FailedMessageMetrics>().RecordAsync(cancellation)
+        );
+        builder.Services.AddSingleton<PurgeQueue>();
+        builder.Services.AddSingleton<KillReportReader>().AddSingleton<KilledArticleEraser>();
+        builder.Services.AddSingleton<PictureRemovals>();
+        builder.Services.AddSingleton<ErasureCleanup>().AddSingleton<SamplePublication>().AddSingleton<SampleRemover>();
+        builder.Services.AddSingleton<FailedMessageService>();
+        builder.Services.AddHostedService(services => services.GetRequiredService<FailedMessageService>());
+        builder.Services.AddSingleton<SiteStatusReader>();
+        builder.Services.AddSingleton(services =>
+        {
+            var registry = new ProcessRegistry(services.GetRequiredService<TimeProvider>());
+            services.GetRequiredService<BusConnectionMonitor>().Lost += registry.Clear;
+            return registry;
+        });
+        builder.Services.AddSingleton<ApiKeyVerifier>();
+        builder.Services.AddSingleton<ApiKeyService>();
+        builder.Services.AddHostedService<FirstKeyCreator>();
+        builder.Services.AddHostedService<ApiKeyUsageWriter>();
+        builder.Services.AddSingleton<OperatorSessionService>();
+        builder.Services.AddScopePolicy<ApiKeyAuthentication>(ApiKeyAuthentication.Policy);
+        builder.Services.AddScopePolicy<OperatorAuthentication>(OperatorAuthentication.Policy);
+        builder.Services.AddSingleton<OpsLayout>(OpsFrame.Render);
+    }
+
+    public override void AddConsumers(IBusRegistrationConfigurator bus)
+    {
+        bus.AddConsumer<RecordFailedMessage>();
+        bus.AddConsumer<RecordRemovals>();
+        bus.AddConsumerPerProcess<RecordProcessState>();
+        bus.AddConsumer<QueuePurges>();
+    }
+
+    public override void Map(IEndpointRouteBuilder routes)
+    {
+        var (api, operators) = (routes.GetApi(), routes.GetOperatorApi());
+        api.MapGet("/me", RequestActor.Describe)
+            .RequireScope(ScopePolicy.AnyScope)
+            .WithSummary("Read the name and the rights of the key");
+        api.MapKillReport();
+        api.MapPictureKill();
+        operators.MapKeys();
+        operators.MapFailedMessages();
+        operators.MapBackup();
+        operators.MapStatus();
+        operators.MapSamples();
+        operators.MapErasure();
+        routes
+            .MapPost(PurgePoll.Path, (PurgePoll poll, PurgeQueue queue, CancellationToken cancellation) =>
+                queue.PollAsync(poll, cancellation)
+            )
+            .ExcludeFromDescription();
+        routes.MapOps();
+    }
+
+    public override ModuleEraser CreateEraser(IServiceProvider services) =>
+        ActivatorUtilities.CreateInstance<FailedMessageEraser>(services);
+
+    public override async Task<Func<SiteStatus, SiteStatus>> ReadStatusAsync(
+        IServiceProvider services,
+        CancellationToken cancellation
+    )
+    {
+        var failed = await services.GetRequiredService<IFailedMessageStore>().ListAsync(cancellation);
+        var backup = await services.GetRequiredService<BackupLog>().ReadStatusAsync(cancellation);
+        return status => status with { FailedMessages = failed.Count, Backup = backup };
+    }
+}

@@ -1,0 +1,27 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace Broadsheet.Admin.Keys;
+
+/// <summary>A request to create an API key.</summary>
+internal sealed record KeySettings
+{
+    /// <summary>Name of the key: the person or program that uses it.</summary>
+    public string? Label { get; init; }
+
+    /// <summary>Its rights: some of <c>read</c>, <c>write</c>, <c>kill</c>, <c>operate</c>. All if left out.</summary>
+    public IReadOnlyList<string>? Scopes { get; init; }
+
+    /// <summary>Limits it to these sections and their subsections, like <c>News / Local</c>. All if left out.</summary>
+    public IReadOnlyList<string>? Sections { get; init; }
+
+    /// <summary>Review policy: <c>review-doubtful</c> (default), <c>review-all</c> or <c>explicit-only</c>.</summary>
+    public string? Policy { get; init; }
+
+    /// <summary>The agency whose conventions its articles follow, like <c>dpa</c>. None if left out.</summary>
+    public string? Profile { get; init; }
+
+    /// <summary>Other fields. They are rejected, because a misspelt limit would give the key every right.</summary>
+    [JsonExtensionData]
+    public Dictionary<string, JsonElement>? Unknown { get; init; }
+}

@@ -1,0 +1,60 @@
+using Broadsheet.Admin.Access;
+using Broadsheet.Api;
+using Broadsheet.Contracts;
+using Broadsheet.Formats.Agency;
+using Broadsheet.Text;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Broadsheet.Admin.Keys;
+
+/// <summary>Endpoints for API keys: list, create and remove.</summary>
+internal static class KeysApi
+{
+    public static void MapKeys(this RouteGroupBuilder api)
+    {
+        api.MapGet("/keys", async (ApiKeyService keys, CancellationToken cancellation) =>
+                TypedResults.Ok(await keys.ListAsync(cancellation))
+            )
+            .WithSummary("List the API keys: when each was created and last used, without the keys themselves");
+        api.MapPost("/keys", PostAsync)
+            .Accepts<KeySettings>(isOptional: true, "application/json")
+            .WithSummary("Create an API key; only this response shows it")
+            .ProducesProblem(400)
+            .ProducesProblem(409);
+        api.MapDelete("/keys/{id}", DeleteAsync)
+            .WithSummary("Remove an API key; it loses access at once, and its sessions end")
+            .ProducesProblem(404)
+            .ProducesProblem(409);
+    }
+
+    private static async Task<Results<Created<NewKey>, ProblemHttpResult>> PostAsync(
+        HttpRequest request,
+        ApiKeyService keys
+    )
+    {
+        var settings = await RequestBody.ReadOptionalJsonAsync<KeySettings>(request);
+        if (settings.Value?.Unknown?.Keys.FirstOrDefault() is { } unknown)
+            settings = new Problem(
+                $"{PlainText.Truncate(unknown, 40)}: a key has only label, scopes, sections, policy and profile."
+            );
+        var added = settings.Ok
+            ? await keys.AddAsync(
+                settings.Value.Label,
+                settings.Value.Scopes,
+                settings.Value.Sections,
+                new SourcePolicy(settings.Value.Policy, settings.Value.Profile),
+                request.HttpContext.RequestAborted
+            )
+            : settings.Problem;
+        request.HttpContext.Response.Headers.CacheControl = "no-store";
+        return added.Ok
+            ? TypedResults.Created($"/api/keys/{added.Value.Id}", added.Value)
+            : added.Problem.ToHttpResult();
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> DeleteAsync(
+        string id,
+        ApiKeyService keys,
+        CancellationToken cancellation
+    ) => await keys.RemoveAsync(id, cancellation) is { } problem ? problem.ToHttpResult() : TypedResults.NoContent();
+}

@@ -1,0 +1,88 @@
+using Broadsheet.Admin.Access;
+using Broadsheet.Api;
+using Broadsheet.Api.Ops;
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Admin.Ops;
+
+/// <summary>
+/// The operators' pages under <c>/ops</c>, which Newsroom also shows as its own. They consist of forms and links, so
+/// they work in every browser. Each form has a token, so that other sites cannot send it.
+/// </summary>
+internal static class OpsRoutes
+{
+    private const string FirstPage = "/ops/sources";
+
+    public static void MapOps(this IEndpointRouteBuilder routes)
+    {
+        var ops = routes.MapGroup("/ops").ExcludeFromDescription();
+        ops.MapGet("", () => Results.Redirect(FirstPage));
+        ops.MapPost("/sign-in", SignInAsync).DisableAntiforgery().WithMetadata(FormLimit.SignIn);
+        var pages = routes.GetOpsPages();
+        pages.AddEndpointFilter(ReadFormAsync).DisableAntiforgery();
+        pages.MapPost("/sign-out", async (HttpContext context, OperatorSessionService sessions) =>
+        {
+            await sessions.SignOutAsync(context);
+            return Results.Redirect(FirstPage);
+        });
+        pages.MapKeyPages();
+        pages.MapFailedPages();
+        pages.MapBackupPages();
+    }
+
+    private static async Task<IResult> SignInAsync(OpsRequest request, OperatorSessionService sessions)
+    {
+        var context = request.Context;
+        if (!OperatorSessionService.IsSameSite(context.Request))
+            return OpsFrame.ShowSignIn(request, "The form was sent by another site. Sign in here.", 403);
+        if (sessions.IsLocked(context))
+            return ShowLocked(request);
+        var form = await RequestForm.ReadFieldsAsync(context.Request, FormLimit.SignIn);
+        if (!form.Ok)
+            return OpsFrame.ShowSignIn(request, form.Problem.Detail, form.Problem.Status);
+        return await sessions.SignInAsync(context, form.Value["key"]) switch
+        {
+            SignInOutcome.Done => Results.Redirect(FirstPage),
+            SignInOutcome.TooManyAttempts => ShowLocked(request),
+            _ => OpsFrame.ShowSignIn(request, "This key is not valid. Check that you copied all of it.", 401),
+        };
+    }
+
+    private static IResult ShowLocked(OpsRequest request)
+    {
+        request.Context.Response.Headers.RetryAfter = "600";
+        return OpsFrame.ShowSignIn(request, "Too many wrong keys. Try again in ten minutes.", 429);
+    }
+
+    // Reads the form within its limit and requires the session's token in it. Newsroom has checked the origin itself.
+    private static async ValueTask<object?> ReadFormAsync(
+        EndpointFilterInvocationContext invocation,
+        EndpointFilterDelegate next
+    )
+    {
+        var (context, request) = (invocation.HttpContext, new OpsRequest(invocation.HttpContext));
+        context.Response.Headers.CacheControl = "no-store";
+        if (HttpMethods.IsGet(context.Request.Method))
+            return await next(invocation);
+        var form = await RequestForm.ReadFieldsAsync(
+            context.Request,
+            context.GetEndpoint()?.Metadata.GetMetadata<FormLimit>() ?? FormLimit.Fields
+        );
+        if (!form.Ok)
+            return Refuse(form.Problem);
+        return
+            request.IsFromNewsroom
+            || OperatorSessionService.IsOwnForm(context, request.Page.FormToken!, form.Value["proof"])
+            ? await next(invocation)
+            : Refuse(
+                new("The form did not come from this page, or you have signed in again since you opened it.", 403)
+            );
+
+        IResult Refuse(Problem problem) =>
+            request.Show(
+                request.Page["refused.title"],
+                page => page.Heading(page["refused.title"], page["refused.about"]),
+                problem
+            );
+    }
+}

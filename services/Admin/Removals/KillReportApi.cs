@@ -1,0 +1,35 @@
+using Broadsheet.Api;
+using Broadsheet.Clients.Storage;
+using Broadsheet.Contracts;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Broadsheet.Admin.Removals;
+
+/// <summary>The endpoint that shows the progress of a kill.</summary>
+internal static class KillReportApi
+{
+    public static void MapKillReport(this RouteGroupBuilder api) =>
+        api.MapGet("/articles/{id}/kill", GetAsync)
+            .WithSummary(
+                "Show the removal status of a killed article in every store, search process, gateway, hub and CDN"
+            )
+            .ProducesProblem(404);
+
+    private static async Task<Results<Ok<KillReport>, ProblemHttpResult>> GetAsync(
+        string id,
+        StorageClient storage,
+        KillReportReader reports,
+        CancellationToken cancellation
+    )
+    {
+        var state = await storage.FindSettledStateAsync(id, cancellation);
+        if (!state.Ok)
+            return state.Problem.ToHttpResult();
+        if (state.Value.Article.Kill is null)
+            return new Problem(
+                $"Article {state.Value.Article.Id} is not killed.",
+                StatusCodes.Status404NotFound
+            ).ToHttpResult();
+        return TypedResults.Ok(await reports.ReadAsync(state.Value, cancellation));
+    }
+}

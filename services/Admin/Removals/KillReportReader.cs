@@ -1,0 +1,70 @@
+using System.Collections.Concurrent;
+using Broadsheet.Clients.Storage;
+using Broadsheet.Contracts;
+using Broadsheet.Hosting.Messaging;
+using Broadsheet.Hosting.Modules;
+
+namespace Broadsheet.Admin.Removals;
+
+/// <summary>
+/// Collects the receipts of a kill. A restart or a broker outage can lose an event or its receipt, so the withdrawal is
+/// announced again while a receipt is overdue. Every consumer confirms a repeated one.
+/// </summary>
+internal sealed partial class KillReportReader(
+    IIntake intake,
+    IRemovalStore removals,
+    PurgeQueue purges,
+    ProcessReporter reporter,
+    StorageClient storage,
+    BusConnectionMonitor connection,
+    TimeProvider time,
+    ILogger<KillReportReader> logger
+)
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan RepeatInterval = TimeSpan.FromSeconds(30);
+
+    private readonly ConcurrentDictionary<string, DateTimeOffset> repeatedAt = new(StringComparer.Ordinal);
+
+    public async Task<KillReport> ReadAsync(ArticleState killed, CancellationToken cancellation)
+    {
+        var (id, now) = (killed.Article.Id, time.Now());
+        var receipts = await removals.ListRemovalsAsync(id, cancellation);
+        // Read after the receipts: a gateway's receipt is recorded only once its purge is queued.
+        var isPurging = await purges.IsPendingAsync(id, cancellation);
+        var report = KillReport.Create(
+            killed,
+            await intake.FindVisibleTimeAsync(id, killed.Article.Version, cancellation),
+            receipts,
+            reporter.IsOnlyProcess
+                ? reporter.CreateReports()
+                : await removals.ListProcessesAsync(now - KillReport.MaxSilence, cancellation),
+            isPurging,
+            now
+        );
+        if (
+            now - killed.Stored > Patience
+            && report.Targets.Any(target =>
+                target.State == KillReport.Waiting && !(isPurging && target.Service == PurgeQueue.ServiceName)
+            )
+        )
+            await RepeatAsync(id, now, cancellation);
+        return report;
+    }
+
+    private async Task RepeatAsync(string id, DateTimeOffset now, CancellationToken cancellation)
+    {
+        foreach (var old in repeatedAt.Where(repeated => now - repeated.Value > RepeatInterval))
+            repeatedAt.TryRemove(old);
+        if (!connection.IsConnected || !repeatedAt.TryAdd(id, now))
+            return;
+        if (await storage.RepeatWithdrawalAsync(id, cancellation) is { Problem: { } problem })
+            Log.NotRepeated(logger, id, problem.Detail);
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(Level = LogLevel.Warning, Message = "Could not have the kill of {Id} announced again: {Reason}")]
+        public static partial void NotRepeated(ILogger logger, string id, string reason);
+    }
+}

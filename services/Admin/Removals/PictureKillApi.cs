@@ -1,0 +1,63 @@
+using Broadsheet.Api;
+using Broadsheet.Clients.Storage;
+using Broadsheet.Contracts;
+using Broadsheet.Text;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Broadsheet.Admin.Removals;
+
+/// <summary>The endpoints that kill a picture and show the progress.</summary>
+internal static class PictureKillApi
+{
+    private const int MaxReason = 1_000;
+
+    public static void MapPictureKill(this RouteGroupBuilder api)
+    {
+        api.MapPost("/media/{id}/kill", KillAsync)
+            .Accepts<ReasonRequest>(isOptional: true, "application/json")
+            .RequireScope(KeyScope.Kill)
+            .RequireAllSections()
+            .WithSummary("Kill a picture: delete it, remove it from every article, and block it permanently")
+            .Produces<PictureKillReport>()
+            .ProducesProblem(404);
+        api.MapGet("/media/{id}/kill", GetPictureAsync)
+            .WithSummary("Show the removal status of a killed picture in the store, every gateway and the CDN")
+            .ProducesProblem(404);
+    }
+
+    private static async Task<Results<Ok<PictureRemovalReport>, ProblemHttpResult>> GetPictureAsync(
+        string id,
+        PictureRemovals removals,
+        CancellationToken cancellation
+    ) =>
+        await removals.ReadAsync(id, cancellation) is { } report
+            ? TypedResults.Ok(report)
+            : new Problem(
+                "No kill of this picture is on record. If it was killed, repeat the kill to get new receipts.",
+                StatusCodes.Status404NotFound
+            ).ToHttpResult();
+
+    private static async Task<IResult> KillAsync(
+        string id,
+        HttpRequest request,
+        StorageClient storage,
+        ErasureCleanup cleanup,
+        PictureRemovals removals
+    )
+    {
+        var order = await RequestBody.ReadOptionalJsonAsync<ReasonRequest>(request);
+        if (!order.Ok)
+            return order.Problem.ToHttpResult();
+        var reason = PlainText.ToLine(order.Value.Reason, MaxReason) ?? "";
+        var cancellation = request.HttpContext.RequestAborted;
+        var killed = await storage.KillPictureAsync(id, RequestActor.GetName(request), reason, cancellation);
+        // Status 503 may mean that the kill took effect, but did not finish.
+        if (killed.Ok || killed.Problem.Status == StatusCodes.Status503ServiceUnavailable)
+            await cleanup.RemovePictureAsync(killed.Value?.Id ?? id, isDeleted: killed.Ok, CancellationToken.None);
+        if (!killed.Ok)
+            return killed.Problem.ToHttpResult();
+
+        await removals.ConfirmKillAsync(killed.Value.Id, cancellation);
+        return TypedResults.Ok(killed.Value);
+    }
+}

@@ -1,0 +1,11 @@
+using Broadsheet.Contracts;
+using MassTransit;
+
+namespace Broadsheet.Admin.Removals;
+
+/// <summary>Queues the tags of changed pages for the CDN.</summary>
+internal sealed class QueuePurges(PurgeQueue queue) : IConsumer<PagesChanged>
+{
+    public Task Consume(ConsumeContext<PagesChanged> context) =>
+        queue.AddAsync(context.Message, context.CancellationToken);
+}

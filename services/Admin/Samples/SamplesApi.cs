@@ -1,0 +1,40 @@
+using Broadsheet.Api;
+using Broadsheet.Contracts;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Broadsheet.Admin.Samples;
+
+/// <summary>Endpoints that list and remove the samples.</summary>
+internal static class SamplesApi
+{
+    public static void MapSamples(this RouteGroupBuilder api)
+    {
+        api.MapGet("/samples", GetAsync).WithSummary("List the sample articles and files that a removal would take");
+        api.MapDelete("/samples", RemoveAsync)
+            .WithSummary("Remove the samples for good; after status 202, repeat the request until it returns 200")
+            .ProducesProblem(409);
+    }
+
+    private static async Task<Results<Ok<SampleReport>, ProblemHttpResult>> GetAsync(
+        SampleRemover remover,
+        CancellationToken cancellation
+    )
+    {
+        var report = await remover.InspectAsync(cancellation);
+        return report.Ok ? TypedResults.Ok(report.Value) : report.Problem.ToHttpResult();
+    }
+
+    private static async Task<Results<Ok<SampleReport>, Accepted<SampleReport>, ProblemHttpResult>> RemoveAsync(
+        SampleRemover remover,
+        CancellationToken cancellation,
+        bool includeEdited = false
+    )
+    {
+        var report = await remover.RemoveAsync(includeEdited, cancellation);
+        if (!report.Ok)
+            return report.Problem.ToHttpResult();
+        return report.Value.WaitingFor.Count > 0
+            ? TypedResults.Accepted((string?)null, report.Value)
+            : TypedResults.Ok(report.Value);
+    }
+}

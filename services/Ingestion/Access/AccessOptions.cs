@@ -1,5 +1,0 @@
-namespace Broadsheet.Ingestion.Access;
-
-/// <summary>Settings of the access to the API.</summary>
-/// <param name="ApiKey">A key from the settings, valid beside those in the store; null if none is configured.</param>
-internal sealed record AccessOptions(string? ApiKey);

@@ -1,9 +1,0 @@
-namespace Broadsheet.Ingestion.Access;
-
-/// <summary>Outcome of an attempt to sign in.</summary>
-internal enum SignInOutcome
-{
-    Done,
-    WrongKey,
-    TooManyAttempts,
-}

@@ -1,8 +1,0 @@
-namespace Broadsheet.Ingestion.Admin.Mirrors;
-
-/// <summary>An operator's settings of a mirror.</summary>
-internal sealed record MirrorSettings
-{
-    /// <summary>Whether the gateway serves it.</summary>
-    public bool? On { get; init; }
-}

@@ -1,4 +1,0 @@
-namespace Broadsheet.Ingestion.Fetching;
-
-/// <summary>Thrown when an address may not be fetched. The message says why and what to do.</summary>
-internal sealed class RefusedAddressException(string message) : Exception(message);

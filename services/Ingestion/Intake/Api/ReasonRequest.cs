@@ -1,8 +1,0 @@
-namespace Broadsheet.Ingestion.Intake.Api;
-
-/// <summary>The body of an order that only needs a reason, such as reviving an article or killing a picture.</summary>
-internal sealed record ReasonRequest
-{
-    /// <summary>The reason, for the desk only.</summary>
-    public string? Reason { get; init; }
-}

@@ -1,0 +1,134 @@
+using Broadsheet.Api.Ops;
+using Broadsheet.Contracts;
+using Broadsheet.Ingestion.Intake.Review;
+using Broadsheet.Ingestion.Policy;
+using Broadsheet.Ingestion.Sources.Polling;
+using Broadsheet.Text.Html;
+
+namespace Broadsheet.Ingestion.Ops;
+
+/// <summary>The operators' pages of the review queue, as pure functions of their data.</summary>
+internal static class ReviewView
+{
+    /// <summary>A page of the waiting or the rejected items, the oldest first.</summary>
+    public static SafeHtml List(OpsPage page, string state, IReadOnlyList<ReviewItem> items, string? next)
+    {
+        var isWaiting = state == ReviewItem.Waiting;
+        var summary =
+            !isWaiting ? "A rejected item can still be released, until it is deleted."
+            : items.Count == 0 ? "Nothing waits for review."
+            : "Readers see none of these items until you release them. The oldest is first.";
+        var (otherPath, other) = isWaiting ? ("?state=rejected", "Rejected items") : ("", "Waiting items");
+        return SafeHtml.Format(
+            $"""
+            <div class="heading"><h1>{(isWaiting ? "Review" : "Rejected items")}</h1>
+            <p class="quiet">{summary} <a href="/ops/review{otherPath}">{other}</a></p></div>
+            {OpsPage.Notice(page.Problem?.Detail, bad: true)}{OpsPage.Notice(page.Done)}
+            <ul class="sources">{items.Select(item => Row(page, item))}</ul>
+            {SafeHtml.If(next is not null, () =>
+                SafeHtml.Format($"""<p><a href="/ops/review?state={state}&amp;after={next}">More items</a></p>""")
+            )}
+            """
+        );
+    }
+
+    /// <summary>One item with its reasons, its text and the forms to decide.</summary>
+    public static SafeHtml Details(OpsPage page, ReviewItem item, bool isUpdate)
+    {
+        var (pending, article) = (item.Pending!, item.Pending!.Article);
+        var paragraphs = TextBlocks
+            .SplitLines(article.Body)
+            .Select(line => HtmlCleaner.ExtractText(line))
+            .Prepend(article.Standfirst)
+            .OfType<string>();
+        var notes = pending.EditorNotes.Where(note =>
+            !pending.Doubts.Concat(pending.Changes).Any(line => line.Contains(note, StringComparison.Ordinal))
+        );
+        return SafeHtml.Format(
+            $"""
+            <div class="heading"><h1 lang="{article.Language}" dir="auto">{article.Headline}</h1>
+            <p class="quiet">{Facts(page, item)}</p></div>
+            {OpsPage.Notice(page.Problem?.Detail, bad: true)}
+            {OpsPage.Notice(item.Decision is null ? null : "Rejected. " + item.Decision)}
+            {Section("Reasons for the review", pending.Doubts.Select(Line))}
+            {Section("Notes to editors", notes.Select(Line))}
+            {SafeHtml.If(isUpdate, () =>
+                SafeHtml.Format($"""<p>It updates <a href="/articles/{item.Id}">an article</a>, if released.</p>""")
+            )}
+            {SafeHtml.If(item.Candidates is [], () =>
+                SafeHtml.FromTrusted("<p>No article was found that it may mean.</p>")
+            )}
+            {Section("Articles that it may mean", (item.Candidates ?? []).Select(Candidate))}
+            {SafeHtml.If(item.Candidates is not null, () => SafeHtml.FromTrusted(
+                """
+                <p class="prose wait">A release publishes the text below and withdraws nothing. If it is a kill, kill
+                the article that it means, then reject this item.</p>
+                """
+            ))}
+            {Section("Removed or changed", pending.Changes.Select(Line))}
+            <section class="prose"><h2>Text</h2><div class="card panel" lang="{article.Language}" dir="auto">
+            {paragraphs.Select(text => SafeHtml.Format($"<p>{text}</p>"))}</div></section>
+            {Section("Pictures, video and audio", ListMedia(article).Select(Line))}
+            {SafeHtml.If(!item.IsSuperseded, () => Forms(page, item))}
+            """
+        );
+    }
+
+    private static SafeHtml Forms(OpsPage page, ReviewItem item)
+    {
+        var release =
+            item.Pending!.Article.Embargo is { } end && end > page.Now
+                ? $"Release for {page.Date(end)}, when its embargo ends"
+                : "Release now";
+        return SafeHtml.Format(
+            $"""
+            <section class="prose"><h2>Decide</h2>
+            {Form("release", SafeHtml.Format(
+                $"""<button class="{(item.Candidates is null ? "primary" : "")}">{release}</button>"""
+            ))}
+            {Form("release", SafeHtml.Format(
+                $"""
+                <label class="field">Or at a time ({page.Zone.Id})<input type="datetime-local" name="time" required>
+                </label><button>Schedule</button>
+                """
+            ))}
+            {SafeHtml.If(item.State == ReviewItem.Waiting, () => Form("reject", SafeHtml.FromTrusted(
+                """
+                <label class="field">Reason to reject it (optional)<input name="reason" maxlength="1000"></label>
+                <button>Reject</button>
+                """
+            )))}
+            </section>
+            """
+        );
+
+        SafeHtml Form(string action, SafeHtml fields) =>
+            page.Form($"review/{item.Id}/{action}", "line", SafeHtml.Join([OpsPage.Hidden("tag", item.Tag), fields]));
+    }
+
+    private static SafeHtml Row(OpsPage page, ReviewItem item) =>
+        OpsPage.Entry(
+            page.Link($"review/{item.Id}", item.Pending!.Article.Headline),
+            [OpsPage.Line(item.Decision ?? item.Pending.Doubts[0], "wait"), OpsPage.Line(Facts(page, item))]
+        );
+
+    private static string Facts(OpsPage page, ReviewItem item) =>
+        $"{item.Pending!.Article.Source.Name} · {string.Join(" / ", item.Pending.Article.Section)} · "
+        + page.Time(item.Since);
+
+    private static IEnumerable<string> ListMedia(Article article) =>
+        article
+            .Pictures.Select(picture => $"{picture.Caption} {picture.Address ?? picture.MediaId}")
+            .Concat(article.Videos.Select(video => $"{video.Title} {video.Address}"))
+            .Concat(article.Audio.Select(audio => $"{audio.Title} {audio.Address}"));
+
+    private static SafeHtml Line(string text) => SafeHtml.Format($"""<li dir="auto">{text}</li>""");
+
+    private static SafeHtml Candidate(KillCandidate candidate) =>
+        SafeHtml.Format($"""<li><a href="{candidate.Path}">{candidate.Headline}</a> · {candidate.Id}</li>""");
+
+    private static SafeHtml Section(string title, IEnumerable<SafeHtml> lines) =>
+        SafeHtml.If(lines.Any(), () =>
+            SafeHtml.Format($"""<section class="prose"><h2>{title}</h2><ul class="list">{lines}</ul></section>""")
+        );
+}

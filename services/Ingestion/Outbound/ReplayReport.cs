@@ -1,4 +1,0 @@
-namespace Broadsheet.Ingestion.Outbound;
-
-/// <summary>Number of messages that are sent again.</summary>
-internal sealed record ReplayReport(int Messages);

@@ -1,6 +1,0 @@
-using Broadsheet.Site;
-
-namespace Broadsheet.Ingestion.Publication.Redirects;
-
-/// <summary>A rule with the key of its old URL.</summary>
-internal sealed record KeyedRule(string Key, RedirectRule Rule);

@@ -1,0 +1,70 @@
+using Broadsheet.Contracts;
+using Broadsheet.Hosting.Backup;
+using Broadsheet.Hosting.Modules;
+using Broadsheet.Newsroom.Audit;
+using Broadsheet.Stores;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Newsroom.Drafts.Api;
+
+/// <summary>Deletes the drafts of articles that are being erased, and their words in the audit log.</summary>
+internal sealed class DraftEraser(
+    DocumentCollection<Draft> drafts,
+    DocumentCollection<DraftSave> saves,
+    AuditLog audit,
+    [FromKeyedServices(NewsroomService.Name)] SqliteDatabase? sqlite = null
+) : ModuleEraser
+{
+    private const int PageSize = 100;
+
+    // Opening an article in the editor makes a draft that is only its copy.
+    public override async Task<IEnumerable<string>> FindEditedAsync(
+        IReadOnlyList<string> articleIds,
+        CancellationToken cancellation
+    ) =>
+        (await drafts.ListAsync(SelectDrafts(articleIds), cancellation))
+            .Where(draft => draft.State != DraftState.Published || draft.Comments.Count > 0)
+            .Select(draft => draft.ArticleId!)
+            .Distinct();
+
+    public override async Task<IEnumerable<string>> EraseAsync(DraftErasure erasure, CancellationToken cancellation)
+    {
+        var erased = await drafts.ListAsync(SelectDrafts(erasure.ArticleIds), cancellation);
+        // First, because only the drafts tell which entries are about them.
+        await audit.EraseSubjectsAsync(
+            [
+                .. erased.Select(draft => draft.GetUrl()),
+                .. erasure.ArticleIds.SelectMany(id => new[] { $"/newsroom/articles/{id}", $"/newsroom/live/{id}" }),
+            ],
+            cancellation
+        );
+        foreach (var draft in erased)
+        {
+            await saves.RemoveAsync(DraftStore.SelectSaves(draft.Id, 0, int.MaxValue), cancellation);
+            await drafts.RemoveAsync(draft.Id, cancellation);
+        }
+        sqlite?.EmptyLog();
+        var used = new HashSet<string>();
+        if (erasure.Media.Count == 0)
+            return used;
+        var others = BackupPaging.ReadPagesAsync<Draft>(
+            last =>
+                drafts.ListAsync(
+                    new((nameof(Draft.Id), Comparison.Greater, last?.Id ?? "")) { Limit = PageSize },
+                    cancellation
+                ),
+            cancellation
+        );
+        await foreach (var draft in others)
+            used.UnionWith(
+                erasure.Media.Where(id =>
+                    draft.Article.Contains(id, StringComparison.Ordinal)
+                    || draft.Document?.Contains(id, StringComparison.Ordinal) == true
+                )
+            );
+        return used;
+    }
+
+    private static DocumentQuery SelectDrafts(IReadOnlyList<string> articleIds) =>
+        new((nameof(Draft.ArticleId), Comparison.In, articleIds));
+}

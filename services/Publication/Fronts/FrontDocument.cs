@@ -1,0 +1,134 @@
+using Broadsheet.Contracts;
+using Broadsheet.Site.Fronts;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Publication.Fronts;
+
+/// <summary>
+/// A front with its draft and all launches. They are one document with one version, so that a launch takes exactly the
+/// draft that its editor has seen.
+/// </summary>
+internal sealed record FrontDocument(string Id) : IDocument
+{
+    public const int MaxPlanned = 20;
+    public const int MaxHistory = 50;
+    public const int MaxEarlierDrafts = 20;
+
+    public static readonly DocumentSchema<FrontDocument> Schema = new("fronts");
+
+    public int Version { get; init; } = 1;
+
+    public string? ChangedBy { get; init; }
+
+    public IReadOnlyList<FrontSlot> Draft { get; init; } = [];
+
+    /// <summary>The drafts before the last changes, the latest last.</summary>
+    public IReadOnlyList<IReadOnlyList<FrontSlot>> EarlierDrafts { get; init; } = [];
+
+    /// <summary>Past and scheduled launches, in the order of their times.</summary>
+    public IReadOnlyList<FrontLaunch> Launches { get; init; } = [];
+
+    public FrontLaunch? FindLive(DateTimeOffset now) =>
+        Launches.LastOrDefault(launch => launch.At <= now && launch.UndoneAt is null);
+
+    public IReadOnlyList<FrontLaunch> ListPlanned(DateTimeOffset now) =>
+        [.. Launches.Where(launch => launch.At > now && launch.UndoneAt is null)];
+
+    /// <summary>The slots of all drafts and launches.</summary>
+    public IEnumerable<FrontSlot> ListSlots() =>
+        EarlierDrafts.Append(Draft).Concat(Launches.Select(launch => launch.Slots)).SelectMany(slots => slots);
+
+    /// <summary>The site record; null if readers get an automatic page, now and later.</summary>
+    public Front? ToRecord(DateTimeOffset now) =>
+        (FindLive(now)?.Slots ?? [], ListPlanned(now)) is var (slots, planned) && slots.Count + planned.Count > 0
+            ? new(slots, [.. planned.Select(launch => new PlannedFront(launch.At, launch.Slots))])
+            : null;
+
+    public FrontDocument SetDraft(IReadOnlyList<FrontSlot> slots) =>
+        slots.SequenceEqual(Draft)
+            ? this
+            : this with
+            {
+                Draft = slots,
+                EarlierDrafts = [.. EarlierDrafts.Append(Draft).TakeLast(MaxEarlierDrafts)],
+            };
+
+    public Result<FrontDocument> UndoDraft() =>
+        EarlierDrafts is [.., var last]
+            ? this with
+            {
+                Draft = last,
+                EarlierDrafts = [.. EarlierDrafts.SkipLast(1)],
+            }
+            : new Problem("The draft has no change left to undo.", StatusCodes.Status409Conflict);
+
+    /// <summary>Launches the draft at a time, or now if that is null.</summary>
+    public Result<FrontDocument> Launch(DateTimeOffset? at, string by, DateTimeOffset now)
+    {
+        var planned = ListPlanned(now);
+        if (at <= now)
+            return new Problem("at: this time has passed. Give a later one, or leave it out to launch now.");
+        if (at is not null && planned.Count >= MaxPlanned)
+            return new Problem(
+                $"A front has at most {MaxPlanned} scheduled launches. Cancel one first.",
+                StatusCodes.Status409Conflict
+            );
+        if (planned.Any(launch => launch.At == at))
+            return new Problem(
+                "at: another launch is scheduled for this time. Cancel it first.",
+                StatusCodes.Status409Conflict
+            );
+        var live = FindLive(now);
+        var history = Launches.Except(planned).Where(launch => launch != live).TakeLast(MaxHistory - 1);
+        return this with
+        {
+            Launches =
+            [
+                .. Launches
+                    .Intersect(history.Append(live).OfType<FrontLaunch>().Concat(planned))
+                    .Append(new(Version, at ?? now, by, Draft))
+                    .OrderBy(launch => launch.At),
+            ],
+        };
+    }
+
+    public Result<FrontDocument> Cancel(int number, DateTimeOffset now) =>
+        ListPlanned(now).Any(launch => launch.Number == number)
+            ? this with
+            {
+                Launches = [.. Launches.Where(launch => launch.Number != number)],
+            }
+            : Refuse(number, "The time of this launch has passed, so it cannot be cancelled. Undo it instead.");
+
+    /// <summary>Gives readers the launch before the live one. The draft stays.</summary>
+    public Result<FrontDocument> Undo(int number, DateTimeOffset now) =>
+        FindLive(now)?.Number == number
+            ? this with
+            {
+                Launches =
+                [
+                    .. Launches.Select(launch => launch.Number == number ? launch with { UndoneAt = now } : launch),
+                ],
+            }
+            : Refuse(number, "Only the live launch can be undone, and this is not it. Read the front again.");
+
+    /// <summary>Changes the slots of all drafts and launches; null removes one. Unchanged, it returns itself.</summary>
+    public FrontDocument Rewrite(Func<FrontSlot, FrontSlot?> change)
+    {
+        return ListSlots().All(slot => change(slot) == slot)
+            ? this
+            : this with
+            {
+                Draft = Apply(Draft),
+                EarlierDrafts = [.. EarlierDrafts.Select(Apply)],
+                Launches = [.. Launches.Select(launch => launch with { Slots = Apply(launch.Slots) })],
+            };
+
+        IReadOnlyList<FrontSlot> Apply(IReadOnlyList<FrontSlot> slots) => [.. slots.Select(change).OfType<FrontSlot>()];
+    }
+
+    private Problem Refuse(int number, string reason) =>
+        Launches.Any(launch => launch.Number == number)
+            ? new(reason, StatusCodes.Status409Conflict)
+            : new("This front has no launch with this number.", StatusCodes.Status404NotFound);
+}

@@ -1,0 +1,145 @@
+using Broadsheet.Clients.Storage;
+using Broadsheet.Contracts;
+using Broadsheet.Hosting.Backup;
+using Broadsheet.Hosting.Messaging;
+using Broadsheet.Site;
+using Broadsheet.Site.Fronts;
+using Broadsheet.Text;
+
+namespace Broadsheet.Publication.Fronts;
+
+/// <summary>
+/// Checks the slots of a request. Articles and pictures that the front has already are not looked up again, so that a
+/// draft can be rearranged after a takedown and while Storage is down.
+/// </summary>
+internal sealed class FrontSlotChecker(StorageClient storage, SiteRecords records, TimeProvider time)
+{
+    private const int IdLength = 16;
+
+    /// <param name="request">The draft that was sent.</param>
+    /// <param name="front">The front as it is.</param>
+    /// <param name="sections">The client's <see cref="SectionLimit"/>.</param>
+    /// <param name="cancellation">Cancels the lookups.</param>
+    public async Task<Result<List<FrontSlot>>> CheckAsync(
+        FrontDraftRequest request,
+        FrontDocument front,
+        string? sections,
+        CancellationToken cancellation
+    )
+    {
+        if (request.Slots is not { Count: <= Front.MaxSlots } sent)
+            return new Problem($"slots: give a list of at most {Front.MaxSlots} slots; [] removes them all.");
+        var (slots, known) = (new List<FrontSlot>(), front.ListSlots().ToList());
+        foreach (var (index, one) in sent.Index())
+        {
+            var slot = await CheckAsync(one ?? new(), known, sections, cancellation);
+            if (slot.Value?.ArticleId is { } id && slots.Exists(other => other.ArticleId == id))
+                slot = new Problem("articleId: an earlier slot has this article. Remove one of them.");
+            if (!slot.Ok)
+                return slot.Problem with { Detail = $"slots[{index}].{slot.Problem.Detail}" };
+            slots.Add(slot.Value);
+        }
+        // Backfill follows the last pin anyway.
+        return slots[..(slots.FindLastIndex(slot => slot.ArticleId is not null) + 1)];
+    }
+
+    /// <summary>Whether readers are refused a picture, because all articles that have it are off the site.</summary>
+    public async Task<bool> IsWithdrawnAsync(Picture picture, CancellationToken cancellation)
+    {
+        if (records.Find<PictureRule>(SiteRecordKinds.Picture, picture.MediaId!)?.RightsEnd <= time.GetUtcNow())
+            return true;
+        var statuses = await storage.ListMediumStatusesAsync([picture.MediaId!], cancellation);
+        return (statuses.Value ?? throw new HttpRequestException(statuses.Problem!.Detail)).Any(status =>
+            status.IsWithdrawn || !status.IsStored
+        );
+    }
+
+    private async Task<Result<FrontSlot>> CheckAsync(
+        FrontSlotRequest sent,
+        List<FrontSlot> known,
+        string? sections,
+        CancellationToken cancellation
+    )
+    {
+        var slot = new FrontSlot
+        {
+            ArticleId = sent.ArticleId,
+            Headline = PlainText.ToLine(sent.Headline),
+            Until = sent.Until?.ToUniversalTime().TruncateToMilliseconds(),
+        };
+        if (slot.ArticleId is null)
+            return slot is { Headline: null, Until: null } && sent.Picture is null
+                ? slot
+                : new Problem("articleId: give one. An automatic slot has no headline, picture or end.");
+        if (slot.Headline?.Length > FrontSlot.MaxHeadline)
+            return new Problem($"headline: give at most {FrontSlot.MaxHeadline} characters.");
+        var earlier = known.FindAll(other => other.ArticleId == slot.ArticleId);
+        if (slot.Until <= time.Now() && !earlier.Exists(other => other.Until == slot.Until))
+            return new Problem("until: this time has passed. Give a later one, or leave it out.");
+        if (earlier.Count == 0)
+        {
+            var article = await FindArticleAsync(slot.ArticleId, sections, cancellation);
+            if (!article.Ok)
+                return article.Problem with { Detail = "articleId: " + article.Problem.Detail };
+            slot = slot with { ArticleId = article.Value.Id };
+        }
+        if (sent.Picture is not { MediaId: var mediaId })
+            return slot;
+        var picture = earlier.Find(other => other.Picture is { } own && own.MediaId == mediaId)?.Picture
+            ?? await FindPictureAsync(mediaId, cancellation);
+        return picture.Ok
+            ? slot with
+            {
+                Picture = picture.Value,
+            }
+            : picture.Problem with
+            {
+                Detail = "picture.mediaId: " + picture.Problem.Detail,
+            };
+    }
+
+    // An article under embargo may wait in a slot. It shows when its embargo ends.
+    private async Task<Result<Article>> FindArticleAsync(string id, string? sections, CancellationToken cancellation)
+    {
+        var missing = new Problem("there is no article with this id.");
+        if (id.Length != IdLength || !id.All(char.IsAsciiLetterOrDigit))
+            return missing;
+        var found = await storage.FindSettledStateAsync(id, cancellation);
+        if (found.Value is not { } state)
+            return found.Problem!.Status is StatusCodes.Status404NotFound or StatusCodes.Status410Gone
+                ? missing
+                : found.Problem;
+        if (state.State != "published" && !SectionLimit.Includes(sections, state.Article))
+            return missing;
+        return state.State is "published" or "embargoed"
+            ? state.Article
+            : new Problem("this article is off the site. Publish or revive it first.", StatusCodes.Status409Conflict);
+    }
+
+    private async Task<Result<Picture>> FindPictureAsync(string? id, CancellationToken cancellation)
+    {
+        if (!Rendition.IsMediumId(id))
+            return new Problem("give the id of an uploaded picture, 32 hexadecimal digits.");
+        try
+        {
+            var found = await storage.Media.FindAsync(id!, cancellation);
+            if (found.Value is not { } medium)
+                return found.Problem! with { Status = StatusCodes.Status400BadRequest };
+            var picture = new Picture
+            {
+                MediaId = medium.Id,
+                Width = medium.Width,
+                Height = medium.Height,
+                Colour = medium.Colour,
+                Focus = medium.Focus,
+            };
+            return await IsWithdrawnAsync(picture, cancellation)
+                ? new Problem("this picture left the site with its article. Choose another one.")
+                : picture;
+        }
+        catch (Exception exception) when (MediaClient.IsUnavailable(exception, cancellation))
+        {
+            return MediaClient.Unavailable;
+        }
+    }
+}

@@ -1,0 +1,21 @@
+using System.Text.Json.Serialization;
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Publication.Fronts;
+
+/// <summary>A slot of a draft. An unknown field is an error, because a misspelt one would unpin the article.</summary>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+internal sealed record FrontSlotRequest
+{
+    /// <summary>Id of the article to pin; leave it out for an automatic slot.</summary>
+    public string? ArticleId { get; init; }
+
+    /// <summary>The headline on this front, as plain text.</summary>
+    public string? Headline { get; init; }
+
+    /// <summary>The picture on this front. Only its media id is read.</summary>
+    public Picture? Picture { get; init; }
+
+    /// <summary>End of the pin. A time without an offset is in the publication's zone.</summary>
+    public DateTimeOffset? Until { get; init; }
+}

@@ -1,0 +1,162 @@
+using Broadsheet.Api;
+using Broadsheet.Clients.Storage;
+using Broadsheet.Content.Pictures;
+using Broadsheet.Contracts;
+using Broadsheet.Formats.Agency;
+using Broadsheet.Site;
+using Broadsheet.Stores;
+using Broadsheet.Stores.Documents;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Publication.Library;
+
+/// <summary>The endpoints that search the media library, and read and change its files.</summary>
+internal static class LibraryApi
+{
+    private const string FilePath = "/media/{id:length(32)}";
+
+    public static void AddLibrary(this WebApplicationBuilder builder, string service)
+    {
+        builder.Services.AddDocuments(service, MediaEntry.Schema);
+        builder.Services.AddDocuments(service, CatalogBackfill.Schema);
+        builder.Services.AddSingleton<MediaCatalog>().AddSingleton<MediaLibrary>().AddSingleton<PictureUploader>();
+        builder.Services.AddSingleton<PictureCataloguer>().AddSingleton<CatalogBackfill>();
+        builder.Services.AddSingleton<PicturesAttached>(services =>
+            services.GetRequiredService<PictureCataloguer>().AddAsync
+        );
+        builder.Services.AddHostedService(services => services.GetRequiredService<CatalogBackfill>());
+    }
+
+    public static void MapLibrary(this RouteGroupBuilder api)
+    {
+        api.MapGet("/media", ListAsync)
+            .WithSummary("Search the media library: pictures, videos and sound files, the newest first")
+            .WithMetadata(
+                new ApiParameter("q", "Words or parts of words in the file name, caption, credit, alt or keywords."),
+                new ApiParameter("kind", "picture, video or audio."),
+                new ApiParameter("filter", "no-alt, rights-ending or rights-ended."),
+                ApiParameter.Limit,
+                ApiParameter.After
+            )
+            .Produces<MediaListPage>()
+            .ProducesProblem(400);
+        api.MapGet(FilePath, async (string id, HttpRequest request, MediaLibrary library) =>
+                Respond(request, await FindAsync(id, request, library))
+            )
+            .WithSummary("Read a file of the media library")
+            .Produces<MediaItem>()
+            .ProducesProblem(404);
+        api.MapPatch(FilePath, PatchAsync)
+            .Accepts<MediaPatch>("application/merge-patch+json", "application/json")
+            .WithSummary("Change the words, the focal point or the end of the right of a file (RFC 7396)")
+            .WithMetadata(ApiParameter.IfMatch)
+            .Produces<MediaItem>()
+            .ProducesProblem(400)
+            .ProducesProblem(404);
+        api.MapGet(FilePath + "/uses", ListUsesAsync)
+            .WithSummary("List the articles, fronts and pages that use a file")
+            .Produces<MediaUseReport>()
+            .ProducesProblem(404)
+            .ProducesProblem(503);
+        api.MapGet(FilePath + "/preview", PreviewAsync)
+            .WithSummary("Read a picture as JPEG, also one that readers cannot load")
+            .Produces<byte[]>(contentType: "image/jpeg")
+            .ProducesProblem(404)
+            .ProducesProblem(503);
+    }
+
+    private static async Task<IResult> ListAsync(
+        HttpRequest request,
+        MediaLibrary library,
+        CancellationToken cancellation
+    )
+    {
+        var query = MediaQuery.Parse(request.Query);
+        return query.Ok
+            ? Results.Ok(await library.ListAsync(query.Value, RequestActor.GetSections(request), cancellation))
+            : query.Problem.ToHttpResult();
+    }
+
+    private static async Task<IResult> PatchAsync(
+        string id,
+        HttpRequest request,
+        MediaLibrary library,
+        MediaCatalog catalog,
+        SiteRecordStore store,
+        IOptions<SiteOptions> site
+    )
+    {
+        if (EntityVersion.Parse(request.Headers.IfMatch) is not { } version)
+            return new Problem("If-Match: send the ETag of GET /api/media/{id} as it was.").ToHttpResult();
+        var parsed = (await RequestBody.ReadBytesAsync(request)).Then(json =>
+            MediaPatch.Parse(json, site.Value.FindZone())
+        );
+        var found = await FindAsync(id, request, library);
+        if (parsed.Value is not { } patch || !found.Ok)
+            return (found.Problem ?? parsed.Problem!).ToHttpResult();
+        if (patch.Focus is not null && found.Value.Kind != MediaKind.Picture)
+            return new Problem("focus: only a picture has one. Leave it out.").ToHttpResult();
+        if (patch.ChangesRule() && await CheckRuleChangeAsync(found.Value, request, library) is { } refusal)
+            return refusal.ToHttpResult();
+
+        // The entry's version guards both writes. A client that goes away must not leave only the first.
+        var edited = await catalog.EditAsync(id, version, patch.ApplyTo, CancellationToken.None);
+        if (!edited.Ok)
+            return edited.Problem.ToHttpResult();
+        if (patch.ChangesRule())
+            await store.ChangeAsync<PictureRule>(
+                SiteRecordKinds.Picture,
+                id,
+                rule => patch.ApplyTo(rule, edited.Value.Focus),
+                null,
+                CancellationToken.None
+            );
+        return Respond(request, await FindAsync(id, request, library));
+    }
+
+    // A rule changes every page with the picture, so the key must be allowed to change all of them.
+    private static async Task<Problem?> CheckRuleChangeAsync(MediaItem item, HttpRequest request, MediaLibrary library)
+    {
+        if (RequestActor.GetPolicy(request).Policy == SourcePolicy.ReviewAll)
+            return new Problem("All that this key sends is reviewed, so it cannot change focus or rightsEnd.", 403);
+        if (RequestActor.GetSections(request) is not { } sections)
+            return null;
+        var uses = await library.ListUsesAsync(item.Id, sections, request.HttpContext.RequestAborted);
+        return uses.Value is { HasMore: false, Places: [] }
+            ? null
+            : uses.Problem ?? SectionLimit.DescribeRefusal(sections);
+    }
+
+    private static async Task<IResult> ListUsesAsync(string id, HttpRequest request, MediaLibrary library)
+    {
+        if ((await FindAsync(id, request, library)).Problem is { } missing)
+            return missing.ToHttpResult();
+        var sections = RequestActor.GetSections(request);
+        var uses = await library.ListUsesAsync(id, sections, request.HttpContext.RequestAborted);
+        return uses.Ok ? Results.Ok(uses.Value) : uses.Problem.ToHttpResult();
+    }
+
+    private static async Task<IResult> PreviewAsync(
+        string id,
+        HttpContext context,
+        MediaLibrary library,
+        StorageClient storage
+    )
+    {
+        if ((await FindAsync(id, context.Request, library)).Problem is { } missing)
+            return missing.ToHttpResult();
+        await storage.ForwardPreviewAsync(context, id);
+        return Results.Empty;
+    }
+
+    private static Task<Result<MediaItem>> FindAsync(string id, HttpRequest request, MediaLibrary library) =>
+        library.FindAsync(id, RequestActor.GetSections(request), request.HttpContext.RequestAborted);
+
+    private static IResult Respond(HttpRequest request, Result<MediaItem> item)
+    {
+        if (!item.Ok)
+            return item.Problem.ToHttpResult();
+        request.HttpContext.Response.Headers.ETag = EntityVersion.ToTag(item.Value.Version);
+        return Results.Ok(item.Value);
+    }
+}

@@ -1,0 +1,93 @@
+using System.Globalization;
+using Broadsheet.Api;
+using Broadsheet.Clients.Storage;
+using Broadsheet.Contracts;
+using Broadsheet.Site;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Broadsheet.Publication.Library;
+
+/// <summary>Endpoints for pictures. A client uploads a file, and uses the id from the answer in articles.</summary>
+internal static class MediaApi
+{
+    /// <summary>Largest body in bytes.</summary>
+    private const int Limit = 16 * 1024 * 1024;
+
+    public static void MapMedia(this RouteGroupBuilder api)
+    {
+        api.MapPost("/media/move", MoveAsync)
+            .RequireScope(KeyScope.Operate)
+            .WithSummary("Move some pictures to S3; repeat the request with after=NEXT until the response has no next")
+            .Produces<MediaMoveReport>()
+            .ProducesProblem(409)
+            .ProducesProblem(503);
+        api.MapPost("/media", PostAsync)
+            // Other pictures must reach the handler too, which names their format and says what to do.
+            .Accepts<byte[]>("image/jpeg", "image/png", "image/webp", "image/avif", "image/gif", "image/*")
+            .WithSummary("Upload a picture")
+            .WithDescription(
+                "Send the file as the body; its type is detected. The response's id goes in pictures[].mediaId. "
+                    + "The parameter focus sets the focal point for crops: fractions from the left and the top, "
+                    + "like 0.5,0.25. The parameter name is the file's name in the media library, which also gets the "
+                    + "caption and credit from XMP, IPTC or Exif. Metadata, location included, is stripped from the "
+                    + "picture. HEIC is rejected: export it as JPEG."
+            )
+            .ProducesProblem(400)
+            .ProducesProblem(413)
+            .ProducesProblem(415)
+            .ProducesProblem(503);
+    }
+
+    private static async Task<IResult> MoveAsync(string? after, HttpContext context, StorageClient storage)
+    {
+        if (!string.IsNullOrEmpty(after) && !Rendition.IsMediumId(after))
+            return new Problem("after: give the field next of the previous response, or leave it out.").ToHttpResult();
+        await storage.ForwardMoveAsync(context, after);
+        return Results.Empty;
+    }
+
+    private static async Task<Results<Created<UploadedPicture>, ProblemHttpResult>> PostAsync(
+        HttpRequest request,
+        string? focus,
+        string? name,
+        PictureUploader uploader
+    )
+    {
+        var cancellation = request.HttpContext.RequestAborted;
+        FocalPoint? point = null;
+        if (!string.IsNullOrWhiteSpace(focus) && (point = ParseFocus(focus)) is null)
+            return new Problem(
+                "focus: give two fractions between 0 and 1, from the left and from the top, like 0.5,0.25."
+            ).ToHttpResult();
+        var content = await LimitedBody.ReadAsync(
+            request,
+            Limit,
+            "Make it smaller: pictures wider than 2,560 pixels are made smaller anyway."
+        );
+        if (!content.Ok)
+            return content.Problem.ToHttpResult();
+        var uploaded = await uploader.UploadAsync(content.Value, new() { FileName = name }, point, cancellation);
+        if (uploaded.Value is not { } picture)
+            return uploaded.Problem!.ToHttpResult();
+        // Not the words of the library, which a key without the scope read must not learn.
+        var words = picture.WithoutWords().FillFrom(PictureMetadata.Read(content.Value));
+        return TypedResults.Created(
+            $"/media/{picture.Id}/320.jpg",
+            new UploadedPicture(picture.Id, picture.Width!.Value, picture.Height!.Value, picture.Focus!)
+            {
+                Caption = words.Caption,
+                Credit = words.Credit,
+                Alt = words.Alt,
+            }
+        );
+    }
+
+    private static FocalPoint? ParseFocus(string text) =>
+        text.Split(',') is [var x, var y]
+        && double.TryParse(x, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var left)
+        && double.TryParse(y, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var top)
+        && left is >= 0 and <= 1
+        && top is >= 0 and <= 1
+            ? new FocalPoint { X = left, Y = top }
+            : null;
+}

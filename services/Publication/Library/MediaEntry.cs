@@ -1,0 +1,182 @@
+using System.Globalization;
+using Broadsheet.Contracts;
+using Broadsheet.Site;
+using Broadsheet.Stores.Documents;
+using Broadsheet.Text;
+
+namespace Broadsheet.Publication.Library;
+
+/// <summary>
+/// A file in the catalogue of the media library; <see cref="MediaItem"/> explains the fields. The chosen focal point
+/// and the end of the right are in the site record <see cref="PictureRule"/>, because readers' pages need them.
+/// </summary>
+internal sealed record MediaEntry : IDocument
+{
+    /// <summary>Most characters of a caption, an alternative text, the keywords and the rights.</summary>
+    public const int MaxText = 2_000;
+
+    /// <summary>Most characters of a file name and a credit.</summary>
+    public const int MaxName = 300;
+
+    private const int MaxMention = 600;
+
+    public static DocumentSchema<MediaEntry> Schema { get; } =
+        new("mediaEntries", [nameof(Position)], [nameof(ArticleId)]) { IsJournaled = true };
+
+    public required string Id { get; init; }
+
+    public int Version { get; init; } = 1;
+
+    public MediaKind Kind { get; init; }
+
+    public DateTimeOffset Added { get; init; }
+
+    public string? FileName { get; init; }
+
+    public string? Caption { get; init; }
+
+    public string? Credit { get; init; }
+
+    public string? Alt { get; init; }
+
+    public string? Keywords { get; init; }
+
+    public string? Rights { get; init; }
+
+    public int? Width { get; init; }
+
+    public int? Height { get; init; }
+
+    public string? Colour { get; init; }
+
+    /// <summary>The master's focal point.</summary>
+    public FocalPoint? Focus { get; init; }
+
+    /// <summary>URL of a video or sound file, absolute or below the site.</summary>
+    public string? Url { get; init; }
+
+    public string? Type { get; init; }
+
+    public long? Size { get; init; }
+
+    public double? Duration { get; init; }
+
+    /// <summary>Whether a person has changed it. Nothing fills in its words from then on.</summary>
+    public bool IsEdited { get; init; }
+
+    /// <summary>The article whose words it has. Its erasure deletes them.</summary>
+    public string? ArticleId { get; init; }
+
+    /// <summary>
+    /// Sections of the articles that brought it; only keys that reach one see it. Null for an upload, which all see.
+    /// </summary>
+    public IReadOnlyList<string>? Sections { get; init; }
+
+    /// <summary>The first articles that have it. Their headlines and captions find it too.</summary>
+    public IReadOnlyList<Mention> Mentions { get; init; } = [];
+
+    /// <summary>Ids of the <see cref="Mentions"/> in one text, which an erasure can search.</summary>
+    public string MentionedIn { get; init; } = "";
+
+    /// <summary>Sorts by <see cref="Added"/>, and is unique.</summary>
+    public string Position { get; init; } = "";
+
+    /// <summary>All its words, see <see cref="SearchWords"/>.</summary>
+    public string SearchText { get; init; } = "";
+
+    public static MediaEntry From(Medium medium) =>
+        new()
+        {
+            Id = medium.Id,
+            Width = medium.Width,
+            Height = medium.Height,
+            Colour = medium.Colour,
+            Focus = medium.Focus,
+        };
+
+    /// <summary>A picture with the words of an article.</summary>
+    public static MediaEntry From(Medium medium, MediumUse use) =>
+        From(medium) with
+        {
+            Added = use.FirstPublished,
+            FileName =
+                Uri.TryCreate(use.Picture?.Address, UriKind.Absolute, out var url)
+                && !url.AbsolutePath.Contains(medium.Id, StringComparison.Ordinal)
+                    ? Uri.UnescapeDataString(url.Segments[^1].Trim('/'))
+                    : null,
+            Caption = use.Picture?.Caption,
+            Credit = use.Picture?.Credit,
+            Alt = use.Picture?.Alt,
+            Mentions =
+            [
+                new(use.ArticleId, PlainText.ToLine($"{use.Headline} {use.Picture?.Caption}", MaxMention) ?? ""),
+            ],
+            ArticleId = use.ArticleId,
+            Sections = [use.Section],
+        };
+
+    public Picture ToPicture() =>
+        new()
+        {
+            MediaId = Id,
+            Caption = Caption,
+            Credit = Credit,
+            Alt = Alt,
+            Width = Width,
+            Height = Height,
+            Colour = Colour,
+        };
+
+    public MediaWords GetWords() =>
+        new()
+        {
+            FileName = FileName,
+            Caption = Caption,
+            Credit = Credit,
+            Alt = Alt,
+            Keywords = Keywords,
+            Rights = Rights,
+        };
+
+    /// <summary>The entry with these words in the fields that have none.</summary>
+    public MediaEntry FillFrom(MediaWords words) =>
+        this with
+        {
+            FileName = FileName ?? PlainText.ToLine(words.FileName, MaxName),
+            Caption = Caption ?? PlainText.ToLine(words.Caption, MaxText),
+            Credit = Credit ?? PlainText.ToLine(words.Credit, MaxName),
+            Alt = Alt ?? (words.Alt is "" ? "" : PlainText.ToLine(words.Alt, MaxText)),
+            Keywords = Keywords ?? PlainText.ToLine(words.Keywords, MaxText),
+            Rights = Rights ?? PlainText.ToLine(words.Rights, MaxText),
+        };
+
+    public MediaEntry WithoutWords() =>
+        this with
+        {
+            FileName = null,
+            Caption = null,
+            Credit = null,
+            Alt = null,
+            Keywords = null,
+            Rights = null,
+        };
+
+    /// <summary>The entry with the fields that follow from the others.</summary>
+    public MediaEntry Index() =>
+        this with
+        {
+            Position = Added.UtcDateTime.ToString("yyyyMMddHHmmssfff", CultureInfo.InvariantCulture) + Id,
+            SearchText = SearchWords.Fold(
+                string.Join(
+                    ' ',
+                    [FileName, Caption, Credit, Alt, Keywords, Rights, .. Mentions.Select(one => one.Text)]
+                )
+            ),
+            MentionedIn = string.Join(' ', Mentions.Select(one => one.ArticleId)),
+        };
+
+    public bool IsVisibleTo(string? sections) => Sections?.Any(path => SectionLimit.Includes(sections, path)) ?? true;
+
+    /// <summary>The headline of an article, and its caption of the picture.</summary>
+    internal sealed record Mention(string ArticleId, string Text);
+}

@@ -1,0 +1,217 @@
+using Broadsheet.Clients.Storage;
+using Broadsheet.Contracts;
+using Broadsheet.Hosting.Backup;
+using Broadsheet.Hosting.Messaging;
+using Broadsheet.Site;
+using Broadsheet.Stores.Documents;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Publication.Library;
+
+/// <summary>
+/// The media library as clients see it: the catalogue, with the rules of pictures and their state in Storage. A
+/// parameter <c>sections</c> is the limit of the client's key.
+/// </summary>
+internal sealed class MediaLibrary(
+    DocumentCollection<MediaEntry> entries,
+    DocumentCollection<SiteRecordRow> rows,
+    MediaCatalog catalog,
+    SiteRecordStore store,
+    SiteRecords records,
+    StorageClient storage,
+    IOptions<SiteOptions> site,
+    TimeProvider time
+)
+{
+    private static readonly string[] KindsWithPictures =
+    [
+        SiteRecordKinds.Front,
+        SiteRecordKinds.Page,
+        SiteRecordKinds.Section,
+        SiteRecordKinds.Topic,
+        SiteRecordKinds.Author,
+        SiteRecordKinds.Settings,
+    ];
+
+    public async Task<MediaListPage> ListAsync(MediaQuery query, string? sections, CancellationToken cancellation)
+    {
+        var (conditions, found, after) = (ListConditions(query), new List<(string, MediaItem)>(), query.After ?? "~");
+        // Some entries are left out, so a page may take several reads.
+        while (found.Count <= query.Limit)
+        {
+            var page = await entries.ListAsync(
+                new([.. conditions, (nameof(MediaEntry.Position), Comparison.Less, after)])
+                {
+                    OrderBy = nameof(MediaEntry.Position),
+                    IsDescending = true,
+                    Limit = query.Limit + 1,
+                },
+                cancellation
+            );
+            var visible = page.Where(entry => entry.IsVisibleTo(sections)).ToList();
+            var statuses = await FindStatusesAsync(visible, cancellation);
+            foreach (var entry in visible)
+                if (Describe(entry, records.Find<PictureRule>(SiteRecordKinds.Picture, entry.Id), statuses) is { } item)
+                    found.Add((entry.Position, item));
+            if (page.Count <= query.Limit)
+                break;
+            after = page[^1].Position;
+        }
+        return new(
+            [.. found.Take(query.Limit).Select(one => one.Item2)],
+            found.Count > query.Limit ? found[query.Limit - 1].Item1 : null
+        );
+    }
+
+    /// <summary>Finds a file. Status 404: there is none, or it is beyond the sections.</summary>
+    public async Task<Result<MediaItem>> FindAsync(string id, string? sections, CancellationToken cancellation)
+    {
+        if (await catalog.FindAsync(id, cancellation) is not { } entry || !entry.IsVisibleTo(sections))
+            return MediaCatalog.DescribeMissing(id);
+        var rule = (await store.FindAsync(SiteRecordKinds.Picture, id, cancellation))?.Read<PictureRule>();
+        return Describe(entry, rule, await FindStatusesAsync([entry], cancellation)) is { } item
+            ? item
+            : MediaCatalog.DescribeMissing(id);
+    }
+
+    public async Task<Result<MediaUseReport>> ListUsesAsync(string id, string? sections, CancellationToken cancellation)
+    {
+        var uses = await storage.ListMediumUsesAsync(id, cancellation);
+        if (!uses.Ok)
+            return uses.Problem;
+        var listed = uses
+            .Value.Where(use => SectionLimit.Includes(sections, use.Section))
+            .Take(MediumUse.MostListed)
+            .ToList();
+        var places = await FindRecordsAsync(id, cancellation);
+        return new MediaUseReport(listed, [.. places.Select(row => row.Id)], listed.Count < uses.Value.Length);
+    }
+
+    /// <summary>
+    /// Deletes the words of articles that are about to be erased. Returns those of their media that other parts of the
+    /// site use. A front that names such an article has its picture because of it.
+    /// </summary>
+    public async Task<List<string>> PrepareErasureAsync(
+        IReadOnlyList<string> articleIds,
+        IReadOnlyList<string> media,
+        CancellationToken cancellation
+    )
+    {
+        await catalog.EraseWordsAsync(articleIds, cancellation);
+        var used = new List<string>();
+        foreach (var id in media)
+            if ((await FindRecordsAsync(id, cancellation)).Any(row => !articleIds.Any(row.Value!.Contains)))
+                used.Add(id);
+        return used;
+    }
+
+    /// <summary>Forgets a picture that was killed or erased, and takes it out of static pages.</summary>
+    public async Task RemoveAsync(string id, CancellationToken cancellation)
+    {
+        foreach (var row in await FindRecordsAsync(id, cancellation))
+            if (row.Kind == SiteRecordKinds.Page)
+                await store.ChangeAsync<StaticPage>(
+                    row.Kind,
+                    row.ToRecord().Key,
+                    page => RemovePicture(page, id),
+                    null,
+                    cancellation
+                );
+        await catalog.RemoveAsync(id, cancellation);
+        await store.ChangeAsync<PictureRule>(SiteRecordKinds.Picture, id, _ => null, null, cancellation);
+    }
+
+    private static StaticPage? RemovePicture(StaticPage? page, string id) =>
+        page?.Pictures.Where(picture => picture.MediaId == id).ToList() is [_, ..] removed
+            ? page with
+            {
+                Body = removed.Aggregate(page.Body, (body, one) => BodyPictures.Remove(body, one.Address)),
+                Pictures = [.. page.Pictures.Except(removed)],
+            }
+            : page;
+
+    private Task<IReadOnlyList<SiteRecordRow>> FindRecordsAsync(string id, CancellationToken cancellation) =>
+        rows.ListAsync(
+            new(
+                (nameof(SiteRecordRow.Kind), Comparison.In, KindsWithPictures),
+                (nameof(SiteRecordRow.Value), Comparison.Contains, id)
+            ),
+            cancellation
+        );
+
+    private List<(string, Comparison, object?)> ListConditions(MediaQuery query)
+    {
+        List<(string, Comparison, object?)> conditions = [];
+        if (Rendition.IsMediumId(query.Text))
+            conditions.Add((nameof(MediaEntry.Id), Comparison.Equal, query.Text));
+        else if (query.Text.Length > 0)
+            // A query of punctuation alone finds nothing, as the folded texts have none.
+            foreach (var word in SearchWords.Fold(query.Text).Split(' ').Distinct())
+                conditions.Add((nameof(MediaEntry.SearchText), Comparison.Contains, word.Length > 0 ? word : "?"));
+        if (query.Kind is { } kind)
+            conditions.Add((nameof(MediaEntry.Kind), Comparison.Equal, kind.ToString()));
+        if (query.Filter == MediaQuery.WithoutAlt)
+        {
+            conditions.Add((nameof(MediaEntry.Kind), Comparison.Equal, nameof(MediaKind.Picture)));
+            conditions.Add((nameof(MediaEntry.Alt), Comparison.Equal, null));
+        }
+        else if (query.Filter is not null)
+        {
+            var (now, isEnded) = (time.GetUtcNow(), query.Filter == MediaQuery.RightsEnded);
+            var ids = records
+                .List<PictureRule>(SiteRecordKinds.Picture)
+                .Where(rule => rule.Value.RightsEnd is { } end && end <= now == isEnded)
+                .Select(rule => rule.Key);
+            conditions.Add((nameof(MediaEntry.Id), Comparison.In, ids.ToList()));
+        }
+        return conditions;
+    }
+
+    // Empty while Storage cannot be reached: the catalogue is still worth reading.
+    private async Task<Dictionary<string, MediumStatus>> FindStatusesAsync(
+        IEnumerable<MediaEntry> some,
+        CancellationToken cancellation
+    ) =>
+        some.Select(entry => entry.Id).ToList() is { Count: > 0 } ids
+        && (await storage.ListMediumStatusesAsync(ids, cancellation)).Value is { } statuses
+            ? statuses.ToDictionary(status => status.Id)
+            : [];
+
+    // An entry can outlive its picture, as when a restore of an older backup repeats later kills.
+    private MediaItem? Describe(MediaEntry entry, PictureRule? rule, Dictionary<string, MediumStatus> statuses)
+    {
+        var status = statuses.GetValueOrDefault(entry.Id);
+        var url = entry.Url ?? GetPicturePath(entry);
+        return status is { IsStored: false }
+            ? null
+            : new MediaItem
+            {
+                Id = entry.Id,
+                Version = entry.Version,
+                Kind = entry.Kind,
+                Url = url.StartsWith('/') ? site.Value.AddressOf(url) : url,
+                Added = entry.Added,
+                FileName = entry.FileName,
+                Caption = entry.Caption,
+                Credit = entry.Credit,
+                Alt = entry.Alt,
+                Keywords = entry.Keywords,
+                Rights = entry.Rights,
+                RightsEnd = rule?.RightsEnd,
+                Focus = rule?.Focus ?? entry.Focus,
+                IsOffline = status is { IsWithdrawn: true } || rule?.RightsEnd <= time.GetUtcNow(),
+                Width = entry.Width,
+                Height = entry.Height,
+                Type = entry.Type,
+                Size = entry.Size,
+                Duration = entry.Duration,
+            };
+    }
+
+    private static string GetPicturePath(MediaEntry entry)
+    {
+        var widths = Rendition.GetWidths(entry.Width ?? 1, entry.Height ?? 1, AspectRatio.Original);
+        var width = widths.Last(width => width <= Rendition.WidestForPrograms);
+        return new Rendition(AspectRatio.Original, width, "jpg").GetPath(entry.Id);
+    }
+}

@@ -1,0 +1,17 @@
+namespace Broadsheet.Publication.Library;
+
+/// <summary>The texts that describe a file; null where nothing is known.</summary>
+internal sealed record MediaWords
+{
+    public string? FileName { get; init; }
+
+    public string? Caption { get; init; }
+
+    public string? Credit { get; init; }
+
+    public string? Alt { get; init; }
+
+    public string? Keywords { get; init; }
+
+    public string? Rights { get; init; }
+}

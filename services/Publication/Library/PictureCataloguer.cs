@@ -1,0 +1,60 @@
+using Broadsheet.Clients.Storage;
+using Broadsheet.Contracts;
+using Broadsheet.Site;
+
+namespace Broadsheet.Publication.Library;
+
+/// <summary>Catalogues the pictures that come with articles.</summary>
+internal sealed partial class PictureCataloguer(
+    MediaCatalog catalog,
+    StorageClient storage,
+    ILogger<PictureCataloguer> logger
+)
+{
+    /// <summary>Adds the media with the article's words. A failure is logged, because the article must go on.</summary>
+    public async Task AddAsync(Article article, IEnumerable<Medium> media, CancellationToken cancellation)
+    {
+        try
+        {
+            var missing = new List<MediaEntry>();
+            foreach (var entry in media.DistinctBy(medium => medium.Id).Select(medium => CreateEntry(article, medium)))
+                if (!await catalog.CoversAsync(entry, cancellation))
+                    missing.Add(entry);
+            // The source of a killed article may send it again, and must not bring erased words back.
+            if (
+                missing.Count > 0
+                && (await storage.FindStateAsync(article.Id, cancellation)).Value?.Article.Kill is null
+            )
+                await Task.WhenAll(missing.Select(entry => catalog.AddAsync(entry, cancellation)));
+        }
+        catch (Exception exception) when (!cancellation.IsCancellationRequested)
+        {
+            Log.Failed(logger, article.Id, exception.Message);
+        }
+    }
+
+    private static MediaEntry CreateEntry(Article article, Medium medium) =>
+        MediaEntry.From(
+            medium,
+            new MediumUse
+            {
+                ArticleId = article.Id,
+                Headline = article.Headline,
+                Section = SectionLimit.ToPath(article.Section),
+                Status = article.Status,
+                FirstPublished = article.FirstPublished,
+                Picture = article
+                    .Pictures.Concat(article.Videos.Select(video => video.Still))
+                    .FirstOrDefault(picture => picture?.MediaId == medium.Id),
+            }
+        );
+
+    private static partial class Log
+    {
+        [LoggerMessage(
+            Level = LogLevel.Warning,
+            Message = "The pictures of article {Id} are missing in the media library until its next version: {Reason}"
+        )]
+        public static partial void Failed(ILogger logger, string id, string reason);
+    }
+}

@@ -1,0 +1,81 @@
+using Broadsheet.Api;
+using Broadsheet.Clients.Storage;
+using Broadsheet.Contracts;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
+
+namespace Broadsheet.Publication.Library;
+
+/// <summary>Endpoints for video and audio files. A client uploads one, and uses its URL in articles.</summary>
+internal static class RecordingsApi
+{
+    public static void MapRecordings(this RouteGroupBuilder api)
+    {
+        api.MapPost("/recordings", PostAsync)
+            .WithMetadata(new DisableRequestSizeLimitAttribute())
+            .Accepts<byte[]>("video/mp4", "video/webm", "audio/mpeg", "*/*")
+            .WithSummary("Upload a video or an audio file")
+            .WithDescription(
+                "Send an MP4, WebM or MP3 file of at most 8 GB as the body; its type is detected. It is not "
+                    + "transcoded. The response's url goes in videos[].address or audio[].address, beside its type, "
+                    + "size and duration. The parameter name is the file's name in the media library."
+            )
+            .ProducesProblem(413)
+            .ProducesProblem(415)
+            .ProducesProblem(422)
+            .ProducesProblem(503);
+        api.MapDelete("/recordings/{id}", DeleteAsync)
+            .WithSummary("Delete a video or an audio file, also if articles use it")
+            .ProducesProblem(404)
+            .ProducesProblem(503);
+    }
+
+    private static async Task<Results<Created<Recording>, ProblemHttpResult>> PostAsync(
+        HttpRequest request,
+        string? name,
+        MediaClient media,
+        MediaCatalog catalog
+    )
+    {
+        if (request.ContentLength > Recording.MaxBytes)
+            return Recording.TooLarge.ToHttpResult();
+        var stored = await media.UploadRecordingAsync(request.Body, request.HttpContext.RequestAborted);
+        if (stored.Value is not { } recording)
+            return stored.Problem!.ToHttpResult();
+        await catalog.AddAsync(
+            new()
+            {
+                Id = recording.Id,
+                Kind = recording.Type.StartsWith("video/", StringComparison.Ordinal)
+                    ? MediaKind.Video
+                    : MediaKind.Audio,
+                FileName = name,
+                Url = recording.Url,
+                Type = recording.Type,
+                Size = recording.Size,
+                Duration = recording.Duration,
+                Width = recording.Width,
+                Height = recording.Height,
+            },
+            request.HttpContext.RequestAborted
+        );
+        return TypedResults.Created(recording.Url, recording);
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> DeleteAsync(
+        string id,
+        MediaClient media,
+        MediaCatalog catalog,
+        CancellationToken cancellation
+    )
+    {
+        var problem = await media.DeleteRecordingAsync(id, cancellation);
+        // After a crash the entry may have outlived its file.
+        if (
+            problem is null or { Status: StatusCodes.Status404NotFound }
+            && await catalog.FindAsync(id, cancellation) is { Kind: not MediaKind.Picture }
+        )
+            await catalog.RemoveAsync(id, cancellation);
+        return problem is null ? TypedResults.NoContent() : problem.ToHttpResult();
+    }
+}

@@ -1,0 +1,20 @@
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Publication.Library;
+
+/// <summary>A stored picture.</summary>
+/// <param name="Id">Its id, for <c>pictures[].mediaId</c> of an article.</param>
+/// <param name="Width">Width of the master in pixels.</param>
+/// <param name="Height">Height of the master in pixels.</param>
+/// <param name="Focus">The focal point, which crops keep.</param>
+internal sealed record UploadedPicture(string Id, int Width, int Height, FocalPoint Focus)
+{
+    /// <summary>The caption in the file's metadata.</summary>
+    public string? Caption { get; init; }
+
+    /// <summary>The credit in the file's metadata.</summary>
+    public string? Credit { get; init; }
+
+    /// <summary>The alternative text in the file's metadata.</summary>
+    public string? Alt { get; init; }
+}

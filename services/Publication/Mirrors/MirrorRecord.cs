@@ -1,0 +1,31 @@
+using System.Security.Cryptography;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Publication.Mirrors;
+
+/// <summary>The record with the states of all mirrors.</summary>
+internal sealed record MirrorRecord(string Id, IReadOnlyList<MirrorState> Mirrors, string Secret, long Revision)
+    : IDocument
+{
+    /// <summary>The id of the only record.</summary>
+    public const string OnlyId = "mirrors";
+
+    public MirrorSnapshot States() => new(Mirrors, Secret, Revision);
+
+    public static MirrorRecord Create() =>
+        new(OnlyId, [], Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(32)), 0);
+
+    /// <summary>The record after a change; the same record if nothing changes.</summary>
+    public MirrorRecord With(string host, Func<MirrorState, MirrorState> change)
+    {
+        var before = States().FindOrNew(host);
+        var after = change(before);
+        return after == before
+            ? this
+            : this with
+            {
+                Mirrors = [.. Mirrors.Where(mirror => mirror.Host != host), after],
+                Revision = Revision + 1,
+            };
+    }
+}

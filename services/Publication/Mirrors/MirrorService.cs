@@ -1,0 +1,100 @@
+using Broadsheet.Contracts;
+using Broadsheet.Hosting.Messaging;
+using Broadsheet.Site;
+using MassTransit;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Publication.Mirrors;
+
+/// <summary>The configured mirrors and their states.</summary>
+internal sealed partial class MirrorService(
+    MirrorStore store,
+    IOptions<SiteOptions> site,
+    IBus bus,
+    TimeProvider time,
+    ILogger<MirrorService> logger
+)
+{
+    private static readonly TimeSpan AnnouncementTimeout = TimeSpan.FromSeconds(3);
+
+    /// <summary>The configured mirrors by host name.</summary>
+    public IReadOnlyDictionary<string, Uri> Addresses { get; } = site.Value.MirrorsByHost();
+
+    /// <summary>Lists the mirrors with their states, for operators.</summary>
+    public async Task<IReadOnlyList<MirrorReport>> ListAsync(CancellationToken cancellation)
+    {
+        var states = await store.ReadSnapshotAsync(cancellation);
+        return
+        [
+            .. Addresses
+                .Select(mirror => (Address: mirror.Value, State: states.FindOrNew(mirror.Key)))
+                .Select(mirror => new MirrorReport(
+                    mirror.State.Host,
+                    mirror.Address.GetLeftPart(UriPartial.Authority),
+                    mirror.State.On,
+                    mirror.State.Reachable,
+                    mirror.State.On ? mirror.State.Problem : null,
+                    mirror.State.Since
+                )),
+        ];
+    }
+
+    /// <summary>The state of all mirrors, for other services.</summary>
+    public async Task<MirrorsChanged> GetStateAsync(CancellationToken cancellation) =>
+        ToEvent(await store.ReadSnapshotAsync(cancellation));
+
+    /// <summary>The secret with which gateways prove that they belong to this site.</summary>
+    public async Task<string> GetSecretAsync(CancellationToken cancellation) =>
+        (await store.ReadSnapshotAsync(cancellation)).Secret;
+
+    /// <summary>Stores a change, then publishes it. Returns false if the broker cannot take the event now.</summary>
+    public async Task<bool> ChangeAsync(
+        string host,
+        Func<MirrorState, MirrorState> change,
+        CancellationToken cancellation
+    )
+    {
+        var states = await store.ChangeAsync(host, change, cancellation);
+        using var timeout = new CancellationTokenSource(AnnouncementTimeout, time);
+        try
+        {
+            // The event is also published if nothing has changed, since a second request may mean that the first one
+            // did not reach every process.
+            await bus.PublishCancellableAsync(ToEvent(states), timeout.Token);
+            return true;
+        }
+        catch (Exception exception) when (!cancellation.IsCancellationRequested)
+        {
+            Log.NotTold(logger, exception.Message);
+            return false;
+        }
+    }
+
+    private MirrorsChanged ToEvent(MirrorSnapshot states) =>
+        new()
+        {
+            Mirrors =
+            [
+                .. Addresses
+                    .Keys.Select(states.FindOrNew)
+                    .Select(state => new Mirror
+                    {
+                        Host = state.Host,
+                        On = state.On,
+                        Reachable = state.Reachable,
+                    }),
+            ],
+            Secret = states.Secret,
+            Revision = states.Revision,
+            ChangedAt = time.Now(),
+        };
+
+    private static partial class Log
+    {
+        [LoggerMessage(
+            Level = LogLevel.Warning,
+            Message = "Could not announce the new state of mirrors ({Reason}); gateways and Rendering ask for it regularly"
+        )]
+        public static partial void NotTold(ILogger logger, string reason);
+    }
+}

@@ -1,0 +1,8 @@
+namespace Broadsheet.Publication.Mirrors;
+
+/// <summary>An operator's settings of a mirror.</summary>
+internal sealed record MirrorSettings
+{
+    /// <summary>Whether the gateway serves it.</summary>
+    public bool? On { get; init; }
+}

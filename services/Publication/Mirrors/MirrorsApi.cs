@@ -1,0 +1,69 @@
+using Broadsheet.Api;
+using Broadsheet.Contracts;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Broadsheet.Publication.Mirrors;
+
+/// <summary>Endpoints to list mirrors, and to switch them on and off.</summary>
+internal static class MirrorsApi
+{
+    /// <summary>
+    /// Internal address at which gateways and Rendering read the states, in addition to events. It is below
+    /// <c>/api</c>, because there the gateway forwards only the addresses in its table. All other addresses can be
+    /// pages.
+    /// </summary>
+    private const string Inner = "/api/inner/mirrors";
+
+    public static void MapMirrors(this RouteGroupBuilder api)
+    {
+        api.MapGet("/mirrors", async (MirrorService mirrors, CancellationToken cancellation) =>
+                TypedResults.Ok(await mirrors.ListAsync(cancellation))
+            )
+            .WithSummary("List all mirrors, and whether each is enabled and reachable");
+        api.MapPut("/mirrors/{host}", PutAsync)
+            .Accepts<MirrorSettings>("application/json")
+            .WithSummary("Enable or disable a mirror immediately")
+            .ProducesProblem(400)
+            .ProducesProblem(404);
+    }
+
+    /// <summary>Maps the internal address.</summary>
+    public static void MapMirrorsForServices(this IEndpointRouteBuilder routes) =>
+        routes
+            .MapGet(Inner, async (MirrorService mirrors, CancellationToken cancellation) =>
+                TypedResults.Ok(await mirrors.GetStateAsync(cancellation))
+            )
+            .ExcludeFromDescription();
+
+    private static async Task<Results<Ok<MirrorReport>, Accepted<MirrorReport>, ProblemHttpResult>> PutAsync(
+        string host,
+        HttpRequest request,
+        MirrorService mirrors,
+        MirrorChecker checks
+    )
+    {
+        var settings = await RequestBody.ReadJsonAsync<MirrorSettings>(request);
+        if (!settings.Ok)
+            return settings.Problem.ToHttpResult();
+        if (settings.Value.On is not { } on)
+            return new Problem("on: give true or false.").ToHttpResult();
+        host = host.ToLowerInvariant();
+        if (!mirrors.Addresses.ContainsKey(host))
+            return TypedResults.Problem(
+                $"{host} is not a mirror of this site. GET /api/mirrors lists them; they are configured as Site:Mirrors.",
+                statusCode: StatusCodes.Status404NotFound
+            );
+        var announced = await mirrors.ChangeAsync(
+            host,
+            state => state with { On = on },
+            request.HttpContext.RequestAborted
+        );
+        if (on)
+            checks.CheckNow();
+        var report = (await mirrors.ListAsync(request.HttpContext.RequestAborted)).Single(mirror =>
+            mirror.Host == host
+        );
+        // The change is stored, but not published. Without the broker, the gateways read the states every five seconds.
+        return announced ? TypedResults.Ok(report) : TypedResults.Accepted("/api/mirrors", report);
+    }
+}

@@ -1,0 +1,78 @@
+using Broadsheet.Contracts;
+using Broadsheet.Publication.Redirects;
+using Broadsheet.Site;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Publication.Pages;
+
+/// <summary>Adds the static pages of an archive. A path that has or had a page is left alone.</summary>
+internal sealed class PageImporter(
+    SiteRecordStore store,
+    PageCleaner cleaner,
+    RedirectImporter redirects,
+    RenderingProbe probe,
+    IOptions<SiteOptions> site
+)
+{
+    /// <summary>Adds pages, and returns the outcomes in their order.</summary>
+    public async Task<IReadOnlyList<Result<ImportedPage>>> AddMissingAsync(
+        IReadOnlyList<PageRequest> pages,
+        CancellationToken cancellation
+    )
+    {
+        var files = pages.Count > 0 ? await probe.ListPageFilesAsync(cancellation) ?? [] : [];
+        var outcomes = new List<Result<ImportedPage>>();
+        foreach (var page in pages)
+        {
+            var key = PageKeys.Create(page.Path ?? page.Title ?? "", page.Language, site.Value, evadesReserved: true);
+            outcomes.Add(
+                key.Ok
+                    ? await AddAsync(key.Value, page, files.Exists(file => file.Path == key.Value), cancellation)
+                    : key.Problem
+            );
+        }
+        return outcomes;
+    }
+
+    /// <summary>Redirects old URLs to a published page, unless they have or had a rule. Returns the faults.</summary>
+    public async Task<IEnumerable<string>> AddRedirectsAsync(
+        string key,
+        IReadOnlyList<string>? urls,
+        CancellationToken cancellation
+    )
+    {
+        var report = await redirects.AddMissingAsync(
+            [.. (urls ?? []).Select(url => new RedirectRequest { From = url, To = StaticPage.GetUrl(key) })],
+            cancellation
+        );
+        return report.Rejected.Select(note => $"{note.From} does not redirect to the page. {note.Reason}");
+    }
+
+    private async Task<Result<ImportedPage>> AddAsync(
+        string key,
+        PageRequest request,
+        bool hasFile,
+        CancellationToken cancellation
+    )
+    {
+        var (changes, isAdded) = (new List<string>(), false);
+        var page = (await store.FindAsync(SiteRecordKinds.Page, key, cancellation))?.Read<StaticPage>();
+        if (page is null)
+        {
+            var cleaned = await cleaner.ApplyAsync(key, null, request, changes, cancellation);
+            if (!cleaned.Ok)
+                return cleaned.Problem;
+            page = cleaned.Value.IsDraft ? cleaned.Value : cleaned.Value with { FormerUrls = null };
+            var added = new Dictionary<string, StaticPage> { [key] = page };
+            isAdded = await store.AddMissingAsync(SiteRecordKinds.Page, added, cancellation) > 0;
+        }
+        // Also for a known page: the run that added it may have ended here.
+        if (!page.IsDraft && request.IsDraft != true)
+            changes.AddRange(await AddRedirectsAsync(key, request.FormerUrls, cancellation));
+        if (isAdded && !PageKeys.Create(request.Path ?? key, request.Language, site.Value).Ok)
+            changes.Add($"The site itself uses /{request.Path}, so the page is at /{key}.");
+        if (hasFile)
+            changes.Add($"Readers get a Markdown file at /{key}. Rename the page, or remove the file.");
+        return new ImportedPage(StaticPage.GetUrl(key), isAdded, changes);
+    }
+}

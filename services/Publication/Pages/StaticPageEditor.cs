@@ -1,0 +1,219 @@
+using Broadsheet.Contracts;
+using Broadsheet.Publication.Redirects;
+using Broadsheet.Site;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Publication.Pages;
+
+/// <summary>
+/// Reads and changes static pages. Each method takes the sections to which the client is limited, and a version that is
+/// null for any. A rename stores the new page, then the redirect, then deletes the old page: a crash loses nothing.
+/// </summary>
+internal sealed class StaticPageEditor(
+    SiteRecordStore store,
+    PageCleaner cleaner,
+    PageImporter importer,
+    RedirectTable redirects,
+    RenderingProbe probe,
+    IOptions<SiteOptions> site
+)
+{
+    private const string Kind = SiteRecordKinds.Page;
+    private const int ReadSize = 200;
+
+    public async Task<StaticPageList> ListAsync(string? sections, CancellationToken cancellation)
+    {
+        var files = await probe.ListPageFilesAsync(cancellation);
+        var pages = (files ?? []).Concat(await ListStoredAsync(cancellation));
+        return new([.. pages.Where(page => PageKeys.IsWithin(sections, page.Path, site.Value))], files is not null);
+    }
+
+    public async Task<Result<StaticPageReport>> FindAsync(
+        string id,
+        string? sections,
+        CancellationToken cancellation
+    ) => (await FindRecordAsync(id, null, sections, cancellation)).Then<StaticPageReport>(record => Describe(record));
+
+    /// <summary>Adds a page, or changes the one with an id.</summary>
+    public async Task<Result<StaticPageReport>> SaveAsync(
+        string? id,
+        PageRequest request,
+        int? version,
+        string? sections,
+        CancellationToken cancellation
+    )
+    {
+        var found = id is null ? default : await FindRecordAsync(id, version, sections, cancellation);
+        if (found.Problem is not null)
+            return found.Problem;
+        var (old, changes) = (found.Value, new List<string>());
+        var chosen = await ChooseKeyAsync(old?.Key, request, sections, cancellation);
+        if (!chosen.Ok)
+            return chosen.Problem;
+        var (key, current) = (chosen.Value, old?.Read<StaticPage>());
+        if (old is null && request.Order is null)
+            request = request with { Order = (await ListStoredAsync(cancellation)).LastOrDefault()?.Order + 1 };
+        var cleaned = await cleaner.ApplyAsync(key, current, request, changes, cancellation);
+        if (!cleaned.Ok)
+            return cleaned.Problem;
+        var page = cleaned.Value.IsDraft ? cleaned.Value : cleaned.Value with { FormerUrls = null };
+        // The version that was read, also without If-Match: the fields that were left out come from it.
+        var saved = await store.ChangeAsync<StaticPage>(
+            Kind,
+            key,
+            _ => page,
+            key == old?.Key ? old.Version : 0,
+            cancellation
+        );
+        if (!saved.Ok)
+            return saved.Problem;
+        if (old is not null && key != old.Key && await RetireAsync(old, key, changes) is { } conflict)
+        {
+            await store.ChangeAsync<StaticPage>(Kind, key, _ => null, saved.Value.Version, CancellationToken.None);
+            return conflict;
+        }
+        if (!page.IsDraft)
+            changes.AddRange(await importer.AddRedirectsAsync(key, cleaned.Value.FormerUrls, CancellationToken.None));
+        return Describe(saved.Value) with { Changes = changes };
+    }
+
+    /// <summary>Deletes a page, and redirects its URL to another. Returns the other.</summary>
+    public async Task<Result<StaticPageReport>> MergeAsync(
+        string id,
+        string into,
+        int? version,
+        string? sections,
+        CancellationToken cancellation
+    )
+    {
+        var merged = await FindRecordAsync(id, version, sections, cancellation);
+        if (!merged.Ok)
+            return merged.Problem;
+        var target = (await ListAsync(sections, cancellation)).Pages.FirstOrDefault(page => page.Id == into);
+        if (target is null || target.IsDraft || target.Path == merged.Value.Key)
+            return new Problem("into: give the id of another page that is published.", 409);
+        var changes = new List<string>();
+        if (await RetireAsync(merged.Value, target.Path, changes) is { } conflict)
+            return conflict;
+        var pending = merged.Value.Read<StaticPage>()!.FormerUrls;
+        changes.AddRange(await importer.AddRedirectsAsync(target.Path, pending, CancellationToken.None));
+        return target with { Changes = changes };
+    }
+
+    public async Task<Problem?> DeleteAsync(string id, int? version, string? sections, CancellationToken cancellation)
+    {
+        var found = await FindRecordAsync(id, version, sections, cancellation);
+        return found.Problem
+            ?? (await store.ChangeAsync<StaticPage>(Kind, found.Value!.Key, _ => null, version, cancellation)).Problem;
+    }
+
+    /// <summary>Puts some pages first, in the given order.</summary>
+    public async Task<Problem?> OrderAsync(IReadOnlyList<string> ids, CancellationToken cancellation)
+    {
+        var known = (await ListStoredAsync(cancellation)).ConvertAll(page => page.Id);
+        if (ids.Except(known).ToList() is [var unknown, ..])
+            return new($"ids: there is no page {unknown}, or it is a Markdown file. Those come first, by name.", 409);
+        foreach (var (place, id) in ids.Union(known).Index())
+            await store.ChangeAsync<StaticPage>(
+                Kind,
+                PageKeys.FromId(id),
+                page => page is null || page.Order == place ? page : page with { Order = place },
+                null,
+                cancellation
+            );
+        return null;
+    }
+
+    // Not cancellable, because the page is in two places until it ends.
+    private async Task<Problem?> RetireAsync(SiteRecord old, string target, List<string> changes)
+    {
+        var (from, to) = (StaticPage.GetUrl(old.Key), StaticPage.GetUrl(target));
+        if (old.Read<StaticPage>()!.WasPublished)
+        {
+            if (await redirects.MovePageAsync(from, to, CancellationToken.None) is { } removed && removed != from)
+                changes.Add($"The redirect from /{target} to {removed} was deleted.");
+        }
+        return (
+            await store.ChangeAsync<StaticPage>(Kind, old.Key, _ => null, old.Version, CancellationToken.None)
+        ).Problem;
+    }
+
+    private async Task<Result<string>> ChooseKeyAsync(
+        string? oldKey,
+        PageRequest request,
+        string? sections,
+        CancellationToken cancellation
+    )
+    {
+        var path = string.IsNullOrWhiteSpace(request.Path) ? oldKey ?? request.Title?.Replace('/', ' ') : request.Path;
+        if (string.IsNullOrWhiteSpace(path))
+            return new Problem("title: give the page's heading.");
+        if (path == oldKey)
+            return path;
+        var key = PageKeys.Create(path, request.Language, site.Value);
+        if (!key.Ok || key.Value == oldKey)
+            return key;
+        if (!PageKeys.IsWithin(sections, key.Value, site.Value))
+            return DescribeRefusal(sections!);
+        if (await store.FindAsync(Kind, key.Value, cancellation) is not null)
+            return new Problem($"path: there is a page at /{key.Value} already. Choose another path.", 409);
+        return await FindFileAsync(key.Value, cancellation) is { } fixedByFile ? fixedByFile : key;
+    }
+
+    private async Task<Result<SiteRecord>> FindRecordAsync(
+        string id,
+        int? version,
+        string? sections,
+        CancellationToken cancellation
+    )
+    {
+        var key = PageKeys.FromId(id);
+        if (!PageKeys.IsWithin(sections, key, site.Value))
+            return DescribeRefusal(sections!);
+        if (await store.FindAsync(Kind, key, cancellation) is not { } record)
+            return await FindFileAsync(key, cancellation)
+                ?? new Problem("There is no such page. It may have been renamed or deleted.", 404);
+        return version is null || version == record.Version
+            ? record
+            : new Problem("Somebody else has changed this page. Read it again, then repeat the change.", 412);
+    }
+
+    private async Task<Problem?> FindFileAsync(string key, CancellationToken cancellation) =>
+        (await probe.ListPageFilesAsync(cancellation))?.Exists(file => file.Path == key) == true
+            ? new($"The page at /{key} is fixed by a Markdown file in Site:Pages. Change or remove that file.", 409)
+            : null;
+
+    private async Task<List<StaticPageReport>> ListStoredAsync(CancellationToken cancellation)
+    {
+        var pages = new List<StaticPageReport>();
+        while (
+            await store.ListAsync(Kind, pages.LastOrDefault()?.Path ?? "", ReadSize, cancellation) is [_, ..] records
+        )
+            pages.AddRange(records.Select(record => Describe(record) with { Body = null, Pictures = null }));
+        return [.. pages.OrderBy(page => page.Order).ThenBy(page => page.Path, StringComparer.Ordinal)];
+    }
+
+    private static Problem DescribeRefusal(string sections) =>
+        new($"This key reaches only pages below the sections {string.Join(", ", sections.Split(' '))}.", 403);
+
+    private static StaticPageReport Describe(SiteRecord record)
+    {
+        var page = record.Read<StaticPage>()!;
+        return new()
+        {
+            Id = PageKeys.ToId(record.Key),
+            Path = record.Key,
+            Url = StaticPage.GetUrl(record.Key),
+            Title = page.Title,
+            Standfirst = page.Standfirst,
+            Body = page.Body,
+            Language = page.Language,
+            Pictures = page.Pictures,
+            IsDraft = page.IsDraft,
+            IsHidden = page.IsHidden,
+            Order = page.Order,
+            Version = record.Version,
+            Updated = page.Updated,
+        };
+    }
+}

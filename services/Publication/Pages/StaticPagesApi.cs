@@ -1,0 +1,127 @@
+using Broadsheet.Api;
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Publication.Pages;
+
+/// <summary>Endpoints of static pages.</summary>
+internal static class StaticPagesApi
+{
+    public static void AddStaticPages(this IServiceCollection services) =>
+        services.AddSingleton<PageCleaner>().AddSingleton<PageImporter>().AddSingleton<StaticPageEditor>();
+
+    public static void MapStaticPages(this RouteGroupBuilder api)
+    {
+        var pages = api.MapGroup("/site/pages").WithTags("Static pages");
+        pages
+            .MapGet("", async (HttpRequest request, StaticPageEditor editor, CancellationToken cancellation) =>
+                TypedResults.Ok(await editor.ListAsync(RequestActor.GetSections(request), cancellation))
+            )
+            .WithSummary("List all static pages in the order of the footer");
+        pages
+            .MapPost("", (HttpRequest request, StaticPageEditor editor) => SaveAsync(null, request, editor))
+            .WithSummary("Add a static page")
+            .Accepts<PageRequest>("application/json")
+            .Produces<StaticPageReport>(201)
+            .ProducesProblem(400)
+            .ProducesProblem(409);
+        pages
+            .MapPut("/order", OrderAsync)
+            .WithSummary("Order the static pages in the footer")
+            .Accepts<PageOrder>("application/json")
+            .Produces(204)
+            .ProducesProblem(400)
+            .ProducesProblem(409);
+        var one = pages.MapGroup("/{id}").ProducesProblem(404).ProducesProblem(409);
+        one.MapGet(
+                "",
+                async (string id, HttpRequest request, StaticPageEditor editor, CancellationToken cancellation) =>
+                    Respond(request, await editor.FindAsync(id, RequestActor.GetSections(request), cancellation))
+            )
+            .WithSummary("Read a static page")
+            .Produces<StaticPageReport>();
+        one.MapPatch("", (string id, HttpRequest request, StaticPageEditor editor) => SaveAsync(id, request, editor))
+            .WithSummary("Change, rename, hide, publish or unpublish a static page")
+            .WithMetadata(ApiParameter.IfMatch)
+            .Accepts<PageRequest>("application/json", "application/merge-patch+json")
+            .Produces<StaticPageReport>()
+            .ProducesProblem(400);
+        one.MapPost("/merge", MergeAsync)
+            .WithSummary("Delete a static page and redirect its URL to another")
+            .WithMetadata(ApiParameter.IfMatch)
+            .Accepts<PageMerge>("application/json")
+            .Produces<StaticPageReport>()
+            .ProducesProblem(400);
+        one.MapDelete("", DeleteAsync)
+            .WithSummary("Delete a static page")
+            .WithMetadata(ApiParameter.IfMatch)
+            .Produces(204);
+    }
+
+    private static Task<IResult> SaveAsync(string? id, HttpRequest request, StaticPageEditor editor) =>
+        ChangeAsync<PageRequest>(request, id is null, (sent, version, sections) =>
+            editor.SaveAsync(id, sent, version, sections, request.HttpContext.RequestAborted)
+        );
+
+    private static Task<IResult> MergeAsync(string id, HttpRequest request, StaticPageEditor editor) =>
+        ChangeAsync<PageMerge>(request, isNew: false, (sent, version, sections) =>
+            editor.MergeAsync(id, sent.Into ?? "", version, sections, request.HttpContext.RequestAborted)
+        );
+
+    private static async Task<IResult> ChangeAsync<T>(
+        HttpRequest request,
+        bool isNew,
+        Func<T, int?, string?, Task<Result<StaticPageReport>>> change
+    )
+        where T : class
+    {
+        if (EntityVersion.Parse(request.Headers.IfMatch) is not { } version)
+            return EntityVersion.Unreadable.ToHttpResult();
+        var sent = await RequestBody.ReadJsonAsync<T>(request);
+        var changed = sent.Ok
+            ? await change(sent.Value, version > 0 ? version : null, RequestActor.GetSections(request))
+            : sent.Problem;
+        return Respond(request, changed, isNew);
+    }
+
+    private static async Task<IResult> DeleteAsync(
+        string id,
+        HttpRequest request,
+        StaticPageEditor editor,
+        CancellationToken cancellation
+    ) =>
+        Respond(
+            EntityVersion.Parse(request.Headers.IfMatch) is { } version
+                ? await editor.DeleteAsync(
+                    id,
+                    version > 0 ? version : null,
+                    RequestActor.GetSections(request),
+                    cancellation
+                )
+                : EntityVersion.Unreadable
+        );
+
+    private static async Task<IResult> OrderAsync(HttpRequest request, StaticPageEditor editor)
+    {
+        if (RequestActor.GetSections(request) is not null)
+            return Respond(new Problem("The footer belongs to the whole site. Use a key without sections.", 403));
+        var sent = await RequestBody.ReadJsonAsync<PageOrder>(request);
+        return Respond(
+            sent.Value?.Ids is { } ids
+                ? await editor.OrderAsync(ids, request.HttpContext.RequestAborted)
+                : sent.Problem ?? new Problem("ids: give the ids of the pages in their new order.")
+        );
+    }
+
+    private static IResult Respond(Problem? problem) =>
+        problem is null ? TypedResults.NoContent() : problem.ToHttpResult();
+
+    private static IResult Respond(HttpRequest request, Result<StaticPageReport> result, bool isNew = false)
+    {
+        if (!result.Ok)
+            return result.Problem.ToHttpResult();
+        request.HttpContext.Response.Headers.ETag = EntityVersion.ToTag(result.Value.Version);
+        return isNew
+            ? TypedResults.Created($"/api/site/pages/{Uri.EscapeDataString(result.Value.Id)}", result.Value)
+            : TypedResults.Ok(result.Value);
+    }
+}

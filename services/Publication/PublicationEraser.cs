@@ -1,0 +1,23 @@
+using Broadsheet.Contracts;
+using Broadsheet.Hosting.Modules;
+using Broadsheet.Publication.Fronts;
+using Broadsheet.Publication.Library;
+
+namespace Broadsheet.Publication;
+
+/// <summary>Takes erased articles and deleted pictures out of fronts, static pages and the media library.</summary>
+internal sealed class PublicationEraser(FrontStore fronts, MediaLibrary library) : ModuleEraser
+{
+    public override async Task<IEnumerable<string>> EraseAsync(DraftErasure erasure, CancellationToken cancellation) =>
+        [
+            .. await fronts.EraseAsync(erasure.ArticleIds, erasure.Media, cancellation),
+            .. await library.PrepareErasureAsync(erasure.ArticleIds, erasure.Media, cancellation),
+        ];
+
+    public override async Task RemovePictureAsync(string id, bool isDeleted, CancellationToken cancellation)
+    {
+        await fronts.RemovePictureAsync(id, null, cancellation);
+        if (isDeleted)
+            await library.RemoveAsync(id, cancellation);
+    }
+}

@@ -1,0 +1,132 @@
+using System.Globalization;
+using Broadsheet.Api;
+using Broadsheet.Clients.Storage;
+using Broadsheet.Contracts;
+using Broadsheet.Hosting;
+using Broadsheet.Site;
+using Broadsheet.Stores.Documents;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Publication.Reads;
+
+/// <summary>Endpoints for the reads per day and per article.</summary>
+internal sealed class ReadsApi(ReadStore reads, StorageClient storage, IOptions<SiteOptions> site)
+{
+    private const int MaxArticles = 100;
+
+    // A key with a section limit gets its articles from among so many of the most read.
+    private const int MaxCandidates = 300;
+    private const int ParallelReads = 10;
+
+    private static readonly TimeSpan HeadlineLimit = TimeSpan.FromSeconds(3);
+
+    public static void Add(WebApplicationBuilder builder)
+    {
+        builder.Services.AddDocuments(ServiceOptions.IngestionName, ReadDay.Schema);
+        builder.Services.AddSingleton<ReadStore>().AddSingleton<ReadsApi>();
+    }
+
+    public static void Map(RouteGroupBuilder api)
+    {
+        var group = api.MapGroup("")
+            .ProducesProblem(400)
+            .WithMetadata(
+                new ApiParameter("days", $"Number of days, 1 to {ReadStore.KeptDays}; 30 by default.", IsInteger: true),
+                new ApiParameter("to", "The last day, like 2026-05-03; today by default.")
+            );
+        group
+            .MapGet("/reads", (HttpRequest request, ReadsApi reads) => reads.GetAsync(request, null))
+            .WithSummary("Count the reads of each day, and list the most read articles")
+            .WithMetadata(
+                new ApiParameter("limit", $"Number of articles, 0 to {MaxArticles}; 10 by default.", IsInteger: true)
+            );
+        group
+            .MapGet("/articles/{id}/reads", (string id, HttpRequest request, ReadsApi reads) =>
+                reads.GetAsync(request, id)
+            )
+            .WithSummary("Count the reads of an article on each day")
+            .ProducesProblem(404);
+    }
+
+    private async Task<Results<Ok<ReadReport>, ProblemHttpResult>> GetAsync(HttpRequest request, string? id)
+    {
+        var report = await ReadAsync(request, id, request.HttpContext.RequestAborted);
+        return report.Ok ? TypedResults.Ok(report.Value) : report.Problem.ToHttpResult();
+    }
+
+    private async Task<Result<ReadReport>> ReadAsync(HttpRequest request, string? id, CancellationToken cancellation)
+    {
+        var last = reads.Today;
+        if (ReadNumber(request, "days", 30) is not (>= 1 and <= ReadStore.KeptDays and var count))
+            return new Problem($"days: give a number from 1 to {ReadStore.KeptDays}.");
+        if (ReadNumber(request, "limit", 10) is not (>= 0 and <= MaxArticles and var limit))
+            return new Problem($"limit: give a number from 0 to {MaxArticles}.");
+        if (
+            (string?)request.Query["to"] is { } to
+            && !(DateOnly.TryParseExact(to, "O", CultureInfo.InvariantCulture, default, out last) && last.Year >= 2000)
+        )
+            return new Problem("to: give a day like 2026-05-03.");
+        if (id is not null && (await storage.FindStateAsync(id, cancellation)).Problem is { Status: < 500 } unknown)
+            return unknown;
+
+        var first = last.AddDays(1 - count);
+        var stored = (await reads.ListAsync(first, last, cancellation)).ToDictionary(day => day.Id);
+        var days = Enumerable
+            .Range(0, count)
+            .Select(first.AddDays)
+            .Select(day => new DayReadCount(day, stored.GetValueOrDefault(ReadDay.GetId(day))?.Count(id) ?? 0))
+            .ToList();
+        var report = new ReadReport(site.Value.FindZone().Id, days.Sum(day => day.Reads), days, null);
+        if (id is not null)
+            return report;
+        var ranked = ReadDay.Rank(stored.Values.SelectMany(day => day.Shares));
+        var articles = await DescribeAsync(ranked, limit, RequestActor.GetSections(request), cancellation);
+        return articles.Then<ReadReport>(found => report with { Articles = found });
+    }
+
+    // Headlines are not stored with the counts, where a correction or an erasure would not reach them.
+    private async Task<Result<List<ArticleReadCount>>> DescribeAsync(
+        IEnumerable<(string Id, long Reads)> ranked,
+        int limit,
+        string? sections,
+        CancellationToken cancellation
+    )
+    {
+        var (found, isDown) = (new List<ArticleReadCount>(), false);
+        foreach (var batch in ranked.Take(MaxCandidates).Chunk(ParallelReads).TakeWhile(_ => found.Count < limit))
+        {
+            var states = await Task.WhenAll(batch.Select(article => FindAsync(article.Id)));
+            isDown = states.Any(state => state.Problem?.Status >= 500);
+            if (isDown && sections is not null)
+                return StorageClient.Unreachable;
+            foreach (var ((id, count), state) in batch.Zip(states))
+                if (
+                    state.Value?.Article is { } article
+                        ? !article.IsErased() && SectionLimit.Includes(sections, article)
+                        : state.Problem!.Status >= 500
+                )
+                    found.Add(new(id, count, state.Value?.Article.Headline, state.Value?.Article.Path));
+        }
+        return found.Take(limit).ToList();
+
+        async Task<Result<ArticleState>> FindAsync(string id)
+        {
+            try
+            {
+                return isDown
+                    ? StorageClient.Unreachable
+                    : await storage.FindStateAsync(id, cancellation).WaitAsync(HeadlineLimit, cancellation);
+            }
+            catch (TimeoutException)
+            {
+                return StorageClient.Unreachable;
+            }
+        }
+    }
+
+    private static int? ReadNumber(HttpRequest request, string name, int fallback) =>
+        (string?)request.Query[name] is not { } text ? fallback
+        : int.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number
+        : null;
+}

@@ -1,0 +1,137 @@
+using Broadsheet.Api;
+using Broadsheet.Contracts;
+using Broadsheet.Formats.Text;
+using Broadsheet.Site;
+
+namespace Broadsheet.Publication.Redirects;
+
+/// <summary>Endpoints of the redirect table.</summary>
+internal static class RedirectsApi
+{
+    private const string Csv = "text/csv";
+    private const int MaxFileBytes = 16_000_000;
+    private const int DefaultLimit = 50;
+    private const int MaxLimit = 500;
+    private const int ExportPageSize = 2_000;
+
+    public static void AddRedirects(this IServiceCollection services) =>
+        services.AddSingleton<RenderingProbe>().AddSingleton<RedirectTable>().AddSingleton<RedirectImporter>();
+
+    public static void MapRedirects(this RouteGroupBuilder operators)
+    {
+        var redirects = operators.MapGroup("/site/redirects").WithTags("Redirects");
+        redirects
+            .MapGet("", ListAsync)
+            .WithSummary("List redirects by their old URLs; q finds a text in either URL")
+            .WithMetadata(ApiParameter.Limit, ApiParameter.After)
+            .Produces<RedirectListPage>()
+            .ProducesProblem(400);
+        redirects
+            .MapPost("", (HttpRequest request, RedirectTable table) => SaveAsync(null, request, table))
+            .WithSummary("Add a redirect")
+            .Accepts<RedirectRequest>("application/json")
+            .Produces<ListedRedirect>(201)
+            .ProducesProblem(400)
+            .ProducesProblem(409);
+        redirects.MapGet("/csv", ExportAsync).WithSummary("Export all redirects as CSV").Produces<string>(200, Csv);
+        redirects
+            .MapPost("/csv", ImportAsync)
+            .WithSummary("Add or replace redirects from CSV with the columns from, to and status")
+            .Accepts<string>(Csv, "*/*")
+            .Produces<RedirectImportReport>()
+            .ProducesProblem(400)
+            .ProducesProblem(413);
+        redirects
+            .MapGet("/{id}", async (string id, HttpContext context, RedirectTable table) =>
+                Respond(context, await table.FindAsync(id, context.RequestAborted))
+            )
+            .WithSummary("Read a redirect")
+            .Produces<ListedRedirect>()
+            .ProducesProblem(404);
+        redirects
+            .MapPut("/{id}", (string id, HttpRequest request, RedirectTable table) => SaveAsync(id, request, table))
+            .WithSummary("Replace a redirect")
+            .WithMetadata(ApiParameter.IfMatch)
+            .Accepts<RedirectRequest>("application/json")
+            .Produces<ListedRedirect>()
+            .ProducesProblem(400)
+            .ProducesProblem(404)
+            .ProducesProblem(409);
+        redirects
+            .MapDelete("/{id}", DeleteAsync)
+            .WithSummary("Delete a redirect")
+            .WithMetadata(ApiParameter.IfMatch)
+            .Produces(204)
+            .ProducesProblem(404);
+    }
+
+    private static async Task<IResult> ListAsync(
+        string? q,
+        string? after,
+        int? limit,
+        RedirectTable table,
+        CancellationToken cancellation
+    )
+    {
+        if (limit is < 1 or > MaxLimit)
+            return new Problem($"limit: give a number from 1 to {MaxLimit}.").ToHttpResult();
+        var page = await table.ListAsync(q, after, limit ?? DefaultLimit, cancellation);
+        return page.Ok ? TypedResults.Ok(page.Value) : page.Problem.ToHttpResult();
+    }
+
+    private static async Task<IResult> SaveAsync(string? id, HttpRequest request, RedirectTable table)
+    {
+        if (EntityVersion.Parse(request.Headers.IfMatch) is not { } version)
+            return EntityVersion.Unreadable.ToHttpResult();
+        var (context, sent) = (request.HttpContext, await RequestBody.ReadJsonAsync<RedirectRequest>(request));
+        var saved = sent.Ok
+            ? await table.SaveAsync(id, sent.Value, version > 0 ? version : null, context.RequestAborted)
+            : sent.Problem;
+        return Respond(context, saved, isNew: id is null);
+    }
+
+    private static async Task<IResult> DeleteAsync(string id, HttpContext context, RedirectTable table)
+    {
+        var problem = EntityVersion.Parse(context.Request.Headers.IfMatch) is { } version
+            ? await table.DeleteAsync(id, version > 0 ? version : null, context.RequestAborted)
+            : EntityVersion.Unreadable;
+        return problem is null ? TypedResults.NoContent() : problem.ToHttpResult();
+    }
+
+    private static async Task ExportAsync(HttpResponse response, SiteRecordStore store, CancellationToken cancellation)
+    {
+        var records = await store.ListAsync(SiteRecordKinds.Redirect, "", ExportPageSize, cancellation);
+        response.ContentType = Csv + "; charset=utf-8";
+        response.Headers.ContentDisposition = "attachment; filename=redirects.csv";
+        // Without a byte order mark, Excel does not read UTF-8.
+        await response.WriteAsync("\uFEFF" + RedirectCsv.Header, cancellation);
+        while (records.Count > 0)
+        {
+            await response.WriteAsync(
+                string.Concat(records.Select(record => RedirectCsv.WriteRow(record.Key, record.Read<RedirectRule>()!))),
+                cancellation
+            );
+            records = await store.ListAsync(SiteRecordKinds.Redirect, records[^1].Key, ExportPageSize, cancellation);
+        }
+    }
+
+    private static async Task<IResult> ImportAsync(HttpRequest request, RedirectImporter importer)
+    {
+        var rules = (await LimitedBody.ReadAsync(request, MaxFileBytes, "Split the file.")).Then(file =>
+            RedirectCsv.Read(DocumentDecoder.Decode(file, request.ContentType))
+        );
+        return rules.Ok
+            ? TypedResults.Ok(await importer.ReplaceAsync(rules.Value, request.HttpContext.RequestAborted))
+            : rules.Problem.ToHttpResult();
+    }
+
+    private static IResult Respond(HttpContext context, Result<ListedRedirect> result, bool isNew = false)
+    {
+        if (!result.Ok)
+            return result.Problem.ToHttpResult();
+        context.Response.Headers.ETag = EntityVersion.ToTag(result.Value.Version);
+        return isNew
+            ? TypedResults.Created($"/api/site/redirects/{result.Value.Id}", result.Value)
+            : TypedResults.Ok(result.Value);
+    }
+}

@@ -1,0 +1,66 @@
+using Broadsheet.Clients.Rendering;
+using Broadsheet.Contracts;
+using Broadsheet.Site;
+
+namespace Broadsheet.Publication.Redirects;
+
+/// <summary>Asks Rendering what the site shows. Each answer is null while Rendering is down.</summary>
+internal sealed class RenderingProbe(RenderingServiceClient rendering, TimeProvider time)
+{
+    private const int Concurrency = 4;
+    private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(5);
+
+    /// <summary>The state of the path of a key of <see cref="FormerUrl"/>.</summary>
+    public Task<UrlState?> FindStateAsync(string key, CancellationToken cancellation) =>
+        AskAsync(
+            limit =>
+                rendering.FindStateAsync(
+                    PathString.FromUriComponent(FormerUrl.Split(key).Path).ToUriComponent(),
+                    limit
+                ),
+            cancellation
+        );
+
+    /// <summary>Whether live pages keep rules from applying, by their keys. Unknown ones are left out.</summary>
+    public async Task<IReadOnlyDictionary<string, bool>> FindShadowsAsync(
+        IEnumerable<string> keys,
+        CancellationToken cancellation
+    )
+    {
+        var shadows = new Dictionary<string, bool>();
+        foreach (var batch in keys.Chunk(Concurrency))
+        {
+            var states = await Task.WhenAll(batch.Select(IsShadowedAsync));
+            foreach (var (key, state) in batch.Zip(states).Where(pair => pair.Second is not null))
+                shadows[key] = state!.Value;
+            if (states.All(state => state is null))
+                break;
+        }
+        return shadows;
+
+        // The gateway looks such a query up before it serves the page at the path.
+        async Task<bool?> IsShadowedAsync(string key) =>
+            FormerUrl.NamesPage(string.Join('&', FormerUrl.Split(key).Parameters))
+                ? false
+                : (await FindStateAsync(key, cancellation))?.IsLive;
+    }
+
+    /// <summary>The static pages that Markdown files make.</summary>
+    public Task<List<StaticPageReport>?> ListPageFilesAsync(CancellationToken cancellation) =>
+        AskAsync(rendering.ListPageFilesAsync, cancellation);
+
+    private async Task<T?> AskAsync<T>(Func<CancellationToken, Task<Result<T>>> ask, CancellationToken cancellation)
+        where T : class
+    {
+        using var timeout = new CancellationTokenSource(TimeLimit, time);
+        using var ending = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellation);
+        try
+        {
+            return (await ask(ending.Token)).Value;
+        }
+        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
+        {
+            return null;
+        }
+    }
+}

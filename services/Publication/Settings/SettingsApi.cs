@@ -1,0 +1,169 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Broadsheet.Api;
+using Broadsheet.Clients.Rendering;
+using Broadsheet.Contracts;
+using Broadsheet.Hosting;
+using Broadsheet.Site;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Publication.Settings;
+
+/// <summary>Endpoints to read, preview, change and restore the site's settings.</summary>
+internal static class SettingsApi
+{
+    private const int DefaultLimit = 20;
+    private const int MaxLimit = 100;
+
+    public static void AddSiteSettings(this WebApplicationBuilder builder)
+    {
+        builder.Services.AddDocuments(ServiceOptions.IngestionName, EarlierSettings.Schema);
+        builder.Services.AddDocuments(ServiceOptions.IngestionName, UploadedLogo.Schema);
+        builder.Services.AddSingleton(services => new SettingsRules(
+            SiteSettings.FromOptions(builder.Configuration.GetSection("Site").Get<SiteOptions>() ?? new()),
+            services.GetRequiredService<FixedSettings>()
+        ));
+        builder.Services.AddSingleton<LogoStore>().AddSingleton<SettingsEditor>();
+    }
+
+    public static void MapSiteSettings(this RouteGroupBuilder operators)
+    {
+        var api = operators.MapGroup("/site");
+        api.MapGet("/settings", async (SettingsEditor editor, HttpContext context) =>
+                Respond(context, await editor.ReadAsync(context.RequestAborted))
+            )
+            .WithSummary("Read the site's settings, and which of them the configuration fixes")
+            .Produces<SettingsVersion>();
+        api.MapPatch("/settings", ChangeAsync)
+            .Accepts<SiteSettings>("application/json", "application/merge-patch+json")
+            .WithSummary("Change settings at once; each field replaces its setting, and null resets it")
+            .WithMetadata(ApiParameter.IfMatch)
+            .Produces<SettingsVersion>()
+            .ProducesProblem(400)
+            .ProducesProblem(409);
+        api.MapPost("/settings/preview", PreviewAsync)
+            .Accepts<SiteSettings>("application/json")
+            .WithSummary("Render the page at a path with changed settings; nothing is stored")
+            .Produces<SettingsPreview>()
+            .ProducesProblem(400)
+            .ProducesProblem(409);
+        api.MapGet("/settings/versions", ListAsync)
+            .WithSummary("List the versions of the settings, the newest first")
+            .Produces<IReadOnlyList<SettingsVersion>>()
+            .ProducesProblem(400);
+        api.MapGet("/settings/versions/{version}", async (int version, SettingsEditor editor, HttpContext context) =>
+                Respond(context, await editor.FindAsync(version, context.RequestAborted))
+            )
+            .WithSummary("Read a version of the settings")
+            .Produces<SettingsVersion>()
+            .ProducesProblem(404);
+        api.MapPost("/settings/versions/{version}/restore", (int version, SettingsEditor editor, HttpContext context) =>
+                SaveAsync(context, (by, expected) => editor.RestoreAsync(version, by, expected, context.RequestAborted))
+            )
+            .WithSummary("Make a new version of the settings with the values of an earlier one")
+            .WithMetadata(ApiParameter.IfMatch)
+            .Produces<SettingsVersion>()
+            .ProducesProblem(400)
+            .ProducesProblem(404);
+        api.MapPost("/settings/pictures", UploadAsync)
+            .Accepts<byte[]>("image/svg+xml", "image/png", "image/jpeg", "image/webp", "*/*")
+            .WithSummary("Upload a logo or icon; readers get it once a setting has its id")
+            .Produces<SitePicture>(StatusCodes.Status201Created)
+            .ProducesProblem(400)
+            .ProducesProblem(413)
+            .ProducesProblem(415);
+        api.MapGet("/settings/pictures/{id}", async (string id, LogoStore logos, CancellationToken cancellation) =>
+                await logos.FindAsync(id, keep: false, cancellation) is { } picture
+                    ? (IResult)TypedResults.Ok(picture)
+                    : new Problem("There is no such picture. Upload it again.", 404).ToHttpResult()
+            )
+            .WithSummary("Read an uploaded logo or icon")
+            .Produces<SitePicture>()
+            .ProducesProblem(404);
+    }
+
+    private static async Task<IResult> ChangeAsync(HttpContext context, SettingsEditor editor)
+    {
+        var patch = await ReadPatchAsync(context.Request);
+        return patch.Ok
+            ? await SaveAsync(context, (by, version) =>
+                editor.ChangeAsync(patch.Value, by, version, context.RequestAborted)
+            )
+            : patch.Problem.ToHttpResult();
+    }
+
+    private static async Task<IResult> SaveAsync(
+        HttpContext context,
+        Func<string, int, Task<Result<SettingsVersion>>> save
+    ) =>
+        Respond(
+            context,
+            EntityVersion.Parse(context.Request.Headers.IfMatch) is { } version
+                ? await save(RequestActor.GetName(context.Request), version)
+                : new Problem("If-Match: send the ETag of GET /api/site/settings as it was, for example \"5\".")
+        );
+
+    private static async Task<IResult> ListAsync(
+        SettingsEditor editor,
+        CancellationToken cancellation,
+        int? before = null,
+        int limit = DefaultLimit
+    ) =>
+        limit is < 1 or > MaxLimit ? new Problem($"limit: give a number from 1 to {MaxLimit}.").ToHttpResult()
+        : before < 1 ? new Problem("before: give the number of a version.").ToHttpResult()
+        : TypedResults.Ok(await editor.ListAsync(before ?? int.MaxValue, limit, cancellation));
+
+    private static async Task<IResult> UploadAsync(HttpRequest request, LogoStore logos)
+    {
+        var content = await LimitedBody.ReadAsync(request, LogoReader.MaxBytes, "Scale the picture down.");
+        var picture = content.Then(LogoReader.Read);
+        if (!picture.Ok)
+            return picture.Problem.ToHttpResult();
+        await logos.AddAsync(picture.Value, request.HttpContext.RequestAborted);
+        return TypedResults.Created($"/api/site/settings/pictures/{picture.Value.Id}", picture.Value);
+    }
+
+    private static async Task<IResult> PreviewAsync(
+        HttpContext context,
+        SettingsEditor editor,
+        RenderingServiceClient rendering,
+        string path = "/"
+    )
+    {
+        if (!path.StartsWith('/') || path.Contains("%00", StringComparison.Ordinal))
+            return new Problem("path: give the path of a page, such as / or /news.").ToHttpResult();
+        var patch = await ReadPatchAsync(context.Request);
+        var settings = patch.Ok ? await editor.TryAsync(patch.Value, context.RequestAborted) : patch.Problem;
+        if (!settings.Ok)
+            return settings.Problem.ToHttpResult();
+        if ((await rendering.PreviewSettingsAsync(path, settings.Value, context.RequestAborted)).Value is not { } page)
+            return new Problem(
+                "Rendering did not write the page. Repeat the request in a few seconds.",
+                503
+            ).ToHttpResult();
+        context.Response.Headers.CacheControl = "no-store";
+        return TypedResults.Ok(page);
+    }
+
+    private static async Task<Result<JsonObject>> ReadPatchAsync(HttpRequest request) =>
+        (await RequestBody.ReadJsonAsync<Dictionary<string, JsonElement>>(request)).Then<JsonObject>(fields =>
+        {
+            try
+            {
+                var json = JsonSerializer.SerializeToUtf8Bytes(fields, JsonDefaults.Options);
+                return JsonNode.Parse(json, documentOptions: new() { AllowDuplicateProperties = false })!.AsObject();
+            }
+            catch (Exception exception) when (exception is JsonException or InvalidOperationException)
+            {
+                return new Problem("The body has a field twice, or a text that is not valid Unicode. Correct it.");
+            }
+        });
+
+    private static IResult Respond(HttpContext context, Result<SettingsVersion> result)
+    {
+        if (!result.Ok)
+            return result.Problem.ToHttpResult();
+        context.Response.Headers.ETag = EntityVersion.ToTag(result.Value.Version);
+        return TypedResults.Ok(result.Value);
+    }
+}

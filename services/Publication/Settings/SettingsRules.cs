@@ -1,0 +1,114 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
+using Broadsheet.Contracts;
+using Broadsheet.Site;
+
+namespace Broadsheet.Publication.Settings;
+
+/// <summary>Decides changes of settings, as pure functions of the configuration.</summary>
+/// <param name="configured">The values that apply where editors have set none.</param>
+/// <param name="fixedSettings">The settings that editors cannot change.</param>
+internal sealed class SettingsRules(SiteSettings configured, FixedSettings fixedSettings)
+{
+    private static readonly JsonSerializerOptions Strict = new(JsonDefaults.Options)
+    {
+        UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
+        RespectNullableAnnotations = true,
+    };
+
+    /// <summary>The places that fix settings, by setting.</summary>
+    public IReadOnlyDictionary<string, string> Fixed => fixedSettings.Sources;
+
+    /// <summary>The values that apply with these stored ones.</summary>
+    public SiteSettings GetEffective(SiteSettings stored)
+    {
+        var effective = ToJson(configured);
+        foreach (var (field, value) in ToJson(fixedSettings.RemoveFrom(stored)))
+            effective[field] = value!.DeepClone();
+        return effective.Deserialize<SiteSettings>(JsonDefaults.Options)!;
+    }
+
+    /// <summary>
+    /// The values to store after a request. A field replaces its setting whole, and null resets it. A value that
+    /// applies already is not stored, so that a form does not adopt the sample's values. Status 409: it is fixed.
+    /// </summary>
+    public Result<SiteSettings> Apply(SiteSettings stored, JsonObject patch)
+    {
+        if (patch.Select(field => field.Key).Except(FixedSettings.Fields).FirstOrDefault() is { } unknown)
+            return new Problem(
+                $"{unknown[..Math.Min(unknown.Length, 40)]}: there is no such setting. "
+                    + $"Use {string.Join(", ", FixedSettings.Fields)}."
+            );
+        JsonObject sent;
+        try
+        {
+            sent = ToJson(patch.Deserialize<SiteSettings>(Strict)!);
+        }
+        catch (JsonException exception)
+        {
+            return new Problem(
+                $"{exception.Path?.TrimStart('$', '.')}: the field or its value is not known. "
+                    + "GET /api/site/settings shows the form of each setting."
+            );
+        }
+        var (next, effective) = (ToJson(stored), ToJson(GetEffective(stored)));
+        foreach (var (field, _) in patch)
+            if (sent[field] is not { } value)
+                next.Remove(field);
+            else if (JsonNode.DeepEquals(value, effective[field]))
+                continue;
+            else if (Fixed.TryGetValue(field, out var source))
+                return new Problem(
+                    $"{field}: {(source == PublicationFile.FileName ? source : "the " + source)} fixes this setting. "
+                        + "Change it there, or remove it there and restart to change it here.",
+                    StatusCodes.Status409Conflict
+                );
+            else
+                next[field] = value.DeepClone();
+        return Check(next.Deserialize<SiteSettings>(JsonDefaults.Options)!);
+    }
+
+    /// <summary>The values, unless they are invalid in themselves or beside the configured ones.</summary>
+    public Result<SiteSettings> Check(SiteSettings stored) =>
+        SettingsValidator.FindProblem(fixedSettings.RemoveFrom(stored), GetEffective(stored)) is { } problem
+            ? new Problem(problem)
+            : stored;
+
+    /// <summary>The differences between the values that apply with two stored ones.</summary>
+    public IReadOnlyList<SettingChange> ListChanges(SiteSettings stored, SiteSettings next)
+    {
+        var (before, after) = (ToJson(GetEffective(stored)), ToJson(GetEffective(next)));
+        return
+        [
+            .. FixedSettings
+                .Fields.Where(field => !JsonNode.DeepEquals(before[field], after[field]))
+                .Select(field => new SettingChange(field, ToText(before[field]!), ToText(after[field]!))),
+        ];
+    }
+
+    /// <summary>The languages whose articles belong to another edition after a change, in lower case.</summary>
+    public IEnumerable<string> ListMovedLanguages(SiteSettings stored, SiteSettings next)
+    {
+        var (before, after) = (ToEditions(stored), ToEditions(next));
+        return before
+            .Editions.Concat(after.Editions)
+            .Select(edition => edition.Language)
+            .Concat([before.Language, after.Language])
+            .Where(language => before.EditionFor(language)?.Segment != after.EditionFor(language)?.Segment)
+            .Select(language => language.ToLowerInvariant());
+    }
+
+    /// <summary>The settings that are set, by their names.</summary>
+    public static JsonObject ToJson(SiteSettings settings) =>
+        JsonSerializer.SerializeToNode(settings, JsonDefaults.Options)!.AsObject();
+
+    private SiteOptions ToEditions(SiteSettings stored)
+    {
+        var effective = GetEffective(stored);
+        return new() { Language = effective.Language!, Editions = [.. effective.Editions!] };
+    }
+
+    private static string ToText(JsonNode value) =>
+        value.GetValueKind() == JsonValueKind.String ? (string)value! : value.ToJsonString(JsonDefaults.Options);
+}

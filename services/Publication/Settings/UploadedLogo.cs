@@ -1,0 +1,14 @@
+using Broadsheet.Site;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Publication.Settings;
+
+/// <summary>An uploaded logo or icon. Readers get it only while the settings name it.</summary>
+/// <param name="Id">Id of the picture.</param>
+/// <param name="Json">The <see cref="SitePicture"/>.</param>
+/// <param name="UploadedAt">Time of the last upload.</param>
+/// <param name="IsUsed">Whether a version of the settings names it. It is then kept, for a restore.</param>
+internal sealed record UploadedLogo(string Id, string Json, DateTimeOffset UploadedAt, bool IsUsed) : IDocument
+{
+    public static readonly DocumentSchema<UploadedLogo> Schema = new("logos", [nameof(UploadedAt)]);
+}

@@ -1,0 +1,32 @@
+using Broadsheet.Contracts;
+using Broadsheet.Hosting.Messaging;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Publication;
+
+/// <summary>Registers the store of the site records, its backup part and the route that replicas poll.</summary>
+internal static class SiteRecordRegistration
+{
+    public static void AddSiteRecords(this IServiceCollection services, string service)
+    {
+        services.AddDocuments(
+            service,
+            SiteRecordRow.Schema with
+            {
+                IsJournaled = true,
+            },
+            (provider, row, cancellation) =>
+                provider.GetRequiredService<SiteRecordStore>().RestoreAsync(row, cancellation)
+        );
+        services.AddSingleton<SiteRecordCopy, StoredSiteRecords>().AddSingleton<SiteRecordStore>();
+    }
+
+    public static void MapSiteRecords(this IEndpointRouteBuilder routes) =>
+        routes
+            .MapGet(
+                SiteRecordPage.Path,
+                (long from, bool redirects, SiteRecordStore store, CancellationToken cancellation) =>
+                    store.ReadPageAsync(from, redirects, cancellation)
+            )
+            .ExcludeFromDescription();
+}

@@ -1,0 +1,89 @@
+using Broadsheet.Contracts;
+using Broadsheet.Formats.Text;
+using Broadsheet.Site;
+using Broadsheet.Text;
+
+namespace Broadsheet.Publication.Terms;
+
+/// <summary>Checks the fields of a <see cref="TermChange"/> and applies them.</summary>
+internal static class TermFields
+{
+    /// <summary>The longest name, as in articles.</summary>
+    public const int MaxName = 80;
+
+    /// <summary>The most levels of a section, as in articles.</summary>
+    public const int MaxLevels = 5;
+
+    public const int MaxRole = 200;
+    public const int MaxDescription = 2_000;
+
+    /// <summary>The first fault of a change, or null.</summary>
+    public static Problem? Check(TermKind kind, TermChange change, SiteOptions site)
+    {
+        if (kind != TermKind.Section && change is not { Parent: null, Colour: null, Names: null })
+            return new("parent, colour and names are for sections only. Leave them out.");
+        if (kind != TermKind.Author && change.Role is not null)
+            return new("role is for authors only. Leave it out.");
+        if (change.Name is not null && CheckName(kind, "name", change.Name) is { } problem)
+            return problem;
+        if (change.Description?.Length > MaxDescription)
+            return new($"description: give at most {MaxDescription:N0} characters.");
+        if (change.Role?.Length > MaxRole)
+            return new($"role: give at most {MaxRole} characters.");
+        if (change.Position < 0)
+            return new("position: give a place from 1, or 0 for none.");
+        if (CleanColour(change.Colour)?.Problems().FirstOrDefault() is { } colour)
+            return new("colour: " + colour);
+        foreach (var (language, name) in change.Names?.Where(name => !string.IsNullOrWhiteSpace(name.Value)) ?? [])
+        {
+            if (!site.Editions.Exists(edition => edition.Language.Equals(language, StringComparison.OrdinalIgnoreCase)))
+                return new($"names: the site has no further edition in the language {PlainText.ToLine(language, 35)}.");
+            if (CheckName(kind, "names." + language, name!) is { } translated)
+                return translated;
+        }
+        return null;
+    }
+
+    /// <summary>The record with all fields of a change but its name, parent and position.</summary>
+    /// <param name="record">The stored record.</param>
+    /// <param name="shown">The same with the values of the publication's file.</param>
+    /// <param name="change">A change that has passed <see cref="Check"/>.</param>
+    public static Term Apply(Term record, Term shown, TermChange change) =>
+        record with
+        {
+            Description = change.Description is null ? record.Description : PlainText.ToLine(change.Description) ?? "",
+            Role = change.Role is null ? record.Role : PlainText.ToLine(change.Role) ?? "",
+            IsHidden = change.IsHidden ?? record.IsHidden,
+            Colour = CleanColour(change.Colour) ?? record.Colour,
+            EditionNames = change.Names is null ? record.EditionNames : MergeNames(shown.EditionNames, change.Names),
+        };
+
+    private static Problem? CheckName(TermKind kind, string field, string text) =>
+        text.Length > 10 * MaxName
+        || PlainText.ToLine(text) is not { Length: <= MaxName } name
+        || !name.Any(char.IsLetterOrDigit)
+        || Term.GetKey(kind, [name]).Length == 0
+            ? new($"{field}: give 1 to {MaxName} characters with a letter or a digit.")
+        : kind == TermKind.Section && SectionPathParser.Split(name) is var parts && !parts.SequenceEqual([name])
+            ? new($"{field}: “{name}” would be read as a path of sections. Give one name, and choose its parent.")
+        : null;
+
+    private static ColourOptions? CleanColour(ColourOptions? colour) =>
+        colour is null
+            ? null
+            : new() { Light = PlainText.ToLine(colour.Light, 20), Dark = PlainText.ToLine(colour.Dark, 20) };
+
+    private static Dictionary<string, string> MergeNames(
+        IReadOnlyDictionary<string, string>? known,
+        IReadOnlyDictionary<string, string?> changes
+    )
+    {
+        var names = new Dictionary<string, string>(known?.AsEnumerable() ?? [], StringComparer.OrdinalIgnoreCase);
+        foreach (var (language, text) in changes)
+            if (PlainText.ToLine(text) is { } name)
+                names[language] = name;
+            else
+                names.Remove(language);
+        return names;
+    }
+}

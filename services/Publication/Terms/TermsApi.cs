@@ -1,0 +1,180 @@
+using Broadsheet.Api;
+using Broadsheet.Contracts;
+using Broadsheet.Hosting;
+using Broadsheet.Site;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Publication.Terms;
+
+/// <summary>Endpoints for sections, topics and authors.</summary>
+internal static class TermsApi
+{
+    private const int DefaultLimit = 100;
+    private const int MaxLimit = 500;
+    private const int MaxText = 500;
+
+    public static void AddTerms(this WebApplicationBuilder builder)
+    {
+        builder.Services.AddDocuments(ServiceOptions.IngestionName, TermMove.Schema);
+        builder.Services.AddSingleton<TermCatalog>().AddSingleton<TermEditor>().AddSingleton<TermMover>();
+        builder.Services.AddSingleton<TermImporter>().AddSingleton<TermMoveWorker>();
+        builder.Services.AddHostedService(services => services.GetRequiredService<TermMoveWorker>());
+    }
+
+    public static void MapTerms(this RouteGroupBuilder api)
+    {
+        MapKind(api, TermKind.Section, "sections", "a section");
+        MapKind(api, TermKind.Topic, "topics", "a topic");
+        MapKind(api, TermKind.Author, "authors", "an author");
+        api.MapPut("/site/authors/{id}/photo", PutPhotoAsync)
+            .Accepts<byte[]>("image/jpeg", "image/png", "image/webp", "image/avif", "image/gif", "image/*")
+            .DescribeChange("Give an author a photograph, which is cropped to a square")
+            .ProducesProblem(413)
+            .ProducesProblem(415);
+        api.MapDelete("/site/authors/{id}/photo", (string id, HttpRequest request, TermEditor editor) =>
+                ChangeAsync(request, TermKind.Author, id, (key, version, limit) =>
+                    editor.SetPhotoAsync(key, [], version, limit)
+                )
+            )
+            .DescribeChange("Remove the photograph of an author");
+    }
+
+    private static void MapKind(RouteGroupBuilder api, TermKind kind, string plural, string one)
+    {
+        var path = "/site/" + plural;
+        api.MapGet(
+                path,
+                (string? text, string? after, string? limit, TermCatalog catalog, CancellationToken cancellation) =>
+                    ListAsync(catalog, kind, text, after, limit, cancellation)
+            )
+            .RequireScope(KeyScope.Read)
+            .WithMetadata(ApiParameter.Limit, ApiParameter.After, new ApiParameter("text", "A part of the name."))
+            .WithSummary($"List {plural} with their numbers of articles, and the renames and merges under way")
+            .Produces<TermListPage>()
+            .ProducesProblem(400)
+            .ProducesProblem(503);
+        api.MapGet(path + "/{id}", async (string id, HttpContext context, TermCatalog catalog) =>
+                Respond(context.Request, await catalog.FindAsync(kind, ParseKey(kind, id), context.RequestAborted))
+            )
+            .RequireScope(KeyScope.Read)
+            .WithSummary($"Read {one}")
+            .Produces<TermReport>()
+            .ProducesProblem(404)
+            .ProducesProblem(503);
+        api.MapPost(path, async (HttpRequest request, TermEditor editor) =>
+            {
+                var change = await RequestBody.ReadJsonAsync<TermChange>(request);
+                var created = change.Ok
+                    ? await editor.CreateAsync(kind, change.Value, RequestActor.GetSections(request))
+                    : change.Problem;
+                var response = Respond(request, created);
+                return created.Ok
+                    ? Results.Created($"/api{path}/{Uri.EscapeDataString(created.Value.Id)}", created.Value)
+                    : response;
+            })
+            .RequireScope(KeyScope.Write)
+            .Accepts<TermChange>("application/json")
+            .WithSummary($"Create {one}")
+            .Produces<TermReport>(201)
+            .ProducesProblem(400)
+            .ProducesProblem(409)
+            .ProducesProblem(503);
+        api.MapPatch(path + "/{id}", (string id, HttpRequest request, TermEditor editor) =>
+                ChangeAsync(request, kind, id, async (key, version, limit) =>
+                    await RequestBody.ReadJsonAsync<TermChange>(request) is var change && change.Ok
+                        ? await editor.ChangeAsync(kind, key, change.Value, version, limit)
+                        : change.Problem
+                )
+            )
+            .Accepts<TermChange>("application/json")
+            .DescribeChange($"Rename, describe, order or hide {one}");
+        api.MapPost(path + "/{id}/merge", (string id, HttpRequest request, TermEditor editor) =>
+                ChangeAsync(request, kind, id, async (key, version, limit) =>
+                    await RequestBody.ReadJsonAsync<TermMerge>(request) is var merge && merge.Ok
+                        ? await editor.MergeAsync(kind, key, ParseKey(kind, merge.Value.Into ?? ""), version, limit)
+                        : merge.Problem
+                )
+            )
+            .Accepts<TermMerge>("application/json")
+            .DescribeChange($"Merge {one} into another, which the response shows");
+        api.MapDelete(path + "/{id}", async (string id, HttpRequest request, TermEditor editor) =>
+                (
+                    EntityVersion.Parse(request.Headers.IfMatch) is { } version
+                        ? await editor.DeleteAsync(kind, ParseKey(kind, id), version, RequestActor.GetSections(request))
+                        : Unreadable
+                )?.ToHttpResult() ?? Results.NoContent()
+            )
+            .RequireScope(KeyScope.Write)
+            .WithMetadata(ApiParameter.IfMatch)
+            .WithSummary($"Delete {one} without articles")
+            .Produces(204)
+            .ProducesProblem(404)
+            .ProducesProblem(409)
+            .ProducesProblem(412);
+    }
+
+    private static Problem Unreadable => new("If-Match: send the ETag as it was, for example \"5\".");
+
+    private static RouteHandlerBuilder DescribeChange(this RouteHandlerBuilder endpoint, string summary) =>
+        endpoint
+            .RequireScope(KeyScope.Write)
+            .WithMetadata(ApiParameter.IfMatch)
+            .WithSummary(summary)
+            .Produces<TermReport>()
+            .ProducesProblem(400)
+            .ProducesProblem(404)
+            .ProducesProblem(409)
+            .ProducesProblem(412)
+            .ProducesProblem(503);
+
+    private static string ParseKey(TermKind kind, string id) => id.Length > MaxText ? "" : TermSet.ParseKey(kind, id);
+
+    private static async Task<IResult> ListAsync(
+        TermCatalog catalog,
+        TermKind kind,
+        string? text,
+        string? after,
+        string? limit,
+        CancellationToken cancellation
+    )
+    {
+        var (skip, take) = (0, DefaultLimit);
+        if (!string.IsNullOrEmpty(after) && (!int.TryParse(after, out skip) || skip < 0))
+            return new Problem("after: give the value of next from the page before.").ToHttpResult();
+        if (!string.IsNullOrEmpty(limit) && (!int.TryParse(limit, out take) || take is < 1 or > MaxLimit))
+            return new Problem($"limit: give a number from 1 to {MaxLimit}.").ToHttpResult();
+        if (text?.Length > MaxText)
+            return new Problem($"text: give at most {MaxText} characters.").ToHttpResult();
+        var page = await catalog.ListAsync(kind, text ?? "", skip, take, cancellation);
+        return page.Ok ? TypedResults.Ok(page.Value) : page.Problem.ToHttpResult();
+    }
+
+    private static Task<IResult> PutPhotoAsync(string id, HttpRequest request, TermEditor editor) =>
+        ChangeAsync(request, TermKind.Author, id, async (key, version, limit) =>
+        {
+            var file = await LimitedBody.ReadAsync(request, AuthorPhoto.MaxBytes, "Choose a smaller photograph.");
+            var photo = file.Then(AuthorPhoto.Create);
+            return photo.Ok ? await editor.SetPhotoAsync(key, photo.Value, version, limit) : photo.Problem;
+        });
+
+    private static async Task<IResult> ChangeAsync(
+        HttpRequest request,
+        TermKind kind,
+        string id,
+        Func<string, int, string?, Task<Result<TermReport>>> change
+    ) =>
+        Respond(
+            request,
+            EntityVersion.Parse(request.Headers.IfMatch) is { } version
+                ? await change(ParseKey(kind, id), version, RequestActor.GetSections(request))
+                : Unreadable
+        );
+
+    private static IResult Respond(HttpRequest request, Result<TermReport> term)
+    {
+        if (!term.Ok)
+            return term.Problem.ToHttpResult();
+        request.HttpContext.Response.Headers.ETag = EntityVersion.ToTag(term.Value.Version!.Value);
+        return TypedResults.Ok(term.Value);
+    }
+}

@@ -1,0 +1,32 @@
+using System.Globalization;
+using Broadsheet.Contracts;
+using Microsoft.Extensions.Primitives;
+
+namespace Broadsheet.Api;
+
+/// <summary>Versions of articles as entity tags (RFC 9110, section 8.8.3): version 5 is <c>"5"</c>.</summary>
+public static class EntityVersion
+{
+    /// <summary>The entity tag of a version.</summary>
+    public static string ToTag(int version) => string.Create(CultureInfo.InvariantCulture, $"\"{version}\"");
+
+    /// <summary>
+    /// The version that <c>If-Match</c> names; 0 if there is no such header or it is <c>*</c>, which any version
+    /// matches. Null if it cannot be read.
+    /// </summary>
+    public static int? Parse(StringValues ifMatch) =>
+        ifMatch.ToString() is var value && value is "" or "*" ? 0
+        : int.TryParse(value.Trim('"'), NumberStyles.None, CultureInfo.InvariantCulture, out var version) && version > 0
+            ? version
+        : null;
+
+    /// <summary>The problem of a header that cannot be read.</summary>
+    public static Problem Unreadable { get; } =
+        new("If-Match: send the ETag of GET /api/articles/{id} as it was, for example \"5\".");
+
+    /// <summary>The problem of <c>If-None-Match: *</c> on an article that exists; null without that header.</summary>
+    public static Problem? CheckAbsent(HttpRequest request) =>
+        request.Headers.IfNoneMatch == "*"
+            ? new Problem("The article exists already. Use another guid, or leave If-None-Match out.", 412)
+            : null;
+}

@@ -1,0 +1,99 @@
+using System.Globalization;
+using Broadsheet.Contracts;
+using Broadsheet.Site;
+using Broadsheet.Text;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Api.Ops;
+
+/// <summary>
+/// A request for an operators' page, and its responses. A browser gets a whole document. Newsroom gets the content,
+/// with links below <c>/newsroom</c> and in the person's language, and puts its own frame around it.
+/// </summary>
+public sealed class OpsRequest(HttpContext context)
+{
+    /// <summary>The key in <see cref="HttpContext.Items"/> of the token that the session's forms send back.</summary>
+    public const string FormTokenItem = "proof";
+
+    private const int MaxSubject = 200;
+
+    public HttpContext Context => context;
+
+    public CancellationToken Aborted => context.RequestAborted;
+
+    /// <summary>The form, which <c>OpsRoutes</c> has read and checked.</summary>
+    public IFormCollection Form => context.Request.Form;
+
+    public SiteOptions Site => context.RequestServices.GetRequiredService<IOptions<SiteOptions>>().Value;
+
+    /// <summary>Whether Newsroom sends the request for a person whom it has signed in.</summary>
+    public bool IsFromNewsroom => context.Features.Get<ApiKeyRecord>() is not null;
+
+    public OpsPage Page =>
+        new(context.RequestServices.GetRequiredService<TimeProvider>().GetUtcNow())
+        {
+            Root = IsFromNewsroom ? "/newsroom" : "/ops",
+            Language =
+                IsFromNewsroom
+                && context.Request.Headers.AcceptLanguage is [{ } language]
+                && OpsPage.Catalogues.ContainsKey(language)
+                    ? language
+                    : "en",
+            Zone = Site.FindZone(),
+            FormToken = (string?)context.Items[FormTokenItem],
+        };
+
+    /// <summary>Makes this type a parameter of endpoints.</summary>
+    public static ValueTask<OpsRequest?> BindAsync(HttpContext context) => new(new OpsRequest(context));
+
+    /// <summary>The lines of a field, without empty ones.</summary>
+    public List<string> ReadLines(string name) =>
+        [.. Form[name].ToString().Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)];
+
+    /// <summary>Renders a view. With a problem, the response has its status.</summary>
+    /// <param name="title">Title of the page.</param>
+    /// <param name="view">Makes the content.</param>
+    /// <param name="problem">The reason why the request was rejected.</param>
+    /// <param name="refills">Whether the page has the rejected form, so that its fields keep what was typed.</param>
+    public IResult Show(string title, Func<OpsPage, SafeHtml> view, Problem? problem = null, bool refills = false)
+    {
+        var page = Page with { Done = DescribeDone(), Problem = problem };
+        var content = view(refills && problem is not null ? page with { Entered = Form } : page);
+        context.Response.Headers.CacheControl = "no-store";
+        if (IsFromNewsroom)
+            context.Response.Headers[OpsHeaders.Title] = Uri.EscapeDataString(title);
+        else
+            content = context.RequestServices.GetRequiredService<OpsLayout>()(this, title, content);
+        return Results.Text(content.ToString(), "text/html; charset=utf-8", statusCode: problem?.Status);
+    }
+
+    /// <summary>Records an act and redirects to a page, which then shows the text <c>done.ACT</c>.</summary>
+    public IResult Finish(string path, string act, string? subject = null, int count = 0, int other = 0)
+    {
+        Record(act, subject);
+        return Results.Redirect(
+            string.Create(CultureInfo.InvariantCulture, $"{Page.Root}/{path}?done={act}&count={count}&other={other}")
+        );
+    }
+
+    /// <summary>Tells Newsroom of an act for its audit log.</summary>
+    public void Record(string act, string? subject = null)
+    {
+        if (!IsFromNewsroom)
+            return;
+        context.Response.Headers[OpsHeaders.Act] = act;
+        if (subject is not null)
+            context.Response.Headers[OpsHeaders.Subject] = Uri.EscapeDataString(
+                PlainText.Truncate(subject, MaxSubject)
+            );
+    }
+
+    private string? DescribeDone()
+    {
+        var query = context.Request.Query;
+        var key = "done." + query["done"];
+        return OpsPage.Catalogues["en"].ContainsKey(key) ? Page[key, ReadNumber("count"), ReadNumber("other")] : null;
+
+        int ReadNumber(string name) => int.TryParse(query[name], CultureInfo.InvariantCulture, out var n) ? n : 0;
+    }
+}

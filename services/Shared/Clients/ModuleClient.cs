@@ -1,0 +1,51 @@
+using Broadsheet.Contracts;
+using Broadsheet.Hosting;
+using Broadsheet.Hosting.Backup;
+using Broadsheet.Hosting.Modules;
+
+namespace Broadsheet.Clients;
+
+/// <summary>Calls the endpoints of the module contract, which every service has, at any service.</summary>
+public sealed class ModuleClient(IHttpClientFactory clients, ServiceForwarder forwarder, IConfiguration configuration)
+    : ServiceClient(clients, nameof(ModuleClient), Unavailable)
+{
+    private static readonly Problem Unavailable = new(
+        "The service is not responding.",
+        StatusCodes.Status503ServiceUnavailable
+    );
+
+    public Task<Result<BackupContents>> ListPartsAsync(ModuleManifest service, CancellationToken cancellation) =>
+        GetAsync<BackupContents>(GetUrl(service, service.BackupPath), cancellation);
+
+    /// <summary>Forwards a request of a backup or a restore. False if the service does not answer.</summary>
+    public Task<bool> TryForwardPartAsync(HttpContext context, ModuleManifest service, string path) =>
+        // The answer may take minutes. The gateway closes connections that are idle.
+        forwarder.TryForwardAsync(
+            context,
+            new(nameof(ModuleClient), GetUrl(service, $"{service.BackupPath}/{path}{context.Request.QueryString}"))
+            {
+                Timeout = Timeout.InfiniteTimeSpan,
+            }
+        );
+
+    /// <inheritdoc cref="ModuleEraser.EraseAsync"/>
+    public Task<Result<string[]>> EraseAsync(
+        ModuleManifest service,
+        DraftErasure erasure,
+        CancellationToken cancellation
+    ) => PostAsync<string[]>(GetUrl(service, service.ErasurePath + DraftErasure.Path), erasure, cancellation);
+
+    /// <inheritdoc cref="ModuleEraser.FindEditedAsync"/>
+    public Task<Result<string[]>> FindEditedAsync(
+        ModuleManifest service,
+        IReadOnlyList<string> articleIds,
+        CancellationToken cancellation
+    ) => PostAsync<string[]>(GetUrl(service, service.ErasurePath + DraftErasure.EditedPath), articleIds, cancellation);
+
+    /// <summary>The response of <c>/health/ready</c>, whatever its status. It throws if there is none.</summary>
+    public Task<HttpResponseMessage> ReadReadinessAsync(ModuleManifest service, CancellationToken cancellation) =>
+        CreateClient().GetAsync(GetUrl(service, Health.ReadyPath), cancellation);
+
+    private string GetUrl(ModuleManifest service, string? path) =>
+        configuration.GetServiceAddress(service.Service).GetLeftPart(UriPartial.Authority) + path;
+}

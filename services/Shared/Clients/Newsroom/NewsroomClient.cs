@@ -1,0 +1,17 @@
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Clients.Newsroom;
+
+/// <summary>Calls the internal endpoints of Newsroom.</summary>
+public sealed class NewsroomClient(IHttpClientFactory clients)
+    : ServiceClient(clients, nameof(NewsroomClient), Unavailable)
+{
+    private static readonly Problem Unavailable = new(
+        "Newsroom is not responding.",
+        StatusCodes.Status503ServiceUnavailable
+    );
+
+    /// <summary>Adds the drafts of an archive, unless they exist. Returns null, or the problem.</summary>
+    public Task<Problem?> ImportDraftsAsync(IReadOnlyList<DraftImport> drafts, CancellationToken cancellation) =>
+        ExecuteAsync(new(HttpMethod.Post, DraftImport.Path, drafts), cancellation);
+}

@@ -1,0 +1,75 @@
+using Broadsheet.Contracts;
+using Broadsheet.Site;
+using Broadsheet.Site.Fronts;
+
+namespace Broadsheet.Clients.Rendering;
+
+/// <summary>Asks Rendering for previews, counts and feeds. Readers' pages go through the gateway's cache instead.</summary>
+public sealed class RenderingServiceClient(IHttpClientFactory clients)
+    : ServiceClient(clients, nameof(RenderingServiceClient), Unavailable)
+{
+    // Bridges a restart of Rendering.
+    private const string RetryingClient = "rendering";
+
+    private static readonly Problem Unavailable = new(
+        "Rendering is not responding. Try again in a few seconds.",
+        StatusCodes.Status503ServiceUnavailable
+    );
+
+    /// <summary>All pages that can have a front.</summary>
+    public Task<Result<FrontList>> ListFrontsAsync(CancellationToken cancellation) =>
+        PostAsync<FrontList>(FrontList.RenderPath, new { }, cancellation);
+
+    /// <summary>A front with its backfill. Status 404: there is no such page.</summary>
+    public Task<Result<FrontPreview>> PreviewFrontAsync(FrontPreviewOrder order, CancellationToken cancellation) =>
+        PostAsync<FrontPreview>(FrontPreviewOrder.RenderPath, order, cancellation);
+
+    /// <summary>The page at a path with other settings.</summary>
+    public Task<Result<SettingsPreview>> PreviewSettingsAsync(
+        string path,
+        StoredSettings settings,
+        CancellationToken cancellation
+    ) =>
+        SendAsync<SettingsPreview>(
+            new(HttpMethod.Post, "/render/settings" + QueryString.Create("path", path), settings)
+            {
+                ClientName = RetryingClient,
+            },
+            cancellation
+        );
+
+    /// <summary>The terms that published articles use.</summary>
+    public Task<Result<TermUsage[]>> CountTermsAsync(TermUsageQuery query, CancellationToken cancellation) =>
+        SendAsync<TermUsage[]>(
+            new(HttpMethod.Post, TermUsageQuery.Path, query) { ClientName = RetryingClient },
+            cancellation
+        );
+
+    /// <summary>Whether the site shows a page at a path, whatever its redirects say.</summary>
+    public Task<Result<UrlState>> FindStateAsync(string path, CancellationToken cancellation) =>
+        SendAsync<UrlState>(CreateGet(path, PageHeaderNames.WithoutRedirects), cancellation);
+
+    /// <summary>The static pages that Markdown files make.</summary>
+    public Task<Result<List<StaticPageReport>>> ListPageFilesAsync(CancellationToken cancellation) =>
+        SendAsync<List<StaticPageReport>>(
+            CreateGet(StaticPage.FilesPath, PageHeaderNames.WithoutRedirects),
+            cancellation
+        );
+
+    /// <summary>A page of a feed as subscribers get it, without imported articles.</summary>
+    public Task<Result<RenderedFile>> ReadFeedAsync(string path, int page, CancellationToken cancellation) =>
+        SendAsync<RenderedFile>(
+            CreateGet(page == 1 ? path : $"{path}?page={page}", PageHeaderNames.WithoutImports),
+            async response => new RenderedFile(
+                response.StatusCode,
+                await response.Content.ReadAsByteArrayAsync(cancellation),
+                response.Content.Headers.ContentType?.ToString(),
+                response.Headers.Location,
+                response.Headers.TryGetValues(PageHeaderNames.CacheTag, out var tags) ? tags.First() : null
+            ),
+            cancellation
+        );
+
+    private static ServiceRequest CreateGet(string path, string flag) =>
+        new(HttpMethod.Get, path) { ClientName = RetryingClient, Prepare = request => request.Headers.Add(flag, "1") };
+}

@@ -1,0 +1,93 @@
+using System.Text.Json;
+using Broadsheet.Contracts;
+using Microsoft.AspNetCore.Mvc;
+using Polly;
+
+namespace Broadsheet.Clients;
+
+/// <summary>The base of the typed clients. A rejection or an outage is returned as a problem.</summary>
+/// <param name="clients">Creates the HTTP client.</param>
+/// <param name="name">Name of the HTTP client, see <see cref="ClientRegistration"/>.</param>
+/// <param name="outage">The problem of a service that does not answer.</param>
+public abstract class ServiceClient(IHttpClientFactory clients, string name, Problem outage)
+{
+    protected HttpClient CreateClient() => clients.CreateClient(name);
+
+    protected Task<Result<T>> GetAsync<T>(string path, CancellationToken cancellation)
+        where T : class => SendAsync<T>(new(HttpMethod.Get, path), cancellation);
+
+    protected Task<Result<T>> PostAsync<T>(string path, object? body, CancellationToken cancellation)
+        where T : class => SendAsync<T>(new(HttpMethod.Post, path, body), cancellation);
+
+    /// <summary>Sends a request and reads the response as JSON.</summary>
+    protected Task<Result<T>> SendAsync<T>(ServiceRequest request, CancellationToken cancellation)
+        where T : class =>
+        SendAsync<T>(
+            request,
+            async response =>
+                response.IsSuccessStatusCode
+                    ? (await response.Content.ReadFromJsonAsync<T>(JsonDefaults.Options, cancellation))!
+                    : await ReadProblemAsync(request, response, cancellation),
+            cancellation
+        );
+
+    /// <summary>Sends a request whose response has no content. Returns null, or the problem.</summary>
+    protected async Task<Problem?> ExecuteAsync(ServiceRequest request, CancellationToken cancellation) =>
+        (
+            await SendAsync<object>(
+                request,
+                async response =>
+                    response.IsSuccessStatusCode
+                        ? Result.Success(new object())
+                        : await ReadProblemAsync(request, response, cancellation),
+                cancellation
+            )
+        ).Problem;
+
+    /// <summary>Sends a request, and leaves the response to <paramref name="read"/>, whatever its status.</summary>
+    protected async Task<Result<T>> SendAsync<T>(
+        ServiceRequest request,
+        Func<HttpResponseMessage, Task<Result<T>>> read,
+        CancellationToken cancellation
+    )
+        where T : class
+    {
+        using var message = new HttpRequestMessage(request.Method, request.Path);
+        if (request.Body is { } body)
+            message.Content = body as HttpContent ?? JsonContent.Create(body, options: JsonDefaults.Options);
+        request.Prepare?.Invoke(message);
+        var client = clients.CreateClient(request.ClientName ?? name);
+        if (request.Timeout is { } timeout)
+            client.Timeout = timeout;
+        try
+        {
+            using var response = await client.SendAsync(message, cancellation);
+            return await read(response);
+        }
+        catch (Exception exception) when (IsOutage(exception, cancellation))
+        {
+            return outage;
+        }
+    }
+
+    protected async Task<Problem> ReadProblemAsync(
+        ServiceRequest request,
+        HttpResponseMessage response,
+        CancellationToken cancellation
+    )
+    {
+        var status = (int)response.StatusCode;
+        if (status >= 500 && !request.ExplainedStatuses.Contains(status))
+            return outage;
+        var problem = (await response.Content.ReadFromJsonAsync<ProblemDetails>(cancellation))!;
+        return new(problem.Detail ?? response.ReasonPhrase ?? "", status)
+        {
+            Extensions = problem.Extensions.AsReadOnly(),
+        };
+    }
+
+    // A client that retries ends with exceptions of its own.
+    private static bool IsOutage(Exception exception, CancellationToken cancellation) =>
+        exception is HttpRequestException or IOException or JsonException or ExecutionRejectedException
+        || (exception is OperationCanceledException && !cancellation.IsCancellationRequested);
+}

@@ -1,0 +1,112 @@
+using System.Net;
+using System.Text.Json;
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Clients.Storage;
+
+/// <summary>
+/// Reads and stores pictures at Storage. It does not repeat failed requests, unlike other clients, because the article
+/// waits meanwhile and the outbox repeats everything.
+/// </summary>
+public sealed class MediaClient(IHttpClientFactory clients)
+    : ServiceClient(clients, nameof(StorageClient), RecordingOutage)
+{
+    /// <summary>The answer to a request with pictures while Storage cannot be reached.</summary>
+    public static readonly Problem Unavailable = new(
+        "Storage, which keeps pictures, is not answering just now: send the same request again in a few seconds.",
+        StatusCodes.Status503ServiceUnavailable
+    );
+
+    private static readonly Problem RecordingOutage = new(
+        "Storage, which keeps recordings, is not answering just now: send the same request again in a few seconds.",
+        StatusCodes.Status503ServiceUnavailable
+    );
+
+    private static readonly TimeSpan ListingLimit = TimeSpan.FromMinutes(30);
+
+    /// <summary>
+    /// The facts about a medium. Status 404: Storage does not have it. Status 410: it was killed. Throws <see
+    /// cref="HttpRequestException"/> and the like while Storage cannot be reached.
+    /// </summary>
+    public async Task<Result<Medium>> FindAsync(string id, CancellationToken cancellation)
+    {
+        using var response = await CreateClient().GetAsync($"/articles/media/{id}", cancellation);
+        if (response.StatusCode == HttpStatusCode.NotFound)
+            return new Problem(
+                "There is no such medium. POST /api/media takes pictures in and answers with their ids.",
+                StatusCodes.Status404NotFound
+            );
+        if (response.StatusCode == HttpStatusCode.Gone)
+            return new Problem(
+                "This picture has been taken down. It is not published again.",
+                StatusCodes.Status410Gone
+            );
+        response.EnsureSuccessStatusCode();
+        return (await response.Content.ReadFromJsonAsync<Medium>(JsonDefaults.Options, cancellation))!;
+    }
+
+    /// <summary>Whether a request failed because Storage cannot be reached.</summary>
+    public static bool IsUnavailable(Exception exception, CancellationToken cancellation) =>
+        exception is HttpRequestException or TaskCanceledException && !cancellation.IsCancellationRequested;
+
+    /// <summary>
+    /// Waits until Storage has the renditions of a lead picture, or until the token is cancelled. A failure is no
+    /// error, because a missing rendition is created for its first reader.
+    /// </summary>
+    public async Task PrepareLeadAsync(string id, CancellationToken deadline)
+    {
+        try
+        {
+            using var _ = await CreateClient().PostAsync($"/articles/media/{id}/lead", null, deadline);
+        }
+        catch (Exception exception) when (exception is HttpRequestException or OperationCanceledException)
+        {
+            // The article must not wait any longer.
+        }
+    }
+
+    /// <summary>Stores a picture. When this returns, it is on disk. A repetition changes nothing.</summary>
+    public async Task SaveAsync(Medium medium, byte[] master, CancellationToken cancellation)
+    {
+        using var content = new ByteArrayContent(master);
+        using var response = await CreateClient()
+            .PutAsync(
+                $"/articles/media/{medium.Id}?medium={Uri.EscapeDataString(JsonSerializer.Serialize(medium, JsonDefaults.Options))}",
+                content,
+                cancellation
+            );
+        response.EnsureSuccessStatusCode();
+    }
+
+    /// <summary>The facts about all pictures.</summary>
+    public Task<Result<List<Medium>>> ListAsync(CancellationToken cancellation) =>
+        SendAsync<List<Medium>>(new(HttpMethod.Get, "/articles/media") { Timeout = ListingLimit }, cancellation);
+
+    /// <summary>The file at the path of a rendition; null if there is none.</summary>
+    public async Task<byte[]?> ReadRenditionAsync(string? path, CancellationToken cancellation)
+    {
+        using var response = await CreateClient().GetAsync(path, cancellation);
+        return response.IsSuccessStatusCode ? await response.Content.ReadAsByteArrayAsync(cancellation) : null;
+    }
+
+    /// <summary>Stores an MP4, WebM or MP3 file. Status 415: it is none. Status 422: it is damaged.</summary>
+    public Task<Result<Recording>> UploadRecordingAsync(Stream content, CancellationToken cancellation) =>
+        SendAsync<Recording>(
+            new(HttpMethod.Post, "/articles/recordings", new StreamContent(content))
+            {
+                Timeout = Recording.UploadTimeout,
+                ExplainedStatuses = [503, 507],
+            },
+            cancellation
+        );
+
+    /// <summary>Deletes a recording. Returns null, or why it was not deleted.</summary>
+    public Task<Problem?> DeleteRecordingAsync(string id, CancellationToken cancellation) =>
+        ExecuteAsync(
+            new(HttpMethod.Delete, $"/articles/recordings/{Uri.EscapeDataString(id)}")
+            {
+                ExplainedStatuses = [503, 507],
+            },
+            cancellation
+        );
+}

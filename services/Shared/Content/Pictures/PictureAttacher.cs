@@ -1,0 +1,239 @@
+using System.Net;
+using System.Text.RegularExpressions;
+using Broadsheet.Clients.Storage;
+using Broadsheet.Contracts;
+using Broadsheet.Site;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Content.Pictures;
+
+/// <summary>Adds masters to all pictures of an article: its own, those in its text, and those of its videos.</summary>
+public sealed partial class PictureAttacher(
+    PictureImporter desk,
+    MediaClient library,
+    CaptionImporter captions,
+    IOptions<SiteOptions> site,
+    IOptions<PictureOptions> options,
+    TimeProvider time,
+    PicturesAttached? attached = null
+)
+{
+    // Nobody waits for older articles, and the import of an archive would take much longer.
+    private static readonly TimeSpan MaxAgeOfNews = TimeSpan.FromHours(2);
+
+    private const int MaxNamedSurplus = 20;
+
+    private readonly PictureOptions limits = options.Value;
+    private readonly string ownMedia = site.Value.AddressOf("/media/");
+
+    private readonly record struct PictureRequest(string Key, string? Address, FocalPoint? Focus);
+
+    /// <summary>Whether an article has pictures or captions to import. Others need not wait.</summary>
+    public static bool NeedsPictures(Article article) =>
+        article.Status == ArticleStatus.Published
+        && (ListRequests(article).Any() || CaptionImporter.ListAddresses(article).Any());
+
+    /// <summary>
+    /// Waits for the pictures, the renditions of the lead picture and the captions of videos, but not longer than the
+    /// setting allows.
+    /// </summary>
+    public async Task<PictureAttachResult> AttachPicturesAsync(
+        Article article,
+        CancellationToken cancellation,
+        MediumLookup? lookup = null
+    )
+    {
+        lookup ??= new(library, CancellationToken.None);
+        var tasks = ListRequests(article)
+            .Take(limits.MostPerArticle)
+            .ToDictionary(
+                wish => wish.Key,
+                wish =>
+                    wish.Address is not { } address ? PictureImporter.FindAsync(wish.Key, lookup)
+                    : FindUploadedId(address) is { } id ? PictureImporter.FindAsync(id, lookup)
+                    : desk.ImportAsync(address, wish.Focus, article.Source)
+            );
+        var texts = CaptionImporter.ListAddresses(article).ToDictionary(address => address, captions.ImportAsync);
+        var all = Task.WhenAll([.. tasks.Values, .. texts.Values]);
+        using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        var lead =
+            tasks.Count > 0 && time.GetUtcNow() - article.FirstPublished < MaxAgeOfNews
+                ? PrepareLeadAsync(tasks[ListRequests(article).First().Key], ending.Token)
+                : Task.CompletedTask;
+        await Task.WhenAny(Task.WhenAll(all, lead), Task.Delay(limits.Patience, time, ending.Token));
+        await ending.CancelAsync();
+        cancellation.ThrowIfCancellationRequested();
+        var imported = tasks
+            .Where(task => task.Value.IsCompletedSuccessfully)
+            .ToDictionary(task => task.Key, task => task.Value.Result);
+        var media = imported
+            .Where(one => one.Value.Medium is not null)
+            .ToDictionary(one => one.Key, one => one.Value.Medium!);
+        var killed = imported.Where(one => one.Value.IsKilled).Select(one => one.Key).ToHashSet();
+        var fetched = texts
+            .Where(text => text.Value is { IsCompletedSuccessfully: true, Result: not null })
+            .ToDictionary(text => text.Key, text => text.Value.Result!);
+        var captioned = article with
+        {
+            Videos = [.. article.Videos.Select(video => VideoCaptions.AddTexts(video, fetched))],
+        };
+        var illustrated = WithMedia(WithoutKilled(captioned, killed), media);
+        if (attached is not null)
+            await attached(illustrated, media.Values, cancellation);
+        return new PictureAttachResult(
+            illustrated,
+            all.IsCompleted ? null : all,
+            imported.Values.Any(one => one.ShouldRetry)
+        )
+        {
+            Changes = [.. DescribeMissing(article, imported)],
+        };
+    }
+
+    /// <summary>Adds the masters that Storage has under the ids that the article names. Nothing is fetched.</summary>
+    public async Task<PictureAttachResult> AttachStoredAsync(Article article, MediumLookup lookup)
+    {
+        var found = new Dictionary<string, PictureImportResult>();
+        foreach (var request in ListRequests(article).Take(limits.MostPerArticle))
+            if ((request.Address is null ? request.Key : FindUploadedId(request.Address)) is { } id)
+                found[request.Key] = await PictureImporter.FindAsync(id, lookup);
+        var media = found
+            .Where(one => one.Value.Medium is not null)
+            .ToDictionary(one => one.Key, one => one.Value.Medium!);
+        var killed = found.Where(one => one.Value.IsKilled).Select(one => one.Key).ToHashSet();
+        return new(WithMedia(WithoutKilled(article, killed), media), null, found.Values.Any(one => one.ShouldRetry))
+        {
+            Changes = [.. DescribeMissing(article, found)],
+        };
+    }
+
+    /// <summary>Whether the article has a picture of which the site has no copy.</summary>
+    public static bool LacksCopies(Article article) =>
+        ListRequests(article with { Videos = [.. article.Videos.Where(video => video.Still is null)] })
+            .Any(request => request.Address is not null);
+
+    private IEnumerable<string> DescribeMissing(Article article, Dictionary<string, PictureImportResult> imported)
+    {
+        var requests = ListRequests(article).ToList();
+        foreach (var request in requests)
+            if (imported.GetValueOrDefault(request.Key) is { Medium: null } failed)
+                yield return Describe(
+                    request,
+                    failed.ShouldRetry ? "It could not be stored. Send the article again." : failed.Reason
+                );
+        // A body may have thousands of pictures.
+        var surplus = requests.Skip(limits.MostPerArticle).ToList();
+        var reason = $"An article may have {limits.MostPerArticle} pictures (Ingestion:Pictures:MostPerArticle).";
+        foreach (var request in surplus.Take(MaxNamedSurplus))
+            yield return Describe(request, reason);
+        if (surplus.Count > MaxNamedSurplus)
+            yield return $"{surplus.Count - MaxNamedSurplus} more pictures were left out. {reason}";
+
+        static string Describe(PictureRequest request, string? reason) =>
+            $"The picture {request.Key} was left out. {reason}";
+    }
+
+    private async Task PrepareLeadAsync(Task<PictureImportResult> import, CancellationToken deadline)
+    {
+        if ((await import).Medium is { } medium)
+            await library.PrepareLeadAsync(medium.Id, deadline);
+    }
+
+    // The id of an uploaded picture that the text shows by its address on this site. Fetching it would give a smaller
+    // copy.
+    private string? FindUploadedId(string address) =>
+        address.StartsWith(ownMedia, StringComparison.OrdinalIgnoreCase)
+        && address[ownMedia.Length..].Split('/')[0] is var id
+        && Rendition.IsMediumId(id)
+            ? id
+            : null;
+
+    // The text from a feed contains the pictures' addresses, so a killed picture must be removed from the text too.
+    private static Article WithoutKilled(Article article, HashSet<string> keys)
+    {
+        var rest = ArticlePictures.Remove(article, picture =>
+            (picture.MediaId ?? picture.Address) is { } key && keys.Contains(key)
+        );
+        return rest with { Body = keys.Aggregate(rest.Body, BodyPictures.Remove) };
+    }
+
+    /// <summary>
+    /// Adds masters to the pictures of an article, by address or, for uploaded pictures, by id. Pictures from the text
+    /// are added after the article's own.
+    /// </summary>
+    public static Article WithMedia(Article article, IReadOnlyDictionary<string, Medium> media)
+    {
+        var own = article.Pictures.Select(picture =>
+            (picture.MediaId ?? picture.Address) is { } key && media.TryGetValue(key, out var medium)
+                ? WithMedia(picture, medium)
+                : picture with
+                {
+                    MediaId = null,
+                }
+        );
+        var named = article.Pictures.Select(picture => picture.Address).ToHashSet();
+        var inText = AddressesIn(article.Body)
+            .Where(address => !named.Contains(address) && media.ContainsKey(address))
+            .Select(address => WithMedia(new Picture { Address = address }, media[address]));
+        return article with
+        {
+            Pictures =
+            [
+                .. own.Where(picture =>
+                    picture.Address is not null || picture.MediaId is not null || picture.Caption is not null
+                ),
+                .. inText,
+            ],
+            Videos =
+            [
+                .. article.Videos.Select(video =>
+                    video.Poster is { } poster && media.TryGetValue(poster, out var still)
+                        ? video with
+                        {
+                            Still = WithMedia(new Picture { Address = poster }, still),
+                        }
+                        : video
+                ),
+            ],
+        };
+    }
+
+    private static Picture WithMedia(Picture picture, Medium medium) =>
+        picture with
+        {
+            MediaId = medium.Id,
+            Width = medium.Width,
+            Height = medium.Height,
+            Colour = medium.Colour,
+        };
+
+    // Uploaded pictures are never fetched from elsewhere.
+    private static IEnumerable<PictureRequest> ListRequests(Article article) =>
+        article
+            .Pictures.Where(picture => picture.Address is not null || picture.MediaId is not null)
+            .Select(picture => new PictureRequest(
+                picture.MediaId ?? picture.Address!,
+                picture.MediaId is null ? picture.Address : null,
+                picture.Focus
+            ))
+            .Concat(
+                AddressesIn(article.Body)
+                    .Where(address => !article.Pictures.Any(picture => picture.Address == address))
+                    .Select(address => new PictureRequest(address, address, null))
+            )
+            .Concat(
+                article
+                    .Videos.Select(video => video.Poster)
+                    .OfType<string>()
+                    .Select(address => new PictureRequest(address, address, null))
+            )
+            .DistinctBy(wish => wish.Key);
+
+    private static IEnumerable<string> AddressesIn(string body) =>
+        ImageInBody().Matches(body).Select(match => WebUtility.HtmlDecode(match.Groups[1].Value)).Distinct();
+
+    // The cleaner writes the address as the first attribute. This pattern cannot occur in text or in another attribute,
+    // because quotation marks are escaped there.
+    [GeneratedRegex("<img src=\"([^\"]+)\"", RegexOptions.None, RegexTimeout.Milliseconds)]
+    private static partial Regex ImageInBody();
+}

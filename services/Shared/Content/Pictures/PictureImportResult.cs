@@ -1,0 +1,13 @@
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Content.Pictures;
+
+/// <summary>
+/// Result of importing a picture: the master, or the reason for a failure, or a request to try again because Storage
+/// could not be reached.
+/// </summary>
+public sealed record PictureImportResult(Medium? Medium, string? Reason = null, bool ShouldRetry = false)
+{
+    /// <summary>Whether the picture was killed. The article must then not show it at all.</summary>
+    public bool IsKilled { get; init; }
+}

@@ -1,0 +1,28 @@
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Formats.Agency;
+
+/// <summary>The settings by which the items of a source, drop folder or key are judged.</summary>
+/// <param name="Policy">One of <see cref="Names"/>; null for <see cref="ReviewDoubtful"/>.</param>
+/// <param name="Profile">One of <see cref="AgencyProfile.Names"/>; null if the format alone decides.</param>
+public sealed record SourcePolicy(string? Policy = null, string? Profile = null)
+{
+    /// <summary>Items whose fields or words raise a doubt go to review.</summary>
+    public const string ReviewDoubtful = "review-doubtful";
+
+    /// <summary>Every article goes to review. Explicit kills still act at once.</summary>
+    public const string ReviewAll = "review-all";
+
+    /// <summary>Words are never taken for an embargo, a kill or an advisory.</summary>
+    public const string ExplicitOnly = "explicit-only";
+
+    public static IReadOnlyList<string> Names { get; } = [ReviewDoubtful, ReviewAll, ExplicitOnly];
+
+    /// <summary>The problem of a name that does not exist; null if both are valid.</summary>
+    public Problem? FindProblem() =>
+        Policy is not null && !Names.Contains(Policy)
+            ? new Problem($"policy: choose one of {string.Join(", ", Names)}, or leave it out.")
+        : Profile is not null && !AgencyProfile.Names.Contains(Profile)
+            ? new Problem($"profile: choose one of {string.Join(", ", AgencyProfile.Names)}, or leave it out.")
+        : null;
+}

@@ -1,0 +1,13 @@
+namespace Broadsheet.Hosting.Backup;
+
+/// <summary>The answer to the question what a site can back up.</summary>
+/// <param name="Empty">Whether the site has no article, so that a backup can be restored into it.</param>
+/// <param name="Parts">Names of the parts, in the order in which they must be read and restored.</param>
+/// <param name="Removable">The parts whose records a restore can remove.</param>
+public sealed record BackupContents(bool Empty, IReadOnlyList<string> Parts, IReadOnlyList<string>? Removable = null)
+{
+    /// <summary>
+    /// Whether processes of several releases run. An earlier one may not note its writes for backups.
+    /// </summary>
+    public bool HasMixedReleases { get; init; }
+}

@@ -1,0 +1,33 @@
+using Microsoft.Extensions.Configuration;
+
+namespace Broadsheet.Hosting.Modules;
+
+/// <summary>The modules of this site, whichever process hosts them.</summary>
+/// <param name="added">Manifests beside the product's own.</param>
+/// <param name="hosted">The modules of this process.</param>
+/// <param name="configuration">Tells which optional services the site has.</param>
+public sealed class ModuleCatalog(
+    IEnumerable<ModuleManifest> added,
+    IEnumerable<SiteModule> hosted,
+    IConfiguration configuration
+)
+{
+    public IReadOnlyList<ModuleManifest> Modules { get; } =
+    [
+        .. ModuleManifest
+            .BuiltIn.Concat(added)
+            .Concat(hosted.Select(module => module.Manifest))
+            .DistinctBy(module => module.Name)
+            .Where(module =>
+                !module.IsOptional || !string.IsNullOrWhiteSpace(configuration[$"Services:{module.Service}"])
+            ),
+    ];
+
+    /// <summary>The modules of a service that this process hosts, in the order of their registration.</summary>
+    public IEnumerable<SiteModule> ListHosted(string service) =>
+        hosted.Where(module => module.Manifest.Service == service);
+
+    /// <summary>The other services. The module that has a service's name speaks for all its modules.</summary>
+    public IEnumerable<ModuleManifest> ListServicesExcept(string service) =>
+        Modules.Where(module => module.Name == module.Service && module.Service != service);
+}

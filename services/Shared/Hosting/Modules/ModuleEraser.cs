@@ -1,0 +1,23 @@
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Hosting.Modules;
+
+/// <summary>Deletes what one module keeps of articles and pictures. Each method can be repeated.</summary>
+public abstract class ModuleEraser
+{
+    /// <summary>Deletes the records of articles. Returns those of their media that the module still uses.</summary>
+    public abstract Task<IEnumerable<string>> EraseAsync(DraftErasure erasure, CancellationToken cancellation);
+
+    /// <summary>Finds those of some articles for which the module has unpublished edits.</summary>
+    public virtual Task<IEnumerable<string>> FindEditedAsync(
+        IReadOnlyList<string> articleIds,
+        CancellationToken cancellation
+    ) => Task.FromResult<IEnumerable<string>>([]);
+
+    /// <summary>Stops using a picture, in a module beside Admin.</summary>
+    /// <param name="id">Id of the picture.</param>
+    /// <param name="isDeleted">Whether Storage has confirmed that it is gone.</param>
+    /// <param name="cancellation">Cancels the work.</param>
+    public virtual Task RemovePictureAsync(string id, bool isDeleted, CancellationToken cancellation) =>
+        Task.CompletedTask;
+}

@@ -1,0 +1,102 @@
+using Broadsheet.Contracts;
+using Broadsheet.Hosting.Backup;
+using Broadsheet.Hosting.Messaging;
+using MassTransit;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Broadsheet.Hosting.Modules;
+
+/// <summary>Hosts modules in a process, and gives their service the internal endpoints of the contract.</summary>
+public static class ModuleHost
+{
+    /// <summary>Registers modules, and the bus with their consumers.</summary>
+    public static WebApplicationBuilder AddModules(
+        this WebApplicationBuilder builder,
+        params IReadOnlyList<SiteModule> modules
+    )
+    {
+        foreach (var module in modules)
+            builder.AddModule(module);
+        builder.AddBus([.. modules.Select(module => (Action<IBusRegistrationConfigurator>)module.AddConsumers)]);
+        return builder;
+    }
+
+    /// <summary>Registers a module without its consumers.</summary>
+    public static void AddModule(this WebApplicationBuilder builder, SiteModule module)
+    {
+        builder.Services.AddSingleton(module);
+        module.Add(builder);
+    }
+
+    /// <summary>Adds the middleware and the endpoints of all modules of the process.</summary>
+    public static void MapModules(this WebApplication app)
+    {
+        foreach (var module in app.Services.GetServices<SiteModule>())
+        {
+            module.Use(app);
+            app.MapModule(module);
+        }
+    }
+
+    /// <summary>Maps the endpoints of a module.</summary>
+    public static void MapModule(this IEndpointRouteBuilder routes, SiteModule module)
+    {
+        module.Map(routes);
+        var manifest = module.Manifest;
+        // Admin calls the modules beside it directly.
+        if (manifest.Name != manifest.Service || manifest.Service == ServiceOptions.IngestionName)
+            return;
+        if (manifest.BackupPath is { } backup)
+        {
+            routes
+                .MapGet(backup, async (IEnumerable<BackupPart> parts, HttpContext context) =>
+                    parts.Describe(
+                        manifest.Service,
+                        await module.IsEmptyAsync(context.RequestServices, context.RequestAborted)
+                    )
+                )
+                .ExcludeFromDescription();
+            routes.MapBackupParts(backup, manifest.Service);
+        }
+        if (manifest.ErasurePath is not { } erasure)
+            return;
+        routes
+            .MapPost(erasure + DraftErasure.Path, (DraftErasure order, HttpContext context) =>
+                AskErasersAsync(context.RequestServices, manifest.Service, eraser =>
+                    eraser.EraseAsync(order, context.RequestAborted)
+                )
+            )
+            .ExcludeFromDescription();
+        routes
+            .MapPost(erasure + DraftErasure.EditedPath, (string[] ids, HttpContext context) =>
+                AskErasersAsync(context.RequestServices, manifest.Service, eraser =>
+                    eraser.FindEditedAsync(ids, context.RequestAborted)
+                )
+            )
+            .ExcludeFromDescription();
+    }
+
+    /// <summary>The erasers of a service's modules in this process.</summary>
+    public static IEnumerable<ModuleEraser> CreateErasers(IServiceProvider services, string service) =>
+        services
+            .GetRequiredService<ModuleCatalog>()
+            .ListHosted(service)
+            .Select(module => module.CreateEraser(services))
+            .OfType<ModuleEraser>();
+
+    /// <summary>Asks the erasers of a service in turn, and joins the ids that they return.</summary>
+    public static async Task<HashSet<string>> AskErasersAsync(
+        IServiceProvider services,
+        string service,
+        Func<ModuleEraser, Task<IEnumerable<string>>> ask
+    )
+    {
+        var ids = new HashSet<string>();
+        foreach (var eraser in CreateErasers(services, service))
+            ids.UnionWith(await ask(eraser));
+        return ids;
+    }
+}

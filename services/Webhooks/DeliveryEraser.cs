@@ -1,0 +1,29 @@
+using Broadsheet.Contracts;
+using Broadsheet.Hosting.Modules;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Webhooks;
+
+/// <summary>Deletes the messages about erased articles.</summary>
+internal sealed class DeliveryEraser(
+    DocumentCollection<Subscriber> subscribers,
+    DocumentCollection<Delivery> deliveries
+) : ModuleEraser
+{
+    // The message about the erasure itself has no words, and stays until it is delivered.
+    public override async Task<IEnumerable<string>> EraseAsync(DraftErasure erasure, CancellationToken cancellation)
+    {
+        foreach (var subscriber in await subscribers.ListAsync(cancellation))
+        foreach (var own in erasure.ArticleIds.Select(id => new MessageSubject(id, null, Erasure.Version)))
+        foreach (var prefix in new[] { own.ArticlePrefix, own.PostsPrefix })
+            await deliveries.RemoveAsync(
+                new DocumentQuery(
+                    (nameof(Delivery.Id), Comparison.AtLeast, $"{subscriber.Id}/{prefix}"),
+                    (nameof(Delivery.Id), Comparison.Less, $"{subscriber.Id}/{prefix}~"),
+                    (nameof(Delivery.Id), Comparison.NotEqual, $"{subscriber.Id}/{own.MessageId}")
+                ),
+                cancellation
+            );
+        return [];
+    }
+}

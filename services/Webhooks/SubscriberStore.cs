@@ -1,0 +1,119 @@
+using System.Collections.Concurrent;
+using Broadsheet.Formats.Articles;
+using Broadsheet.Stores.Documents;
+using static Broadsheet.Stores.Documents.Comparison;
+
+namespace Broadsheet.Webhooks;
+
+/// <summary>Store of subscribers and of the messages to them.</summary>
+internal sealed class SubscriberStore(
+    DocumentCollection<Subscriber> subscribers,
+    DocumentCollection<Delivery> deliveries
+)
+{
+    public static readonly DocumentSchema<Subscriber> SubscriberSchema = new("subscribers", [nameof(Subscriber.Tag)]);
+
+    public static readonly DocumentSchema<Delivery> DeliverySchema = new("deliveries", [SubscriberId, Created], [Due])
+    {
+        // A webhook's message that this site has delivered or cancelled meanwhile is not sent again.
+        Merge = (known, restored) =>
+            restored is { MessageId: not null, Due: not null }
+            && (known.IsSuperseded || known.Accepted >= restored.Created)
+                ? known
+                : restored,
+    };
+
+    private const string SubscriberId = nameof(Delivery.SubscriberId);
+    private const string Created = nameof(Delivery.Created);
+    private const string Due = nameof(Delivery.Due);
+
+    public DocumentCollection<Subscriber> Subscribers => subscribers;
+
+    public DocumentCollection<Delivery> Deliveries => deliveries;
+
+    /// <summary>Subscribers with one of the tags.</summary>
+    public Task<IReadOnlyList<Subscriber>> ListByTagAsync(IEnumerable<string> tags, CancellationToken cancellation) =>
+        subscribers.ListAsync(new((nameof(Subscriber.Tag), In, tags)), cancellation);
+
+    /// <summary>Removes a subscriber with its deliveries.</summary>
+    public async Task RemoveAsync(string id, CancellationToken cancellation)
+    {
+        await subscribers.RemoveAsync(id, cancellation);
+        await deliveries.RemoveAsync(new DocumentQuery((SubscriberId, Equal, id)), cancellation);
+    }
+
+    /// <summary>
+    /// Adds deliveries. One whose id exists stays as it is; if it has <see cref="Delivery.Changes"/>, these are added
+    /// and it becomes due.
+    /// </summary>
+    public Task AddDeliveriesAsync(IReadOnlyList<Delivery> added, CancellationToken cancellation) =>
+        Parallel.ForEachAsync(added, InBatches(cancellation), async (delivery, stopping) =>
+            await deliveries.UpsertAsync(
+                delivery.Id,
+                known => (delivery.Changes > 0 ? known?.AddChanges(delivery) : known) ?? delivery,
+                stopping
+            )
+        );
+
+    /// <summary>
+    /// Takes deliveries that are due, either slow ones or the others (<see cref="Delivery.IsSlow"/>). Each becomes due
+    /// again at <paramref name="until"/>, in case this process ends before it has recorded the attempt.
+    /// </summary>
+    public async Task<IReadOnlyList<Delivery>> TakeDueAsync(
+        bool isSlow,
+        DateTimeOffset now,
+        DateTimeOffset until,
+        int limit,
+        CancellationToken cancellation
+    )
+    {
+        // Not "equal to false": deliveries of earlier releases do not have the field.
+        var query = new DocumentQuery((Due, AtMost, now), (nameof(Delivery.IsSlow), isSlow ? Equal : NotEqual, true));
+        var due = await deliveries.ListAsync(query with { OrderBy = Due, Limit = limit }, cancellation);
+        var taken = new ConcurrentDictionary<string, Delivery?>();
+        await Parallel.ForEachAsync(due, InBatches(cancellation), async (listed, stopping) =>
+            await deliveries.UpsertAsync(listed.Id, known => Take(listed.Id, known), stopping)
+        );
+        return [.. due.Select(listed => taken[listed.Id]).OfType<Delivery>()];
+
+        // Another process may have taken it since it was listed.
+        Delivery? Take(string id, Delivery? known) =>
+            (taken[id] = known?.Due <= now ? known : null) is { } free ? free with { Due = until } : known;
+    }
+
+    /// <summary>Deliveries whose id begins with a prefix, markers included.</summary>
+    public Task<IReadOnlyList<Delivery>> ListDeliveriesByPrefixAsync(string prefix, CancellationToken cancellation) =>
+        deliveries.ListAsync(new(("Id", AtLeast, prefix), ("Id", Less, prefix + "~")), cancellation);
+
+    /// <summary>Deliveries to a subscriber, newest first, without markers (<see cref="Delivery.Body"/>).</summary>
+    public async Task<IReadOnlyList<Delivery>> ListDeliveriesAsync(string id, int limit, CancellationToken cancellation)
+    {
+        if (await deliveries.FindAsync(id, cancellation) is { } feed)
+            return [feed];
+        var query = new DocumentQuery((SubscriberId, Equal, id), (nameof(Delivery.Body), NotEqual, null));
+        return await deliveries.ListAsync(
+            query with
+            {
+                OrderBy = Created,
+                IsDescending = true,
+                Limit = limit,
+            },
+            cancellation
+        );
+    }
+
+    /// <summary>Removes webhooks' messages that are older and not due.</summary>
+    public Task RemoveOldDeliveriesAsync(DateTimeOffset before, CancellationToken cancellation) =>
+        deliveries.RemoveAsync(
+            new DocumentQuery(
+                (Due, Equal, null),
+                (Created, Less, before),
+                (nameof(Delivery.MessageId), NotEqual, null)
+            ),
+            cancellation
+        );
+
+    // SQLite commits concurrent writes together.
+    private static ParallelOptions InBatches(CancellationToken cancellation) =>
+        new() { MaxDegreeOfParallelism = 64, CancellationToken = cancellation };
+}

@@ -1,0 +1,79 @@
+using Broadsheet.Api;
+using Broadsheet.Contracts;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Broadsheet.Webhooks;
+
+/// <summary>Endpoints for webhooks: list, add, remove, read the log, send again.</summary>
+internal static class WebhooksApi
+{
+    public static void MapWebhooks(this RouteGroupBuilder api)
+    {
+        api.MapGet("/webhooks", ListAsync).WithSummary("List the webhooks");
+        api.MapPost("/webhooks", AddAsync)
+            .Accepts<WebhookSettings>("application/json")
+            .WithSummary("Add a webhook; only this response shows its secret")
+            .ProducesProblem(400);
+        api.MapDelete("/webhooks/{id}", RemoveAsync).WithSummary("Remove a webhook").ProducesProblem(404);
+        api.MapGet("/webhooks/{id}/messages", ListMessagesAsync)
+            .WithSummary("List the latest deliveries of a webhook, with every attempt")
+            .ProducesProblem(404);
+        api.MapPost("/webhooks/{id}/replay", ReplayAsync)
+            .Accepts<ReplayRequest>("application/json")
+            .WithSummary("Redeliver messages with the same ids")
+            .ProducesProblem(400)
+            .ProducesProblem(404);
+    }
+
+    private static async Task<Ok<List<WebhookReport>>> ListAsync(
+        WebhookService webhooks,
+        CancellationToken cancellation
+    ) => TypedResults.Ok(await webhooks.ListAsync(cancellation));
+
+    private static async Task<Results<Created<WebhookReport>, ProblemHttpResult>> AddAsync(
+        HttpRequest request,
+        WebhookService webhooks
+    )
+    {
+        var settings = await RequestBody.ReadJsonAsync<WebhookSettings>(request);
+        var added = settings.Ok
+            ? await webhooks.AddAsync(settings.Value, request.HttpContext.RequestAborted)
+            : settings.Problem;
+        request.HttpContext.Response.Headers.CacheControl = "no-store";
+        return added.Ok
+            ? TypedResults.Created($"/api/webhooks/{added.Value.Id}", added.Value)
+            : added.Problem.ToHttpResult();
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> RemoveAsync(
+        string id,
+        WebhookService webhooks,
+        CancellationToken cancellation
+    ) =>
+        (await webhooks.RemoveAsync(id, cancellation)).Problem is { } problem
+            ? problem.ToHttpResult()
+            : TypedResults.NoContent();
+
+    private static async Task<Results<Ok<List<WebhookMessageReport>>, ProblemHttpResult>> ListMessagesAsync(
+        string id,
+        WebhookService webhooks,
+        CancellationToken cancellation
+    )
+    {
+        var messages = await webhooks.ListMessagesAsync(id, cancellation);
+        return messages.Ok ? TypedResults.Ok(messages.Value) : messages.Problem.ToHttpResult();
+    }
+
+    private static async Task<Results<Ok<ReplayReport>, ProblemHttpResult>> ReplayAsync(
+        string id,
+        HttpRequest request,
+        WebhookService webhooks
+    )
+    {
+        var replay = await RequestBody.ReadJsonAsync<ReplayRequest>(request);
+        var report = replay.Ok
+            ? await webhooks.ReplayAsync(id, replay.Value, request.HttpContext.RequestAborted)
+            : replay.Problem;
+        return report.Ok ? TypedResults.Ok(report.Value) : report.Problem.ToHttpResult();
+    }
+}

@@ -1,0 +1,58 @@
+using Broadsheet.Api;
+using Broadsheet.Clients;
+using Broadsheet.Hosting.Backup;
+using Broadsheet.Hosting.Modules;
+using Broadsheet.Stores.Documents;
+using MassTransit;
+
+namespace Broadsheet.Webhooks;
+
+/// <summary>Delivers changes to webhooks and to the subscribers of the site's WebSub hub.</summary>
+public sealed class WebhooksModule() : SiteModule(ModuleManifest.Find("webhooks"))
+{
+    public override void Add(WebApplicationBuilder builder)
+    {
+        // Parts of a backup are restored in reverse order, and a delivery needs its subscriber.
+        builder.Services.AddDocuments(Manifest.Service, SubscriberStore.DeliverySchema);
+        builder.Services.AddDocuments(Manifest.Service, SubscriberStore.SubscriberSchema);
+        builder.Services.AddSingleton<SubscriberStore>();
+        builder.AddRenderingClient();
+        builder.Services.AddSingleton<WebhookService>();
+        builder.Services.AddSingleton<FeedClient>();
+        builder.Services.AddSingleton<DeliverySender>();
+        builder.Services.AddSingleton<OutsideHub>();
+        builder.Services.AddSingleton<FeedHub>();
+        builder.Services.AddHostedService(services => services.GetRequiredService<FeedHub>());
+        builder.Services.AddSingleton<DeliveryWorker>();
+        builder.Services.AddHostedService(services => services.GetRequiredService<DeliveryWorker>());
+    }
+
+    /// <summary>Adds the consumers of changed articles and lists.</summary>
+    public override void AddConsumers(IBusRegistrationConfigurator bus)
+    {
+        bus.AddConsumer<NoteChangedFeeds>();
+        bus.AddConsumer<QueueDeliveries>()
+            .Endpoint(endpoint =>
+                endpoint.AddConfigureEndpointCallback(
+                    (services, queue) =>
+                    {
+                        // The filter skips messages, which would otherwise be kept in a queue of skipped messages.
+                        queue.DiscardSkippedMessages();
+                        queue.ConfigureReceive(receive =>
+                            receive.UseFilter(new WebhookFilter(services.GetRequiredService<SubscriberStore>()))
+                        );
+                    }
+                )
+            );
+    }
+
+    public override void Map(IEndpointRouteBuilder routes)
+    {
+        routes.GetOperatorApi().MapWebhooks();
+        routes.MapHub();
+        routes.GetOpsPages().MapWebhookPages();
+    }
+
+    public override ModuleEraser CreateEraser(IServiceProvider services) =>
+        ActivatorUtilities.CreateInstance<DeliveryEraser>(services);
+}
