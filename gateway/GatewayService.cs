@@ -11,6 +11,8 @@ using Broadsheet.Gateway.Responses;
 using Broadsheet.Gateway.Routing;
 using Broadsheet.Gateway.Tls;
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Backup;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
 using MassTransit;
@@ -74,8 +76,7 @@ public static class GatewayService
             );
         if (!string.IsNullOrEmpty(builder.Configuration["Gateway:CertificateFile"]))
         {
-            builder.Services.AddSingleton<ServerCertificate>();
-            builder.Services.AddHostedService(services => services.GetRequiredService<ServerCertificate>());
+            builder.Services.AddJob<ServerCertificate>();
             builder
                 .Services.AddOptions<KestrelServerOptions>()
                 .Configure<ServerCertificate>((kestrel, certificate) => certificate.ConfigureKestrel(kestrel));
@@ -97,7 +98,7 @@ public static class GatewayService
         builder.Services.AddSingleton<WarmPages>();
         builder.Services.AddHostedService(services => services.GetRequiredService<WarmPages>());
         builder.Services.AddSingleton<ReadCounter>().AddSingleton<DailyReadCounter>();
-        builder.Services.AddHostedService<ReadReporter>();
+        builder.Services.AddJob<ReadReporter>();
         builder.Services.AddSingleton<FirstPageCheck>();
         builder.AddReadiness("pages", (services, cancellation) =>
             services.GetRequiredService<FirstPageCheck>().GetMissingAsync(cancellation)
@@ -157,8 +158,7 @@ public static class GatewayService
         builder.AddWarning(CdnPurger.ServiceName, services => services.GetRequiredService<CdnPurger>().Warning);
         if (!string.IsNullOrEmpty(builder.Configuration["Cdn:PurgeAddress"]))
             builder.AddProcessReport(CdnPurger.ServiceName, _ => TimeSpan.Zero);
-        builder.Services.AddSingleton<CdnPurger>();
-        builder.Services.AddHostedService(services => services.GetRequiredService<CdnPurger>());
+        builder.Services.AddJob<CdnPurger>();
     }
 
     private static void AddLiveUpdates(IServiceCollection services)

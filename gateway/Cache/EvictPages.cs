@@ -36,7 +36,7 @@ internal sealed class EvictPages(
             ]
         );
         warm.QueueChanged(changed);
-        cdn.Wake();
+        cdn.Hurry();
         live.QueueChanges(changed);
         return RemovalReceipts.PublishAsync(
             bus,

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Metrics;
 using Microsoft.Extensions.Options;
@@ -18,7 +19,14 @@ internal sealed partial class CdnPurger(
     IConfiguration configuration,
     TimeProvider time,
     ILogger<CdnPurger> logger
-) : BackgroundService
+)
+    : Job(
+        new("cdn-purges", StepInterval)
+        {
+            IsMonitor = true,
+            IsEnabled = !string.IsNullOrEmpty(options.Value.PurgeAddress),
+        }
+    )
 {
     /// <summary>Name of the HTTP client for purge requests.</summary>
     public const string HttpClientName = "cdn";
@@ -53,21 +61,17 @@ internal sealed partial class CdnPurger(
     internal string Process { get; init; } = ProcessReporter.ProcessName;
 
     /// <summary>Asks for tags more often for a while, because pages have changed.</summary>
-    public void Wake() => Volatile.Write(ref quietSteps, 0);
+    public void Hurry() => Volatile.Write(ref quietSteps, 0);
 
     /// <summary>Has all pages purged, because this gateway may have given the CDN outdated ones.</summary>
     public void QueueAllPages() => Interlocked.Increment(ref gaps);
 
-    /// <inheritdoc />
-    protected override async Task ExecuteAsync(CancellationToken stopping)
+    public override async Task RunAsync(CancellationToken stopping)
     {
-        while (!string.IsNullOrEmpty(options.PurgeAddress))
-        {
-            await Task.Delay(StepInterval, time, stopping);
-            var quiet = Interlocked.Increment(ref quietSteps);
-            if (quiet < IdleSteps || quiet % IdleSteps == 0)
-                await StepAsync(stopping);
-        }
+        NextPause = StepInterval;
+        var quiet = Interlocked.Increment(ref quietSteps);
+        if (quiet < IdleSteps || quiet % IdleSteps == 0)
+            await StepAsync(stopping);
     }
 
     /// <summary>Sends the batch that the last step took, reports the outcome, and takes the next.</summary>
@@ -90,7 +94,7 @@ internal sealed partial class CdnPurger(
             batch = (await response.Content.ReadFromJsonAsync<PurgeBatch>(JsonDefaults.Options, stopping))!;
             (hasPolled, outcome, reportedGaps, Warning) = (true, null, knownGaps, batch.Warning);
             if (batch.Purges.Count > 0)
-                Wake();
+                Hurry();
         }
         catch (Exception exception) when (!stopping.IsCancellationRequested)
         {
@@ -116,7 +120,10 @@ internal sealed partial class CdnPurger(
             sent.Failure is null ? 0
             : isSplit ? failures
             : failures + 1;
-        var backOffSeconds = failures == 0 ? 0 : Math.Min(30, Math.Pow(2, failures - 2));
+        var backOffSeconds =
+            failures == 0
+                ? 0
+                : Backoff.GetPause(failures, TimeSpan.FromSeconds(0.5), TimeSpan.FromSeconds(30)).TotalSeconds;
         var leastSeconds = Math.Max(60.0 / options.PurgesPerMinute, backOffSeconds);
         return sent with { Pause = TimeSpan.FromSeconds(Math.Clamp(sent.Pause.TotalSeconds, leastSeconds, 3_600)) };
     }

@@ -14,40 +14,17 @@ internal sealed partial class ReadReporter(
     IOptions<GatewayOptions> options,
     TimeProvider time,
     ILogger<ReadReporter> logger
-) : BackgroundService, IHostedLifecycleService, IBackgroundJob
+) : Job(new("read-reports", options.Value.ReadCountInterval) { FirstPause = options.Value.ReadCountInterval })
 {
     private static readonly TimeSpan LastReportLimit = TimeSpan.FromSeconds(1);
 
     private readonly string gateway = Guid.NewGuid().ToString("N");
-    private readonly JobTimer timer = new(time);
 
-    public bool IsIdle => timer.IsWaiting;
-
-    /// <inheritdoc />
-    protected override async Task ExecuteAsync(CancellationToken stopping)
-    {
-        while (true)
-        {
-            await timer.WaitAsync(options.Value.ReadCountInterval, stopping);
-            await ReportAsync(options.Value.ReadCountInterval, stopping);
-        }
-    }
+    public override Task RunAsync(CancellationToken stopping) => ReportAsync(options.Value.ReadCountInterval, stopping);
 
     /// <summary>Reports a last time while the bus still runs, so that a restart loses no reads.</summary>
-    public async Task StoppingAsync(CancellationToken cancellationToken)
-    {
-        await StopAsync(cancellationToken);
-        await ReportAsync(LastReportLimit, CancellationToken.None);
-    }
-
-    /// <inheritdoc />
-    public Task StartingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-
-    /// <inheritdoc />
-    public Task StartedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-
-    /// <inheritdoc />
-    public Task StoppedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    public override Task ReleaseAsync(CancellationToken cancellation) =>
+        ReportAsync(LastReportLimit, CancellationToken.None);
 
     private async Task ReportAsync(TimeSpan timeout, CancellationToken stopping)
     {

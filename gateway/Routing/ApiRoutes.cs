@@ -30,6 +30,9 @@ internal static class ApiRoutes
     /// <summary>Registers the reverse proxy with the public paths of all modules.</summary>
     public static void AddApiRoutes(this WebApplicationBuilder builder)
     {
+        // A wrong URL ends the start before anything is created.
+        foreach (var service in ServiceOptions.Names)
+            builder.Configuration.GetServiceAddress(service);
         builder.Services.AddSingleton<IProxyConfigProvider>(services =>
             CreateConfig(services.GetRequiredService<ModuleCatalog>(), builder.Configuration)
         );

@@ -2,6 +2,7 @@ using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Jobs;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.Options;
 
@@ -11,13 +12,13 @@ namespace Broadsheet.Gateway.Tls;
 /// The TLS certificate, loaded from PEM files and reloaded when their content changes. New connections get the new
 /// certificate, and no connection is refused or cut. Reloading Kestrel's configuration would do both.
 /// </summary>
-internal sealed partial class ServerCertificate : BackgroundService
+internal sealed partial class ServerCertificate : Job
 {
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(10);
 
     private readonly string file;
     private readonly string keyFile;
-    private readonly TimeProvider time;
+
     private readonly ILogger<ServerCertificate> logger;
     private byte[] contentHash;
     private string? lastError;
@@ -26,13 +27,14 @@ internal sealed partial class ServerCertificate : BackgroundService
     /// <summary>Loads the certificate.</summary>
     /// <exception cref="StartException">The files cannot be read or contain no certificate with its
     /// key.</exception>
-    public ServerCertificate(IOptions<GatewayOptions> options, TimeProvider time, ILogger<ServerCertificate> logger)
+    public ServerCertificate(IOptions<GatewayOptions> options, ILogger<ServerCertificate> logger)
+        : base(new("certificate", CheckInterval) { FirstPause = CheckInterval })
     {
         (file, keyFile) = (
             options.Value.CertificateFile!,
             options.Value.CertificateKeyFile ?? options.Value.CertificateFile!
         );
-        (this.time, this.logger) = (time, logger);
+        this.logger = logger;
         try
         {
             contentHash = HashFiles();
@@ -94,12 +96,10 @@ internal sealed partial class ServerCertificate : BackgroundService
         }
     }
 
-    /// <inheritdoc />
-    protected override async Task ExecuteAsync(CancellationToken stopping)
+    public override Task RunAsync(CancellationToken stopping)
     {
-        using var timer = new PeriodicTimer(CheckInterval, time);
-        while (await timer.WaitForNextTickAsync(stopping))
-            ReloadIfChanged();
+        ReloadIfChanged();
+        return Task.CompletedTask;
     }
 
     // Compares content instead of times: a symbolic link that points to another file keeps its time.

@@ -5,6 +5,7 @@ using Broadsheet.Admin.FailedMessages;
 using Broadsheet.Api;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Backup;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.Stores.Documents;
 
@@ -23,7 +24,7 @@ internal static class AdminBackup
             services.GetRequiredService<BackupLog>().RecordMetricsAsync(cancellation)
         );
         if (!string.IsNullOrWhiteSpace(builder.Configuration["Backup:Target"]))
-            builder.Services.AddHostedService<BackupScheduler>();
+            builder.Services.AddJob<BackupScheduler>();
     }
 
     public static void AddAdminBackup(this IServiceCollection services)

@@ -12,6 +12,7 @@ using Broadsheet.Api.Ops;
 using Broadsheet.Clients;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Backup;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.Hosting.Modules;
@@ -43,8 +44,7 @@ public sealed class AdminModule() : SiteModule(ModuleManifest.Find("admin"))
         builder.Services.AddSingleton<KillReportReader>().AddSingleton<KilledArticleEraser>();
         builder.Services.AddSingleton<PictureRemovals>();
         builder.Services.AddSingleton<ErasureCleanup>().AddSingleton<SamplePublication>().AddSingleton<SampleRemover>();
-        builder.Services.AddSingleton<FailedMessageService>();
-        builder.Services.AddHostedService(services => services.GetRequiredService<FailedMessageService>());
+        builder.Services.AddJob<FailedMessageService>();
         builder.Services.AddSingleton<SiteStatusReader>();
         builder.Services.AddSingleton(services =>
         {
@@ -55,7 +55,7 @@ public sealed class AdminModule() : SiteModule(ModuleManifest.Find("admin"))
         builder.Services.AddSingleton<ApiKeyVerifier>();
         builder.Services.AddSingleton<ApiKeyService>();
         builder.Services.AddHostedService<FirstKeyCreator>();
-        builder.Services.AddHostedService<ApiKeyUsageWriter>();
+        builder.Services.AddJob<ApiKeyUsageWriter>();
         builder.Services.AddSingleton<OperatorSessionService>();
         builder.Services.AddScopePolicy<ApiKeyAuthentication>(ApiKeyAuthentication.Policy);
         builder.Services.AddScopePolicy<OperatorAuthentication>(OperatorAuthentication.Policy);

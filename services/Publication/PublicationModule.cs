@@ -2,6 +2,7 @@ using Broadsheet.Api;
 using Broadsheet.Clients;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Backup;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Publication.Fronts;
 using Broadsheet.Publication.Library;
@@ -50,8 +51,7 @@ public sealed class PublicationModule() : SiteModule(ModuleManifest.Find("public
             (store, mirror, cancellation) => store.ChangeAsync(mirror.Host, _ => mirror, cancellation)
         );
         services.AddDocuments(Manifest.Service, MirrorStore.Schema);
-        services.AddSingleton<MirrorStore>().AddSingleton<MirrorService>().AddSingleton<MirrorChecker>();
-        services.AddHostedService(provider => provider.GetRequiredService<MirrorChecker>());
+        services.AddSingleton<MirrorStore>().AddSingleton<MirrorService>().AddJob<MirrorChecker>();
         services.AddSiteRecords(Manifest.Service);
         builder.AddSiteSettings();
         services.AddRedirects();

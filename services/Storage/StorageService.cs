@@ -1,6 +1,8 @@
+using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Disk;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.Hosting.Modules;
@@ -85,18 +87,46 @@ public sealed class StorageService() : SiteModule(ModuleManifest.Find("storage")
         builder.Services.AddSingleton<ArticleEditor>();
         builder.Services.AddSingleton<ArticleEraser>();
         builder.Services.AddSingleton<LivePostEditor>();
-        builder.Services.AddHostedService<AnnouncementSweep>();
-        builder.Services.AddHostedService<LivePostSweep>();
-        builder.Services.AddHostedService<FilterKeyBackfill>();
-        builder.Services.AddSingleton<EditionMover>();
-        builder.Services.AddHostedService(services => services.GetRequiredService<EditionMover>());
+        AddJobs(builder.Services);
         builder.Services.AddSingleton<ISiteRecordListener>(services => services.GetRequiredService<EditionMover>());
         builder.Services.AddSingleton<DuplicateResolver>();
         builder.Services.AddSingleton<StoryLinker>();
-        builder.Services.AddHostedService<SignatureCleanup>();
+
         builder.Services.AddStorageBackup();
         builder.AddMedia();
         builder.AddRecordings();
+    }
+
+    private static void AddJobs(IServiceCollection services)
+    {
+        var hour = TimeSpan.FromHours(1);
+        services.AddJob<AnnouncementSweep>();
+        services.AddJob<EditionMover>();
+        services.AddJob<FilterKeyBackfill>(new("filter-keys", hour), (backfill, stopping) =>
+            backfill.RunAsync(stopping)
+        );
+        // Announces posts of live blogs that a crash or a broker outage left unannounced.
+        services.AddJob(provider =>
+        {
+            var (editor, options) = (provider.GetRequiredService<LivePostEditor>(), GetOptions(provider));
+            return (new("post-announcements", options.SweepEvery) { Timeout = TimeSpan.FromSeconds(30) }, stopping =>
+                editor.AnnounceOverdueAsync(options.AnnounceWithin, stopping)
+            );
+        });
+        // Deletes comparison data of old articles.
+        services.AddJob(provider =>
+        {
+            var (store, time) = (
+                provider.GetRequiredService<IArticleStore>(),
+                provider.GetRequiredService<TimeProvider>()
+            );
+            return (new("copy-signatures", hour) { FirstPause = hour }, stopping =>
+                store.CopyIndex.DeleteAsync(time.Now() - GetOptions(provider).CopiesWithin, stopping)
+            );
+        });
+
+        static StorageOptions GetOptions(IServiceProvider provider) =>
+            provider.GetRequiredService<IOptions<StorageOptions>>().Value;
     }
 
     // The file is checked here, because other services may ask for the store before the start checks run.

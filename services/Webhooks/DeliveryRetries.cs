@@ -1,3 +1,5 @@
+using Broadsheet.Hosting.Jobs;
+
 namespace Broadsheet.Webhooks;
 
 /// <summary>Decides whether and when a delivery is repeated.</summary>
@@ -60,10 +62,6 @@ internal static class DeliveryRetries
     private static TimeSpan GetLongest(Delivery delivery) =>
         delivery.MessageId is null ? LongestForFeed : LongestForWebhook;
 
-    // Up to a quarter is random, so that subscribers of one server do not all come back at once.
-    private static TimeSpan GetPause(int attempts)
-    {
-        var pause = attempts < 10 ? FirstPause * Math.Pow(2, attempts) : LongestPause;
-        return (pause < LongestPause ? pause : LongestPause) * (1 + Random.Shared.NextDouble() / 4);
-    }
+    private static TimeSpan GetPause(int attempts) =>
+        Backoff.AddJitter(Backoff.GetPause(attempts + 1, FirstPause, LongestPause));
 }

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Backup;
-using Broadsheet.Hosting.Jobs;
 
 namespace Broadsheet.Webhooks;
 
@@ -16,7 +15,7 @@ internal sealed partial class DeliveryWorker(
     OutsideHub outsideHub,
     TimeProvider time,
     ILogger<DeliveryWorker> logger
-) : BackgroundService, IBackgroundJob
+)
 {
     private const int MaxDue = 500;
     private const int DeliveriesAtOnce = 32;
@@ -24,7 +23,8 @@ internal sealed partial class DeliveryWorker(
     // A subscriber that was away gets this many pages of its feed at most.
     private const int MaxPages = 40;
 
-    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
+    /// <summary>Time between two rounds of deliveries.</summary>
+    public static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan AttemptLimit = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan CleaningInterval = TimeSpan.FromHours(1);
     private static readonly TimeSpan MaxMessageAge = TimeSpan.FromDays(7);
@@ -38,8 +38,9 @@ internal sealed partial class DeliveryWorker(
     private volatile bool isFeedUnreadable;
     private DateTimeOffset nextCleaning;
     private bool hasStarted;
-    private readonly JobTimer timer = new(time);
-    private readonly JobTimer slowTimer = new(time);
+
+    // The time until which the current round of each loop has taken its deliveries.
+    private readonly DateTimeOffset[] claims = new DateTimeOffset[2];
 
     /// <summary>Notes that lists have changed; their subscribers are told within a second.</summary>
     public void MarkChanged(PagesChanged changed)
@@ -66,51 +67,22 @@ internal sealed partial class DeliveryWorker(
             await confirm(cancellation);
     }
 
-    public bool IsIdle => timer.IsWaiting && slowTimer.IsWaiting;
-
-    public void PollNow()
-    {
-        timer.Wake();
-        slowTimer.Wake();
-    }
-
-    /// <inheritdoc />
-    protected override async Task ExecuteAsync(CancellationToken stopping)
+    /// <summary>Runs one round for the fast subscribers, or for the others.</summary>
+    public async Task RunAsync(bool isSlow, CancellationToken stopping)
     {
         try
         {
-            await Task.WhenAll(
-                RepeatAsync(DeliverFirstAsync, timer, stopping),
-                RepeatAsync(DeliverSlowAsync, slowTimer, stopping)
-            );
-        }
-        catch (OperationCanceledException) when (stopping.IsCancellationRequested) { }
-
-        async Task DeliverFirstAsync(CancellationToken cancellation)
-        {
-            if (!hasStarted)
-                await MarkAllAsync(cancellation);
-            hasStarted = true;
-            await DeliverChangesAsync(cancellation);
-        }
-    }
-
-    private async Task RepeatAsync(Func<CancellationToken, Task> action, JobTimer pause, CancellationToken stopping)
-    {
-        while (true)
-        {
-            var began = time.GetTimestamp();
-            try
+            if (!isSlow && !hasStarted)
             {
-                await action(stopping);
+                await MarkAllAsync(stopping);
+                hasStarted = true;
             }
-            catch (Exception exception) when (!stopping.IsCancellationRequested)
-            {
-                Log.Failed(logger, exception.Message);
-            }
-            // A round that took the whole interval is followed at once, so that a backlog does not grow by pauses.
-            var rest = Interval - time.GetElapsedTime(began);
-            await pause.WaitAsync(rest > TimeSpan.Zero ? rest : TimeSpan.Zero, stopping);
+            await (isSlow ? DeliverSlowAsync(stopping) : DeliverChangesAsync(stopping));
+        }
+        catch (OperationCanceledException) when (stopping.IsCancellationRequested)
+        {
+            using var limit = new CancellationTokenSource(Interval);
+            await store.ReleaseAsync(claims[isSlow ? 1 : 0], time.Now(), limit.Token);
         }
     }
 
@@ -173,7 +145,8 @@ internal sealed partial class DeliveryWorker(
         IReadOnlyList<Delivery> due;
         do
         {
-            due = await store.TakeDueAsync(isSlow, time.Now(), time.Now() + AttemptLimit, MaxDue, cancellation);
+            var until = claims[isSlow ? 1 : 0] = time.Now() + AttemptLimit;
+            due = await store.TakeDueAsync(isSlow, time.Now(), until, MaxDue, cancellation);
             // Subscribers of one feed share its pages.
             var pages = new ConcurrentDictionary<(string, int), Lazy<Task<FeedSnapshot?>>>();
             await Parallel.ForEachAsync(

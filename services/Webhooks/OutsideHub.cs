@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Site;
 using Microsoft.Extensions.Options;
 
@@ -26,7 +27,7 @@ internal sealed partial class OutsideHub(
 
     private readonly HashSet<string> changedLists = [];
     private DateTimeOffset nextPing;
-    private TimeSpan pause = TimeSpan.FromSeconds(5);
+    private int failures;
 
     public bool IsConfigured => address is not null;
 
@@ -59,14 +60,13 @@ internal sealed partial class OutsideHub(
         var attempt = await sender.PingAsync(address, topics, cancellation);
         if (attempt.IsAccepted)
         {
-            pause = TimeSpan.FromSeconds(5);
+            failures = 0;
             return isAll;
         }
         lock (changedLists)
             changedLists.UnionWith(lists);
         Log.Failed(logger, address.Host, attempt.Error);
-        nextPing = time.Now() + pause;
-        pause = pause * 2 < LongestPause ? pause * 2 : LongestPause;
+        nextPing = time.Now() + Backoff.GetPause(++failures, TimeSpan.FromSeconds(5), LongestPause);
         return false;
     }
 

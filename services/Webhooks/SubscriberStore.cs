@@ -81,6 +81,19 @@ internal sealed class SubscriberStore(
             (taken[id] = known?.Due <= now ? known : null) is { } free ? free with { Due = until } : known;
     }
 
+    /// <summary>Makes the deliveries due again that were taken until a time and have no recorded attempt.</summary>
+    public async Task ReleaseAsync(DateTimeOffset until, DateTimeOffset now, CancellationToken cancellation) =>
+        await Parallel.ForEachAsync(
+            await deliveries.ListAsync(new((Due, Equal, until)), cancellation),
+            InBatches(cancellation),
+            async (taken, stopping) =>
+                await deliveries.ChangeAsync(
+                    taken.Id,
+                    known => known.Due == until ? known with { Due = now } : known,
+                    stopping
+                )
+        );
+
     /// <summary>Deliveries whose id begins with a prefix, markers included.</summary>
     public Task<IReadOnlyList<Delivery>> ListDeliveriesByPrefixAsync(string prefix, CancellationToken cancellation) =>
         deliveries.ListAsync(new(("Id", AtLeast, prefix), ("Id", Less, prefix + "~")), cancellation);

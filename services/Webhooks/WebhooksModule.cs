@@ -1,6 +1,7 @@
 using Broadsheet.Api;
 using Broadsheet.Clients;
 using Broadsheet.Hosting.Backup;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Stores.Documents;
 using MassTransit;
@@ -23,8 +24,11 @@ public sealed class WebhooksModule() : SiteModule(ModuleManifest.Find("webhooks"
         builder.Services.AddSingleton<OutsideHub>();
         builder.Services.AddSingleton<FeedHub>();
         builder.Services.AddHostedService(services => services.GetRequiredService<FeedHub>());
-        builder.Services.AddSingleton<DeliveryWorker>();
-        builder.Services.AddHostedService(services => services.GetRequiredService<DeliveryWorker>());
+        foreach (var isSlow in new[] { false, true })
+            builder.Services.AddJob<DeliveryWorker>(
+                new(isSlow ? "slow-deliveries" : "deliveries", DeliveryWorker.Interval) { IsPolling = true },
+                (worker, stopping) => worker.RunAsync(isSlow, stopping)
+            );
     }
 
     /// <summary>Adds the consumers of changed articles and lists.</summary>

@@ -32,4 +32,7 @@ internal sealed record ServiceState
 
     /// <summary>Seconds by which its clock is ahead of Ingestion's.</summary>
     public double ClockDifference { get; init; }
+
+    /// <summary>The last run of each of its jobs.</summary>
+    public IReadOnlyList<JobStatus> Jobs { get; init; } = [];
 }

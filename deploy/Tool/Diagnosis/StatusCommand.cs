@@ -78,6 +78,8 @@ internal static class StatusCommand
         if (status.Backup is { } backup)
             yield return Format("backup", backup.Describe());
         yield return Format("version", status.Version);
+        foreach (var line in JobReport.Describe(status))
+            yield return Format("job", line);
     }
 
     private static string Format(string name, string state) => $"{name, -12}{state}";

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Broadsheet.Contracts;
 
 namespace Broadsheet.Tool.Diagnosis;
 
@@ -18,6 +19,7 @@ internal static class TroubleFinder
             .. FindCertificateTroubles(facts),
             .. ProcessTroubleFinder.FindTroubles(facts),
             .. facts.Status is { } status ? FindSiteTroubles(facts, status) : [],
+            .. facts.Status is { } site ? JobReport.FindTroubles(site) : [],
             .. FindBackupTroubles(facts),
             .. FindKeyTroubles(facts),
         ];

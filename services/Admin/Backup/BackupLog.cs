@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Options;
@@ -15,7 +16,7 @@ internal sealed class BackupLog(
     /// <summary>Time after which another process takes over a run whose claim was not renewed.</summary>
     public static readonly TimeSpan LeaseLife = TimeSpan.FromMinutes(3);
 
-    private const int LongestRetryMinutes = 30;
+    private static readonly TimeSpan LongestRetry = TimeSpan.FromMinutes(30);
 
     private readonly string process = Guid.NewGuid().ToString("N");
     private readonly DateTimeOffset startedAt = time.Now();
@@ -90,7 +91,7 @@ internal sealed class BackupLog(
         // After a restart a failed run is repeated at once: the operator may have corrected a setting.
         if (state.FailedAt is not { } failed || failed < startedAt)
             return state.FailedAt ?? GetNextTime(state.SucceededAt ?? state.Since);
-        var retry = failed.AddMinutes(Math.Min(Math.Pow(2, state.FailureCount - 1), LongestRetryMinutes));
+        var retry = failed + Backoff.GetPause(state.FailureCount, TimeSpan.FromMinutes(1), LongestRetry);
         return retry < GetNextTime(failed) ? retry : GetNextTime(failed);
     }
 

@@ -1,3 +1,4 @@
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Site;
 using Broadsheet.Tool.Backup;
 using Microsoft.Extensions.Options;
@@ -15,42 +16,24 @@ internal sealed partial class BackupScheduler(
     IHostApplicationLifetime lifetime,
     TimeProvider time,
     ILogger<BackupScheduler> logger
-) : BackgroundService
+) : Job(new("backups", LongestPause) { IsMonitor = true })
 {
     private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan ShortestPause = TimeSpan.FromSeconds(1);
 
-    protected override async Task ExecuteAsync(CancellationToken stopping)
+    public override async Task RunAsync(CancellationToken stopping)
     {
-        var started = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        using var registration = lifetime.ApplicationStarted.Register(started.SetResult);
-        await started.Task.WaitAsync(stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        // The API closes before background services are stopped, which must not count as a failed run.
+        // Other services may stop at the same time, which must not count as a failed run.
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(stopping, lifetime.ApplicationStopping);
-        while (!ending.IsCancellationRequested)
-        {
-            var pause = LongestPause;
-            try
-            {
-                if (await backups.ClaimAsync(ending.Token) is { } due)
-                    pause = due - time.GetUtcNow();
-                else
-                {
-                    await RunAsync(ending.Token);
-                    continue;
-                }
-            }
-            catch (Exception exception)
-            {
-                // The store's outage has a log line of its own.
-                Log.NoStore(logger, exception.Message);
-            }
-            pause = TimeSpan.FromTicks(Math.Clamp(pause.Ticks, ShortestPause.Ticks, LongestPause.Ticks));
-            await Task.Delay(pause, time, ending.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
+        var due = await backups.ClaimAsync(ending.Token);
+        if (due is null)
+            await BackUpAsync(ending.Token);
+        NextPause = TimeSpan.FromTicks(
+            Math.Clamp((due - time.GetUtcNow())?.Ticks ?? 0, ShortestPause.Ticks, LongestPause.Ticks)
+        );
     }
 
-    private async Task RunAsync(CancellationToken stopping)
+    private async Task BackUpAsync(CancellationToken stopping)
     {
         var target = options.Value.Target!;
         var run = SiteBackup.RunAsync(
@@ -96,8 +79,5 @@ internal sealed partial class BackupScheduler(
 
         [LoggerMessage(Level = LogLevel.Warning, Message = "Backup: {Warning}")]
         public static partial void Warned(ILogger logger, string warning);
-
-        [LoggerMessage(Level = LogLevel.Debug, Message = "Could not read or write the state of backups: {Reason}")]
-        public static partial void NoStore(ILogger logger, string reason);
     }
 }

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Text;
@@ -10,13 +11,8 @@ namespace Broadsheet.Admin.FailedMessages;
 /// Lists failed messages, sends them again and drops them, for the API and the operators' page. Messages that failed
 /// because of an outage are sent again without an operator.
 /// </summary>
-internal sealed partial class FailedMessageService(
-    IFailedMessageStore store,
-    IIntake acceptances,
-    IBus bus,
-    TimeProvider time,
-    ILogger<FailedMessageService> logger
-) : BackgroundService
+internal sealed class FailedMessageService(IFailedMessageStore store, IIntake acceptances, IBus bus, TimeProvider time)
+    : Job(new("failed-messages", CheckEvery) { FirstPause = CheckEvery })
 {
     private const int MaxConcurrency = 16;
     private static readonly TimeSpan CheckEvery = TimeSpan.FromMinutes(1);
@@ -72,25 +68,7 @@ internal sealed partial class FailedMessageService(
         return new FailedCount(selected.Value.Count);
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stopping)
-    {
-        using var timer = new PeriodicTimer(CheckEvery, time);
-        try
-        {
-            while (await timer.WaitForNextTickAsync(stopping))
-                try
-                {
-                    await RetryOutagesAsync(stopping);
-                }
-                catch (Exception exception) when (!stopping.IsCancellationRequested)
-                {
-                    Log.CheckFailed(logger, exception.Message);
-                }
-        }
-        catch (OperationCanceledException) when (stopping.IsCancellationRequested) { }
-    }
-
-    private async Task RetryOutagesAsync(CancellationToken stopping)
+    public override async Task RunAsync(CancellationToken stopping)
     {
         var messages = await store.ListAsync(stopping);
         if (messages.Count == 0)
@@ -147,10 +125,4 @@ internal sealed partial class FailedMessageService(
             $"There is no failed message or group {PlainText.Truncate(id, 40)}. GET /api/failed lists them all.",
             StatusCodes.Status404NotFound
         );
-
-    private static partial class Log
-    {
-        [LoggerMessage(Level = LogLevel.Warning, Message = "Could not check failed messages ({Reason}); trying again")]
-        public static partial void CheckFailed(ILogger logger, string reason);
-    }
 }

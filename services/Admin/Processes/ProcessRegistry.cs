@@ -66,5 +66,8 @@ internal sealed class ProcessRegistry(TimeProvider time)
             state.ReportedAt,
             state.Rebuilds,
             state.Backends ?? new Dictionary<string, string>()
-        );
+        )
+        {
+            Jobs = state.Jobs ?? [],
+        };
 }

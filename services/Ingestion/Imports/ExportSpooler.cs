@@ -2,6 +2,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Formats.Archives;
 using Broadsheet.Hosting;
 using Broadsheet.Site;
+using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Ingestion.Imports;
@@ -24,9 +25,9 @@ internal sealed class ExportSpooler(
     private const int MaxBatchCharacters = 1_500_000;
 
     /// <summary>Spools a file. Null on success.</summary>
-    public async Task<Problem?> SpoolAsync(Stream file, ImportLease lease)
+    public async Task<Problem?> SpoolAsync(Stream file, Lease<ImportJob> lease)
     {
-        var (order, options) = (lease.Job.Order, site.Value);
+        var (order, options) = (lease.Record.Order, site.Value);
         var opened = Archive.Open(
             file,
             new()
@@ -43,7 +44,7 @@ internal sealed class ExportSpooler(
         await BeginAsync(archive, lease);
         var takesDrafts = configuration.HasNewsroom() && !order.IsArticlesOnly;
         var converter = new PostConverter(order, options, archive.Site.Language, takesDrafts, time.Now());
-        var (map, ids) = (new OldSiteMap(archive, options, lease.Job), new HashSet<string>());
+        var (map, ids) = (new OldSiteMap(archive, options, lease.Record), new HashSet<string>());
         // Ghost lists no sections: they come from the posts' first tags.
         var sections = new HashSet<string>();
         foreach (var places in Enumerable.Range(0, archive.Counts.Total).Chunk(BatchSize))
@@ -85,7 +86,7 @@ internal sealed class ExportSpooler(
         return null;
     }
 
-    private async Task BeginAsync(Archive archive, ImportLease lease)
+    private async Task BeginAsync(Archive archive, Lease<ImportJob> lease)
     {
         var notes = archive.Notes.Select(note => ToNote(note, null)).ToList();
         if (archive.Site.TimeZone is { } zone && site.Value.TimeZone is var own && zone != own && zone != "Etc/" + own)
@@ -97,7 +98,7 @@ internal sealed class ExportSpooler(
                         + "know, change it under Settings before you import."
                 )
             );
-        await store.SetNotesAsync(lease.Job.Id, "a", notes, lease.Token);
+        await store.SetNotesAsync(lease.Record.Id, "a", notes, lease.Token);
         await lease.ChangeAsync(job =>
             (
                 job with
@@ -150,9 +151,9 @@ internal sealed class ExportSpooler(
         return batch;
     }
 
-    private async Task SaveAsync(ImportBatch batch, List<ImportNote> notes, int entries, ImportLease lease)
+    private async Task SaveAsync(ImportBatch batch, List<ImportNote> notes, int entries, Lease<ImportJob> lease)
     {
-        var (job, parts, characters) = (lease.Job, new List<ImportBatch> { batch with { Posts = [] } }, 0);
+        var (job, parts, characters) = (lease.Record, new List<ImportBatch> { batch with { Posts = [] } }, 0);
         foreach (var post in batch.Posts)
         {
             if ((characters += post.Article.Body.Length) > MaxBatchCharacters)

@@ -1,4 +1,5 @@
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Stores.Documents;
 
@@ -14,7 +15,7 @@ internal static class ImportRegistration
         services.AddDocuments(ServiceOptions.IngestionName, ImportPart.Schema);
         services.AddDocuments(ServiceOptions.IngestionName, ImportMedium.Schema);
         services.AddDocuments(ServiceOptions.IngestionName, ImportedItem.Schema);
-        services.AddSingleton<ImportStore>().AddSingleton<ImportControl>().AddSingleton<ImportWorker>();
+        services.AddSingleton<ImportStore>().AddSingleton<ImportControl>().AddJob<ImportWorker>();
         services.AddSingleton<MediaKeeper>().AddSingleton<PostImporter>().AddSingleton<ListImporter>();
         services.AddSingleton<IExportIntake, ExportIntake>();
         // A scope is one job.
@@ -24,7 +25,7 @@ internal static class ImportRegistration
             .AddScoped<ImportRun>()
             .AddScoped<ImportPace>()
             .AddScoped<MediaDownloader>();
-        services.AddHostedService(provider => provider.GetRequiredService<ImportWorker>());
+
         services.AddHostedService<DroppedExportImporter>();
     }
 }

@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Site;
+using Broadsheet.Stores.Documents;
 using Broadsheet.Text;
 using Microsoft.Extensions.Options;
 
@@ -24,13 +25,13 @@ internal sealed partial class ImportRun(
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(5);
 
     /// <summary>Runs a job to its end. While a service or the database is down it waits, and says why.</summary>
-    public async Task RunAsync(ImportLease lease)
+    public async Task RunAsync(Lease<ImportJob> lease)
     {
-        while (lease.Job.IsActive())
+        while (lease.Record.IsActive())
             try
             {
                 while (await ImportMediaAsync(lease)) { }
-                while (lease.Job.NextBatch < lease.Job.Batches)
+                while (lease.Record.NextBatch < lease.Record.Batches)
                     if (await pace.WaitForRoomAsync(lease.Token))
                         await ImportBatchAsync(lease);
                     else
@@ -40,18 +41,18 @@ internal sealed partial class ImportRun(
             }
             catch (Exception exception) when (!lease.Token.IsCancellationRequested)
             {
-                Log.Waiting(logger, lease.Job.Id, exception.Message);
+                Log.Waiting(logger, lease.Record.Id, exception.Message);
                 await ReportWaitAsync(lease, exception.Message);
                 await Task.Delay(RetryInterval, time, lease.Token);
             }
     }
 
-    private static Task ReportWaitAsync(ImportLease lease, string reason) =>
+    private static Task ReportWaitAsync(Lease<ImportJob> lease, string reason) =>
         lease.ChangeAsync(job => job with { Status = job.Status with { Error = reason } });
 
-    private async Task<bool> ImportMediaAsync(ImportLease lease)
+    private async Task<bool> ImportMediaAsync(Lease<ImportJob> lease)
     {
-        var job = lease.Job;
+        var job = lease.Record;
         var files = await store.ListMediaAsync(job.Id, job.LastMedium, MediaPerStep, lease.Token);
         if (files.Count == 0)
             return false;
@@ -84,9 +85,9 @@ internal sealed partial class ImportRun(
         return true;
     }
 
-    private async Task ImportBatchAsync(ImportLease lease)
+    private async Task ImportBatchAsync(Lease<ImportJob> lease)
     {
-        var (job, tally) = (lease.Job, new ImportTally());
+        var (job, tally) = (lease.Record, new ImportTally());
         var batch = await store.FindBatchAsync(job.Id, job.NextBatch, lease.Token)
             ?? throw new InvalidOperationException("A part of the export is lost. Cancel, and send the export again.");
         var photos = batch.Terms.Select(term => WebAddress.ResolveToText(term.PictureUrl)).OfType<string>();

@@ -19,7 +19,7 @@ internal sealed partial class ImportWorker(
     IHostApplicationLifetime lifetime,
     TimeProvider time,
     ILogger<ImportWorker> logger
-) : BackgroundService, IBackgroundJob
+) : Job(new("imports", SweepInterval) { IsPolling = true }), IDisposable
 {
     // The process that ended had the only copy of the export.
     private const string Interrupted =
@@ -30,15 +30,20 @@ internal sealed partial class ImportWorker(
     private static readonly TimeSpan DryRunRetention = TimeSpan.FromDays(7);
     private static readonly TimeSpan ReportRetention = TimeSpan.FromDays(30);
 
+    private static readonly LeaseTerms<ImportJob> LeaseTerms = new(
+        TimeSpan.FromSeconds(20),
+        job => (job.Lease, job.LeaseEnd),
+        (job, holder, end) => job with { Lease = holder, LeaseEnd = end }
+    )
+    {
+        IsWanted = job => job.IsActive(),
+    };
+
     private readonly ConcurrentDictionary<string, Task> work = [];
-    private readonly JobTimer timer = new(time);
     private readonly SemaphoreSlim readingSlots = new(2);
 
     // A SQLite file has one process, so a lease that is not ours is that of a process that has died.
     private readonly bool isAlone = configuration.GetMongoConnection() is null;
-
-    /// <summary>Looks for work now, without waiting for the next sweep.</summary>
-    public void Wake() => timer.Wake();
 
     /// <summary>Adds a job, and reads its export in the background.</summary>
     /// <param name="file">The export. It is closed once it is read.</param>
@@ -80,20 +85,11 @@ internal sealed partial class ImportWorker(
         }
     }
 
-    public bool IsIdle => work.Values.All(task => task.IsCompleted) && timer.IsWaiting;
+    protected override bool HasWork => work.Values.Any(task => !task.IsCompleted);
 
-    public void PollNow() => timer.Wake();
+    public override Task ReleaseAsync(CancellationToken cancellation) => Task.WhenAll(work.Values);
 
-    protected override async Task ExecuteAsync(CancellationToken stopping)
-    {
-        while (!stopping.IsCancellationRequested)
-        {
-            // The services report an outage of the database elsewhere, and once.
-            await SweepAsync(stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            await timer.WaitAsync(SweepInterval, stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-        await Task.WhenAll(work.Values).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-    }
+    public void Dispose() => readingSlots.Dispose();
 
     private async Task<Problem?> ReadAsync(ImportJob job, Stream file)
     {
@@ -101,7 +97,7 @@ internal sealed partial class ImportWorker(
         await GuardAsync(job.Id, async () =>
         {
             await using var export = file;
-            await using var lease = new ImportLease(job, jobs, time, lifetime.ApplicationStopping);
+            await using var lease = new Lease<ImportJob>(job, jobs, LeaseTerms, time, lifetime.ApplicationStopping);
             var outcome = await SpoolAsync(file, lease);
             await file.DisposeAsync();
             await lease.ChangeAsync(read =>
@@ -116,7 +112,7 @@ internal sealed partial class ImportWorker(
         return problem;
     }
 
-    private async Task<Problem?> SpoolAsync(Stream file, ImportLease lease)
+    private async Task<Problem?> SpoolAsync(Stream file, Lease<ImportJob> lease)
     {
         await readingSlots.WaitAsync(lease.Token);
         try
@@ -127,7 +123,7 @@ internal sealed partial class ImportWorker(
         catch (Exception exception) when (!lease.Token.IsCancellationRequested)
         {
             var reason = exception.GetBaseException().Message;
-            Log.Failed(logger, lease.Job.Id, reason);
+            Log.Failed(logger, lease.Record.Id, reason);
             return new($"The export could not be read ({reason}). Nothing was imported.", 500);
         }
         finally
@@ -136,7 +132,7 @@ internal sealed partial class ImportWorker(
         }
     }
 
-    private async Task SweepAsync(CancellationToken stopping)
+    public override async Task RunAsync(CancellationToken stopping)
     {
         foreach (var ended in work.Where(one => one.Value.IsCompleted))
             work.TryRemove(ended);
@@ -153,20 +149,20 @@ internal sealed partial class ImportWorker(
             else if (job.Status.State == ArchiveImport.Ready && now - job.Status.Created > DryRunRetention)
                 await ChangeAsync(job, known => known.End(ArchiveImport.Cancelled, now), stopping);
             else if (job.IsActive() && work.Count < MaxJobsAtOnce && await ChangeAsync(job, Claim, stopping) is { } own)
-                work[job.Id] = Task.Run(() => RunAsync(own, stopping), CancellationToken.None);
+                work[job.Id] = Task.Run(() => ContinueAsync(own, stopping), CancellationToken.None);
         }
     }
 
-    private async Task RunAsync(ImportJob job, CancellationToken stopping)
+    private async Task ContinueAsync(ImportJob job, CancellationToken stopping)
     {
         await GuardAsync(job.Id, async () =>
         {
-            await using var lease = new ImportLease(job, jobs, time, stopping);
+            await using var lease = new Lease<ImportJob>(job, jobs, LeaseTerms, time, stopping);
             await using var scope = scopes.CreateAsyncScope();
             await scope.ServiceProvider.GetRequiredService<ImportRun>().RunAsync(lease);
-            var counts = lease.Job.Status.Counts;
+            var counts = lease.Record.Status.Counts;
             Log.Done(logger, job.Id, counts.Added, counts.Updated, counts.Skipped);
-            await store.RemoveSpoolAsync(lease.Job, stopping);
+            await store.RemoveSpoolAsync(lease.Record, stopping);
         });
     }
 
@@ -182,7 +178,7 @@ internal sealed partial class ImportWorker(
         job with
         {
             Lease = Guid.NewGuid().ToString("N"),
-            LeaseEnd = time.Now() + ImportLease.Duration,
+            LeaseEnd = time.Now() + LeaseTerms.Duration,
         };
 
     // Null if somebody has changed the job since it was read.

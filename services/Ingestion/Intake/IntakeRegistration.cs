@@ -2,6 +2,7 @@ using Broadsheet.Api;
 using Broadsheet.Clients;
 using Broadsheet.Content.Pictures;
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Ingestion.Intake.Acceptances;
@@ -39,15 +40,14 @@ internal static class IntakeRegistration
         builder.Services.AddSingleton<Outbox>();
         builder.Services.AddHostedService(services => services.GetRequiredService<Outbox>());
         builder.Services.AddSingleton<ArticleIntake>().AddSingleton<ChangeLog>().AddSingleton<ReviewDesk>();
-        builder.Services.AddSingleton<EmbargoHold>().AddSingleton<ReviewEditor>().AddSingleton<ReviewRetention>();
-        builder.Services.AddHostedService(services => services.GetRequiredService<ReviewRetention>());
+        builder.Services.AddSingleton<EmbargoHold>().AddSingleton<ReviewEditor>().AddJob<ReviewRetention>();
         builder.AddMeasurement("review queue", (services, cancellation) =>
             services.GetRequiredService<ReviewRetention>().RecordMetricsAsync(cancellation)
         );
-        builder.Services.AddHostedService<ReceiptRetention>();
+        builder.Services.AddJob<ReceiptRetention>();
         builder.Services.AddHostedService<SampleLoader>();
         builder.Services.AddHostedService<IntakeWarmUp>();
-        builder.Services.AddSingleton<DroppedExports>().AddHostedService<DropFolderWatcher>();
+        builder.Services.AddSingleton<DroppedExports>().AddJob<DropFolderWatcher>();
         builder.AddStorageClient();
         builder.AddSearchClient();
         builder.AddPictureImport();

@@ -1,5 +1,6 @@
 using Broadsheet.Content.Pictures;
 using Broadsheet.Fetching;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.Ingestion.Intake;
 using Broadsheet.Ingestion.Sources.Admin;
@@ -19,8 +20,7 @@ internal static class SourceRegistration
             services.GetRequiredService<TimeProvider>()
         ));
         builder.Services.AddSingleton(services => new ReadingQueue(services.GetRequiredService<TimeProvider>()));
-        builder.Services.AddSingleton<HubSubscriber>();
-        builder.Services.AddHostedService(services => services.GetRequiredService<HubSubscriber>());
+        builder.Services.AddJob<HubSubscriber>();
         builder.Services.AddSingleton<SourceNoteWriter>();
         builder.Services.AddSingleton<ISourceNotes>(services => services.GetRequiredService<SourceNoteWriter>());
         builder.AddMeasurement("sources", (services, cancellation) =>
@@ -32,6 +32,6 @@ internal static class SourceRegistration
         builder.Services.AddSingleton<FeedPoller>();
         builder.Services.AddSingleton<Discovery>();
         builder.Services.AddSingleton<SourceService>();
-        builder.Services.AddHostedService<PollWorker>();
+        builder.Services.AddJob<PollWorker>();
     }
 }

@@ -1,4 +1,5 @@
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Drafts.Api;
@@ -21,7 +22,7 @@ internal static class DraftRegistration
         services.AddDocuments(NewsroomService.Name, DraftPresence.Schema);
         services.AddScoped<DraftStore>().AddScoped<DraftLists>().AddScoped<DraftWorkflow>().AddScoped<DraftComments>();
         services.AddScoped<DraftOpener>().AddScoped<DraftSync>().AddScoped<DraftChecker>().AddScoped<DraftPublisher>();
-        services.AddScoped<DraftPreview>().AddHostedService<DraftUpkeep>();
+        services.AddScoped<DraftPreview>().AddJob<DraftUpkeep>();
         services.AddHttpClient(DraftPreview.ClientName, client =>
         {
             client.ConfigureForService(builder.Configuration, "rendering");

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Publication.Library;
@@ -8,14 +9,12 @@ namespace Broadsheet.Publication.Library;
 /// Catalogues the pictures that Storage had before there was a library, with the words of their articles. It runs
 /// once, and again after a restore, because the backup may be of an earlier release. A repetition does no harm.
 /// </summary>
-internal sealed partial class CatalogBackfill(
+internal sealed class CatalogBackfill(
     DocumentCollection<CatalogBackfill.State> states,
     MediaCatalog catalog,
     StorageClient storage,
-    IHostApplicationLifetime lifetime,
-    TimeProvider time,
-    ILogger<CatalogBackfill> logger
-) : BackgroundService
+    TimeProvider time
+) : Job(new("media-catalogue", Interval) { FirstPause = FirstDelay, IsMonitor = true })
 {
     private const string StateId = "pictures";
 
@@ -32,31 +31,13 @@ internal sealed partial class CatalogBackfill(
             await states.SetAsync(new(StateId) { DueAt = soonest + Interval }, cancellation);
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stopping)
+    public override async Task RunAsync(CancellationToken stopping)
     {
-        var delay = FirstDelay;
-        while (true)
-        {
-            await Task.Delay(delay, time, stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            if (stopping.IsCancellationRequested)
-                return;
-            // In the all-in-one program, Storage does not listen before.
-            if (!lifetime.ApplicationStarted.IsCancellationRequested)
-                continue;
-            delay = Interval;
-            try
-            {
-                var state = await states.FindAsync(StateId, stopping);
-                if (state is not null && !(state.DueAt <= time.Now()))
-                    continue;
-                await AddMissingAsync(stopping);
-                await states.UpsertAsync(StateId, known => known == state ? new(StateId) : known, stopping);
-            }
-            catch (Exception exception) when (!stopping.IsCancellationRequested)
-            {
-                Log.Failed(logger, exception.Message);
-            }
-        }
+        var state = await states.FindAsync(StateId, stopping);
+        if (state is not null && !(state.DueAt <= time.Now()))
+            return;
+        await AddMissingAsync(stopping);
+        await states.UpsertAsync(StateId, known => known == state ? new(StateId) : known, stopping);
     }
 
     private async Task AddMissingAsync(CancellationToken stopping)
@@ -86,14 +67,5 @@ internal sealed partial class CatalogBackfill(
     {
         /// <summary>The time of the next run; null if the catalogue is complete.</summary>
         public DateTimeOffset? DueAt { get; init; }
-    }
-
-    private static partial class Log
-    {
-        [LoggerMessage(
-            Level = LogLevel.Information,
-            Message = "Could not check that the media library has all stored pictures ({Reason}); trying again"
-        )]
-        public static partial void Failed(ILogger logger, string reason);
     }
 }

@@ -3,6 +3,7 @@ using Broadsheet.Clients.Storage;
 using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Agency;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Site;
 using Broadsheet.Stores;
 using Broadsheet.Stores.Documents;
@@ -20,11 +21,10 @@ internal static class LibraryApi
         builder.Services.AddDocuments(service, MediaEntry.Schema);
         builder.Services.AddDocuments(service, CatalogBackfill.Schema);
         builder.Services.AddSingleton<MediaCatalog>().AddSingleton<MediaLibrary>().AddSingleton<PictureUploader>();
-        builder.Services.AddSingleton<PictureCataloguer>().AddSingleton<CatalogBackfill>();
+        builder.Services.AddSingleton<PictureCataloguer>().AddJob<CatalogBackfill>();
         builder.Services.AddSingleton<PicturesAttached>(services =>
             services.GetRequiredService<PictureCataloguer>().AddAsync
         );
-        builder.Services.AddHostedService(services => services.GetRequiredService<CatalogBackfill>());
     }
 
     public static void MapLibrary(this RouteGroupBuilder api)

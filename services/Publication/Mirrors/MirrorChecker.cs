@@ -19,7 +19,7 @@ internal sealed partial class MirrorChecker(
     PublicationOptions options,
     TimeProvider time,
     ILogger<MirrorChecker> logger
-) : BackgroundService, IBackgroundJob
+) : Job(new("mirror-checks", options.MirrorCheckEvery) { IsEnabled = mirrors.Addresses.Count > 0 })
 {
     // The pause after a failure, doubled after each further one. A mirror counts as unreachable after the second
     // failure.
@@ -27,54 +27,28 @@ internal sealed partial class MirrorChecker(
     private static readonly TimeSpan LongestCheck = TimeSpan.FromSeconds(10);
 
     private readonly Dictionary<string, int> failures = [];
-    private readonly JobTimer timer = new(time);
 
-    // A mirror has failed once, which decides nothing: all-in-one makes its first check before it listens.
+    // A mirror has failed once, which decides nothing.
     private volatile bool isUndecided;
 
     /// <summary>Starts a check at once.</summary>
-    public void CheckNow() => timer.Wake();
+    public void CheckNow() => Wake();
 
     /// <summary>Pause before the next round. It depends on the mirror with the most consecutive failures.</summary>
     internal static TimeSpan GetPause(int failures, TimeSpan interval) =>
-        failures == 0 || FirstRetry * Math.Pow(2, failures - 1) > interval
-            ? interval
-            : FirstRetry * Math.Pow(2, failures - 1);
+        failures == 0 ? interval : Backoff.GetPause(failures, FirstRetry, interval);
 
-    public bool IsIdle => mirrors.Addresses.Count == 0 || timer.IsWaiting;
-
-    public void PollNow()
+    public override void PollNow()
     {
-        if (isUndecided && timer.IsWaiting)
-            timer.Wake();
+        if (isUndecided && IsIdle)
+            Wake();
     }
 
-    /// <inheritdoc />
-    protected override async Task ExecuteAsync(CancellationToken stopping)
+    public override async Task RunAsync(CancellationToken stopping)
     {
-        if (mirrors.Addresses.Count == 0)
-            return;
-        try
-        {
-            while (true)
-            {
-                try
-                {
-                    await CheckAllAsync(stopping);
-                }
-                catch (Exception exception) when (!stopping.IsCancellationRequested)
-                {
-                    Log.Failed(logger, exception.Message);
-                }
-                var pause = GetPause(
-                    failures.Values.Select(count => Math.Min(count, 16)).DefaultIfEmpty().Max(),
-                    options.MirrorCheckEvery
-                );
-                isUndecided = failures.ContainsValue(1);
-                await timer.WaitAsync(pause, stopping);
-            }
-        }
-        catch (OperationCanceledException) when (stopping.IsCancellationRequested) { }
+        await CheckAllAsync(stopping);
+        NextPause = GetPause(failures.Values.DefaultIfEmpty().Max(), options.MirrorCheckEvery);
+        isUndecided = failures.ContainsValue(1);
     }
 
     private async Task CheckAllAsync(CancellationToken stopping)
@@ -140,8 +114,5 @@ internal sealed partial class MirrorChecker(
             Message = "The mirror {Address} is not reachable, so pages do not link to it: {Problem}"
         )]
         public static partial void NotFound(ILogger logger, string address, string problem);
-
-        [LoggerMessage(Level = LogLevel.Warning, Message = "Mirrors could not be checked ({Reason}); trying again")]
-        public static partial void Failed(ILogger logger, string reason);
     }
 }

@@ -15,7 +15,7 @@ internal sealed partial class TermMoveWorker(
     IOptions<SiteOptions> site,
     TimeProvider time,
     ILogger<TermMoveWorker> logger
-) : BackgroundService, IBackgroundJob
+) : Job(new("term-moves", PollInterval) { IsPolling = true })
 {
     /// <summary>The time after which another process takes over.</summary>
     public static readonly TimeSpan LeaseTime = TimeSpan.FromSeconds(30);
@@ -27,53 +27,34 @@ internal sealed partial class TermMoveWorker(
     // Longer than a process of Storage needs to learn of a rename whose event it has missed.
     private static readonly TimeSpan LastLookDelay = TimeSpan.FromMinutes(2);
 
-    private readonly JobTimer timer = new(time);
+    private static readonly LeaseTerms<TermMove> LeaseTerms = new(
+        LeaseTime,
+        move => (move.Lease, move.DueAt),
+        (move, holder, end) => move with { Lease = holder, DueAt = end }
+    );
 
     // Whether the pause is one between two steps of a move.
     private volatile bool isResting;
 
-    /// <summary>Looks for due moves now.</summary>
-    public void Wake() => timer.Wake();
+    protected override bool HasWork => isResting;
 
-    public bool IsIdle => timer.IsWaiting && !isResting;
-
-    public void PollNow() => timer.Wake();
-
-    protected override async Task ExecuteAsync(CancellationToken stopping)
+    public override async Task RunAsync(CancellationToken stopping)
     {
-        while (!stopping.IsCancellationRequested)
-        {
-            var wait = PollInterval;
-            try
-            {
-                var known = await moves.ListAsync(stopping);
-                isResting = known.Any(move => move is { IsFinished: false, Problem: null });
-                var next = known.MinBy(move => move.DueAt);
-                if (next?.DueAt <= time.Now())
-                {
-                    await StepAsync(next.Id, stopping);
-                    continue;
-                }
-                if (next?.DueAt - time.Now() is { } rest && rest < wait)
-                    wait = rest > TimeSpan.Zero ? rest : TimeSpan.Zero;
-            }
-            catch (Exception exception) when (!stopping.IsCancellationRequested)
-            {
-                Log.Failed(logger, exception.Message);
-            }
-            await timer.WaitAsync(wait, stopping);
-        }
+        var known = await moves.ListAsync(stopping);
+        isResting = known.Any(move => move is { IsFinished: false, Problem: null });
+        if (known.MinBy(move => move.DueAt) is not { } next)
+            return;
+        var rest = next.DueAt - time.Now();
+        NextPause = TimeSpan.FromTicks(Math.Clamp(rest.Ticks, 0, PollInterval.Ticks));
+        if (rest <= TimeSpan.Zero)
+            await StepAsync(next.Id, stopping);
     }
 
     private async Task StepAsync(string id, CancellationToken cancellation)
     {
-        var (lease, start) = (Guid.NewGuid().ToString("N"), time.Now());
-        var move = await moves.ChangeAsync(
-            id,
-            known => known.DueAt > start ? known : known with { Lease = lease, DueAt = start + LeaseTime },
-            cancellation
-        );
-        if (move?.Lease != lease)
+        var start = time.Now();
+        await using var held = await moves.TryLeaseAsync(id, LeaseTerms, time, cancellation);
+        if (held?.Record is not { Lease: var lease } move)
             return;
         var step = await RefileAsync(move, cancellation);
         if (step.Value?.IsAtEnd == true && move.IsFinished)
@@ -102,7 +83,7 @@ internal sealed partial class TermMoveWorker(
                 }
             : step.Problem.Status == StatusCodes.Status409Conflict ? move with { DueAt = now + ReplicaDelay }
             : move with { DueAt = now + RetryDelay, Problem = step.Problem.Detail };
-        await moves.ChangeAsync(id, known => known.Lease == lease ? next : known, cancellation);
+        await moves.ChangeAsync(id, known => known.Lease == lease ? next with { Lease = null } : known, cancellation);
         if (next.IsFinished && !move.IsFinished)
             Log.Finished(logger, next.Moved, id);
     }
@@ -126,11 +107,5 @@ internal sealed partial class TermMoveWorker(
     {
         [LoggerMessage(Level = LogLevel.Information, Message = "Moved {Count} articles of {Term} to their new name")]
         public static partial void Finished(ILogger logger, int count, string term);
-
-        [LoggerMessage(
-            Level = LogLevel.Warning,
-            Message = "Could not move the articles of a renamed term ({Reason}); trying again"
-        )]
-        public static partial void Failed(ILogger logger, string reason);
     }
 }

@@ -1,6 +1,7 @@
 using Broadsheet.Api;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
 
@@ -17,8 +18,7 @@ internal static class TermsApi
     {
         builder.Services.AddDocuments(ServiceOptions.IngestionName, TermMove.Schema);
         builder.Services.AddSingleton<TermCatalog>().AddSingleton<TermEditor>().AddSingleton<TermMover>();
-        builder.Services.AddSingleton<TermImporter>().AddSingleton<TermMoveWorker>();
-        builder.Services.AddHostedService(services => services.GetRequiredService<TermMoveWorker>());
+        builder.Services.AddSingleton<TermImporter>().AddJob<TermMoveWorker>();
     }
 
     public static void MapTerms(this RouteGroupBuilder api)

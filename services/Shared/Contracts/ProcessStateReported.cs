@@ -29,6 +29,9 @@ public sealed record ProcessStateReported
     /// <summary>The implementation of each part that has several, such as <c>media</c>; null if it has none.</summary>
     public IReadOnlyDictionary<string, string>? Backends { get; init; }
 
+    /// <summary>The last run of each of its jobs; null from earlier releases.</summary>
+    public IReadOnlyList<JobStatus>? Jobs { get; init; }
+
     /// <summary>Whether this is the last report, because the process stops.</summary>
     public bool IsStopping { get; init; }
 }

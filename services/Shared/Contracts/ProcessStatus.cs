@@ -22,4 +22,8 @@ public sealed record ProcessStatus(
     DateTimeOffset ReportedAt,
     IReadOnlyList<RebuildProgress> Rebuilds,
     IReadOnlyDictionary<string, string> Backends
-);
+)
+{
+    /// <summary>The last run of each of its jobs.</summary>
+    public IReadOnlyList<JobStatus> Jobs { get; init; } = [];
+}

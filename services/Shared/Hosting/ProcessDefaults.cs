@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Disk;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Logging;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Hosting.Settings;
@@ -85,8 +86,13 @@ public static class ProcessDefaults
         builder.AddValidatedOptions<ServiceOptions>("Services");
         builder.Services.AddSingleton<ModuleCatalog>();
         builder.AddValidatedOptions<DiskOptions>("Disk");
-        builder.Services.AddSingleton<DiskSpaceMonitor>();
-        builder.Services.AddHostedService(services => services.GetRequiredService<DiskSpaceMonitor>());
+        builder.Services.AddJob<DiskSpaceMonitor>();
+        // The first request may come before the first run.
+        builder.AddStartCheck(services => services.GetRequiredService<DiskSpaceMonitor>().CheckSpace());
+        // Before the drain, so that jobs stop after it.
+        builder
+            .Services.AddSingleton<JobRunner>()
+            .AddHostedService(services => services.GetRequiredService<JobRunner>());
         builder.AddValidatedOptions<ShutdownOptions>("Shutdown");
         builder.Services.AddSingleton<ShutdownDrain>();
         builder.Services.AddHostedService(services => services.GetRequiredService<ShutdownDrain>());

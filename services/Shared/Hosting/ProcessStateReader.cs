@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -28,6 +29,7 @@ public sealed class ProcessStateReader(string program, IServiceProvider services
             Missing = missing,
             Warnings = warnings,
             Rebuilds = ListRebuilds(),
+            Jobs = services.GetRequiredService<JobRunner>().ListStatuses(),
             Backends = backends.Count > 0 ? backends : null,
         };
     }

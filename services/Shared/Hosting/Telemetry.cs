@@ -32,7 +32,7 @@ public static class Telemetry
             throw new StartException(
                 $"OTEL_EXPORTER_OTLP_ENDPOINT is “{endpoint}”: it must be an address like http://collector:4317."
             );
-        builder.Services.AddHostedService<MeasurementService>();
+        builder.EnableMeasurements();
         builder.AddMeasurement("build", RecordBuildAsync);
         builder.AddMeasurement("backups", RecordLastBackupAsync);
         var telemetry = builder

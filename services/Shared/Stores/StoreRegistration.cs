@@ -1,6 +1,7 @@
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Messaging;
+using Broadsheet.Stores.Documents;
 using Microsoft.AspNetCore.Diagnostics;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;
@@ -63,6 +64,12 @@ public static class StoreRegistration
         if (builder.Configuration.GetMongoConnection() is { } connection)
         {
             builder.Services.AddKeyedSingleton(service, (_, _) => MongoDatabase.Open(connection, service));
+            builder.Services.AddKeyedSingleton(service, (services, _) =>
+                Leasing.CreateExclusiveRun(
+                    services.GetRequiredKeyedService<IMongoDatabase>(service),
+                    services.GetRequiredService<TimeProvider>()
+                )
+            );
             return;
         }
         builder.Services.AddKeyedSingleton(service, (services, _) =>

@@ -14,7 +14,7 @@ internal sealed partial class AnnouncementSweep(
     IOptions<StorageOptions> options,
     TimeProvider time,
     ILogger<AnnouncementSweep> logger
-) : BackgroundService, IBackgroundJob
+) : Job(new("announcements", options.Value.SweepEvery) { FirstPause = MinPause, IsPolling = true })
 {
     private const int BatchSize = 200;
     private const int MaxUpgradesAtStart = 10_000;
@@ -23,33 +23,15 @@ internal sealed partial class AnnouncementSweep(
     private static readonly TimeSpan MinPause = TimeSpan.FromMilliseconds(50);
 
     private bool hasUpgraded;
-    private readonly JobTimer timer = new(time);
 
-    public bool IsIdle => timer.IsWaiting;
-
-    public void PollNow() => timer.Wake();
-
-    protected override async Task ExecuteAsync(CancellationToken stopping)
+    public override async Task RunAsync(CancellationToken stopping)
     {
-        var pause = MinPause;
-        while (true)
+        await SweepAsync(stopping);
+        // Wakes up at the very moment of the next change, which any process may have planned.
+        if (await store.FindDueAsync(time.Now() + options.Value.SweepEvery, 1, stopping) is [{ Due: { } due }])
         {
-            await timer.WaitAsync(pause, stopping);
-            pause = options.Value.SweepEvery;
-            try
-            {
-                await SweepAsync(stopping);
-                // Wakes up at the very moment of the next change, which any process may have planned.
-                if (await store.FindDueAsync(time.Now() + pause, 1, stopping) is [{ Due: { } due }])
-                {
-                    var wait = DateTimeOffset.FromUnixTimeMilliseconds(due) - time.GetUtcNow();
-                    pause = wait > MinPause ? wait : MinPause;
-                }
-            }
-            catch (Exception exception) when (!stopping.IsCancellationRequested)
-            {
-                Log.Failed(logger, exception.Message);
-            }
+            var wait = DateTimeOffset.FromUnixTimeMilliseconds(due) - time.GetUtcNow();
+            NextPause = wait > MinPause ? wait : MinPause;
         }
     }
 
@@ -90,11 +72,5 @@ internal sealed partial class AnnouncementSweep(
     {
         [LoggerMessage(Level = LogLevel.Information, Message = "Announced {Count} overdue articles")]
         public static partial void Repeated(ILogger logger, int count);
-
-        [LoggerMessage(
-            Level = LogLevel.Warning,
-            Message = "Could not announce overdue articles ({Reason}); trying again"
-        )]
-        public static partial void Failed(ILogger logger, string reason);
     }
 }

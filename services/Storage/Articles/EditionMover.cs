@@ -1,4 +1,3 @@
-using System.Threading.Channels;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
@@ -17,16 +16,13 @@ internal sealed partial class EditionMover(
     IOptions<SiteOptions> site,
     TimeProvider time,
     ILogger<EditionMover> logger
-) : BackgroundService, ISiteRecordListener, IBackgroundJob
+) : Job(new("edition-moves", RetryAfter)), ISiteRecordListener
 {
     private const int PageSize = 100;
     private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(10);
 
-    private readonly Channel<IReadOnlyList<string>> orders = Channel.CreateBounded<IReadOnlyList<string>>(
-        new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest }
-    );
+    private IReadOnlyList<string>? ordered;
     private string? lastEditions;
-    private volatile bool isMoving;
 
     /// <inheritdoc />
     public Task OnChangedAsync(IReadOnlyList<SiteRecord> changed, CancellationToken cancellation)
@@ -43,47 +39,32 @@ internal sealed partial class EditionMover(
             [site.Value.Language, .. site.Value.Editions.Select(own => own.Segment), "|", .. languages]
         );
         if (Interlocked.Exchange(ref lastEditions, editions) != editions)
-            orders.Writer.TryWrite(languages);
+        {
+            Volatile.Write(ref ordered, languages);
+            Wake();
+        }
         return Task.CompletedTask;
     }
 
-    public bool IsIdle => orders.Reader.Count == 0 && !isMoving;
+    protected override bool HasWork => Volatile.Read(ref ordered) is not null;
 
-    protected override async Task ExecuteAsync(CancellationToken stopping)
+    public override async Task RunAsync(CancellationToken stopping)
     {
-        while (await orders.Reader.WaitToReadAsync(stopping))
-        {
-            isMoving = true;
-            var languages = await orders.Reader.ReadAsync(stopping);
-            while (!await TryMoveAsync(languages, stopping))
-                await Task.Delay(RetryAfter, time, stopping);
-            isMoving = false;
-        }
-    }
-
-    private async Task<bool> TryMoveAsync(IReadOnlyList<string> languages, CancellationToken stopping)
-    {
+        if (Volatile.Read(ref ordered) is not { } languages)
+            return;
         var terms = languages.SelectMany(language => new[] { "language:" + language, "section:" + language });
         var (command, count) = (new ArticleCommand.MoveToEdition(languages), 0);
-        try
+        // Articles without keys come first: one that gets its keys meanwhile is then read twice, and not missed.
+        foreach (var key in FilterKey.ForTerms(terms).Prepend(FilterKey.Missing))
         {
-            // Articles without keys come first: one that gets its keys meanwhile is then read twice, and not missed.
-            foreach (var key in FilterKey.ForTerms(terms).Prepend(FilterKey.Missing))
-            {
-                var recent = new ListPosition(time.Now() - RetryAfter, "", IsNewestFirst: false);
-                count += await MoveAsync(key, new(DateTimeOffset.MaxValue, "", IsNewestFirst: true), command, stopping);
-                // An article that was edited meanwhile has passed the position.
-                count += await MoveAsync(key, recent, command, stopping);
-            }
-        }
-        catch (Exception exception) when (!stopping.IsCancellationRequested)
-        {
-            Log.Failed(logger, exception.Message);
-            return false;
+            var recent = new ListPosition(time.Now() - RetryAfter, "", IsNewestFirst: false);
+            count += await MoveAsync(key, new(DateTimeOffset.MaxValue, "", IsNewestFirst: true), command, stopping);
+            // An article that was edited meanwhile has passed the position.
+            count += await MoveAsync(key, recent, command, stopping);
         }
         if (count > 0)
             Log.Moved(logger, count);
-        return true;
+        Interlocked.CompareExchange(ref ordered, null, languages);
     }
 
     private async Task<int> MoveAsync(
@@ -119,11 +100,5 @@ internal sealed partial class EditionMover(
     {
         [LoggerMessage(Level = LogLevel.Information, Message = "Moved {Count} articles to another edition")]
         public static partial void Moved(ILogger logger, int count);
-
-        [LoggerMessage(
-            Level = LogLevel.Warning,
-            Message = "Could not move articles to another edition ({Reason}); trying again"
-        )]
-        public static partial void Failed(ILogger logger, string reason);
     }
 }

@@ -4,15 +4,10 @@ namespace Broadsheet.Storage.Articles;
 /// Adds the filter keys to articles that an earlier release wrote, the newest first. Lists are complete without them,
 /// but slower. It runs at the start and then every hour, for the writes during a rolling upgrade.
 /// </summary>
-internal sealed partial class FilterKeyBackfill(
-    IArticleStore store,
-    TimeProvider time,
-    ILogger<FilterKeyBackfill> logger
-) : BackgroundService
+internal sealed partial class FilterKeyBackfill(IArticleStore store, ILogger<FilterKeyBackfill> logger)
 {
     private const int PageSize = 500;
     private const int ArticlesPerMessage = 50_000;
-    private static readonly TimeSpan Interval = TimeSpan.FromHours(1);
 
     /// <summary>Adds all missing keys. Returns the number of articles.</summary>
     public async Task<int> RunAsync(CancellationToken cancellation)
@@ -33,22 +28,6 @@ internal sealed partial class FilterKeyBackfill(
         return count;
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stopping)
-    {
-        using var timer = new PeriodicTimer(Interval, time);
-        do
-        {
-            try
-            {
-                await RunAsync(stopping);
-            }
-            catch (Exception exception) when (!stopping.IsCancellationRequested)
-            {
-                Log.Failed(logger, exception.Message);
-            }
-        } while (await timer.WaitForNextTickAsync(stopping));
-    }
-
     private static partial class Log
     {
         [LoggerMessage(
@@ -59,11 +38,5 @@ internal sealed partial class FilterKeyBackfill(
 
         [LoggerMessage(Level = LogLevel.Information, Message = "Indexed {Count} articles for the filters of lists")]
         public static partial void Done(ILogger logger, int count);
-
-        [LoggerMessage(
-            Level = LogLevel.Warning,
-            Message = "Could not index articles for the filters of lists ({Reason}); trying again in an hour"
-        )]
-        public static partial void Failed(ILogger logger, string reason);
     }
 }

@@ -1,4 +1,5 @@
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.S3;
 using Broadsheet.Site;
@@ -40,7 +41,10 @@ internal static class MediaRegistration
         ));
         services.AddSingleton<IMediaStore>(provider => provider.GetRequiredService<S3MediaStore>());
         services.AddSingleton<MediaStoreMonitor>();
-        services.AddHostedService(provider => provider.GetRequiredService<MediaStoreMonitor>());
+        services.AddJob<MediaStoreMonitor>(
+            new("media-store", TimeSpan.FromSeconds(5)) { IsMonitor = true },
+            (monitor, stopping) => monitor.CheckAsync(stopping)
+        );
         services.AddSingleton<IExceptionHandler>(provider => provider.GetRequiredService<MediaStoreMonitor>());
         builder.AddWarning("media", provider => provider.GetRequiredService<MediaStoreMonitor>().Problem);
         var localName = builder.Configuration.GetMongoConnection() is null ? "files" : "GridFS";
@@ -52,7 +56,15 @@ internal static class MediaRegistration
         services.AddSingleton<RenditionQueue>();
         services.AddHostedService(provider => provider.GetRequiredService<RenditionQueue>());
         services.AddSingleton(provider => Open(provider, RenditionUse.Schema));
-        services.AddHostedService<RenditionExpiry>();
+        // Two jobs, so that uses are recorded during a long sweep.
+        var minute = TimeSpan.FromMinutes(1);
+        services.AddJob<RenditionExpiry>(
+            new("rendition-uses", minute) { FirstPause = minute, RunsAtStop = true },
+            (expiry, stopping) => expiry.RecordUsesAsync(stopping)
+        );
+        services.AddJob<RenditionExpiry>(new("rendition-expiry", minute) { FirstPause = minute }, (expiry, stopping) =>
+            expiry.SweepAsync(stopping)
+        );
     }
 
     private static S3Settings? ReadSettings(ConfigurationManager configuration)

@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.S3;
 using Microsoft.AspNetCore.Diagnostics;
@@ -8,14 +9,9 @@ namespace Broadsheet.Storage.Media;
 /// Checks S3 for the gauge, the process report and the log, and answers requests that it failed with 503. The process
 /// stays ready, because articles need no S3.
 /// </summary>
-internal sealed partial class MediaStoreMonitor(
-    S3MediaStore store,
-    TimeProvider time,
-    ILogger<MediaStoreMonitor> logger
-) : BackgroundService, IExceptionHandler
+internal sealed partial class MediaStoreMonitor(S3MediaStore store, ILogger<MediaStoreMonitor> logger)
+    : IExceptionHandler
 {
-    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
-
     private volatile string? problem;
 
     /// <summary>The reason why pictures cannot be read, or null. Anyone may see it.</summary>
@@ -40,14 +36,7 @@ internal sealed partial class MediaStoreMonitor(
         return true;
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stopping)
-    {
-        using var timer = new PeriodicTimer(Interval, time);
-        do await CheckAsync(stopping);
-        while (await timer.WaitForNextTickAsync(stopping));
-    }
-
-    private async Task CheckAsync(CancellationToken stopping)
+    public async Task CheckAsync(CancellationToken stopping)
     {
         try
         {

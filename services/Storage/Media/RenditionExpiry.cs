@@ -15,29 +15,17 @@ internal sealed partial class RenditionExpiry(
     IOptions<StorageOptions> options,
     TimeProvider time,
     ILogger<RenditionExpiry> logger
-) : BackgroundService
+)
 {
     // Renditions of earlier releases have no record. The record with this id is due one lifetime after the first sweep,
     // and then causes the only pass over all pictures.
     private const string UnrecordedId = "unrecorded";
     private const int BatchSize = 500;
 
-    private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
     private static readonly DateTimeOffset Never = new(9999, 1, 1, 0, 0, 0, TimeSpan.Zero);
     private static readonly HashSet<string> None = [];
 
     private readonly TimeSpan lifetime = options.Value.RenditionLifetime;
-
-    // Two loops, so that uses are recorded during a long sweep.
-    protected override Task ExecuteAsync(CancellationToken stopping) =>
-        Task.WhenAll(RepeatAsync(RecordUsesAsync, stopping), RepeatAsync(SweepAsync, stopping));
-
-    public override async Task StopAsync(CancellationToken cancellation)
-    {
-        await base.StopAsync(cancellation);
-        using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(1));
-        await TryAsync(RecordUsesAsync, limit.Token, CancellationToken.None);
-    }
 
     /// <summary>Writes the uses that were collected since the last call.</summary>
     public async Task RecordUsesAsync(CancellationToken cancellation)
@@ -126,30 +114,8 @@ internal sealed partial class RenditionExpiry(
         await uses.SetAsync(pass with { Oldest = Never }, cancellation);
     }
 
-    private async Task RepeatAsync(Func<CancellationToken, Task> work, CancellationToken stopping)
-    {
-        using var timer = new PeriodicTimer(Interval, time);
-        while (await timer.WaitForNextTickAsync(stopping))
-            await TryAsync(work, stopping, stopping);
-    }
-
-    private async Task TryAsync(Func<CancellationToken, Task> work, CancellationToken limit, CancellationToken stopping)
-    {
-        try
-        {
-            await work(limit);
-        }
-        catch (Exception exception) when (!stopping.IsCancellationRequested)
-        {
-            Log.Failed(logger, exception.Message);
-        }
-    }
-
     private static partial class Log
     {
-        [LoggerMessage(Level = LogLevel.Warning, Message = "Could not record or expire renditions: {Reason}")]
-        public static partial void Failed(ILogger logger, string reason);
-
         [LoggerMessage(
             Level = LogLevel.Information,
             Message = "Expiring renditions that have no recorded use, once: {Count} pictures checked"

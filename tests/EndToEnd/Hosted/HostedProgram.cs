@@ -35,6 +35,9 @@ internal sealed class HostedProgram(
     // The product blocks threads on SQLite and Lucene. With many sites, the pool would add threads too slowly.
     static HostedProgram() => ThreadPool.SetMinThreads(32, 32);
 
+    /// <summary>Runs instead of the assembly's <c>Main</c>, for a program with a module of a test.</summary>
+    public Func<string[], int>? EntryPoint { get; init; }
+
     /// <inheritdoc />
     public override bool IsRunning => !main.IsCompleted;
 
@@ -104,7 +107,7 @@ internal sealed class HostedProgram(
         ConsoleRouter.RouteTo(OpenLog());
         Starting.Value = this;
         using var subscription = DiagnosticListener.AllListeners.Subscribe(this);
-        Assembly.Load("Broadsheet." + name).EntryPoint!.Invoke(null, [all]);
+        _ = EntryPoint?.Invoke(all) ?? Assembly.Load("Broadsheet." + name).EntryPoint!.Invoke(null, [all]);
     }
 
     private void Configure(IServiceCollection services)

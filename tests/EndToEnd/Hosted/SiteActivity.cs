@@ -53,6 +53,7 @@ public sealed class SiteActivity
         jobsByProgram[program] = [
             .. services.GetServices<IHostedService>().OfType<IBackgroundJob>(),
             .. services.GetServices<IBackgroundJob>(),
+            .. services.GetServices<Job>(),
         ];
 
     internal void Remove(string program)
@@ -97,7 +98,7 @@ public sealed class SiteActivity
     }
 
     private IEnumerable<string> ListBusy() =>
-        Bus.ListUnderWay().Concat(Jobs.Where(job => !job.IsIdle).Select(job => job.GetType().Name));
+        Bus.ListUnderWay().Concat(Jobs.Where(job => !job.IsIdle).Select(job => job.ToString()!));
 
     // Requests between the services have the token. They do not count, because every reader causes them.
     private sealed class RequestCounter(SiteActivity activity) : DelegatingHandler

@@ -103,7 +103,6 @@ internal sealed class SimulatedSite : IAsyncDisposable
             bus
         );
         Orders = new ExecuteOrder(store, Editor, duplicates, bus);
-        sweep?.Dispose();
         sweep = new AnnouncementSweep(store, announcer, Editor, options, Time, NullLogger<AnnouncementSweep>.Instance);
     }
 
@@ -252,7 +251,6 @@ internal sealed class SimulatedSite : IAsyncDisposable
     {
         await StopReadersAsync();
         await Listeners.DisposeAsync();
-        sweep.Dispose();
         posts.Dispose();
         Directory.Delete(root, recursive: true);
     }

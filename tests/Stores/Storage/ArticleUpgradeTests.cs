@@ -1,5 +1,7 @@
 using Broadsheet.Contracts;
+using Broadsheet.Search.Queries;
 using Broadsheet.Storage.Articles;
+using Broadsheet.Storage.Backup;
 using Broadsheet.Storage.Copies;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
@@ -59,7 +61,7 @@ public abstract class ArticleUpgradeTests
         await using var services = await StorageServices.StartAsync(Store, time);
         await StoreAsync(First);
         await StoreAsync(First with { Headline = "Secret", Path = "/secret", Embargo = Noon.AddDays(1) });
-        using var sweep = ActivatorUtilities.CreateInstance<AnnouncementSweep>(services);
+        var sweep = ActivatorUtilities.CreateInstance<AnnouncementSweep>(services);
         await sweep.SweepAsync(None);
         var upgraded = (await Store.FindAsync(First.Id, None))!;
         Assert.Equal(

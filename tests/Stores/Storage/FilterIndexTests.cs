@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Site;
 using Broadsheet.Storage.Articles;
+using Broadsheet.Storage.Backup;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.WebUtilities;
@@ -121,7 +122,7 @@ public abstract class FilterIndexTests
 
         // Keys of an outdated revision are not written.
         await Store.FilterIndex.AddKeysAsync([CreateCommon(200)], default);
-        using var backfill = new FilterKeyBackfill(Store, TimeProvider.System, NullLogger<FilterKeyBackfill>.Instance);
+        var backfill = new FilterKeyBackfill(Store, NullLogger<FilterKeyBackfill>.Instance);
         Assert.Equal(3, await backfill.RunAsync(default));
         Assert.Equal(0, await backfill.RunAsync(default));
         await AssertListedAsync(100, 200, 400, 500);

@@ -1,5 +1,7 @@
 using Broadsheet.Contracts;
+using Broadsheet.Search.Queries;
 using Broadsheet.Storage;
+using Broadsheet.Storage.Backup;
 using Broadsheet.Storage.Media;
 using Broadsheet.Stores;
 using Broadsheet.Stores.Documents;
@@ -65,7 +67,6 @@ public sealed class RenditionExpiryTests : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        expiry?.Dispose();
         renditions.Dispose();
         sqlite?.Dispose();
         folder.Dispose();

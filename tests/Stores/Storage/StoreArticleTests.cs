@@ -1,8 +1,10 @@
 using System.Text;
 using System.Text.Json;
 using Broadsheet.Contracts;
+using Broadsheet.Search.Queries;
 using Broadsheet.Storage;
 using Broadsheet.Storage.Articles;
+using Broadsheet.Storage.Backup;
 using Broadsheet.Storage.LivePosts;
 using MassTransit.Testing;
 using Microsoft.AspNetCore.Http;
@@ -93,7 +95,7 @@ public abstract class StoreArticleTests : IAsyncLifetime
 
     private async Task<string> SweepAndListAnnouncedAsync()
     {
-        using var sweep = new AnnouncementSweep(
+        var sweep = new AnnouncementSweep(
             Store,
             services.GetRequiredService<ArticleAnnouncer>(),
             services.GetRequiredService<ArticleEditor>(),

@@ -203,7 +203,7 @@ public abstract class WebhookOrderTests : IHttpClientFactory
     private async Task RunWorkerAsync()
     {
         var sender = new DeliverySender(this, site, time);
-        using var worker = new DeliveryWorker(
+        var worker = new DeliveryWorker(
             Store,
             sender,
             new FeedClient(new(this), site),

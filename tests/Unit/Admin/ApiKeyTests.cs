@@ -4,7 +4,6 @@ using System.Text.Json.Nodes;
 using Broadsheet.Admin.Access;
 using Broadsheet.Tests.Unit.Ingestion;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Admin;
@@ -47,11 +46,7 @@ public sealed class ApiKeyTests
         Assert.Equal(["first key", "the agency", null], keys.Select(key => GetText(key!, "label")));
         // The times of use are stored once a minute, not by the requests.
         Assert.All(keys, key => Assert.Null(GetText(key!, "lastUsed")));
-        await service
-            .Services.GetServices<IHostedService>()
-            .OfType<ApiKeyUsageWriter>()
-            .Single()
-            .WriteUsageAsync(CancellationToken.None);
+        await service.Services.GetRequiredService<ApiKeyUsageWriter>().RunAsync(CancellationToken.None);
         Assert.Equal(
             [true, true, false],
             (await ListKeysAsync(second)).Select(key => GetText(key!, "lastUsed") is not null)

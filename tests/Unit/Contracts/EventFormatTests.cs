@@ -326,6 +326,7 @@ public sealed class EventFormatTests
                 ReportedAt = Noon,
                 Missing = new Dictionary<string, string> { ["index"] = "waiting for Storage" },
                 Backends = new Dictionary<string, string> { ["media"] = "files" },
+                Jobs = [new JobStatus("imports", Noon, 2, "Connection refused")],
                 Warnings = new Dictionary<string, string> { ["disk"] = "The disk is nearly full." },
                 Rebuilds =
                 [
@@ -455,8 +456,8 @@ public sealed class EventFormatTests
         var events = typeof(ArticleReceived)
             .Assembly.GetTypes()
             .Where(type => type.GetProperties().Any(property => property.Name.EndsWith("At", StringComparison.Ordinal)))
-            // A part of an event, with a time of its own.
-            .Except([typeof(SiteRecord)])
+            // Parts of events and responses, with times of their own.
+            .Except([typeof(SiteRecord), typeof(JobStatus), typeof(BackupStatus), typeof(ProcessStatus)])
             .ToList();
         Assert.Equal(
             Events.Select(row => row.Data.GetType()).OrderBy(type => type.Name),

@@ -1,8 +1,10 @@
 using System.Net;
 using System.Net.Security;
+using Broadsheet.Formats.Archives;
 using Broadsheet.Gateway;
 using Broadsheet.Gateway.Tls;
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Jobs;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
@@ -65,19 +67,19 @@ public sealed class ServerCertificateTests(GatewayFixture edge) : IClassFixture<
         var file = Path.Combine(AppContext.BaseDirectory, $"clock-{Guid.NewGuid():N}.pem");
         GatewayFixture.WriteCertificate(file);
         var time = new FakeTimeProvider();
-        using var certificate = new ServerCertificate(
+        var certificate = new ServerCertificate(
             Options.Create(new GatewayOptions { CertificateFile = file, CertificateKeyFile = file + ".key" }),
-            time,
             NullLogger<ServerCertificate>.Instance
         );
-        await certificate.StartAsync(CancellationToken.None);
+        using var runner = new JobRunner([certificate], null!, time, NullLogger<JobRunner>.Instance);
+        await runner.StartedAsync(CancellationToken.None);
         var renewed = GatewayFixture.WriteCertificate(file);
         await TestWait.UntilAsync(() =>
         {
             time.Advance(TimeSpan.FromSeconds(10));
             return certificate.Thumbprint == renewed;
         });
-        await certificate.StopAsync(CancellationToken.None);
+        await runner.StopAsync(CancellationToken.None);
     }
 
     [Fact]
@@ -85,7 +87,7 @@ public sealed class ServerCertificateTests(GatewayFixture edge) : IClassFixture<
     {
         var missing = new GatewayOptions { CertificateFile = Path.Combine(AppContext.BaseDirectory, "no-such.pem") };
         var told = Assert.Throws<StartException>(() =>
-            new ServerCertificate(Options.Create(missing), TimeProvider.System, NullLogger<ServerCertificate>.Instance)
+            new ServerCertificate(Options.Create(missing), NullLogger<ServerCertificate>.Instance)
         );
         Assert.Contains("Gateway:CertificateFile", told.Message);
     }

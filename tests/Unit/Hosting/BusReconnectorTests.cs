@@ -31,7 +31,6 @@ public sealed class BusReconnectorTests : IDisposable
 
     public void Dispose()
     {
-        reconnector.Dispose();
         broker.Dispose();
     }
 

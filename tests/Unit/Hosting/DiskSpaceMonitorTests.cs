@@ -35,7 +35,7 @@ public sealed class DiskSpaceMonitorTests
     [Fact]
     public void A_nearly_full_disk_is_logged_once_and_so_is_its_recovery()
     {
-        using var disk = CreateMonitor();
+        var disk = CreateMonitor();
         CheckSpace(disk, 2_000, times: 3);
         Assert.Empty(log.Lines);
         CheckSpace(disk, 1_000, times: 3);
@@ -51,7 +51,7 @@ public sealed class DiskSpaceMonitorTests
     [Fact]
     public void A_full_disk_refuses_writes_until_there_is_room()
     {
-        using var disk = CreateMonitor();
+        var disk = CreateMonitor();
         CheckSpace(disk, 40, times: 3);
         Assert.True(disk.IsFull);
         Assert.Throws<DiskFullException>(disk.ThrowIfFull);
@@ -68,7 +68,7 @@ public sealed class DiskSpaceMonitorTests
     public void Errors_about_a_full_disk_are_left_out_of_the_log()
     {
         const string Error = "SQLite Error 13: 'database or disk is full'.";
-        using var disk = CreateMonitor();
+        var disk = CreateMonitor();
         Assert.False(outages.Absorbs(LogLevel.Error, Error, null));
         CheckSpace(disk, 40);
         Assert.True(outages.Absorbs(LogLevel.Error, Error, null));
@@ -81,7 +81,7 @@ public sealed class DiskSpaceMonitorTests
     [Fact]
     public void Free_space_that_fluctuates_around_the_limit_is_logged_once()
     {
-        using var disk = CreateMonitor();
+        var disk = CreateMonitor();
         foreach (var megabytes in new[] { 1_000, 1_030, 1_000, 1_030 })
             CheckSpace(disk, megabytes);
         Assert.Single(log.Lines);
@@ -90,7 +90,7 @@ public sealed class DiskSpaceMonitorTests
     [Fact]
     public void A_write_that_fails_for_lack_of_space_marks_the_disk_full_for_ten_seconds()
     {
-        using var disk = CreateMonitor();
+        var disk = CreateMonitor();
         disk.ReportFullDisk("database or disk is full");
         disk.ReportFullDisk("database or disk is full");
         Assert.True(disk.IsFull);
@@ -104,7 +104,7 @@ public sealed class DiskSpaceMonitorTests
     [Fact]
     public void The_limits_are_lower_on_a_small_disk()
     {
-        using var disk = CreateMonitor(total: 24 * Megabyte);
+        var disk = CreateMonitor(total: 24 * Megabyte);
         freeBytes = 3 * Megabyte;
         disk.CheckSpace();
         Assert.Null(disk.Warning);

@@ -5,12 +5,11 @@ using Xunit;
 namespace Broadsheet.Tests.Unit.Hosting;
 
 /// <summary>A queue that stays long is reported, and a burst is not.</summary>
-public sealed class QueueLengthMonitorTests : IDisposable
+public sealed class QueueLengthMonitorTests
 {
     private readonly QueueLengthMonitor monitor = new(
         new Uri("amqp://127.0.0.1:1"),
-        new BusConnectionMonitor(NullLogger<BusConnectionMonitor>.Instance),
-        TimeProvider.System
+        new BusConnectionMonitor(NullLogger<BusConnectionMonitor>.Instance)
     );
 
     [Fact]
@@ -30,5 +29,4 @@ public sealed class QueueLengthMonitorTests : IDisposable
         monitor.Update(queues.ToDictionary(queue => queue.Queue, queue => queue.Length));
 
     /// <inheritdoc />
-    public void Dispose() => monitor.Dispose();
 }

@@ -28,8 +28,18 @@ public sealed class OpsTextTests
     [Fact]
     public void Every_key_in_the_views_has_a_text_and_every_act_has_one_in_the_audit_log()
     {
-        var folder = Path.Combine(ProjectReferenceTests.RepositoryRoot, "services/Ingestion/Admin/Ops");
-        var code = string.Concat(Directory.GetFiles(folder, "*.cs").Select(File.ReadAllText));
+        var code = string.Concat(
+            SourceFile
+                .All.Where(file =>
+                    file.IsProduct
+                    && (
+                        file.Path.Contains("/Ops/")
+                        || file.Lines.Contains("using Broadsheet.Api.Ops;")
+                            && file.Path.EndsWith("Pages.cs", StringComparison.Ordinal)
+                    )
+                )
+                .SelectMany(file => file.Lines)
+        );
         var names = Regex
             .Matches(code, "\"([a-z]+\\.[a-zA-Z.]*[a-z])\"")
             .Select(found => found.Groups[1].Value)

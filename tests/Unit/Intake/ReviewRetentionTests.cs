@@ -2,6 +2,7 @@ using Broadsheet.Hosting.Metrics;
 using Broadsheet.Ingestion;
 using Broadsheet.Ingestion.Intake;
 using Broadsheet.Ingestion.Intake.Review;
+using Broadsheet.Search.Queries;
 using Broadsheet.Stores.Documents;
 using Broadsheet.Tests.Unit.Hosting.Metrics;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -38,7 +39,6 @@ public sealed class ReviewRetentionTests : IDisposable
 
     public void Dispose()
     {
-        retention.Dispose();
         file.Dispose();
         Directory.Delete(folder, recursive: true);
     }

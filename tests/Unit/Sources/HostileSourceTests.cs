@@ -1,10 +1,12 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Text;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Ingestion.Intake;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.Polling;
 using Broadsheet.Text;
+using Microsoft.Extensions.Logging.Abstractions;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Sources;
@@ -69,14 +71,15 @@ public sealed class HostileSourceTests : HttpMessageHandler, IHttpClientFactory
                     },
                     CancellationToken.None
                 );
-        await poller.StartAsync(CancellationToken.None);
+        using var runner = new JobRunner([poller], null!, TimeProvider.System, NullLogger<JobRunner>.Instance);
+        await runner.StartedAsync(CancellationToken.None);
         await allRead.Task.WaitAsync(TimeSpan.FromMinutes(2));
         // The last requests have arrived, but their results may not be stored yet.
         await TestWait.UntilAsync(async () =>
             (await services.Sources.ListAsync(CancellationToken.None)).Count(source => source.State.GivenUp is not null)
             >= HostileCount
         );
-        await poller.StopAsync(CancellationToken.None);
+        await runner.StopAsync(CancellationToken.None);
 
         foreach (var source in await services.Sources.ListAsync(CancellationToken.None))
         {

@@ -68,7 +68,6 @@ public sealed class HubSubscriberTests : HttpMessageHandler, IHttpClientFactory
     {
         if (disposing)
         {
-            subscriptions.Dispose();
             file.Dispose();
             Directory.Delete(folder, recursive: true);
         }

@@ -4,9 +4,11 @@ using System.Net.Http.Headers;
 using System.Text;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Ingestion.Intake;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Sources;
+using Microsoft.Extensions.Logging.Abstractions;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Sources;
@@ -70,9 +72,10 @@ public sealed class PollWorkerTests : HttpMessageHandler, IHttpClientFactory
                 CancellationToken.None
             );
         }
-        await poller.StartAsync(CancellationToken.None);
+        using var runner = new JobRunner([poller], null!, TimeProvider.System, NullLogger<JobRunner>.Instance);
+        await runner.StartedAsync(CancellationToken.None);
         await allRead.Task.WaitAsync(TimeSpan.FromMinutes(2));
-        await poller.StopAsync(CancellationToken.None);
+        await runner.StopAsync(CancellationToken.None);
 
         Assert.InRange(peakPolls, 1, MaxPolls);
         Assert.InRange(peakPollsPerHost, 1, MaxPollsPerHost);

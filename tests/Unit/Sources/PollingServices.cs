@@ -45,7 +45,7 @@ internal sealed class PollingServices : IDisposable
         Queue = queue ?? new ReadingQueue(time);
         var fetcher = new Fetcher(network, this.options.Value.Fetch, time);
         var subscriptions = new SqliteDocumentCollection<Subscription>(file.Sqlite, SubscriptionStore.Schema);
-        var finder = new KilledArticleFinder(new(network), NullLogger<KilledArticleFinder>.Instance);
+        var finder = new KilledArticleFinder(new(new AbsentService()), NullLogger<KilledArticleFinder>.Instance);
         var bus = new BusConnectionMonitor(NullLogger<BusConnectionMonitor>.Instance);
         Reviews = new SqliteDocumentCollection<ReviewItem>(file.Sqlite, ReviewItem.Schema);
         var outbox = new Outbox(Acceptances, null!, null!, null!, null!, null!, time, NullLogger<Outbox>.Instance);
@@ -116,4 +116,15 @@ internal sealed class PollingServices : IDisposable
         new(Sources, Poller, Queue, hosts, options, time, NullLogger<PollWorker>.Instance);
 
     public void Dispose() => file.Dispose();
+
+    private sealed class AbsentService : HttpMessageHandler, IHttpClientFactory
+    {
+        public HttpClient CreateClient(string name) =>
+            new(this, disposeHandler: false) { BaseAddress = new("http://search") };
+
+        protected override Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request,
+            CancellationToken cancellationToken
+        ) => throw new HttpRequestException("Connection refused");
+    }
 }

@@ -4,6 +4,7 @@ using System.Net;
 using Broadsheet.Contracts;
 using Broadsheet.Fetching;
 using Broadsheet.Ingestion;
+using Broadsheet.Search.Queries;
 using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
 using Broadsheet.Webhooks;
@@ -65,6 +66,20 @@ public sealed class DeliveryTests : HttpMessageHandler, IHttpClientFactory
 
         var delivered = accepted.SelectMany(delivery => delivery.Body.Split(' ')).Select(ParseNumber).ToList();
         Assert.Equal(Enumerable.Range(0, 120), delivered.Order());
+    }
+
+    [Fact]
+    public async Task A_stop_gives_back_the_messages_that_were_taken()
+    {
+        await SubscribeAsync("hanging", null);
+        var message = CreateMessage("hanging", 1);
+        await store.AddDeliveriesAsync([message], None);
+        using var stopping = new CancellationTokenSource();
+        var round = worker.RunAsync(isSlow: false, stopping.Token);
+        await TestWait.UntilAsync(async () => (await store.Deliveries.FindAsync(message.Id, None))!.Due > time.Now());
+        await stopping.CancelAsync();
+        await round;
+        Assert.Equal(time.Now(), (await store.Deliveries.FindAsync(message.Id, None))!.Due);
     }
 
     [Fact]
@@ -138,6 +153,8 @@ public sealed class DeliveryTests : HttpMessageHandler, IHttpClientFactory
             return ReadFeed(request.RequestUri);
         if (host == "silent" && away.Contains("silent for ever"))
             return await never.Task;
+        if (host == "hanging")
+            await never.Task.WaitAsync(cancellationToken);
         if (away.Contains(host))
             return new HttpResponseMessage(HttpStatusCode.BadGateway);
         var id = request.Headers.TryGetValues("webhook-id", out var ids) ? ids.First() : "";
@@ -149,7 +166,6 @@ public sealed class DeliveryTests : HttpMessageHandler, IHttpClientFactory
     {
         if (disposing)
         {
-            worker.Dispose();
             file.Dispose();
             Directory.Delete(folder, recursive: true);
         }

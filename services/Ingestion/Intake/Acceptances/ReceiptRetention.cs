@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Options;
@@ -15,26 +16,15 @@ internal sealed partial class ReceiptRetention(
     IOptions<IngestionOptions> options,
     TimeProvider time,
     ILogger<ReceiptRetention> logger
-) : BackgroundService, IBackgroundJob
+) : Job(new("receipt-expiry", Interval) { ExclusiveIn = ServiceOptions.IngestionName })
 {
     private const int BatchSize = 500;
     private static readonly TimeSpan Interval = TimeSpan.FromHours(1);
-    private readonly JobTimer timer = new(time);
 
-    public bool IsIdle => timer.IsWaiting;
-
-    protected override async Task ExecuteAsync(CancellationToken stopping)
+    public override async Task RunAsync(CancellationToken stopping)
     {
-        for (; ; await timer.WaitAsync(Interval, stopping))
-            try
-            {
-                if (await ExpireAsync(stopping) is > 0 and var count)
-                    Log.Expired(logger, count);
-            }
-            catch (Exception exception) when (!stopping.IsCancellationRequested)
-            {
-                Log.Failed(logger, exception.Message);
-            }
+        if (await ExpireAsync(stopping) is > 0 and var count)
+            Log.Expired(logger, count);
     }
 
     /// <summary>Expires all receipts that are due, and returns how many.</summary>
@@ -55,11 +45,5 @@ internal sealed partial class ReceiptRetention(
     {
         [LoggerMessage(Level = LogLevel.Information, Message = "Expired {Count} receipts")]
         public static partial void Expired(ILogger logger, int count);
-
-        [LoggerMessage(
-            Level = LogLevel.Warning,
-            Message = "Could not expire receipts ({Reason}); trying again in an hour"
-        )]
-        public static partial void Failed(ILogger logger, string reason);
     }
 }

@@ -27,7 +27,14 @@ internal sealed partial class DropFolderWatcher(
     IOptions<SiteOptions> site,
     TimeProvider time,
     ILogger<DropFolderWatcher> logger
-) : BackgroundService, IBackgroundJob
+)
+    : Job(
+        new("drop-folder", CheckInterval)
+        {
+            IsPolling = true,
+            IsEnabled = !string.IsNullOrWhiteSpace(options.Value.DropFolder),
+        }
+    )
 {
     // A picture that no document has named for this long is moved to <c>failed/</c>.
     private static readonly TimeSpan PictureWait = TimeSpan.FromMinutes(2);
@@ -41,40 +48,18 @@ internal sealed partial class DropFolderWatcher(
     private static readonly TimeSpan LogInterval = TimeSpan.FromSeconds(5);
 
     private (int Done, int Failed, int Found, DateTimeOffset Told) progress;
-    private readonly JobTimer timer = new(time);
 
-    public bool IsIdle => string.IsNullOrWhiteSpace(options.Value.DropFolder) || timer.IsWaiting;
-
-    public void PollNow() => timer.Wake();
-
-    /// <inheritdoc />
-    protected override async Task ExecuteAsync(CancellationToken stopping)
+    public override async Task RunAsync(CancellationToken stopping)
     {
-        if (string.IsNullOrWhiteSpace(options.Value.DropFolder))
+        // If several processes share a data folder, one of them watches. When it ends, another takes over.
+        if (!Path.IsPathRooted(options.Value.DropFolder) && !data.TryLock())
             return;
-        try
-        {
-            // If several processes share a data folder, one of them watches. When it ends, another takes over.
-            while (!Path.IsPathRooted(options.Value.DropFolder) && !data.TryLock())
-                await timer.WaitAsync(CheckInterval, stopping);
-            var folder = FindRoot();
-            for (; ; await timer.WaitAsync(CheckInterval, stopping))
-            {
-                try
-                {
-                    Directory.CreateDirectory(folder);
-                    foreach (var part in ListFolders(folder))
-                        while (await ProcessFilesAsync(part, stopping) > 0)
-                            LogProgress(last: false);
-                    LogProgress(last: true);
-                }
-                catch (Exception exception) when (!stopping.IsCancellationRequested)
-                {
-                    Log.NotTaken(logger, folder, exception.Message);
-                }
-            }
-        }
-        catch (OperationCanceledException) when (stopping.IsCancellationRequested) { }
+        var folder = FindRoot();
+        Directory.CreateDirectory(folder);
+        foreach (var part in ListFolders(folder))
+            while (await ProcessFilesAsync(part, stopping) > 0)
+                LogProgress(last: false);
+        LogProgress(last: true);
     }
 
     private string FindRoot() =>
@@ -300,11 +285,5 @@ internal sealed partial class DropFolderWatcher(
             Message = "The pictures of {Name} could not be stored ({Reason}); trying again"
         )]
         public static partial void PicturesNotStored(ILogger logger, string name, string reason);
-
-        [LoggerMessage(
-            Level = LogLevel.Warning,
-            Message = "Could not process the files of {Folder} ({Reason}); trying again"
-        )]
-        public static partial void NotTaken(ILogger logger, string folder, string reason);
     }
 }

@@ -1,4 +1,6 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Options;
@@ -11,7 +13,7 @@ internal sealed partial class ReviewRetention(
     IOptions<IngestionOptions> options,
     TimeProvider time,
     ILogger<ReviewRetention> logger
-) : BackgroundService
+) : Job(new("review-expiry", Interval) { FirstPause = Interval, ExclusiveIn = ServiceOptions.IngestionName })
 {
     private const int BatchSize = 100;
     private const string State = nameof(ReviewItem.State);
@@ -34,19 +36,7 @@ internal sealed partial class ReviewRetention(
         );
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stopping)
-    {
-        using var timer = new PeriodicTimer(Interval, time);
-        while (await timer.WaitForNextTickAsync(stopping))
-            try
-            {
-                await ExpireAsync(stopping);
-            }
-            catch (Exception exception) when (!stopping.IsCancellationRequested)
-            {
-                Log.Failed(logger, exception.Message);
-            }
-    }
+    public override Task RunAsync(CancellationToken stopping) => ExpireAsync(stopping);
 
     /// <summary>
     /// Rejects items that nobody has decided in time. Decided ones are deleted after the same time again, so that a
@@ -97,8 +87,5 @@ internal sealed partial class ReviewRetention(
             Message = "Rejected article {Id}, which waited for review for {Days} days"
         )]
         public static partial void Expired(ILogger logger, string id, double days);
-
-        [LoggerMessage(Level = LogLevel.Warning, Message = "Could not clear old review items ({Reason}); trying again")]
-        public static partial void Failed(ILogger logger, string reason);
     }
 }

@@ -20,7 +20,7 @@ internal sealed partial class PollWorker(
     IOptions<IngestionOptions> options,
     TimeProvider time,
     ILogger<PollWorker> logger
-) : BackgroundService, IBackgroundJob
+) : Job(new("source-polls", CheckInterval) { IsPolling = true }), IDisposable
 {
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(1);
 
@@ -29,7 +29,6 @@ internal sealed partial class PollWorker(
     private static readonly TimeSpan ClaimTime = TimeSpan.FromMinutes(5);
 
     private readonly SemaphoreSlim slots = new(options.Value.PollsAtOnce);
-    private readonly JobTimer timer = new(time);
     private readonly ConcurrentDictionary<Task, bool> running = new();
 
     // Each of these polls may need memory for a document of many megabytes.
@@ -39,53 +38,36 @@ internal sealed partial class PollWorker(
     /// <summary>The running polls.</summary>
     public int Running => options.Value.PollsAtOnce - slots.CurrentCount;
 
-    public bool IsIdle => running.IsEmpty && timer.IsWaiting;
+    protected override bool HasWork => !running.IsEmpty;
 
-    public void PollNow() => timer.Wake();
-
-    /// <inheritdoc />
-    protected override async Task ExecuteAsync(CancellationToken stopping)
+    public override async Task RunAsync(CancellationToken stopping)
     {
-        try
+        while (true)
         {
-            while (true)
-            {
-                await slots.WaitAsync(stopping);
-                if (await NextDueAsync(stopping) is { } source)
-                {
-                    Start(source, stopping);
-                    continue;
-                }
-                slots.Release();
-                await timer.WaitAsync(CheckInterval, stopping);
-            }
-        }
-        catch (OperationCanceledException) when (stopping.IsCancellationRequested)
-        {
-            await Task.WhenAll(running.Keys);
+            // Only this loop takes slots, so one that it has seen free stays free.
+            await slots.WaitAsync(stopping);
+            slots.Release();
+            if (await NextDueAsync(stopping) is not { } source)
+                return;
+            await slots.WaitAsync(stopping);
+            Start(source, stopping);
         }
     }
 
+    public override Task ReleaseAsync(CancellationToken cancellation) => Task.WhenAll(running.Keys);
+
     private async Task<FeedSource?> NextDueAsync(CancellationToken stopping)
     {
-        try
+        var busy = hosts.ListBusy();
+        if (slowCount >= maxSlow)
+            busy = [.. busy.Union(queue.SlowHosts())];
+        while (await sources.ClaimDueAsync(time.Now(), time.Now() + ClaimTime, busy, stopping) is { } source)
         {
-            var busy = hosts.ListBusy();
-            if (slowCount >= maxSlow)
-                busy = [.. busy.Union(queue.SlowHosts())];
-            while (await sources.ClaimDueAsync(time.Now(), time.Now() + ClaimTime, busy, stopping) is { } source)
-            {
-                if (hosts.FindPauseEnd(new Uri(source.Address)) is not { } pauseEnd)
-                    return source;
-                await sources.SetStateAsync(source.Id, source.State with { NextPoll = pauseEnd }, stopping);
-            }
-            return null;
+            if (hosts.FindPauseEnd(new Uri(source.Address)) is not { } pauseEnd)
+                return source;
+            await sources.SetStateAsync(source.Id, source.State with { NextPoll = pauseEnd }, stopping);
         }
-        catch (Exception exception) when (!stopping.IsCancellationRequested)
-        {
-            Log.Failed(logger, exception.Message);
-            return null;
-        }
+        return null;
     }
 
     private void Start(FeedSource source, CancellationToken stopping)
@@ -122,25 +104,14 @@ internal sealed partial class PollWorker(
             Interlocked.Add(ref slowCount, isSlow ? -1 : 0);
             slots.Release();
             if (hosts.EndRequest(host))
-                timer.Wake();
+                Wake();
         }
     }
 
-    /// <inheritdoc />
-    public override void Dispose()
-    {
-        base.Dispose();
-        slots.Dispose();
-    }
+    public void Dispose() => slots.Dispose();
 
     private static partial class Log
     {
-        [LoggerMessage(
-            Level = LogLevel.Warning,
-            Message = "Could not look for sources that are due ({Reason}); trying again"
-        )]
-        public static partial void Failed(ILogger logger, string reason);
-
         [LoggerMessage(
             Level = LogLevel.Warning,
             Message = "Source {Name} could not be polled ({Reason}); it is tried again in a few minutes"

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Ingestion.Intake;
 using Broadsheet.Ingestion.Sources.Agencies;
 
@@ -71,8 +72,8 @@ internal static class Schedule
             return null;
         var every = FindInterval(source) ?? options.PollEvery;
         var longest = Longer(every, options.LongestPoll);
-        var pause = Shorter(every * Math.Pow(2, Math.Min(failures - 1, 20)), longest);
-        return Longer(Shorter(pause, longest), Shorter(problem.RetryAfter ?? TimeSpan.Zero, LongestRetryAfter));
+        var pause = Backoff.GetPause(failures, every, longest);
+        return Longer(pause, Shorter(problem.RetryAfter ?? TimeSpan.Zero, LongestRetryAfter));
     }
 
     /// <summary>Average number of new items per day, after a poll with new items.</summary>

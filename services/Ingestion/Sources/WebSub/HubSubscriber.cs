@@ -24,7 +24,7 @@ internal sealed partial class HubSubscriber(
     IOptions<SiteOptions> site,
     TimeProvider time,
     ILogger<HubSubscriber> logger
-) : BackgroundService, IBackgroundJob
+) : Job(new("hub-subscriptions", LookEvery) { IsPolling = true, IsEnabled = options.Value.WebSub.Enabled })
 {
     private const int Redirects = 5;
     private static readonly TimeSpan LookEvery = TimeSpan.FromSeconds(1);
@@ -33,7 +33,6 @@ internal sealed partial class HubSubscriber(
     private static readonly TimeSpan LongestLease = TimeSpan.FromDays(365);
 
     private readonly WebSubOptions settings = options.Value.WebSub;
-    private readonly JobTimer timer = new(time);
 
     /// <summary>
     /// Subscribes to the hub of a source, if it names one. Returns whether the hub already delivers changes.
@@ -169,31 +168,7 @@ internal sealed partial class HubSubscriber(
             cancellation
         );
 
-    public bool IsIdle => !settings.Enabled || timer.IsWaiting;
-
-    public void PollNow() => timer.Wake();
-
-    /// <inheritdoc />
-    protected override async Task ExecuteAsync(CancellationToken stopping)
-    {
-        if (!settings.Enabled)
-            return;
-        try
-        {
-            for (; ; await timer.WaitAsync(LookEvery, stopping))
-            {
-                try
-                {
-                    await RequestDueAsync(stopping);
-                }
-                catch (Exception exception) when (!stopping.IsCancellationRequested)
-                {
-                    Log.Failed(logger, exception.Message);
-                }
-            }
-        }
-        catch (OperationCanceledException) when (stopping.IsCancellationRequested) { }
-    }
+    public override Task RunAsync(CancellationToken stopping) => RequestDueAsync(stopping);
 
     /// <summary>Sends the requests that are due.</summary>
     internal async Task RequestDueAsync(CancellationToken cancellation) =>
@@ -272,11 +247,5 @@ internal sealed partial class HubSubscriber(
 
         [LoggerMessage(Level = LogLevel.Warning, Message = "No subscription at the hub {Hub}: {Problem}")]
         public static partial void NotAsked(ILogger logger, string hub, string problem);
-
-        [LoggerMessage(
-            Level = LogLevel.Warning,
-            Message = "Could not look for subscriptions to renew ({Reason}); trying again"
-        )]
-        public static partial void Failed(ILogger logger, string reason);
     }
 }

@@ -1,4 +1,6 @@
 using System.Text.Json.Nodes;
+using Broadsheet.Hosting.Backup;
+using Broadsheet.Hosting.Jobs;
 
 namespace Broadsheet.Search.Engines.OpenSearch;
 
@@ -56,7 +58,7 @@ internal sealed class BulkWriter(OpenSearchClient client, TimeProvider time) : I
                     continue;
                 if (++rejections == MaxAttempts)
                     throw new EngineUnavailableException(OpenSearchClient.Overloaded);
-                await Task.Delay(FirstPause * Math.Pow(2, rejections - 1), time, cancellation);
+                await Task.Delay(Backoff.GetPause(rejections, FirstPause, TimeSpan.FromMinutes(1)), time, cancellation);
             }
             return results;
         }

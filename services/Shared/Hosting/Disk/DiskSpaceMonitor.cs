@@ -1,6 +1,6 @@
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Logging;
 using Broadsheet.Hosting.Metrics;
-using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
@@ -11,7 +11,7 @@ namespace Broadsheet.Hosting.Disk;
 /// articles are refused, while the remaining space is enough to store, index and show those that were accepted before.
 /// Pages are still served.
 /// </summary>
-public sealed partial class DiskSpaceMonitor : BackgroundService
+public sealed partial class DiskSpaceMonitor : Job
 {
     private const string Outage = "disk";
     private const long Megabyte = 1_000_000;
@@ -52,7 +52,8 @@ public sealed partial class DiskSpaceMonitor : BackgroundService
         TimeProvider time,
         ILogger<DiskSpaceMonitor> logger,
         Func<string, (long Free, long Total)?> measure
-    ) =>
+    )
+        : base(new("disk-space", Interval)) =>
         (this.data, this.options, this.outages, this.time, this.logger, this.measure) = (
             data,
             options.Value,
@@ -137,15 +138,10 @@ public sealed partial class DiskSpaceMonitor : BackgroundService
     }
 
     /// <inheritdoc />
-    protected override async Task ExecuteAsync(CancellationToken stopping)
+    public override Task RunAsync(CancellationToken stopping)
     {
-        using var timer = new PeriodicTimer(Interval, time);
-        try
-        {
-            do CheckSpace();
-            while (await timer.WaitForNextTickAsync(stopping));
-        }
-        catch (OperationCanceledException) when (stopping.IsCancellationRequested) { }
+        CheckSpace();
+        return Task.CompletedTask;
     }
 
     private void LogFullOnce(string reason)

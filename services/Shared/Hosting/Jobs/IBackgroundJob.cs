@@ -2,7 +2,7 @@ namespace Broadsheet.Hosting.Jobs;
 
 /// <summary>
 /// Work that a process does outside requests and events. A host asks all its jobs to learn whether the site has
-/// settled. It finds them among the hosted services, and among the services that are registered as this type.
+/// settled. It finds them among the hosted services, and those that are registered as this type or as a job.
 /// </summary>
 public interface IBackgroundJob
 {

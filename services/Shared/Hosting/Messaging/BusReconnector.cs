@@ -1,6 +1,6 @@
 using System.Net.Sockets;
+using Broadsheet.Hosting.Jobs;
 using MassTransit;
-using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
 namespace Broadsheet.Hosting.Messaging;
@@ -19,7 +19,7 @@ internal sealed partial class BusReconnector(
     Uri broker,
     TimeProvider time,
     ILogger<BusReconnector> logger
-) : BackgroundService
+) : Job(new("bus-reconnection", Interval) { FirstPause = Interval, IsMonitor = true })
 {
     private const int AmqpPort = 5672;
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
@@ -27,18 +27,12 @@ internal sealed partial class BusReconnector(
     // Time that MassTransit gets to reconnect by itself. It doubles after each restart without success, since a
     // connection may be slow rather than stuck.
     private static readonly TimeSpan InitialPatience = TimeSpan.FromSeconds(10);
-    private const int MaxDoublings = 4;
+    private static readonly TimeSpan LongestPatience = TimeSpan.FromSeconds(160);
     private static readonly TimeSpan RestartTimeout = TimeSpan.FromSeconds(30);
 
     private readonly Dictionary<Uri, Outage> outages = [];
 
-    /// <inheritdoc />
-    protected override async Task ExecuteAsync(CancellationToken stopping)
-    {
-        using var timer = new PeriodicTimer(Interval, time);
-        while (await timer.WaitForNextTickAsync(stopping))
-            await CheckQueuesAsync(stopping);
-    }
+    public override Task RunAsync(CancellationToken stopping) => CheckQueuesAsync(stopping);
 
     /// <summary>Restarts the queues that have been disconnected for too long.</summary>
     public async Task CheckQueuesAsync(CancellationToken stopping)
@@ -57,7 +51,10 @@ internal sealed partial class BusReconnector(
         {
             if (!outages.TryGetValue(queue.InputAddress, out var outage))
                 outage = outages[queue.InputAddress] = new(time.GetTimestamp(), 0);
-            if (time.GetElapsedTime(outage.Since) < InitialPatience * (1 << Math.Min(outage.Restarts, MaxDoublings)))
+            if (
+                time.GetElapsedTime(outage.Since)
+                < Backoff.GetPause(outage.Restarts + 1, InitialPatience, LongestPatience)
+            )
                 continue;
             await RestartQueueAsync(queue, stopping);
             outages[queue.InputAddress] = new(time.GetTimestamp(), outage.Restarts + 1);

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Metrics;
 using MassTransit;
 using Microsoft.Extensions.Configuration;
@@ -158,10 +159,9 @@ public static class BusRegistration
     {
         builder.Services.AddSingleton(provider => new QueueLengthMonitor(
             broker,
-            provider.GetRequiredService<BusConnectionMonitor>(),
-            provider.GetRequiredService<TimeProvider>()
+            provider.GetRequiredService<BusConnectionMonitor>()
         ));
-        builder.Services.AddHostedService(provider => provider.GetRequiredService<QueueLengthMonitor>());
+        builder.Services.AddSingleton<Job>(provider => provider.GetRequiredService<QueueLengthMonitor>());
         builder.AddWarning("queue", provider => provider.GetRequiredService<QueueLengthMonitor>().Warning);
     }
 
@@ -215,13 +215,13 @@ public static class BusRegistration
                 rabbit.ConfigureEndpoints(context);
             }
         );
-        bus.AddHostedService(services => new BusReconnector(
+        bus.AddSingleton<Job>(services => new BusReconnector(
             services.GetRequiredService<BusConnectionMonitor>(),
             broker,
             services.GetRequiredService<TimeProvider>(),
             services.GetRequiredService<ILogger<BusReconnector>>()
         ));
-        bus.AddHostedService(services => ActivatorUtilities.CreateInstance<RetiredQueueCleaner>(services, broker));
+        bus.AddSingleton<Job>(services => ActivatorUtilities.CreateInstance<RetiredQueueCleaner>(services, broker));
     }
 
     // MassTransit indents by default, and each consumer would read past the spaces several times.

@@ -124,7 +124,7 @@ public abstract partial class ExportSync<T>(
             cutOff.OnBusRestored();
         try
         {
-            var pause = TimeSpan.FromMilliseconds(250);
+            var failures = 0;
             while (true)
             {
                 try
@@ -133,7 +133,7 @@ public abstract partial class ExportSync<T>(
                     await SyncOnceAsync(stopping);
                     Volatile.Write(ref syncedAt, startedAt);
                     NotReadyReason = null;
-                    pause = TimeSpan.FromMilliseconds(250);
+                    failures = 0;
                     await timer.WaitAsync(bus.IsConnected ? Interval : IntervalWhileCutOff, stopping);
                 }
                 catch (Exception exception) when (!stopping.IsCancellationRequested)
@@ -143,10 +143,13 @@ public abstract partial class ExportSync<T>(
                         NotReadyReason = null;
                     if (Rebuild is { IsDone: false } unfinished)
                         Rebuild = unfinished with { Error = exception.Message };
-                    if (pause < TimeSpan.FromSeconds(1))
+                    if (++failures <= 2)
                         Log.Failed(logger, exception.Message);
-                    await Task.Delay(pause, time, stopping);
-                    pause = pause * 2 > TimeSpan.FromSeconds(10) ? TimeSpan.FromSeconds(10) : pause * 2;
+                    await Task.Delay(
+                        Backoff.GetPause(failures, TimeSpan.FromMilliseconds(250), TimeSpan.FromSeconds(10)),
+                        time,
+                        stopping
+                    );
                 }
             }
         }

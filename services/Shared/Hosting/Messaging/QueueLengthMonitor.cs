@@ -1,5 +1,5 @@
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Metrics;
-using Microsoft.Extensions.Hosting;
 using RabbitMQ.Client;
 using RabbitMQ.Client.Exceptions;
 
@@ -9,8 +9,15 @@ namespace Broadsheet.Hosting.Messaging;
 /// Asks RabbitMQ every fifteen seconds how many messages wait in the durable queues of this process, and warns if a
 /// queue stays long. Any broker answers that over AMQP, also one whose management interface is closed.
 /// </summary>
-internal sealed class QueueLengthMonitor(Uri broker, BusConnectionMonitor monitor, TimeProvider time)
-    : BackgroundService
+internal sealed class QueueLengthMonitor(Uri broker, BusConnectionMonitor monitor)
+    : Job(
+        new("queue-lengths", Interval)
+        {
+            FirstPause = Interval,
+            Timeout = Timeout,
+            IsMonitor = true,
+        }
+    )
 {
     // A burst of this size is handled before the next reading.
     private const uint LongQueue = 1_000;
@@ -23,33 +30,20 @@ internal sealed class QueueLengthMonitor(Uri broker, BusConnectionMonitor monito
     /// <summary>A sentence about the longest queue that was long twice in a row, or null.</summary>
     public string? Warning { get; private set; }
 
-    /// <inheritdoc />
-    protected override async Task ExecuteAsync(CancellationToken stopping)
+    public override async Task RunAsync(CancellationToken stopping)
     {
-        using var timer = new PeriodicTimer(Interval, time);
+        IReadOnlyDictionary<string, uint> current = new Dictionary<string, uint>();
         try
         {
-            while (await timer.WaitForNextTickAsync(stopping))
-            {
-                using var limit = CancellationTokenSource.CreateLinkedTokenSource(stopping);
-                limit.CancelAfter(Timeout);
-                try
-                {
-                    Update(await ReadLengthsAsync(limit.Token).WaitAsync(limit.Token));
-                }
-                catch (Exception) when (!stopping.IsCancellationRequested)
-                {
-                    // The connection of the bus reports an absent broker.
-                    Update(new Dictionary<string, uint>());
-                }
-            }
+            current = await ReadLengthsAsync(stopping).WaitAsync(stopping);
         }
-        catch (OperationCanceledException) when (stopping.IsCancellationRequested) { }
         finally
         {
-            await CloseAsync();
+            Update(current);
         }
     }
+
+    public override Task ReleaseAsync(CancellationToken cancellation) => CloseAsync();
 
     /// <summary>Compares a reading with the one before.</summary>
     internal void Update(IReadOnlyDictionary<string, uint> current)

@@ -1,4 +1,4 @@
-using Microsoft.Extensions.Hosting;
+using Broadsheet.Hosting.Jobs;
 using Microsoft.Extensions.Logging;
 using RabbitMQ.Client;
 using RabbitMQ.Client.Exceptions;
@@ -12,31 +12,28 @@ namespace Broadsheet.Hosting.Messaging;
 internal sealed partial class RetiredQueueCleaner(
     Uri broker,
     IEnumerable<RetiredQueue> queues,
-    TimeProvider time,
     ILogger<RetiredQueueCleaner> logger
-) : BackgroundService
+)
+    : Job(
+        new("retired-queues", Interval)
+        {
+            FirstPause = Interval,
+            Timeout = Timeout,
+            IsMonitor = true,
+            IsEnabled = queues.Any(),
+        }
+    )
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
 
-    protected override async Task ExecuteAsync(CancellationToken stopping)
+    private List<string> left = [.. queues.Select(queue => queue.Name)];
+
+    public override async Task RunAsync(CancellationToken stopping)
     {
-        var left = queues.Select(queue => queue.Name).ToList();
-        // Ends when none is left, because the broker logs each question about a missing queue as an error.
-        while (left.Count > 0)
-        {
-            await Task.Delay(Interval, time, stopping);
-            using var limit = CancellationTokenSource.CreateLinkedTokenSource(stopping);
-            limit.CancelAfter(Timeout);
-            try
-            {
-                left = await DeleteUnusedAsync(left, limit.Token).WaitAsync(limit.Token);
-            }
-            catch (Exception exception) when (!stopping.IsCancellationRequested)
-            {
-                Log.Failed(logger, exception.Message);
-            }
-        }
+        // The broker logs each question about a missing queue as an error.
+        if (left.Count > 0)
+            left = await DeleteUnusedAsync(left, stopping);
     }
 
     // Returns the queues that are still in use. Quorum queues do not support AMQP's own "if unused".
@@ -72,9 +69,5 @@ internal sealed partial class RetiredQueueCleaner(
     {
         [LoggerMessage(Level = LogLevel.Information, Message = "Deleted the queue {Queue} of an earlier release")]
         public static partial void Deleted(ILogger logger, string queue);
-
-        // The connection of the bus warns of an absent broker.
-        [LoggerMessage(Level = LogLevel.Debug, Message = "Could not check the queues of earlier releases ({Reason})")]
-        public static partial void Failed(ILogger logger, string reason);
     }
 }

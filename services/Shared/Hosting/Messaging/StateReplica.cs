@@ -83,7 +83,7 @@ public abstract partial class StateReplica<T>(
                         Log.Failed(logger, service, exception.Message);
                 }
                 var pause =
-                    failures > 0 ? TimeSpan.FromMilliseconds(Math.Min(5_000, 100 << Math.Min(failures, 6)))
+                    failures > 0 ? Backoff.GetPause(failures, TimeSpan.FromMilliseconds(200), IntervalWhileCutOff)
                     : bus.IsConnected ? Interval
                     : IntervalWhileCutOff;
                 await timer.WaitAsync(pause, stopping);

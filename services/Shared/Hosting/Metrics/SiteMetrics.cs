@@ -46,6 +46,14 @@ public static class SiteMetrics
     public static Gauge<long> Articles { get; } =
         Meter.CreateGauge<long>("broadsheet.articles", "{article}", "Articles by how far they have come.");
 
+    /// <summary>Unix time at which the last run of a job ended, by <c>job.name</c>.</summary>
+    public static Gauge<double> JobLastRun { get; } =
+        Meter.CreateGauge<double>("broadsheet.job.last_run.time", "s", "End of the last run of a job.");
+
+    /// <summary>Runs of a job that have failed in a row, by <c>job.name</c>; 0 if the last one succeeded.</summary>
+    public static Gauge<long> JobFailures { get; } =
+        Meter.CreateGauge<long>("broadsheet.job.failures", "{run}", "Runs of a job that have failed in a row.");
+
     /// <summary>
     /// Age of the oldest article in the states <c>waiting</c> and <c>unannounced</c>; 0 if there is none.
     /// </summary>

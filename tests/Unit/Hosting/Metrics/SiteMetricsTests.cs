@@ -2,6 +2,7 @@ using Broadsheet.Admin.FailedMessages;
 using Broadsheet.Contracts;
 using Broadsheet.Gateway.Cache;
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Sources;
@@ -53,7 +54,9 @@ public sealed class SiteMetricsTests
         using var metrics = new MetricReader();
         await using var service = await IngestionFixture.StartAsync();
         var store = service.Services.GetRequiredService<IFailedMessageStore>();
-        var measurement = service.Services.GetServices<Measurement>().Single(one => one.Name == "failed messages");
+        var measurement = service
+            .Services.GetServices<Job>()
+            .Single(job => job.Schedule.Name == "measure-failed-messages");
         var message = new FailedMessage
         {
             Id = "1",
@@ -66,10 +69,10 @@ public sealed class SiteMetricsTests
             Content = new FailedMessageContent("{}", null),
         };
         await store.AddAsync(message, default);
-        await measurement.RecordAsync(service.Services, default);
+        await measurement.RunAsync(default);
         Assert.Equal(1, metrics.GetLatest(SiteMetrics.FailedMessages, "consumer=test-consumer"));
         await store.RemoveAsync(message, default);
-        await measurement.RecordAsync(service.Services, default);
+        await measurement.RunAsync(default);
         Assert.Equal(0, metrics.GetLatest(SiteMetrics.FailedMessages, "consumer=test-consumer"));
     }
 
@@ -169,37 +172,6 @@ public sealed class SiteMetricsTests
             store.Set(new CacheEntry($"/{number}", CreatePage(10_000), 0, 0));
         Assert.True(metrics.GetSum(SiteMetrics.CacheEvictions, "reason=full") >= evictions + 30);
         Assert.True(metrics.GetLatest(SiteMetrics.CacheSize) is not null);
-    }
-
-    [Fact]
-    public async Task A_measurement_that_fails_or_hangs_keeps_no_other_from_being_taken()
-    {
-        var time = new FakeTimeProvider();
-        var taken = new SemaphoreSlim(0);
-        using var service = new MeasurementService(
-            [
-                new("hangs", (_, _) => new TaskCompletionSource().Task),
-                new("fails", (_, _) => throw new InvalidOperationException("No.")),
-                new("works", (_, _) =>
-                {
-                    taken.Release();
-                    return Task.CompletedTask;
-                }),
-            ],
-            new ServiceCollection().BuildServiceProvider(),
-            time,
-            NullLogger<MeasurementService>.Instance
-        );
-        await service.StartAsync(CancellationToken.None);
-        for (var round = 0; round < 3; round++)
-        {
-            for (var attempt = 0; !await taken.WaitAsync(TimeSpan.FromMilliseconds(50)); attempt++)
-            {
-                Assert.True(attempt < 200, "The third measurement was not taken.");
-                time.Advance(TimeSpan.FromSeconds(5));
-            }
-        }
-        await service.StopAsync(CancellationToken.None);
     }
 
     private static RenderedPage CreatePage(int bytes)

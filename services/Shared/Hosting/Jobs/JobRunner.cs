@@ -1,0 +1,155 @@
+using System.Collections.Concurrent;
+using Broadsheet.Contracts;
+using Broadsheet.Hosting.Metrics;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+
+namespace Broadsheet.Hosting.Jobs;
+
+/// <summary>
+/// Repeats every job of the process in a loop of its own. Jobs begin when the process listens, and end before its
+/// server and its bus do, so that they can give their work back.
+/// </summary>
+internal sealed partial class JobRunner(
+    IEnumerable<Job> jobs,
+    IServiceProvider services,
+    TimeProvider time,
+    ILogger<JobRunner> logger
+) : IHostedLifecycleService, IDisposable
+{
+    private const int MaxErrorLength = 300;
+    private static readonly TimeSpan FirstRetry = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ReleaseLimit = TimeSpan.FromSeconds(2);
+
+    private readonly ConcurrentDictionary<Job, JobStatus> statuses = new(
+        jobs.Where(job => job.Schedule.IsEnabled)
+            .Select(job => KeyValuePair.Create(job, new JobStatus(job.Schedule.Name)))
+    );
+    private readonly CancellationTokenSource stopping = new();
+    private Task loops = Task.CompletedTask;
+
+    /// <summary>The last run of each job, by name.</summary>
+    public IReadOnlyList<JobStatus> ListStatuses() =>
+        [.. statuses.Values.OrderBy(job => job.Name, StringComparer.Ordinal)];
+
+    public Task StartedAsync(CancellationToken cancellationToken)
+    {
+        foreach (var job in statuses.Keys)
+            job.Timer = new(time);
+        var token = stopping.Token;
+        loops = Task.WhenAll(
+            statuses.Keys.Select(job => Task.Run(() => RepeatAsync(job, token), CancellationToken.None))
+        );
+        return Task.CompletedTask;
+    }
+
+    // A job that does not end must not keep the server from finishing its requests.
+    public async Task StoppingAsync(CancellationToken cancellationToken)
+    {
+        await stopping.CancelAsync();
+        await loops.WaitAsync(ReleaseLimit, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    public async Task StopAsync(CancellationToken cancellationToken)
+    {
+        await stopping.CancelAsync();
+        await loops.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    public Task StartingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public Task StoppedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public void Dispose() => stopping.Cancel();
+
+    private async Task RepeatAsync(Job job, CancellationToken token)
+    {
+        for (var pause = job.Schedule.FirstPause; !token.IsCancellationRequested; )
+        {
+            if (pause > TimeSpan.Zero)
+                await job.Timer!.WaitAsync(pause, token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (!token.IsCancellationRequested)
+                pause = await RunAsync(job, token);
+        }
+        using var limit = new CancellationTokenSource(ReleaseLimit);
+        try
+        {
+            if (job.Schedule.RunsAtStop)
+                await job.RunAsync(limit.Token);
+            await job.ReleaseAsync(limit.Token);
+        }
+        catch (Exception exception)
+        {
+            Log.NotReleased(logger, job.Schedule.Name, exception.Message);
+        }
+    }
+
+    // Returns the pause before the next run.
+    private async Task<TimeSpan> RunAsync(Job job, CancellationToken token)
+    {
+        var (started, interval) = (time.GetTimestamp(), job.Schedule.Interval);
+        try
+        {
+            job.NextPause = null;
+            if (await TryRunAsync(job, token))
+                Record(job, error: null);
+            var rest = interval - time.GetElapsedTime(started);
+            return job.NextPause ?? (rest > TimeSpan.Zero ? rest : TimeSpan.Zero);
+        }
+        catch (Exception exception)
+        {
+            if (token.IsCancellationRequested)
+                return TimeSpan.Zero;
+            var error = exception.Message.ReplaceLineEndings(" ");
+            var failures = Record(job, error[..Math.Min(error.Length, MaxErrorLength)]);
+            return Backoff.AddJitter(Backoff.GetPause(failures, FirstRetry, interval));
+        }
+    }
+
+    // False if another process has the lease. A SQLite file has one process, so its service needs none.
+    private async Task<bool> TryRunAsync(Job job, CancellationToken token)
+    {
+        if (job.Schedule.ExclusiveIn is { } service && services.GetKeyedService<ExclusiveRun>(service) is { } exclusive)
+            return await exclusive(job.Schedule.Name, held => RunInTimeAsync(job, held), token);
+        await RunInTimeAsync(job, token);
+        return true;
+    }
+
+    private async Task RunInTimeAsync(Job job, CancellationToken token)
+    {
+        if (job.Schedule.Timeout is not { } limit)
+        {
+            await job.RunAsync(token);
+            return;
+        }
+        using var timeout = new CancellationTokenSource(limit, time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, token);
+        await job.RunAsync(either.Token).WaitAsync(either.Token);
+    }
+
+    // An error that lasts is logged once. Returns the number of failures in a row.
+    private int Record(Job job, string? error)
+    {
+        var (last, now) = (statuses[job], time.Now());
+        var status = statuses[job] = new(last.Name, now, error is null ? 0 : last.Failures + 1, error);
+        var name = new KeyValuePair<string, object?>("job.name", status.Name);
+        SiteMetrics.JobLastRun.Record(now.ToUnixTimeMilliseconds() / 1_000d, name);
+        SiteMetrics.JobFailures.Record(status.Failures, name);
+        var level = job.Schedule.IsMonitor ? LogLevel.Debug : LogLevel.Warning;
+        if (error is not null && error != last.Error)
+            Log.Failed(logger, level, status.Name, error);
+        return status.Failures;
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(Message = "The job {Job} failed ({Reason}); trying again")]
+        public static partial void Failed(ILogger logger, LogLevel level, string job, string reason);
+
+        [LoggerMessage(Level = LogLevel.Warning, Message = "The job {Job} could not finish at the stop: {Reason}")]
+        public static partial void NotReleased(ILogger logger, string job, string reason);
+    }
+}
