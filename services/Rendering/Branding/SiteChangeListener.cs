@@ -21,11 +21,7 @@ internal sealed partial class SiteChangeListener(
     {
         if (
             !changed.Any(record =>
-                record.Kind
-                    is SiteRecordKinds.Settings
-                        or SiteRecordKinds.Asset
-                        or SiteRecordKinds.Section
-                        or SiteRecordKinds.Author
+                record.Kind is SiteRecordKinds.Settings or SiteRecordKinds.Section or SiteRecordKinds.Author
             )
         )
             return Task.CompletedTask;

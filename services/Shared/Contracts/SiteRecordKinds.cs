@@ -4,9 +4,6 @@ namespace Broadsheet.Contracts;
 public static class SiteRecordKinds
 {
     public const string Settings = "settings";
-
-    /// <summary>A file of the settings, such as the logo.</summary>
-    public const string Asset = "asset";
     public const string Section = "section";
     public const string Topic = "topic";
     public const string Author = "author";
@@ -22,6 +19,5 @@ public static class SiteRecordKinds
     public const string Redirect = "redirect";
 
     /// <summary>The kinds that every process keeps in memory.</summary>
-    public static IReadOnlyList<string> InMemory { get; } =
-    [Settings, Asset, Section, Topic, Author, Page, Front, Picture];
+    public static IReadOnlyList<string> InMemory { get; } = [Settings, Section, Topic, Author, Page, Front, Picture];
 }

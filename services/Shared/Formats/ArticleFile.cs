@@ -51,10 +51,6 @@ public static class ArticleFile
             _ => null,
         };
 
-    /// <summary>Reads all articles of a file, or reports the first that is invalid.</summary>
-    public static Result<IReadOnlyList<ArticleDraft>> ReadDrafts(string name, byte[] content) =>
-        ReadDocument(name, content).Then(document => Result.Success(document.Items));
-
     /// <summary>
     /// Reads a file as a document, with the pictures in it and the reasons for items that were left out.
     /// </summary>

@@ -18,7 +18,6 @@ internal sealed partial class LiveSiteOptions(
     private static readonly string[] Kinds =
     [
         SiteRecordKinds.Settings,
-        SiteRecordKinds.Asset,
         SiteRecordKinds.Section,
         SiteRecordKinds.Author,
     ];

@@ -149,14 +149,6 @@ public sealed class Taxonomy
     /// <summary>Whether the renames and merges of these names never end.</summary>
     public bool IsInLoop(TermKind kind, IReadOnlyList<string> names) => FollowMoves(kind, names) is null;
 
-    /// <summary>The paths that a section had before it or its parents were renamed.</summary>
-    public IEnumerable<string> ListFormerPaths(string path) =>
-        from former in readRecords(TermKind.Section)
-        where former.Value is { MovedTo: not null, IsMerged: false }
-        let present = ListRenames(former.Key).Last()
-        where SectionLimit.Includes(present, path)
-        select former.Key + path[present.Length..];
-
     /// <summary>
     /// A <see cref="SectionLimit"/> with the new paths of its renamed sections. It does not follow a merge, which would
     /// widen it to the articles of another section.

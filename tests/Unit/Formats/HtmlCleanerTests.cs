@@ -1,3 +1,5 @@
+using Broadsheet.Formats.Archives;
+using Broadsheet.Tests.Unit.Formats.Archives;
 using Broadsheet.Text.Html;
 using Xunit;
 
@@ -209,7 +211,7 @@ public sealed class HtmlCleanerTests
                 "<script>'<div>'</script>",
             }
         )
-            Assert.False(HtmlLimits.Exceeds(string.Concat(Enumerable.Repeat(tags, 10_000))), tags);
+            Assert.True(HtmlLimits.FindViolation(string.Concat(Enumerable.Repeat(tags, 10_000))) is null, tags);
     }
 
     [Theory]

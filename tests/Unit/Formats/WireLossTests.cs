@@ -1,6 +1,7 @@
 using System.Text;
 using Broadsheet.Formats;
 using Broadsheet.Formats.Agency;
+using Broadsheet.Formats.Archives;
 using Broadsheet.Text.Html;
 using Xunit;
 using static Broadsheet.Tests.Unit.Formats.WireSample;
@@ -124,8 +125,8 @@ public sealed class WireLossTests
     public void Readable_news_is_read(string name, string content) =>
         Assert.Equal(
             "Ferry runs again",
-            ArticleFile.ReadDrafts(name, Encoding.UTF8.GetBytes(content)) is var read && read.Ok
-                ? read.Value[0].Headline
+            ArticleFile.ReadDocument(name, Encoding.UTF8.GetBytes(content)) is var read && read.Ok
+                ? read.Value.Items[0].Headline
                 : read.Problem?.Detail
         );
 

@@ -1,6 +1,8 @@
 using System.IO.Pipelines;
 using System.Text;
+using Broadsheet.Contracts;
 using Broadsheet.Formats;
+using Broadsheet.Formats.Archives;
 using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Tool;
 using Xunit;
@@ -57,7 +59,9 @@ public sealed class ArticleLinesTests
     )]
     public void A_file_is_read_by_its_extension_and_content(string name, string content, string headlines)
     {
-        var read = ArticleFile.ReadDrafts(name, Encoding.UTF8.GetBytes(content));
+        var read = ArticleFile
+            .ReadDocument(name, Encoding.UTF8.GetBytes(content))
+            .Then(document => Result.Success(document.Items));
         Assert.True(read.Ok, read.Problem?.Detail);
         Assert.Equal(headlines, string.Join('|', read.Value.Select(draft => draft.Headline)));
     }
@@ -70,7 +74,7 @@ public sealed class ArticleLinesTests
     [InlineData("a.pdf", "%PDF")]
     [InlineData("noending", "x")]
     public void A_file_without_a_valid_article_is_refused_with_a_reason(string name, string content) =>
-        Assert.True(ArticleFile.ReadDrafts(name, Encoding.UTF8.GetBytes(content)).Problem!.Detail.Length > 15);
+        Assert.True(ArticleFile.ReadDocument(name, Encoding.UTF8.GetBytes(content)).Problem!.Detail.Length > 15);
 
     [Fact]
     public void The_import_progress_shows_counts_speed_and_remaining_time() =>

@@ -63,14 +63,17 @@ public sealed class JsonInputTests
     [InlineData("a.ndjson", "```\n{\"headline\":\"Use ``` here\"}\n```")]
     [InlineData("a.json", "{\"headline\":\"Use ``` here\"}")]
     public void A_file_in_a_Markdown_fence_is_read(string name, string text) =>
-        Assert.Equal("Use ``` here", ArticleFile.ReadDrafts(name, Encoding.UTF8.GetBytes(text)).Value![0].Headline);
+        Assert.Equal(
+            "Use ``` here",
+            ArticleFile.ReadDocument(name, Encoding.UTF8.GetBytes(text)).Value!.Items[0].Headline
+        );
 
     [Theory]
     [InlineData("a.json", "Here it is:\n```json\n{}\n```\nAnything else?", "Markdown fence")]
     [InlineData("a.ndjson", "[{\"headline\":\"A\"}]", "JSON array")]
     [InlineData("a.ndjson", "[\n{\"headline\":\"A\"}\n]", "JSON array")]
     public void Another_form_of_JSON_is_named(string name, string text, string form) =>
-        Assert.Contains(form, ArticleFile.ReadDrafts(name, Encoding.UTF8.GetBytes(text)).Problem!.Detail);
+        Assert.Contains(form, ArticleFile.ReadDocument(name, Encoding.UTF8.GetBytes(text)).Problem!.Detail);
 
     [Fact]
     public void A_request_may_have_a_byte_order_mark_and_another_encoding_is_named()

@@ -2,7 +2,6 @@ using System.Text;
 using System.Text.RegularExpressions;
 using AngleSharp.Dom;
 using Broadsheet.Contracts;
-using Broadsheet.Formats.SavedText;
 using Broadsheet.Formats.Text;
 using Broadsheet.Text;
 using Broadsheet.Text.Html;
@@ -106,11 +105,11 @@ internal static partial class AuthorElementReader
     }
 
     private static bool IsSeparate(IElement element) =>
-        element.LocalName is "br" or "time" || HtmlBlockWriter.BlockTags.Contains(element.NodeName);
+        element.LocalName is "br" or "time" || HtmlTags.BlockTags.Contains(element.NodeName);
 
     private static bool IsSkipped(IElement element) =>
         element.LocalName is "time" or "button" or "svg" or "figure" or "img"
-        || HtmlBlockWriter.SkippedTags.Contains(element.NodeName);
+        || HtmlTags.SkippedTags.Contains(element.NodeName);
 
     private static IReadOnlyList<string> ReadMarkedName(IElement name) =>
         name.GetAttribute("content") is { } value ? ParseName(value) : ParsePieces(GetPieces(name.ChildNodes));

@@ -3,8 +3,8 @@ using System.Text.RegularExpressions;
 using AngleSharp.Dom;
 using AngleSharp.Html.Dom;
 using Broadsheet.Contracts;
+using Broadsheet.Formats.Archives;
 using Broadsheet.Formats.Feeds;
-using Broadsheet.Formats.SavedText;
 using Broadsheet.Formats.Text;
 using Broadsheet.Text;
 using Broadsheet.Text.Html;
@@ -341,8 +341,7 @@ internal static partial class HeadlineFinder
 
         static void Append(IElement element, StringBuilder text)
         {
-            var block =
-                element.LocalName is "br" or "div" or "p" || HtmlBlockWriter.BlockTags.Contains(element.NodeName);
+            var block = element.LocalName is "br" or "div" or "p" || HtmlTags.BlockTags.Contains(element.NodeName);
             text.Append(block ? " " : "");
             foreach (var node in element.ChildNodes)
                 if (node is IText words)
@@ -354,7 +353,7 @@ internal static partial class HeadlineFinder
     }
 
     private static bool IsSkipped(IElement element) =>
-        HtmlBlockWriter.SkippedTags.Contains(element.NodeName)
+        HtmlTags.SkippedTags.Contains(element.NodeName)
         || element.LocalName is "small"
         || (
             ElementRoleClassifier.GetRole(element, [])

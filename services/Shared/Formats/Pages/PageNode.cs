@@ -1,6 +1,5 @@
 using System.Text;
 using AngleSharp.Dom;
-using Broadsheet.Formats.SavedText;
 using Broadsheet.Formats.Text;
 using Broadsheet.Text;
 using Broadsheet.Text.Html;
@@ -215,7 +214,7 @@ internal sealed class PageNode
                     continue;
                 else if (IsSkipped(element))
                     HideUnlessMedium(element);
-                else if (HtmlBlockWriter.BlockTags.Contains(element.NodeName))
+                else if (HtmlTags.BlockTags.Contains(element.NodeName))
                     AddBlock(element);
                 else if (
                     element.LocalName == "br"
@@ -341,7 +340,7 @@ internal sealed class PageNode
         && address is not ['#', ..]
         && !address.StartsWith("javascript:", StringComparison.OrdinalIgnoreCase);
 
-    private static bool IsSkipped(IElement element) => HtmlBlockWriter.SkippedTags.Contains(element.NodeName);
+    private static bool IsSkipped(IElement element) => HtmlTags.SkippedTags.Contains(element.NodeName);
 
     // Cached, because all levels above need it.
     private bool ContainsBlocks(IElement element)
@@ -354,7 +353,7 @@ internal sealed class PageNode
             if (nodes[index] is IElement child)
             {
                 isLeaf = false;
-                containsBlocks = HtmlBlockWriter.BlockTags.Contains(child.NodeName) || ContainsBlocks(child);
+                containsBlocks = HtmlTags.BlockTags.Contains(child.NodeName) || ContainsBlocks(child);
             }
         return !isLeaf && (blockContainers[element] = containsBlocks);
     }

@@ -110,7 +110,7 @@ internal sealed class FigureSection
 
     // A button that enlarges a picture may hold it, but its words are not the article's.
     private static bool IsControl(IElement element) =>
-        HtmlBlockWriter.SkippedTags.Contains(element.NodeName) && !EmbeddedMedium.Tags.Contains(element.NodeName);
+        HtmlTags.SkippedTags.Contains(element.NodeName) && !EmbeddedMedium.Tags.Contains(element.NodeName);
 
     // Whether an element only groups other parts. A link with words stays whole, as in a card for another page.
     private static bool IsOnlyAround(IElement element, HtmlStructure structure) =>

@@ -8,118 +8,29 @@ namespace Broadsheet.Text.Html;
 /// paragraphs, empty elements are dropped, and headings begin below the page's own. The text of different blocks is
 /// never joined, and the text of unknown elements is kept.
 /// </summary>
-public sealed class HtmlBlockWriter
+internal class HtmlBlockWriter
 {
-    public static readonly HashSet<string> SkippedTags =
-    [
-        "SCRIPT",
-        "STYLE",
-        "TEMPLATE",
-        "NOSCRIPT",
-        "IFRAME",
-        "OBJECT",
-        "EMBED",
-        "APPLET",
-        "SVG",
-        // SVG elements keep their case.
-        "svg",
-        "MATH",
-        "CANVAS",
-        "AUDIO",
-        "VIDEO",
-        "MAP",
-        "HEAD",
-        "TITLE",
-        "META",
-        "LINK",
-        "BASE",
-        "NAV",
-        "INPUT",
-        "BUTTON",
-        "SELECT",
-        "TEXTAREA",
-        "OPTION",
-        "DATALIST",
-        "DIALOG",
-        "MENU",
-        "FRAMESET",
-        "NOFRAMES",
-        "NOEMBED",
-        "PROGRESS",
-        "METER",
-        "XMP",
-        "PLAINTEXT",
-        "PARAM",
-        "SOURCE",
-        "TRACK",
-    ];
-
-    public static readonly HashSet<string> BlockTags =
-    [
-        "P",
-        "DIV",
-        "SECTION",
-        "ARTICLE",
-        "MAIN",
-        "HEADER",
-        "FOOTER",
-        "ASIDE",
-        "CENTER",
-        "ADDRESS",
-        "DETAILS",
-        "SUMMARY",
-        "FIELDSET",
-        "LEGEND",
-        "FORM",
-        "HGROUP",
-        "BODY",
-        "HTML",
-        "H1",
-        "H2",
-        "H3",
-        "H4",
-        "H5",
-        "H6",
-        "UL",
-        "OL",
-        "DIR",
-        "LI",
-        "DL",
-        "DT",
-        "DD",
-        "BLOCKQUOTE",
-        "FIGURE",
-        "FIGCAPTION",
-        "PRE",
-        "TABLE",
-        "CAPTION",
-        "THEAD",
-        "TBODY",
-        "TFOOT",
-        "TR",
-        "TD",
-        "TH",
-        "HR",
-    ];
-
     private readonly StringBuilder body = new();
     private readonly HtmlInlineWriter inline;
     private readonly HtmlStructure structure;
-    private readonly bool isForId;
-    private readonly HashSet<IElement> figuresWithoutPictures = [];
     private bool isInAside;
     private bool isInFigure;
 
-    private HtmlBlockWriter(IElement root, Uri? page, Omissions omissions, bool isForId)
+    protected HtmlBlockWriter(IElement root, Uri? page, Omissions omissions, bool isForId)
     {
-        this.isForId = isForId;
         structure = new HtmlStructure(root);
         inline = new HtmlInlineWriter(page, structure, omissions, isForId);
         inline.FindNotes(root);
     }
 
+    protected StringBuilder Body => body;
+
+    protected HtmlInlineWriter Inline => inline;
+
+    protected HtmlStructure Structure => structure;
+
     /// <summary>Writes a body for readers, or the one of <see cref="CleanBody.ForId"/>.</summary>
-    internal static string Write(
+    public static string Write(
         IElement root,
         Uri? page,
         Omissions omissions,
@@ -127,15 +38,23 @@ public sealed class HtmlBlockWriter
         bool keepsMissingAlt = false
     )
     {
-        var writer = new HtmlBlockWriter(root, page, omissions, isForId);
+        var writer = isForId
+            ? new IdBodyWriter(root, page, omissions)
+            : new HtmlBlockWriter(root, page, omissions, isForId: false);
         writer.inline.KeepsMissingAlt = keepsMissingAlt;
         writer.WriteContent(root, compact: false);
         return writer.body.ToString().Trim();
     }
 
+    /// <summary>Whether a node in preformatted text always begins a line.</summary>
+    protected virtual bool BreaksLine(INode node) => node.NodeName is "BR";
+
+    /// <summary>Whether a node in preformatted text has its lines to itself.</summary>
+    protected virtual bool HasOwnLines(INode node) => HtmlStructure.IsBlock(node);
+
     // Writes the children of a block. Each run of inline content becomes a paragraph. In a list item or a cell, the
     // first run needs none.
-    private void WriteContent(INode parent, bool compact) => WriteContent(parent, parent.ChildNodes, compact);
+    protected void WriteContent(INode parent, bool compact) => WriteContent(parent, parent.ChildNodes, compact);
 
     private void WriteContent(INode parent, IEnumerable<INode> children, bool compact)
     {
@@ -157,7 +76,7 @@ public sealed class HtmlBlockWriter
                     inline.WriteMediumLink(element, run);
                 else if (element.LocalName == "br" && HtmlInlineWriter.EndsWithBreak(run))
                     Flush();
-                else if (BlockTags.Contains(element.NodeName))
+                else if (HtmlTags.BlockTags.Contains(element.NodeName))
                 {
                     if (HtmlStructure.IsWidget(element))
                         continue;
@@ -180,7 +99,7 @@ public sealed class HtmlBlockWriter
                 }
                 else if (isInFigure && structure.IsCardLink(element))
                     inline.WriteNode(node, run);
-                else if (!SkippedTags.Contains(element.NodeName) && structure.ContainsBlock(element))
+                else if (!HtmlTags.SkippedTags.Contains(element.NodeName) && structure.ContainsBlock(element))
                 {
                     inline.AddAnchor(element);
                     Gather(element.ChildNodes);
@@ -243,9 +162,6 @@ public sealed class HtmlBlockWriter
                     inline.AddressAttribute(element, "cite") + HtmlInlineWriter.DirectionAndLanguage(element),
                     () => WriteContent(element, compact: false)
                 );
-                break;
-            case "FIGURE" when isForId:
-                WriteFigureForId(element);
                 break;
             case "FIGURE":
                 WriteFigure(element);
@@ -322,10 +238,10 @@ public sealed class HtmlBlockWriter
         {
             foreach (var node in parent.ChildNodes)
             {
-                var isBlock = !isForId && HtmlStructure.IsBlock(node);
+                var isBlock = HasOwnLines(node);
                 if (node is IText words)
                     lines.Append(words.Data);
-                else if (node.NodeName is "BR" || (isForId && node.NodeName is "DIV" or "P") || (isBlock && IsInLine()))
+                else if (BreaksLine(node) || (isBlock && IsInLine()))
                     lines.Append('\n');
                 Append(node);
                 if (isBlock && IsInLine())
@@ -368,7 +284,7 @@ public sealed class HtmlBlockWriter
             }
             else if (child.NodeName is "UL" or "OL" or "DIR")
                 WriteElement("li", "", () => WriteBlock(child));
-            else if (!SkippedTags.Contains(child.NodeName))
+            else if (!HtmlTags.SkippedTags.Contains(child.NodeName))
             {
                 inline.AddAnchor(child);
                 WriteElement(
@@ -395,7 +311,7 @@ public sealed class HtmlBlockWriter
         }
     }
 
-    private void WriteFigure(IElement figure)
+    protected virtual void WriteFigure(IElement figure)
     {
         ReadingBudget.ThrowIfExceeded();
         (var wasInFigure, isInFigure) = (isInFigure, true);
@@ -429,48 +345,6 @@ public sealed class HtmlBlockWriter
             body.Append("</figure>\n");
         }
         WriteContent(figure, section.Rest, compact: false);
-    }
-
-    // Of a figure with pictures, only one caption counts for an article's id. That must never change.
-    private void WriteFigureForId(IElement figure)
-    {
-        ReadingBudget.ThrowIfExceeded();
-        var pictures = new StringBuilder();
-        var isWrapper = structure.IsWrapper(figure);
-        if (!isWrapper)
-        {
-            if (!figuresWithoutPictures.Contains(figure))
-            {
-                foreach (var picture in figure.QuerySelectorAll("img"))
-                    inline.WriteImage(picture, pictures);
-                // Otherwise the same unusable pictures would be read again at every level.
-                if (pictures.Length == 0)
-                    figuresWithoutPictures.UnionWith(figure.QuerySelectorAll("figure"));
-            }
-            if (pictures.Length == 0)
-                foreach (var hidden in figure.QuerySelectorAll("noscript").Take(5).SelectMany(ImageSource.ReadNoScript))
-                    inline.WriteImage(hidden, pictures);
-        }
-        if (isWrapper || pictures.Length == 0 || figure.QuerySelector("p p") is not null)
-        {
-            WriteContent(figure, compact: false);
-            return;
-        }
-        body.Append("<figure>").Append(pictures);
-        if ((figure.QuerySelector("figcaption") ?? figure.Children.FirstOrDefault(IsWords)) is { } caption)
-            WriteElement("figcaption", HtmlInlineWriter.DirectionAndLanguage(caption), () =>
-                WriteContent(caption, compact: true)
-            );
-        body.Append("</figure>\n");
-        // The picture is the still of a film or a sound.
-        if (figure.QuerySelector("video, audio, iframe") is { } medium)
-        {
-            var link = new StringBuilder();
-            inline.WriteMediumLink(medium, link);
-            WriteElement("p", "", () => body.Append(HtmlInlineWriter.ToTrimmedHtml(link)));
-        }
-
-        static bool IsWords(IElement part) => part.NodeName == "P" && part.QuerySelector("img") is null;
     }
 
     private void WriteTable(IElement table)
@@ -530,7 +404,7 @@ public sealed class HtmlBlockWriter
     }
 
     // Writes an element unless it is empty.
-    private void WriteElement(string name, string attributes, Action content)
+    protected void WriteElement(string name, string attributes, Action content)
     {
         var start = body.Length;
         body.Append('<').Append(name).Append(attributes).Append('>');

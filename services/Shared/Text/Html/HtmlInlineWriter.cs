@@ -108,7 +108,7 @@ internal sealed partial class HtmlInlineWriter(Uri? page, HtmlStructure structur
         foreach (var child in parent.ChildNodes)
         {
             ReadingBudget.CountStep();
-            var isBlock = isForId ? HtmlBlockWriter.BlockTags.Contains(child.NodeName) : HtmlStructure.IsBlock(child);
+            var isBlock = isForId ? HtmlTags.BlockTags.Contains(child.NodeName) : HtmlStructure.IsBlock(child);
             if (isBlock)
                 WriteSpace(into);
             WriteNode(child, into);
@@ -162,7 +162,7 @@ internal sealed partial class HtmlInlineWriter(Uri? page, HtmlStructure structur
             WriteText(shown, into);
             return;
         }
-        if (HtmlBlockWriter.SkippedTags.Contains(element.NodeName))
+        if (HtmlTags.SkippedTags.Contains(element.NodeName))
             return;
         if (element.LocalName != "a")
             AddAnchor(element);

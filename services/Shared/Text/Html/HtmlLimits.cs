@@ -139,9 +139,6 @@ internal static class HtmlLimits
         "annotation-xml",
     };
 
-    /// <summary>Whether the markup exceeds a limit.</summary>
-    public static bool Exceeds(ReadOnlySpan<char> html) => FindViolation(html) is not null;
-
     /// <summary>The exceeded limit; null if there is none.</summary>
     public static Problem? FindViolation(ReadOnlySpan<char> html) => FindViolation(html, out _);
 

@@ -46,7 +46,7 @@ internal sealed partial class HtmlStructure
         if (!hasWords.TryGetValue(element, out var found))
             hasWords[element] = found =
                 ElementAppearance.FindSign(element) is not null
-                || (!HtmlBlockWriter.SkippedTags.Contains(element.NodeName) && element.ChildNodes.Any(HasWords));
+                || (!HtmlTags.SkippedTags.Contains(element.NodeName) && element.ChildNodes.Any(HasWords));
         return found;
     }
 
@@ -67,7 +67,7 @@ internal sealed partial class HtmlStructure
 
     /// <summary>Whether a node has lines of its own, which separate its words from those around it.</summary>
     public static bool IsBlock(INode node) =>
-        node is IElement element && (HtmlBlockWriter.BlockTags.Contains(element.NodeName) || IsShownAsBlock(element));
+        node is IElement element && (HtmlTags.BlockTags.Contains(element.NodeName) || IsShownAsBlock(element));
 
     /// <summary>Whether blog software put an element into its feeds for readers to share or subscribe.</summary>
     public static bool IsWidget(IElement element) => HasClass(element, Widget());
@@ -126,7 +126,7 @@ internal sealed partial class HtmlStructure
                 continue;
             ReadingBudget.CountStep();
             FindBlockContainers(child);
-            if (HtmlBlockWriter.BlockTags.Contains(child.NodeName) || blockContainers.Contains(child))
+            if (HtmlTags.BlockTags.Contains(child.NodeName) || blockContainers.Contains(child))
             {
                 blockContainers.Add(parent);
                 if (child.NodeName is "DEL" or "S" or "STRIKE" || ElementAppearance.FindTag(child) == "s")

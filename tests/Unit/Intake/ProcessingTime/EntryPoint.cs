@@ -96,7 +96,7 @@ internal sealed record EntryPoint(string Name, int MaxBytes, Action<byte[]> Proc
     /// <param name="name">Its name, whose ending says what it holds.</param>
     public static EntryPoint DropFolderFile(string name) => new($"file {name}", ArticleFile.MaxBytes, content =>
         {
-            if (ArticleFile.ReadDrafts(name, content) is { Ok: true, Value: var drafts })
+            if (ArticleFile.ReadDocument(name, content) is { Ok: true, Value.Items: var drafts })
                 foreach (var draft in drafts)
                     NormalizeDrafts(draft, forgiving: false);
         });

@@ -32,7 +32,7 @@ public sealed class NewsSystemFormatTests
             .. Directory
                 .EnumerateFiles(Path.Combine(ProjectReferenceTests.RepositoryRoot, "deploy/samples"), "*.json")
                 .Order(StringComparer.Ordinal)
-                .SelectMany(file => ArticleFile.ReadDrafts(file, File.ReadAllBytes(file)).Value!)
+                .SelectMany(file => ArticleFile.ReadDocument(file, File.ReadAllBytes(file)).Value!.Items)
                 // The samples name files instead of addresses.
                 .Select(draft =>
                     draft with

@@ -20,7 +20,7 @@ internal static partial class ClassicParagraphs
         foreach (Match tag in Markup().Matches(html))
         {
             var name = tag.Groups["name"].Value.ToUpperInvariant();
-            var isBlock = HtmlBlockWriter.BlockTags.Contains(name);
+            var isBlock = HtmlTags.BlockTags.Contains(name);
             AppendText(html[at..tag.Index], isBlock, name == "BR");
             written.Append(tag.Value);
             at = tag.Index + tag.Length;
