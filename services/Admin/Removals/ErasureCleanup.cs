@@ -66,7 +66,8 @@ internal sealed class ErasureCleanup(
         {
             if ((await askService(service)).Value is not { } found)
                 return new Problem(
-                    $"The service {service.Name} is not responding, so its drafts cannot be checked. Start it and try again.",
+                    $"The service {service.Name} is not responding, so its drafts cannot be checked. "
+                        + "Start it and try again.",
                     StatusCodes.Status503ServiceUnavailable
                 );
             ids.UnionWith(found);

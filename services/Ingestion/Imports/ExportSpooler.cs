@@ -25,7 +25,7 @@ internal sealed class ExportSpooler(
     private const int MaxBatchCharacters = 1_500_000;
 
     /// <summary>Spools a file. Null on success.</summary>
-    public async Task<Problem?> SpoolAsync(Stream file, Lease<ImportJob> lease)
+    public async Task<Problem?> SpoolAsync(Stream file, RecordLease<ImportJob> lease)
     {
         var (order, options) = (lease.Record.Order, site.Value);
         var opened = Archive.Open(
@@ -86,7 +86,7 @@ internal sealed class ExportSpooler(
         return null;
     }
 
-    private async Task BeginAsync(Archive archive, Lease<ImportJob> lease)
+    private async Task BeginAsync(Archive archive, RecordLease<ImportJob> lease)
     {
         var notes = archive.Notes.Select(note => ToNote(note, null)).ToList();
         if (archive.Site.TimeZone is { } zone && site.Value.TimeZone is var own && zone != own && zone != "Etc/" + own)
@@ -151,7 +151,7 @@ internal sealed class ExportSpooler(
         return batch;
     }
 
-    private async Task SaveAsync(ImportBatch batch, List<ImportNote> notes, int entries, Lease<ImportJob> lease)
+    private async Task SaveAsync(ImportBatch batch, List<ImportNote> notes, int entries, RecordLease<ImportJob> lease)
     {
         var (job, parts, characters) = (lease.Record, new List<ImportBatch> { batch with { Posts = [] } }, 0);
         foreach (var post in batch.Posts)

@@ -25,7 +25,7 @@ internal sealed partial class ImportRun(
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(5);
 
     /// <summary>Runs a job to its end. While a service or the database is down it waits, and says why.</summary>
-    public async Task RunAsync(Lease<ImportJob> lease)
+    public async Task RunAsync(RecordLease<ImportJob> lease)
     {
         while (lease.Record.IsActive())
             try
@@ -47,10 +47,10 @@ internal sealed partial class ImportRun(
             }
     }
 
-    private static Task ReportWaitAsync(Lease<ImportJob> lease, string reason) =>
+    private static Task ReportWaitAsync(RecordLease<ImportJob> lease, string reason) =>
         lease.ChangeAsync(job => job with { Status = job.Status with { Error = reason } });
 
-    private async Task<bool> ImportMediaAsync(Lease<ImportJob> lease)
+    private async Task<bool> ImportMediaAsync(RecordLease<ImportJob> lease)
     {
         var job = lease.Record;
         var files = await store.ListMediaAsync(job.Id, job.LastMedium, MediaPerStep, lease.Token);
@@ -85,7 +85,7 @@ internal sealed partial class ImportRun(
         return true;
     }
 
-    private async Task ImportBatchAsync(Lease<ImportJob> lease)
+    private async Task ImportBatchAsync(RecordLease<ImportJob> lease)
     {
         var (job, tally) = (lease.Record, new ImportTally());
         var batch = await store.FindBatchAsync(job.Id, job.NextBatch, lease.Token)

@@ -97,7 +97,13 @@ internal sealed partial class ImportWorker(
         await GuardAsync(job.Id, async () =>
         {
             await using var export = file;
-            await using var lease = new Lease<ImportJob>(job, jobs, LeaseTerms, time, lifetime.ApplicationStopping);
+            await using var lease = new RecordLease<ImportJob>(
+                job,
+                jobs,
+                LeaseTerms,
+                time,
+                lifetime.ApplicationStopping
+            );
             var outcome = await SpoolAsync(file, lease);
             await file.DisposeAsync();
             await lease.ChangeAsync(read =>
@@ -112,7 +118,7 @@ internal sealed partial class ImportWorker(
         return problem;
     }
 
-    private async Task<Problem?> SpoolAsync(Stream file, Lease<ImportJob> lease)
+    private async Task<Problem?> SpoolAsync(Stream file, RecordLease<ImportJob> lease)
     {
         await readingSlots.WaitAsync(lease.Token);
         try
@@ -157,7 +163,7 @@ internal sealed partial class ImportWorker(
     {
         await GuardAsync(job.Id, async () =>
         {
-            await using var lease = new Lease<ImportJob>(job, jobs, LeaseTerms, time, stopping);
+            await using var lease = new RecordLease<ImportJob>(job, jobs, LeaseTerms, time, stopping);
             await using var scope = scopes.CreateAsyncScope();
             await scope.ServiceProvider.GetRequiredService<ImportRun>().RunAsync(lease);
             var counts = lease.Record.Status.Counts;

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Metrics;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Configuration;

@@ -10,7 +10,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Broadsheet.Tests.EndToEnd.Modules;
 
-/// <summary>A module that the product does not know: notes on articles, with one collection, job and endpoint.</summary>
+/// <summary>Notes on articles: a module of the tests, with one collection, job and endpoint.</summary>
 /// <param name="service">The service that hosts it: its own, or Ingestion.</param>
 internal sealed class NotesModule(string service)
     : SiteModule(new("notes") { Service = service, PublicPaths = ["/api/notes/{id}"] })

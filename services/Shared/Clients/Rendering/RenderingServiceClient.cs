@@ -4,7 +4,7 @@ using Broadsheet.Site.Fronts;
 
 namespace Broadsheet.Clients.Rendering;
 
-/// <summary>Asks Rendering for previews, counts and feeds. Readers' pages go through the gateway's cache instead.</summary>
+/// <summary>Asks Rendering for previews, counts and feeds. Readers' pages go through the gateway.</summary>
 public sealed class RenderingServiceClient(IHttpClientFactory clients)
     : ServiceClient(clients, nameof(RenderingServiceClient), Unavailable)
 {

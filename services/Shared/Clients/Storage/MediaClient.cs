@@ -69,12 +69,9 @@ public sealed class MediaClient(IHttpClientFactory clients)
     public async Task SaveAsync(Medium medium, byte[] master, CancellationToken cancellation)
     {
         using var content = new ByteArrayContent(master);
+        var facts = Uri.EscapeDataString(JsonSerializer.Serialize(medium, JsonDefaults.Options));
         using var response = await CreateClient()
-            .PutAsync(
-                $"/articles/media/{medium.Id}?medium={Uri.EscapeDataString(JsonSerializer.Serialize(medium, JsonDefaults.Options))}",
-                content,
-                cancellation
-            );
+            .PutAsync($"/articles/media/{medium.Id}?medium={facts}", content, cancellation);
         response.EnsureSuccessStatusCode();
     }
 

@@ -1,6 +1,6 @@
 namespace Broadsheet.Stores.Documents;
 
-/// <summary>Says where a record stores its <see cref="Lease{T}"/>, and for how long.</summary>
+/// <summary>Says where a record stores its <see cref="RecordLease{T}"/>, and for how long.</summary>
 /// <param name="Duration">Time after the last renewal at which another process may take over.</param>
 /// <param name="Read">Gets the name of the holder, or null, and the end of the lease.</param>
 /// <param name="Write">Sets both.</param>

@@ -14,7 +14,7 @@ public static class Leasing
     );
 
     /// <summary>Takes the lease of a record if it has ended. Null if it has not, or the record is gone.</summary>
-    public static async Task<Lease<T>?> TryLeaseAsync<T>(
+    public static async Task<RecordLease<T>?> TryLeaseAsync<T>(
         this DocumentCollection<T> records,
         string id,
         LeaseTerms<T> terms,

@@ -1,8 +1,7 @@
-using Broadsheet.Hosting.Jobs;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
-namespace Broadsheet.Hosting.Metrics;
+namespace Broadsheet.Hosting.Jobs;
 
 /// <summary>Registration of measurements.</summary>
 public static class MeasurementRegistration

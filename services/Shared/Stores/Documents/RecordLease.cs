@@ -6,7 +6,7 @@ namespace Broadsheet.Stores.Documents;
 /// The right of one process to work on a record. It is renewed until it is disposed. If the process dies, the lease
 /// ends and another process continues the work.
 /// </summary>
-public sealed class Lease<T> : IAsyncDisposable
+public sealed class RecordLease<T> : IAsyncDisposable
     where T : class, IDocument
 {
     private static readonly TimeSpan RenewalInterval = TimeSpan.FromSeconds(2);
@@ -19,7 +19,7 @@ public sealed class Lease<T> : IAsyncDisposable
     private readonly string? name;
 
     /// <summary>Keeps the lease that the stored record names.</summary>
-    public Lease(
+    public RecordLease(
         T record,
         DocumentCollection<T> records,
         LeaseTerms<T> terms,
