@@ -52,10 +52,14 @@ public abstract class RestartTests(TestSite site, ITestOutputHelper output)
         await WaitForArticlesAsync(section, ids);
     }
 
-    private async Task<IReadOnlyList<string>> PostManyAsync(string section, int count) =>
-        await Task.WhenAll(
-            Enumerable.Range(0, count).Select(number => site.PostArticleAsync(Article(section, number)))
-        );
+    // In groups: on a busy machine, a new process cannot answer all at once within the gateway's limit.
+    private async Task<IReadOnlyList<string>> PostManyAsync(string section, int count)
+    {
+        var ids = new List<string>();
+        foreach (var numbers in Enumerable.Range(0, count).Chunk(10))
+            ids.AddRange(await Task.WhenAll(numbers.Select(number => site.PostArticleAsync(Article(section, number)))));
+        return ids;
+    }
 
     private static object Article(string section, int number) =>
         new

@@ -127,9 +127,17 @@ public sealed class EdgeCacheTests(ThreeGatewaySite edge, ITestOutputHelper outp
     // An article with a new picture, whose id is its headline. All gateways have the picture.
     private async Task<(string Id, string Picture)> PublishAsync()
     {
-        using var file = new ByteArrayContent(SamplePictures.Jpeg(++lastWidth, 400));
-        using var uploaded = await site.Operator.PostAsync("/api/media", file);
-        var picture = JsonNode.Parse(await uploaded.Content.ReadAsStringAsync())!["id"]!.GetValue<string>();
+        var jpeg = SamplePictures.Jpeg(++lastWidth, 400);
+        // Another test may just have restarted Storage. Status 503 asks the sender to repeat the request.
+        var picture = await site.ExpectValueAsync("an uploaded picture", async () =>
+        {
+            using var uploaded = await site.Operator.PostAsync("/api/media", new ByteArrayContent(jpeg));
+            if (uploaded.StatusCode == HttpStatusCode.ServiceUnavailable)
+                return null;
+            var body = await uploaded.Content.ReadAsStringAsync();
+            Assert.True(uploaded.IsSuccessStatusCode, body);
+            return JsonNode.Parse(body)!["id"]!.GetValue<string>();
+        });
         var id = await site.PostArticleAsync(
             new
             {
