@@ -350,11 +350,8 @@ public sealed partial class BackupTests(ITestOutputHelper output)
             var body = ChangingParts().Replace(await answer.Content.ReadAsStringAsync(), "");
             pages[path] =
                 $"{(int)answer.StatusCode} "
-                + body.Replace(
-                    site.Address.Port.ToString(CultureInfo.InvariantCulture),
-                    "PORT",
-                    StringComparison.Ordinal
-                );
+                // The same digits may be part of a time or an id.
+                + Regex.Replace(body, $"(?<![0-9a-z]){site.Address.Port}(?![0-9a-z])", "PORT");
         }
         return pages;
     }
