@@ -3,7 +3,6 @@
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:
-  - kubernetes/metrics.yaml
   - kubernetes/tools.yaml
   - kubernetes/network.yaml
 configMapGenerator:
@@ -37,3 +36,12 @@ configMapGenerator:
 patches:
   - path: kubernetes/pod.yaml
     target: { kind: StatefulSet, labelSelector: "app.kubernetes.io/component=observability" }
+  # Each service in ../kubernetes/base brings its scrape target, which this annotation keeps out of other sites.
+  - target: { name: metrics-.*|scrape-targets, annotationSelector: config.kubernetes.io/local-config }
+    patch: |
+      - { op: remove, path: /metadata/annotations/config.kubernetes.io~1local-config }
+replacements:
+  - source: { kind: ServiceNames, fieldPath: all }
+    targets:
+      - select: { kind: NetworkPolicy, name: watched }
+        fieldPaths: [spec.podSelector.matchExpressions.0.values]

@@ -10,4 +10,4 @@ patches:
   - path: network.yaml
     target: { kind: NetworkPolicy, name: database-clients }
   - path: secret.yaml
-    target: { kind: Deployment, name: storage|ingestion|rendering|newsroom }
+    target: { labelSelector: broadsheet/database=true }

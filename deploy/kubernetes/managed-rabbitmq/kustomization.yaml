@@ -12,7 +12,7 @@ patches:
   - path: secret.yaml
     target: { kind: Deployment }
   - path: secret.yaml
-    target: { kind: StatefulSet, name: search }
+    target: { kind: StatefulSet, labelSelector: broadsheet/role }
   - target: { kind: TriggerAuthentication, name: rabbitmq }
     patch: |
       - { op: replace, path: /spec/secretTargetRef/0, value: { parameter: host, name: managed-rabbitmq, key: url } }

@@ -37,11 +37,16 @@ patches:
   - path: secrets.yaml
     target: { kind: Deployment }
   - path: secrets.yaml
-    target: { kind: StatefulSet, name: search }
+    target: { kind: StatefulSet, labelSelector: broadsheet/role }
   - path: database.yaml
-    target: { kind: Deployment, name: storage|ingestion|rendering|newsroom }
+    target: { labelSelector: broadsheet/database=true }
 # Two processes let people go on writing while one is replaced. They need no autoscaling.
 replicas:
   - { name: newsroom, count: 2 }
 components:
   - ../hosts
+replacements:
+  - source: { kind: ServiceNames, fieldPath: databaseClients }
+    targets:
+      - select: { kind: NetworkPolicy, name: mongodb }
+        fieldPaths: [spec.ingress.0.from.0.podSelector.matchExpressions.0.values]

@@ -37,7 +37,9 @@ spec:
   policyTypes: [Ingress, Egress]
   ingress:
     - from:
-        - podSelector: { matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [storage, ingestion, rendering, newsroom, mongodb] }] }
+        # kustomization.yaml fills this list.
+        - podSelector: { matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [] }] }
+        - podSelector: { matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [mongodb] }] }
       ports:
         - { port: 27017, protocol: TCP }
   egress:

@@ -16,3 +16,8 @@ configMapGenerator:
 images:
   - name: broadsheet
     newTag: 0.1.0
+replacements:
+  - source: { kind: ServiceNames, fieldPath: databaseClients }
+    targets:
+      - select: { kind: NetworkPolicy, name: mongodb }
+        fieldPaths: [spec.ingress.0.from.0.podSelector.matchExpressions.0.values]

@@ -20,6 +20,7 @@ spec:
   policyTypes: [Ingress]
   ingress:
     - from:
-        - podSelector: { matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [storage, ingestion, rendering, newsroom] }] }
+        # kustomization.yaml fills this list.
+        - podSelector: { matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [] }] }
       ports:
         - { port: 27017, protocol: TCP }

@@ -33,6 +33,7 @@ metadata:
 spec:
   secretName: services-certificate
   duration: 43800h
-  dnsNames: [ingestion, storage, search, rendering, newsroom]
+  # kustomization.yaml fills this list.
+  dnsNames: []
   privateKey: { algorithm: ECDSA, size: 256 }
   issuerRef: { name: authority, kind: Issuer }

@@ -12,8 +12,9 @@ patches:
   - path: client.yaml
     target: { kind: Deployment }
   - path: client.yaml
-    target: { kind: StatefulSet, name: search }
+    target: { kind: StatefulSet, labelSelector: broadsheet/role }
   - path: server.yaml
-    target: { kind: Deployment, name: storage|ingestion|rendering|newsroom }
-  - path: server.yaml
-    target: { kind: StatefulSet, name: search }
+    target: { labelSelector: broadsheet/role=backend }
+replacements:
+  - source: { kind: ServiceNames, fieldPath: backends }
+    targets: [{ select: { kind: Certificate, name: services }, fieldPaths: [spec.dnsNames] }]

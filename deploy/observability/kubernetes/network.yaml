@@ -29,7 +29,8 @@ metadata:
 spec:
   podSelector:
     matchExpressions:
-      - { key: app.kubernetes.io/name, operator: In, values: [gateway, ingestion, storage, search, rendering, newsroom] }
+      # ../kustomization.yaml fills this list.
+      - { key: app.kubernetes.io/name, operator: In, values: [] }
   policyTypes: [Ingress, Egress]
   ingress:
     - from:

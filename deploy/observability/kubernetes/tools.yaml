@@ -64,9 +64,11 @@ spec:
             - { name: config, mountPath: /etc/prometheus, readOnly: true }
             - { name: data, mountPath: /prometheus }
             - { name: tmp, mountPath: /tmp }
+            - { name: targets, mountPath: /etc/scrape-targets, readOnly: true }
       volumes:
         - { name: config, configMap: { name: prometheus } }
         - { name: tmp, emptyDir: { sizeLimit: 256Mi } }
+        - { name: targets, configMap: { name: scrape-targets } }
   volumeClaimTemplates:
     - metadata: { name: data }
       spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 20Gi } } }

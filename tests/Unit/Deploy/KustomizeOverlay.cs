@@ -19,20 +19,31 @@ internal static class KustomizeOverlay
 
     /// <summary>Renders an overlay in a copy of the manifests, after the text of some files has changed.</summary>
     public static string RenderEdited(string name, params (string File, Func<string, string> Edit)[] edits) =>
+        RenderCopy(name, manifests =>
+        {
+            foreach (var (file, edit) in edits)
+            {
+                var path = Path.Combine(manifests, name, file);
+                File.WriteAllText(path, edit(File.ReadAllText(path)));
+            }
+        });
+
+    /// <summary>Renders an overlay in a copy of the manifests, after an action has changed that folder.</summary>
+    public static string RenderCopy(string name, Action<string> change) =>
         RenderTemporary(folder =>
         {
-            foreach (var file in Directory.EnumerateFiles(Folder, "*", SearchOption.AllDirectories))
+            var deploy = Path.GetDirectoryName(Folder)!;
+            var files = new[] { Folder, Path.Combine(deploy, "observability") }.SelectMany(source =>
+                Directory.EnumerateFiles(source, "*", SearchOption.AllDirectories)
+            );
+            foreach (var file in files)
             {
-                var copy = Path.Combine(folder, Path.GetRelativePath(Folder, file));
+                var copy = Path.Combine(folder, Path.GetRelativePath(deploy, file));
                 Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
                 File.Copy(file, copy);
             }
-            foreach (var (file, edit) in edits)
-                File.WriteAllText(
-                    Path.Combine(folder, name, file),
-                    edit(File.ReadAllText(Path.Combine(Folder, name, file)))
-                );
-            return Path.Combine(folder, name);
+            change(Path.Combine(folder, "kubernetes"));
+            return Path.Combine(folder, "kubernetes", name);
         });
 
     /// <summary>Parses rendered manifests.</summary>

@@ -1,24 +1,27 @@
-# Renders pages from a read model in the database.
+# Stores all articles and pictures.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: rendering
-  labels: { app.kubernetes.io/name: rendering }
+  name: storage
+  labels:
+    app.kubernetes.io/name: storage
+    broadsheet/role: backend
+    broadsheet/database: "true"
 spec:
   selector:
-    matchLabels: { app.kubernetes.io/name: rendering }
+    matchLabels: { app.kubernetes.io/name: storage }
   strategy:
     rollingUpdate: { maxSurge: 1, maxUnavailable: 0 }
   template:
     metadata:
-      labels: { app.kubernetes.io/name: rendering }
+      labels: { app.kubernetes.io/name: storage }
     spec:
       containers:
         - name: service
-          args: [Broadsheet.Rendering.dll]
+          args: [Broadsheet.Storage.dll]
           resources:
-            requests: { cpu: 200m, memory: 256Mi, ephemeral-storage: 64Mi }
-            limits: { cpu: "2", memory: 768Mi, ephemeral-storage: 2Gi }
+            requests: { cpu: 100m, memory: 256Mi, ephemeral-storage: 64Mi }
+            limits: { cpu: "2", memory: 1Gi, ephemeral-storage: 2Gi }
           volumeMounts:
             - { name: database, mountPath: /run/secrets/broadsheet/database, readOnly: true }
       volumes:
@@ -32,9 +35,9 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: rendering
-  labels: { app.kubernetes.io/name: rendering }
+  name: storage
+  labels: { app.kubernetes.io/name: storage }
 spec:
-  selector: { app.kubernetes.io/name: rendering }
+  selector: { app.kubernetes.io/name: storage }
   ports:
     - { name: http, port: 8080, targetPort: http, protocol: TCP }

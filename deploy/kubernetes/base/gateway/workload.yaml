@@ -3,7 +3,9 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: gateway
-  labels: { app.kubernetes.io/name: gateway }
+  labels:
+    app.kubernetes.io/name: gateway
+    broadsheet/role: gateway
 spec:
   selector:
     matchLabels: { app.kubernetes.io/name: gateway }

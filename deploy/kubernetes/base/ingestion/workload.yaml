@@ -1,27 +1,30 @@
-# The pages on which people write and publish. Readers do not depend on it. Any process can serve any request.
+# Accepts articles. Several processes can run: they share the sources, and the first key comes from a secret.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: newsroom
-  labels: { app.kubernetes.io/name: newsroom }
+  name: ingestion
+  labels:
+    app.kubernetes.io/name: ingestion
+    broadsheet/role: backend
+    broadsheet/database: "true"
 spec:
   selector:
-    matchLabels: { app.kubernetes.io/name: newsroom }
+    matchLabels: { app.kubernetes.io/name: ingestion }
   strategy:
     rollingUpdate: { maxSurge: 1, maxUnavailable: 0 }
   template:
     metadata:
-      labels: { app.kubernetes.io/name: newsroom }
+      labels: { app.kubernetes.io/name: ingestion }
     spec:
       containers:
         - name: service
-          args: [Broadsheet.Newsroom.dll]
+          args: [Broadsheet.Ingestion.dll]
           resources:
             requests: { cpu: 100m, memory: 256Mi, ephemeral-storage: 64Mi }
-            limits: { cpu: "2", memory: 768Mi, ephemeral-storage: 2Gi }
+            limits: { cpu: "2", memory: 1Gi, ephemeral-storage: 2Gi }
           volumeMounts:
             - { name: database, mountPath: /run/secrets/broadsheet/database, readOnly: true }
-            - { name: oidc, mountPath: /run/secrets/broadsheet/oidc, readOnly: true }
+            - { name: key, mountPath: /run/secrets/broadsheet/key, readOnly: true }
       volumes:
         - name: data
           emptyDir: { sizeLimit: 1Gi }
@@ -29,19 +32,18 @@ spec:
           secret:
             secretName: broadsheet
             items: [{ key: ConnectionStrings__MongoDB, path: ConnectionStrings__MongoDB }]
-        # Only a site with an OpenID Connect provider has this key in its secret.
-        - name: oidc
+        # The first key of the API. Create more keys at /ops/keys.
+        - name: key
           secret:
             secretName: broadsheet
-            optional: true
-            items: [{ key: Newsroom__Oidc__ClientSecret, path: Newsroom__Oidc__ClientSecret }]
+            items: [{ key: Ingestion__ApiKey, path: Ingestion__ApiKey }]
 ---
 apiVersion: v1
 kind: Service
 metadata:
-  name: newsroom
-  labels: { app.kubernetes.io/name: newsroom }
+  name: ingestion
+  labels: { app.kubernetes.io/name: ingestion }
 spec:
-  selector: { app.kubernetes.io/name: newsroom }
+  selector: { app.kubernetes.io/name: ingestion }
   ports:
     - { name: http, port: 8080, targetPort: http, protocol: TCP }

@@ -1,24 +1,27 @@
-# Stores all articles and pictures.
+# Renders pages from a read model in the database.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: storage
-  labels: { app.kubernetes.io/name: storage }
+  name: rendering
+  labels:
+    app.kubernetes.io/name: rendering
+    broadsheet/role: backend
+    broadsheet/database: "true"
 spec:
   selector:
-    matchLabels: { app.kubernetes.io/name: storage }
+    matchLabels: { app.kubernetes.io/name: rendering }
   strategy:
     rollingUpdate: { maxSurge: 1, maxUnavailable: 0 }
   template:
     metadata:
-      labels: { app.kubernetes.io/name: storage }
+      labels: { app.kubernetes.io/name: rendering }
     spec:
       containers:
         - name: service
-          args: [Broadsheet.Storage.dll]
+          args: [Broadsheet.Rendering.dll]
           resources:
-            requests: { cpu: 100m, memory: 256Mi, ephemeral-storage: 64Mi }
-            limits: { cpu: "2", memory: 1Gi, ephemeral-storage: 2Gi }
+            requests: { cpu: 200m, memory: 256Mi, ephemeral-storage: 64Mi }
+            limits: { cpu: "2", memory: 768Mi, ephemeral-storage: 2Gi }
           volumeMounts:
             - { name: database, mountPath: /run/secrets/broadsheet/database, readOnly: true }
       volumes:
@@ -32,9 +35,9 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: storage
-  labels: { app.kubernetes.io/name: storage }
+  name: rendering
+  labels: { app.kubernetes.io/name: rendering }
 spec:
-  selector: { app.kubernetes.io/name: storage }
+  selector: { app.kubernetes.io/name: rendering }
   ports:
     - { name: http, port: 8080, targetPort: http, protocol: TCP }

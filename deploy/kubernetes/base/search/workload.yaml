@@ -3,7 +3,9 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: search
-  labels: { app.kubernetes.io/name: search }
+  labels:
+    app.kubernetes.io/name: search
+    broadsheet/role: backend
 spec:
   serviceName: search-processes
   # All processes start at the same time.

@@ -1,0 +1,15 @@
+apiVersion: kustomize.config.k8s.io/v1alpha1
+kind: Component
+resources:
+  - workload.yaml
+  - network.yaml
+  - metrics.yaml
+configMapGenerator:
+  - name: scrape-targets
+    behavior: merge
+    files: [search.yaml=scrape.yaml]
+patches:
+  - target: { kind: ServiceNames }
+    patch: |
+      - { op: add, path: /all/-, value: search }
+      - { op: add, path: /backends/-, value: search }
