@@ -22,7 +22,7 @@ internal sealed class StoreArticle(
 
     // Articles are stored concurrently, so that the store can batch the writes. If one fails, the others are still
     // announced and receipted; then the whole batch is retried.
-    private async Task StoreAndAnnounceAsync(IReadOnlyList<ArticleReceived> messages, CancellationToken cancellation)
+    public async Task StoreAndAnnounceAsync(IReadOnlyList<ArticleReceived> messages, CancellationToken cancellation)
     {
         var orders = messages.Select(ArticleOrders.FromEarlierRelease).OfType<ArticleOrdered>().ToList();
         foreach (var order in orders)
@@ -55,19 +55,6 @@ internal sealed class StoreArticle(
             cancellation
         );
         await allStored;
-    }
-
-    /// <summary>
-    /// Stores and announces a received article. Returns its receipt, or null for a pin order whose article is not here
-    /// yet.
-    /// </summary>
-    public async Task<ArticleStored?> StoreAndAnnounceAsync(ArticleReceived received, CancellationToken cancellation)
-    {
-        if (await StoreAsync(received, cancellation) is not { } stored)
-            return null;
-        foreach (var article in stored.SplitArticles.Append(stored.Article))
-            await announcer.AnnounceAsync(article, cancellation);
-        return CreateReceipt(received, stored);
     }
 
     private static ArticleStored CreateReceipt(ArticleReceived received, StoreResult stored) =>

@@ -407,7 +407,7 @@ internal sealed class ArticleLife(SimulatedSite site, IArticleStore store, int s
             Article = article,
             Origin = origin,
         };
-        return SendAsync(() => site.Receiver.StoreAndAnnounceAsync(received, None));
+        return SendAsync(() => site.Receiver.StoreAndAnnounceAsync([received], None));
     }
 
     // A message is repeated until its consumer does not crash, and sometimes once more much later.

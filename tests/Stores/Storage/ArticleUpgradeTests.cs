@@ -51,7 +51,7 @@ public abstract class ArticleUpgradeTests
             ReceivedAt = time.Now(),
             Article = First with { Headline = "Edited", Updated = time.Now() },
         };
-        await services.GetRequiredService<StoreArticle>().StoreAndAnnounceAsync(edited, None);
+        await services.GetRequiredService<StoreArticle>().StoreAndAnnounceAsync([edited], None);
         Assert.Equal(state, DeskRoutes.GetStateName((await Store.FindAsync(First.Id, None))!, time.Now()));
     }
 

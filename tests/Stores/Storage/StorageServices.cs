@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Site;
 using Broadsheet.Storage;
 using Broadsheet.Storage.Articles;
@@ -30,5 +31,17 @@ internal static class StorageServices
             .BuildServiceProvider();
         await services.GetRequiredService<ITestHarness>().Start();
         return services;
+    }
+
+    /// <summary>Gives a batch to Storage's consumer, and returns the published receipt of each article.</summary>
+    public static async Task<IReadOnlyList<ArticleStored>> ReceiveAsync(
+        IServiceProvider services,
+        IReadOnlyList<ArticleReceived> batch
+    )
+    {
+        var log = new ReceiptLog();
+        using var connection = services.GetRequiredService<IBus>().ConnectPublishObserver(log);
+        await services.GetRequiredService<StoreArticle>().StoreAndAnnounceAsync(batch, CancellationToken.None);
+        return [.. batch.Select(received => log.Receipts.Last(receipt => receipt.ReceiptId == received.ReceiptId))];
     }
 }

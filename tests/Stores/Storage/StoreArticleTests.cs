@@ -78,20 +78,12 @@ public abstract class StoreArticleTests : IAsyncLifetime
             },
         };
 
-    private async Task<IReadOnlyList<ArticleStored>> ReceiveAsync(params IReadOnlyList<ArticleReceived> copies) =>
-        [
-            .. (
-                await Task.WhenAll(
-                    copies.Select(copy =>
-                        Task.Run(() =>
-                            services
-                                .GetRequiredService<StoreArticle>()
-                                .StoreAndAnnounceAsync(copy, CancellationToken.None)
-                        )
-                    )
-                )
-            ).Select(receipt => receipt!),
-        ];
+    // Each copy is a message of its own, on a thread of its own.
+    private async Task<IReadOnlyList<ArticleStored>> ReceiveAsync(params IReadOnlyList<ArticleReceived> copies)
+    {
+        var batches = copies.Select(copy => Task.Run(() => StorageServices.ReceiveAsync(services, [copy])));
+        return [.. (await Task.WhenAll(batches)).SelectMany(receipts => receipts)];
+    }
 
     private async Task<string> SweepAndListAnnouncedAsync()
     {
@@ -195,11 +187,15 @@ public abstract class StoreArticleTests : IAsyncLifetime
         Assert.Empty(await ReadExportAsync(DateTimeOffset.UnixEpoch));
     }
 
-    [Fact]
-    public async Task Concurrent_copies_become_one_article_with_a_receipt_each()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Concurrent_copies_become_one_article_with_a_receipt_each(bool isOneBatch)
     {
         var copies = "abcdefghij".Select(source => CreateCopy(source)).ToList();
-        var receipts = await ReceiveAsync(copies);
+        Task<IReadOnlyList<ArticleStored>> ReceiveAllAsync() =>
+            isOneBatch ? StorageServices.ReceiveAsync(services, copies) : ReceiveAsync(copies);
+        var receipts = await ReceiveAllAsync();
         var article = Assert.Single(await ReadExportAsync(DateTimeOffset.UnixEpoch)).Article;
         Assert.Equal(9, article.AlsoFrom.Count);
         Assert.All(receipts, receipt => Assert.Equal(article.Id, receipt.ArticleId));
@@ -208,7 +204,7 @@ public abstract class StoreArticleTests : IAsyncLifetime
             receipts.Select(receipt => receipt.ReceivedAs).OfType<string>()
         );
         // Repeated, as after a crash. Nothing changes.
-        Assert.All(await ReceiveAsync(copies), receipt =>
+        Assert.All(await ReceiveAllAsync(), receipt =>
             Assert.Equal((article.Id, article.Version), (receipt.ArticleId, receipt.Version))
         );
         Assert.Single(await ReadExportAsync(DateTimeOffset.UnixEpoch));

@@ -61,20 +61,14 @@ public abstract class TakeoverTests : IAsyncLifetime
     private async Task<ArticleStored> ReceiveAsync(FeedSource? source, ArticleDraft draft, DateTimeOffset receivedAt)
     {
         var (article, rank) = CreateArticle(source, draft);
-        return (
-            await services
-                .GetRequiredService<StoreArticle>()
-                .StoreAndAnnounceAsync(
-                    new ArticleReceived
-                    {
-                        ReceiptId = Guid.NewGuid(),
-                        ReceivedAt = receivedAt,
-                        Article = article,
-                        Rank = rank,
-                    },
-                    CancellationToken.None
-                )
-        )!;
+        var received = new ArticleReceived
+        {
+            ReceiptId = Guid.NewGuid(),
+            ReceivedAt = receivedAt,
+            Article = article,
+            Rank = rank,
+        };
+        return Assert.Single(await StorageServices.ReceiveAsync(services, [received]));
     }
 
     private async Task<Article> FindArticleAsync(string id) =>
