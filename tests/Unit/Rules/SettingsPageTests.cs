@@ -22,6 +22,13 @@ public sealed partial class SettingsPageTests
     }
 
     [Fact]
+    public void Every_advanced_setting_exists_and_is_marked()
+    {
+        var tables = SettingsPage.CreateTables();
+        Assert.All(SettingsPage.Advanced, name => Assert.Matches($@"\| `{name}` .*\*\*Advanced", tables));
+    }
+
+    [Fact]
     public void The_settings_page_has_every_setting_that_is_read_without_an_option_class()
     {
         var page = File.ReadAllText(FullPath);
