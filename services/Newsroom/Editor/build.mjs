@@ -1,7 +1,8 @@
-// Bundles each src/NAME.ts into ../Assets/NAME.js. The bundles are committed, so that the .NET SDK is all that a build
-// of Broadsheet needs. With --verify it writes nothing, and fails if a committed bundle differs from its source.
+// Bundles each src/NAME.ts into ../Assets/NAME.js, and minifies the scripts and stylesheets of the readers' site. The
+// results are committed, so that the .NET SDK is all that a build of Broadsheet needs. With --verify it writes nothing,
+// and fails if a committed file differs from its source.
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { build } from "esbuild";
+import { build, transform } from "esbuild";
 
 process.chdir(import.meta.dirname);
 const isVerifying = process.argv.includes("--verify");
@@ -19,6 +20,16 @@ function licenceNotices(inputs) {
   return [...notices].map(([text, names]) => `/*! ${names.join(", ")}\n\n${text}\n*/\n`).join("");
 }
 
+/** Writes a built file, or with --verify compares it. */
+function emit(target, text) {
+  if (!isVerifying) {
+    writeFileSync(target, text);
+  } else if (!existsSync(target) || readFileSync(target, "utf8") !== text) {
+    console.error(`${target} differs from its source. Run: npm run build --prefix services/Newsroom/Editor`);
+    process.exitCode = 1;
+  }
+}
+
 mkdirSync("../Assets", { recursive: true });
 for (const entry of readdirSync("src").filter((name) => /^[^.]+\.ts$/.test(name))) {
   const target = `../Assets/${entry.replace(/\.ts$/, ".js")}`;
@@ -33,17 +44,34 @@ for (const entry of readdirSync("src").filter((name) => /^[^.]+\.ts$/.test(name)
     write: false,
   });
   const header = `// Built from Editor/src/${entry} by "npm run build". Do not edit.\n`;
-  const bundle = header + outputFiles[0].text + licenceNotices(Object.keys(metafile.inputs));
-  if (!isVerifying) {
-    writeFileSync(target, bundle);
-  } else if (!existsSync(target) || readFileSync(target, "utf8") !== bundle) {
-    console.error(`${target} differs from its source. Run: npm run build --prefix services/Newsroom/Editor`);
-    process.exitCode = 1;
-  }
+  emit(target, header + outputFiles[0].text + licenceNotices(Object.keys(metafile.inputs)));
 }
-// The lint skips the folder, so a script without a source would never be checked.
+
+// These get no header, because most of them are inlined in pages.
+const rendering = "../../Rendering";
+mkdirSync(`${rendering}/Minified`, { recursive: true });
+for (const name of readdirSync(`${rendering}/Assets`).filter((name) => /\.(js|css)$/.test(name))) {
+  const { code, warnings } = await transform(readFileSync(`${rendering}/Assets/${name}`, "utf8"), {
+    sourcefile: name,
+    loader: name.endsWith(".css") ? "css" : "js",
+    minify: true,
+    target: "es2022",
+    charset: "utf8",
+    logLevel: "warning",
+  });
+  // A syntax error in CSS is only a warning.
+  if (warnings.length > 0) process.exitCode = 1;
+  emit(`${rendering}/Minified/${name}`, code.trimEnd());
+}
+
+// The lint skips these folders, so a file without a source would never be checked.
 for (const name of readdirSync("../Assets").filter((name) => name.endsWith(".js"))) {
   if (existsSync(`src/${name.replace(/\.js$/, ".ts")}`)) continue;
   console.error(`../Assets/${name} has no source in src. Delete it, or move its code there.`);
+  process.exitCode = 1;
+}
+for (const name of readdirSync(`${rendering}/Minified`)) {
+  if (existsSync(`${rendering}/Assets/${name}`)) continue;
+  console.error(`${rendering}/Minified/${name} has no source in Assets. Delete it, or move its code there.`);
   process.exitCode = 1;
 }

@@ -3,12 +3,9 @@ using Broadsheet.Rendering.Layout;
 
 namespace Broadsheet.Rendering.Branding;
 
-/// <summary>The embedded files of the site's design.</summary>
+/// <summary>The embedded files of the site's design. Scripts and stylesheets come from <c>Minified</c>.</summary>
 internal static class EmbeddedAssets
 {
-    /// <summary>The stylesheet. It is inlined in every page: <see cref="InlineStyle.Site"/>.</summary>
-    public static byte[] Stylesheet { get; } = [.. Read("site.css"), .. Encoding.UTF8.GetBytes(PlaceholderColours.Css)];
-
     public static Asset Icon { get; } = Asset.Create("favicon.svg", "image/svg+xml", Read("favicon.svg"));
 
     // Videos stay with their sources, but the samples have no other server.
@@ -16,6 +13,9 @@ internal static class EmbeddedAssets
 
     public static IReadOnlyList<Asset> All { get; } =
     [Icon, PageScript.Script, PageScript.Posts, PageScript.PrefetchRules, PageScript.NoPicture, SampleVideo];
+
+    /// <summary>Reads an embedded file as UTF-8.</summary>
+    public static string ReadText(string file) => Encoding.UTF8.GetString(Read(file));
 
     /// <summary>Reads an embedded file.</summary>
     public static byte[] Read(string file)

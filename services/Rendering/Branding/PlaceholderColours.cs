@@ -13,8 +13,7 @@ internal static class PlaceholderColours
 
     /// <summary>CSS rules of the 64 classes.</summary>
     public static string Css { get; } =
-        string.Join(
-            '\n',
+        string.Concat(
             from red in Enumerable.Range(0, Steps)
             from green in Enumerable.Range(0, Steps)
             from blue in Enumerable.Range(0, Steps)

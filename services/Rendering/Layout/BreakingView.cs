@@ -1,5 +1,5 @@
-using System.Text;
 using Broadsheet.Contracts;
+using Broadsheet.Rendering.Branding;
 
 namespace Broadsheet.Rendering.Layout;
 
@@ -9,7 +9,7 @@ namespace Broadsheet.Rendering.Layout;
 /// </summary>
 internal static class BreakingView
 {
-    private static readonly string Script = Encoding.UTF8.GetString(PageScript.LoadMinified("breaking.js").Content);
+    private static readonly string Script = EmbeddedAssets.ReadText("breaking.js");
 
     /// <summary>The script behind the bar.</summary>
     public static SafeHtml ScriptElement { get; } = SafeHtml.FromTrusted($"<script>{Script}</script>");

@@ -21,7 +21,7 @@ internal sealed partial record InlineStyle
     }
 
     /// <summary>The site's stylesheet, minified.</summary>
-    public static InlineStyle Site { get; } = Create(Minify(Encoding.UTF8.GetString(EmbeddedAssets.Stylesheet)));
+    public static InlineStyle Site { get; } = Create(EmbeddedAssets.ReadText("site.css") + PlaceholderColours.Css);
 
     /// <summary>The CSS rules.</summary>
     public string Text { get; }
@@ -73,26 +73,8 @@ internal sealed partial record InlineStyle
     /// <summary>The <c>style</c> element.</summary>
     public SafeHtml Element { get; }
 
-    /// <summary>
-    /// Removes comments and needless white space. Spaces around operators of <c>calc</c> and between selectors stay.
-    /// </summary>
-    internal static string Minify(string rules) =>
-        Punctuation()
-            .Replace(Space().Replace(Comments().Replace(rules, ""), " "), "$1")
-            .Replace(";}", "}", StringComparison.Ordinal)
-            .Trim();
-
     [GeneratedRegex("</(?=style)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, RegexTimeout.Milliseconds)]
     private static partial Regex EndTag();
-
-    [GeneratedRegex(@"/\*.*?\*/", RegexOptions.Singleline, RegexTimeout.Milliseconds)]
-    private static partial Regex Comments();
-
-    [GeneratedRegex(@"\s+", RegexOptions.None, RegexTimeout.Milliseconds)]
-    private static partial Regex Space();
-
-    [GeneratedRegex(@" ?([{};,>]) ?|(?<=[\w)-]:) ", RegexOptions.None, RegexTimeout.Milliseconds)]
-    private static partial Regex Punctuation();
 
     [GeneratedRegex(@"([^{}]+)\{[^{}]*\}", RegexOptions.None, RegexTimeout.Milliseconds)]
     private static partial Regex Rules();

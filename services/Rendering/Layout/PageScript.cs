@@ -1,15 +1,13 @@
-using System.Text;
-using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 
 namespace Broadsheet.Rendering.Layout;
 
 /// <summary>The script of the pages, and the service worker for offline reading.</summary>
-internal static partial class PageScript
+internal static class PageScript
 {
     /// <summary>The script; its address contains a hash of its content.</summary>
-    public static Asset Script { get; } = LoadMinified("site.js");
+    public static Asset Script { get; } = Load("site.js");
 
     /// <summary>
     /// Speculation rules (wicg.github.io/nav-speculation): browsers fetch the next page when a link is pressed, before
@@ -23,10 +21,10 @@ internal static partial class PageScript
         Asset.Create("clear.svg", "image/svg+xml", "<svg xmlns=\"http://www.w3.org/2000/svg\"/>"u8.ToArray());
 
     /// <summary>The script of pages with posts of a live blog.</summary>
-    public static Asset Posts { get; } = LoadMinified("posts.js");
+    public static Asset Posts { get; } = Load("posts.js");
 
     /// <summary>The service worker. Its address is fixed, because browsers look there for a new version.</summary>
-    public static Asset Worker { get; } = LoadMinified("sw.js") with { Path = "/sw.js" };
+    public static Asset Worker { get; } = Load("sw.js") with { Path = "/sw.js" };
 
     /// <summary>
     /// The script element. It is the last element, so that the browser requests the first picture before the script.
@@ -103,26 +101,6 @@ internal static partial class PageScript
             ),
         };
 
-    /// <summary>
-    /// Reads a script without comment lines, indentation, and line ends after which a statement goes on or a semicolon
-    /// stands.
-    /// </summary>
-    public static Asset LoadMinified(string file) =>
-        Asset.Create(
-            file,
-            "text/javascript; charset=utf-8",
-            Encoding.UTF8.GetBytes(
-                NeedlessLineEnds()
-                    .Replace(
-                        CommentsAndIndentation().Replace(Encoding.UTF8.GetString(EmbeddedAssets.Read(file)), ""),
-                        ""
-                    )
-            )
-        );
-
-    [GeneratedRegex(@"^\s*(//.*\n)?|^\s+", RegexOptions.Multiline, RegexTimeout.Milliseconds)]
-    private static partial Regex CommentsAndIndentation();
-
-    [GeneratedRegex(@"(?<=[;,({[])\n", RegexOptions.None, RegexTimeout.Milliseconds)]
-    private static partial Regex NeedlessLineEnds();
+    private static Asset Load(string file) =>
+        Asset.Create(file, "text/javascript; charset=utf-8", EmbeddedAssets.Read(file));
 }

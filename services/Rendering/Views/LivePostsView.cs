@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
@@ -14,8 +13,7 @@ internal static class LivePostsView
     private const int TitleLength = 80;
 
     /// <summary>The stylesheet of pages with posts.</summary>
-    public static InlineStyle Style { get; } =
-        InlineStyle.Create(InlineStyle.Minify(Encoding.UTF8.GetString(EmbeddedAssets.Read("posts.css"))));
+    public static InlineStyle Style { get; } = InlineStyle.Create(EmbeddedAssets.ReadText("posts.css"));
 
     /// <summary>
     /// Whether the page has a place for posts. An open live blog has one before its first post, which open pages then

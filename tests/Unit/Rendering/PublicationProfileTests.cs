@@ -253,12 +253,9 @@ public sealed class PublicationProfileTests : IDisposable
         );
 
     [Fact]
-    public void The_stylesheet_is_minified_without_changing_its_rules()
+    public void The_stylesheet_is_minified_and_cannot_end_its_element()
     {
-        Assert.Equal(
-            "a{margin:calc(1px + 2px);color:red}b > c{}".Replace(" > ", ">"),
-            InlineStyle.Minify("/* x */ a { margin: calc(1px + 2px);\n  color: red; }\nb > c { }")
-        );
+        Assert.DoesNotContain('\n', InlineStyle.Site.Text);
         Assert.Contains(".card :is(h2,h3)", InlineStyle.Site.Text);
         Assert.Throws<ArgumentException>(() => InlineStyle.Create("</style>"));
     }

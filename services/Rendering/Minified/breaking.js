@@ -1,0 +1,1 @@
+(c=>{try{const e=localStorage.closed||"";c.open=!e.includes(c.id),c.onclose=()=>{localStorage.closed=(e+c.id).slice(-160)}}catch{}})(document.currentScript.previousElementSibling);
