@@ -1,3 +1,4 @@
+using Broadsheet.Clients;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Modules;
@@ -54,14 +55,17 @@ public sealed class NewsroomService() : SiteModule(ModuleManifest.Find("newsroom
         builder.Services.AddScoped(services => services.GetRequiredService<IHttpContextAccessor>().HttpContext!);
         builder.Services.AddScoped(services => services.GetRequiredService<HttpContext>().Features.Get<Actor>()!);
         builder.Services.AddScoped<UiText>().AddScoped<KeyVerifier>().AddSingleton<FormerSection>();
-        builder.AddArticleClient();
+        builder.AddIngestionClient();
+        builder.AddRenderingClient();
+        builder.AddSearchClient();
+        builder.Services.AddScoped<IngestionClientFactory>().AddScoped<OpsForwarder>();
+        builder.Services.AddScoped(services => services.GetRequiredService<IngestionClientFactory>().Create());
         builder.AddPeople();
         builder.Services.AddHostedService<StartBanner>();
         builder.Services.AddDocuments(Name, AuditEntry.Schema);
         builder.Services.AddScoped<AuditLog>();
         builder.AddDrafts();
         builder.AddDesk();
-        OpsForwarder.Add(builder);
         builder.AddHistory();
         builder.Services.AddScoped<RedirectPages>().AddScoped<StaticPageForms>();
         builder.AddTerms();

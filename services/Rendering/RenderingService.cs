@@ -1,3 +1,4 @@
+using Broadsheet.Clients;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Backup;
@@ -64,7 +65,7 @@ public sealed class RenderingService() : SiteModule(ModuleManifest.Find("renderi
         builder.Services.AddSingleton<ReadModelUpdater>();
         builder.Services.AddSingleton<LivePostUpdater>();
         builder.AddExportSync<ReadModelSync, ArticlePublished>("read model");
-        builder.AddServiceClient("search");
+        builder.AddSearchClient();
         builder.Services.AddSingleton<RelatedArticlesClient>();
         builder.Services.AddSingleton<MirrorAddresses>();
         builder.AddStateReplica<MirrorAddressReplica>("ingestion");

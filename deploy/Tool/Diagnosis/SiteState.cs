@@ -1,8 +1,11 @@
-using Broadsheet.Tool.Backup;
+using Broadsheet.Contracts;
 
 namespace Broadsheet.Tool.Diagnosis;
 
-/// <summary>The answer of <c>GET /api/status</c>.</summary>
+/// <summary>
+/// The answer of <c>GET /api/status</c>. Unlike <see cref="SiteStatus"/> it requires no field, because the site may run
+/// an earlier release.
+/// </summary>
 internal sealed record SiteState
 {
     public string Version { get; init; } = "";
@@ -20,7 +23,7 @@ internal sealed record SiteState
     public int? Unannounced { get; init; }
     public DateTimeOffset? OldestUnannounced { get; init; }
     public int? FailedMessages { get; init; }
-    public BackupSummary? Backup { get; init; }
+    public BackupStatus? Backup { get; init; }
     public int? Sources { get; init; }
     public IReadOnlyList<string> FailingSources { get; init; } = [];
     public IReadOnlyList<string> PausedSources { get; init; } = [];

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
 using Broadsheet.Contracts;
+using Broadsheet.Tool.Backup;
 
 namespace Broadsheet.Tool.Diagnosis;
 

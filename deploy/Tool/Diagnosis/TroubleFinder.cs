@@ -1,5 +1,6 @@
 using System.Globalization;
 using Broadsheet.Contracts;
+using Broadsheet.Tool.Backup;
 
 namespace Broadsheet.Tool.Diagnosis;
 

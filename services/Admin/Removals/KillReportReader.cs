@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
@@ -32,20 +33,20 @@ internal sealed partial class KillReportReader(
         var receipts = await removals.ListRemovalsAsync(id, cancellation);
         // Read after the receipts: a gateway's receipt is recorded only once its purge is queued.
         var isPurging = await purges.IsPendingAsync(id, cancellation);
-        var report = KillReport.Create(
+        var report = KillTracker.Create(
             killed,
             await intake.FindVisibleTimeAsync(id, killed.Article.Version, cancellation),
             receipts,
             reporter.IsOnlyProcess
                 ? reporter.CreateReports()
-                : await removals.ListProcessesAsync(now - KillReport.MaxSilence, cancellation),
+                : await removals.ListProcessesAsync(now - KillTracker.MaxSilence, cancellation),
             isPurging,
             now
         );
         if (
             now - killed.Stored > Patience
             && report.Targets.Any(target =>
-                target.State == KillReport.Waiting && !(isPurging && target.Service == PurgeQueue.ServiceName)
+                target.State == RemovalTarget.Waiting && !(isPurging && target.Service == PurgeQueue.ServiceName)
             )
         )
             await RepeatAsync(id, now, cancellation);

@@ -1,3 +1,5 @@
+using Broadsheet.Clients.Ingestion;
+
 namespace Broadsheet.Admin.Removals;
 
 /// <summary>Progress of a picture's kill, like the <see cref="KillReport"/> of an article.</summary>
@@ -7,5 +9,5 @@ namespace Broadsheet.Admin.Removals;
 internal sealed record PictureRemovalReport(string Id, DateTimeOffset KilledAt, IReadOnlyList<RemovalTarget> Targets)
 {
     /// <summary>Whether the picture is gone everywhere.</summary>
-    public bool IsComplete => Targets.All(target => target.State == KillReport.Done);
+    public bool IsComplete => Targets.All(target => target.State == RemovalTarget.Done);
 }

@@ -1,3 +1,4 @@
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
@@ -53,7 +54,7 @@ internal sealed class PictureRemovals(
         if (
             time.Now() - report?.KilledAt > Patience
             && connection.IsConnected
-            && report!.Targets.Any(target => target.State == KillReport.Waiting)
+            && report!.Targets.Any(target => target.State == RemovalTarget.Waiting)
             && (IsGatewayWaiting(report) || !await purges.IsPendingAsync(PictureTag.FromId(id), cancellation))
         )
             await RequestReceiptsAsync(id, cancellation);
@@ -61,7 +62,7 @@ internal sealed class PictureRemovals(
     }
 
     private static bool IsGatewayWaiting(PictureRemovalReport? report) =>
-        report?.Targets.Any(target => target is { Service: KillReport.Gateway, State: KillReport.Waiting }) == true;
+        report?.Targets.Any(target => target is { Service: KillTracker.Gateway, State: RemovalTarget.Waiting }) == true;
 
     private Task RequestReceiptsAsync(string id, CancellationToken cancellation)
     {
@@ -84,20 +85,20 @@ internal sealed class PictureRemovals(
         var receipts = await removals.ListRemovalsAsync(tag, cancellation);
         if (receipts.FirstOrDefault(receipt => receipt.Service == Storage)?.RemovedAt is not { } killedAt)
             return null;
-        var targets = KillReport.ListTargets(
+        var targets = KillTracker.ListTargets(
             killedAt,
             renderedAt: killedAt,
             [.. receipts.Where(receipt => receipt is { Version: PictureTag.KilledVersion, Service: not Storage })],
             reporter.IsOnlyProcess
                 ? reporter.CreateReports()
-                : await removals.ListProcessesAsync(now - KillReport.MaxSilence, cancellation),
+                : await removals.ListProcessesAsync(now - KillTracker.MaxSilence, cancellation),
             await purges.IsPendingAsync(tag, cancellation),
             now
         );
         return new(
             id,
             killedAt,
-            targets.FindAll(target => target.Service is Storage or KillReport.Gateway or PurgeQueue.ServiceName)
+            targets.FindAll(target => target.Service is Storage or KillTracker.Gateway or PurgeQueue.ServiceName)
         );
     }
 }

@@ -47,7 +47,7 @@ internal sealed class PurgeQueue(IPurgeStore store, IRemovalStore removals, Time
     public Task AddAsync(IEnumerable<ArticleRemoved> receipts, CancellationToken cancellation) =>
         AddAsync(
             receipts
-                .Where(receipt => receipt.Service == KillReport.Gateway)
+                .Where(receipt => receipt.Service == KillTracker.Gateway)
                 .SelectMany(receipt =>
                     PictureTag.Matches(receipt.ArticleId)
                         ? [Create(receipt.ArticleId, isUrgent: true) with { Version = receipt.Version }]

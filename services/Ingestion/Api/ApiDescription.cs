@@ -1,3 +1,4 @@
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Formats;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Ingestion.Intake.Api;

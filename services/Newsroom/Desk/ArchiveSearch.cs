@@ -1,4 +1,5 @@
 using System.Globalization;
+using Broadsheet.Clients.Search;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.History;
@@ -12,11 +13,8 @@ namespace Broadsheet.Newsroom.Desk;
 /// Finds published articles by the site's search, which covers the whole archive. The article API compares the words
 /// with only 10,000 articles a request.
 /// </summary>
-internal sealed class ArchiveSearch(IHttpClientFactory clients, StoredArticles stored, Actor actor, UiText text)
+internal sealed class ArchiveSearch(SearchClient search, StoredArticles stored, Actor actor, UiText text)
 {
-    /// <summary>Name of the HTTP client.</summary>
-    public const string ClientName = "newsroom-desk-search";
-
     private const string PagePrefix = "page-";
 
     // Search knows neither authors nor section limits, so a page of its hits may have no row.
@@ -32,8 +30,8 @@ internal sealed class ArchiveSearch(IHttpClientFactory clients, StoredArticles s
             return null;
         for (var page = first; ; page++)
         {
-            var response = await RequestAsync(query.Words!, page, cancellation);
-            if (page == 1 && response is null or { Hits.Length: 0 })
+            var response = (await search.FindExactAsync(query.Words!, page, cancellation)).Value;
+            if (page == 1 && response is null or { Hits.Count: 0 })
                 return null;
             if (response is null)
                 return new(query, [], null) { Notice = text["error.down"] };
@@ -43,7 +41,9 @@ internal sealed class ArchiveSearch(IHttpClientFactory clients, StoredArticles s
                 .ToList();
             var found = await stored.FindAllAsync(ids, cancellation);
             var rows = ids.Select(id => found[id].Value)
-                .Where(current => current is { State: "published" } && filter.Matches(current.Article, null))
+                .Where(current =>
+                    current is { State: ArticleStates.Published } && filter.Matches(current.Article, null)
+                )
                 .Select(current => DeskRow.FromArticle(current!))
                 .ToList();
             var isDown = found.Values.Any(article => article.Problem?.Status >= 500);
@@ -78,24 +78,4 @@ internal sealed class ArchiveSearch(IHttpClientFactory clients, StoredArticles s
                 }
             )
         );
-
-    private async Task<Response?> RequestAsync(string words, int page, CancellationToken cancellation)
-    {
-        try
-        {
-            var url = $"/api/search?correct=no&page={page}&q={Uri.EscapeDataString(words)}";
-            return await clients
-                .CreateClient(ClientName)
-                .GetFromJsonAsync<Response>(url, JsonDefaults.Options, cancellation);
-        }
-        catch (Exception exception)
-            when (exception is HttpRequestException or TaskCanceledException { InnerException: TimeoutException })
-        {
-            return null;
-        }
-    }
-
-    private sealed record Response(Hit[] Hits, int Pages, int? WithAllWords);
-
-    private sealed record Hit(string Id, string[] Section);
 }

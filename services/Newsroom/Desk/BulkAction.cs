@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Drafts;
 
@@ -28,7 +29,11 @@ public sealed record BulkAction(string Name, Permissions Needs, bool AsksFirst)
         {
             ("assign" or "bin" or "restore" or "delete", _) => "bulk.onlyDrafts",
             _ when !actor.May(Permissions.Publish) => "error.needsPublish",
-            (_, "killed") or ("publish", "published") or ("unpublish", "withdrawn") => "history.already." + row.State,
+
+            (_, ArticleStates.Killed)
+            or
+            ("publish", ArticleStates.Published)
+            or ("unpublish", ArticleStates.Withdrawn) => "history.already." + row.State,
             _ => null,
         };
 

@@ -67,9 +67,9 @@ internal sealed class BulkRunner(
     {
         var action = (order.Action.Name, current.State) switch
         {
-            ("publish", "embargoed") => ArticleAction.PublishNow,
+            ("publish", ArticleStates.Embargoed) => ArticleAction.PublishNow,
             ("publish", _) => ArticleAction.Republish,
-            ("unpublish", "embargoed") => ArticleAction.Unschedule,
+            ("unpublish", ArticleStates.Embargoed) => ArticleAction.Unschedule,
             ("unpublish", _) => ArticleAction.Unpublish(null),
             _ => ArticleAction.ChangeSection(order.Section!),
         };

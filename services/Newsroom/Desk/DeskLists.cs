@@ -1,3 +1,4 @@
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Drafts;
@@ -9,7 +10,7 @@ namespace Broadsheet.Newsroom.Desk;
 /// <summary>Reads the rows of the desk's views from the drafts, the article API and the site's search.</summary>
 internal sealed class DeskLists(
     DraftLists drafts,
-    ArticleClient articles,
+    IngestionClient api,
     StoredArticles stored,
     ArchiveSearch search,
     UiText text
@@ -78,18 +79,16 @@ internal sealed class DeskLists(
     {
         if (query is { View: "published", Words: not null } && await search.FindAsync(query, cancellation) is { } hits)
             return hits;
-        var parameters = DeskQuery.ToQueryString(
-            ("order", "newest"),
-            ("limit", $"{limit}"),
-            ("state", query.ArticleState),
-            ("text", query.Words),
-            ("section", query.Section),
-            ("author", query.Author),
-            ("kind", query.Kind),
-            ("language", query.Language),
-            ("after", query.After)
+        var page = await api.Articles.ListAsync(
+            new(limit, query.ArticleState, query.After)
+            {
+                Text = query.Words,
+                Section = query.Section,
+                Author = query.Author,
+                Kind = query.Kind,
+                Language = query.Language,
+            }
         );
-        var page = await articles.GetAsync<ArticleListPage>("/api/articles" + parameters.Value);
         return page.Ok
             ? new(query, [.. page.Value.Articles.Select(DeskRow.FromArticle)], page.Value.Next)
             : Fail(query, page.Problem);

@@ -1,3 +1,5 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Newsroom.Desk;
 
 /// <summary>The view, search words, filters and page in the URL of the desk.</summary>
@@ -11,12 +13,12 @@ public sealed record DeskQuery(string View)
 
     private static readonly string[] DraftViews = ["mine", "waiting", "drafts", "bin"];
 
-    private static readonly Dictionary<string, string> ArticleStates = new()
+    private static readonly Dictionary<string, string> StatesByView = new()
     {
-        ["scheduled"] = "scheduled",
-        ["published"] = "published",
-        ["unpublished"] = "withdrawn",
-        ["killed"] = "killed",
+        ["scheduled"] = ArticleStates.Scheduled,
+        ["published"] = ArticleStates.Published,
+        ["unpublished"] = ArticleStates.Withdrawn,
+        ["killed"] = ArticleStates.Killed,
     };
 
     public string? Words { get; init; }
@@ -34,7 +36,7 @@ public sealed record DeskQuery(string View)
     public bool ListsDrafts => DraftViews.Contains(View);
 
     /// <summary>The state that the article API lists for this view; null if the view is not for one state.</summary>
-    public string? ArticleState => ArticleStates.GetValueOrDefault(View);
+    public string? ArticleState => StatesByView.GetValueOrDefault(View);
 
     public bool IsKnownView => View == All || ListsDrafts || ArticleState is not null;
 
@@ -61,7 +63,7 @@ public sealed record DeskQuery(string View)
     }
 
     /// <summary>Joins the parameters that have a value.</summary>
-    public static QueryString ToQueryString(params IEnumerable<(string Name, string? Value)> parameters) =>
+    private static QueryString ToQueryString(params IEnumerable<(string Name, string? Value)> parameters) =>
         QueryString.Create(
             parameters.Where(pair => pair.Value is not null).Select(pair => KeyValuePair.Create(pair.Name, pair.Value))
         );

@@ -6,15 +6,8 @@ namespace Broadsheet.Newsroom.Desk;
 /// <summary>The desk's list, its bulk actions and the palette.</summary>
 internal static class DeskRegistration
 {
-    private static readonly TimeSpan SearchTimeout = TimeSpan.FromSeconds(3);
-
     public static void AddDesk(this WebApplicationBuilder builder)
     {
-        builder.Services.AddHttpClient(ArchiveSearch.ClientName, client =>
-        {
-            client.ConfigureForService(builder.Configuration, "search");
-            client.Timeout = SearchTimeout;
-        });
         builder.Services.AddScoped<ArchiveSearch>().AddScoped<DeskLists>().AddScoped<BulkRunner>();
         builder.Services.AddScoped<DeskPages>().AddScoped<Palette>();
     }

@@ -1,3 +1,4 @@
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
@@ -6,7 +7,7 @@ using Broadsheet.Newsroom.Layout;
 namespace Broadsheet.Newsroom.Desk;
 
 /// <summary>Finds the actions, pages, drafts and articles that <c>Ctrl+K</c> offers.</summary>
-internal sealed class Palette(DeskLists lists, ArticleClient articles, Actor actor, UiText text)
+internal sealed class Palette(DeskLists lists, IngestionClient api, Actor actor, UiText text)
 {
     private const int RowsPerView = 5;
     private const int NewestArticles = 200;
@@ -41,7 +42,7 @@ internal sealed class Palette(DeskLists lists, ArticleClient articles, Actor act
 
     // Search knows whole words only, and "come" must find "comet" while it is being typed.
     private async Task<IEnumerable<DeskRow>> FindNewestAsync(string words) =>
-        (await articles.GetAsync<ArticleListPage>($"/api/articles?order=newest&limit={NewestArticles}"))
+        (await api.Articles.ListAsync(new(NewestArticles)))
             .Value?.Articles.Where(article => article.Headline.Contains(words, StringComparison.OrdinalIgnoreCase))
             .Take(RowsPerView)
             .Select(DeskRow.FromArticle)

@@ -1,4 +1,6 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
@@ -12,7 +14,7 @@ namespace Broadsheet.Newsroom.Drafts;
 internal sealed class DraftOpener(
     DocumentCollection<Draft> drafts,
     DraftStore store,
-    ArticleClient articles,
+    IngestionClient api,
     Actor actor,
     AuditLog audit,
     UiText text,
@@ -132,7 +134,7 @@ internal sealed class DraftOpener(
     }
 
     private async Task<Result<ArticleDetails>> ReadAsync(string articleId) =>
-        (await articles.GetAsync<ArticleDetails>(ArticleDetails.GetUrl(articleId))).Then<ArticleDetails>(details =>
+        (await api.Articles.FindAsync(articleId)).Then<ArticleDetails>(details =>
             details.Article is null ? new Problem(text["error.down"], StatusCodes.Status503ServiceUnavailable) : details
         );
 
@@ -143,22 +145,19 @@ internal sealed class DraftOpener(
         int? version
     )
     {
-        var url = ArticleDetails.GetUrl(details.Id);
         if (reviewTag is not null)
-            return DraftArticle.GetText(details.Review?["tag"]) == reviewTag
-                ? details.Review!["article"]?.AsObject() ?? details.Article!
+            return details.ReviewTag == reviewTag
+                ? details.ReviewArticle!
                 : new Problem(text["draft.error.newerItem"], StatusCodes.Status412PreconditionFailed);
         if (proposalId is not null)
-            return (
-                await articles.GetAsync<JsonObject>($"{url}/proposals/{Uri.EscapeDataString(proposalId)}")
-            ).Then<JsonObject>(proposal => proposal["article"]!.AsObject());
-        return (await articles.GetAsync<JsonObject>($"{url}/versions/{version}")).Then<JsonObject>(state =>
+            return (await api.Articles.PreviewProposalAsync(details.Id, proposalId)).Then<JsonObject>(proposal =>
+                proposal.Article
+            );
+        return (await api.Articles.FindVersionAsync(details.Id, version ?? 0)).Then<JsonObject>(state =>
         {
             // A version has the stored form, in which bylines are objects and the source has an id.
-            var article = state["article"]!.AsObject();
-            article["bylines"] = new JsonArray([
-                .. article["bylines"]!.AsArray().Select(byline => byline!["name"]!.DeepClone()),
-            ]);
+            var article = JsonSerializer.SerializeToNode(state.Article, JsonDefaults.Options)!.AsObject();
+            article["bylines"] = new JsonArray([.. state.Article.Bylines.Select(byline => (JsonNode)byline.Name)]);
             article["source"] = details.Article!["source"]?.DeepClone();
             return article;
         });
@@ -171,7 +170,7 @@ internal sealed class DraftOpener(
             return draft;
         if (origin.PlanId is { } planId)
         {
-            var plans = await articles.GetAsync<List<ListedPlan>>($"{ArticleDetails.GetUrl(details.Id)}/plans");
+            var plans = await api.Articles.ListPlansAsync(details.Id);
             if (plans.Value?.Any(plan => plan.Id == planId) != false)
                 return draft;
         }
@@ -194,7 +193,7 @@ internal sealed class DraftOpener(
     private Draft Align(Draft draft, ArticleDetails details)
     {
         var json = DraftArticle.Serialize(details.Article!);
-        var tag = details.State is "review" or "rejected" ? DraftArticle.GetText(details.Review?["tag"]) : null;
+        var tag = details.State is ArticleStates.Review or ArticleStates.Rejected ? details.ReviewTag : null;
         draft = DraftRules.SetArticle(draft, json, actor) with
         {
             Origin = new(json, DraftArticle.Hash(details.Article!)) { ReviewTag = tag },

@@ -12,8 +12,6 @@ namespace Broadsheet.Newsroom.Drafts;
 /// <summary>Registers drafts, their API and the editor.</summary>
 internal static class DraftRegistration
 {
-    private static readonly TimeSpan RenderTimeout = TimeSpan.FromSeconds(10);
-
     public static void AddDrafts(this WebApplicationBuilder builder)
     {
         var services = builder.Services;
@@ -23,11 +21,6 @@ internal static class DraftRegistration
         services.AddScoped<DraftStore>().AddScoped<DraftLists>().AddScoped<DraftWorkflow>().AddScoped<DraftComments>();
         services.AddScoped<DraftOpener>().AddScoped<DraftSync>().AddScoped<DraftChecker>().AddScoped<DraftPublisher>();
         services.AddScoped<DraftPreview>().AddJob<DraftUpkeep>();
-        services.AddHttpClient(DraftPreview.ClientName, client =>
-        {
-            client.ConfigureForService(builder.Configuration, "rendering");
-            client.Timeout = RenderTimeout;
-        });
         builder.AddMeasurement("drafts", async (provider, cancellation) =>
         {
             var drafts = provider.GetRequiredService<DocumentCollection<Draft>>();

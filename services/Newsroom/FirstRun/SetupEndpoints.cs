@@ -1,3 +1,4 @@
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
@@ -11,14 +12,11 @@ namespace Broadsheet.Newsroom.FirstRun;
 /// <summary>The page and forms behind <see cref="SetupChecklist"/>.</summary>
 internal static class SetupEndpoints
 {
-    /// <summary>The endpoint that lists and removes the samples.</summary>
-    public const string SamplesUrl = "/api/samples";
-
     public static void MapSetup(this IEndpointRouteBuilder pages)
     {
         pages.MapGet("/setup", (string? done) => PageResults.Render<SetupPage>(new { done }));
         pages.MapPost("/setup/source", AddSourceAsync);
-        pages.MapGet("/setup/samples", (ArticleClient api) => ShowSamplesAsync(api));
+        pages.MapGet("/setup/samples", (IngestionClient api) => ShowSamplesAsync(api));
         pages.MapPost("/setup/samples", RemoveSamplesAsync);
         pages.MapPost("/setup/dismiss", async (Actor actor, DocumentCollection<Person> people) =>
         {
@@ -29,26 +27,24 @@ internal static class SetupEndpoints
 
     private static async Task<IResult> AddSourceAsync(
         IFormCollection form,
-        ArticleClient api,
+        IngestionClient api,
         Actor actor,
         AuditLog audit
     )
     {
-        var address = form.GetText("address");
-        var source = new { address, Policy = form.ContainsKey("review") ? "review-all" : null };
-        var added = await api.SendAsync(HttpMethod.Post, "/api/sources", source);
+        var added = await api.Operations.AddSourceAsync(form.GetText("address"), form.ContainsKey("review"));
         if (!added.Ok)
             return PageResults.Render<SetupPage>(
                 new { Typed = form, Error = added.Problem.Detail },
                 added.Problem.Status
             );
-        await audit.RecordAsync(actor, "source.added", (string?)added.Value["name"]);
+        await audit.RecordAsync(actor, "source.added", added.Value.Name);
         return Results.Redirect("/newsroom/setup?done=sourceAdded");
     }
 
-    private static async Task<IResult> ShowSamplesAsync(ArticleClient api, Problem? failure = null)
+    private static async Task<IResult> ShowSamplesAsync(IngestionClient api, Problem? failure = null)
     {
-        var samples = await api.GetAsync<SampleReport>(SamplesUrl);
+        var samples = await api.Operations.ListSamplesAsync();
         return samples.Ok
             ? PageResults.Render<SamplesPage>(
                 new { Samples = samples.Value, Error = failure?.Detail },
@@ -59,16 +55,13 @@ internal static class SetupEndpoints
 
     private static async Task<IResult> RemoveSamplesAsync(
         IFormCollection form,
-        ArticleClient api,
+        IngestionClient api,
         Actor actor,
         AuditLog audit
     )
     {
         var includeEdited = form.ContainsKey("edited");
-        var removed = await api.SendAsync<SampleReport>(
-            HttpMethod.Delete,
-            $"{SamplesUrl}?includeEdited={includeEdited}"
-        );
+        var removed = await api.Operations.RemoveSamplesAsync(includeEdited);
         if (!removed.Ok)
             return await ShowSamplesAsync(api, removed.Problem);
         if (removed.Value is not { Articles: 0, Files: [] })

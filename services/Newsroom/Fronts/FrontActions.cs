@@ -1,4 +1,5 @@
 using System.Globalization;
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
@@ -12,7 +13,7 @@ namespace Broadsheet.Newsroom.Fronts;
 
 /// <summary>Carries out an editor's action on a front, if the front is still as the editor has seen it.</summary>
 internal sealed class FrontActions(
-    ArticleClient api,
+    IngestionClient api,
     FrontOverviews overviews,
     AuditLog audit,
     Actor actor,
@@ -41,11 +42,11 @@ internal sealed class FrontActions(
             return new Problem("", StatusCodes.Status412PreconditionFailed);
         var (act, done) = form.Action switch
         {
-            "launch" => ("launched", await SendAsync(HttpMethod.Post, "/launches")),
+            "launch" => ("launched", await api.Fronts.LaunchAsync(id, null, form.Version)),
             "schedule" => ("scheduled", await ScheduleAsync()),
-            "cancel" => ("cancelled", await SendAsync(HttpMethod.Delete, $"/launches/{form.Launch}")),
-            "undo" => ("undone", await SendAsync(HttpMethod.Post, $"/launches/{form.Launch}/undo")),
-            "undoDraft" => ("changed", await SendAsync(HttpMethod.Post, "/draft/undo")),
+            "cancel" => ("cancelled", await api.Fronts.CancelLaunchAsync(id, form.Launch, form.Version)),
+            "undo" => ("undone", await api.Fronts.UndoLaunchAsync(id, form.Launch, form.Version)),
+            "undoDraft" => ("changed", await api.Fronts.UndoDraftAsync(id, form.Version)),
             _ => ("changed", await SetDraftAsync(ChangeSlots(front, form))),
         };
         if (!done.Ok)
@@ -60,18 +61,15 @@ internal sealed class FrontActions(
             await audit.RecordAsync(actor, "front." + act, "/" + FrontId.GetAddress(id), FrontOverview.GetUrl(id));
         return done;
 
-        Task<Result<FrontReport>> SendAsync(HttpMethod method, string path, object? body = null) =>
-            api.SendAsync<FrontReport>(method, FrontOverviews.GetApiUrl(id) + path, body, form.Version);
-
         async Task<Result<FrontReport>> ScheduleAsync() =>
             ParseFuture(form.Time) is { } at
-                ? await SendAsync(HttpMethod.Post, "/launches", new { at })
+                ? await api.Fronts.LaunchAsync(id, at, form.Version)
                 : new Problem(text["fronts.error.time"]);
 
         async Task<Result<FrontReport>> SetDraftAsync(Result<List<FrontSlot>> slots) =>
             !slots.Ok ? slots.Problem
             : slots.Value.Count > Front.MaxSlots ? new Problem(text["fronts.error.full", Front.MaxSlots])
-            : await SendAsync(HttpMethod.Put, "/draft", new { slots = slots.Value });
+            : await api.Fronts.SetDraftAsync(id, slots.Value, form.Version);
     }
 
     // The pin belongs to the article, so it is no part of the draft and ends at once.
@@ -79,9 +77,8 @@ internal sealed class FrontActions(
     {
         if (front.Places?.Any(place => place.ArticleId == articleId && place.Origin == FrontPlace.ArticlePin) != true)
             return new Problem(text["fronts.error.noPin"], StatusCodes.Status409Conflict);
-        var done = await api.SendAsync(HttpMethod.Delete, $"/api/articles/{articleId}/pin");
-        if (!done.Ok)
-            return done.Problem;
+        if (await api.Articles.UnpinAsync(articleId) is { } problem)
+            return problem;
         await audit.RecordAsync(actor, "front.unpinned", front.Path, FrontOverview.GetUrl(front.Id));
         return front;
     }

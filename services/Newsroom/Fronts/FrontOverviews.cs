@@ -1,3 +1,4 @@
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Desk;
@@ -9,7 +10,7 @@ namespace Broadsheet.Newsroom.Fronts;
 
 /// <summary>Reads what the pages of fronts show.</summary>
 internal sealed class FrontOverviews(
-    ArticleClient api,
+    IngestionClient api,
     StoredArticles stored,
     ArchiveSearch search,
     HttpContext context,
@@ -20,14 +21,11 @@ internal sealed class FrontOverviews(
     private const int MostPublished = 12;
     private const int MostEmbargoed = 5;
 
-    /// <summary>The URL of a front in the API.</summary>
-    public static string GetApiUrl(string id) => "/api/site/fronts/" + Uri.EscapeDataString(id);
-
-    public Task<Result<FrontList>> ListAsync() => api.GetAsync<FrontList>("/api/site/fronts");
+    public Task<Result<FrontList>> ListAsync() => api.Fronts.ListAsync();
 
     public async Task<Result<FrontReport>> FindAsync(string id)
     {
-        var front = FrontId.IsValid(id) ? await api.GetAsync<FrontReport>(GetApiUrl(id)) : new Problem("", 404);
+        var front = FrontId.IsValid(id) ? await api.Fronts.FindAsync(id) : new Problem("", 404);
         return front.Problem is { Status: StatusCodes.Status404NotFound } missing
             ? missing with
             {
@@ -98,7 +96,8 @@ internal sealed class FrontOverviews(
             Slot = slot,
             Hidden =
                 slot.Until <= time.GetUtcNow() ? "ended"
-                : current?.State is "embargoed" or "withdrawn" or "killed" ? current.State
+                : current?.State is ArticleStates.Embargoed or ArticleStates.Withdrawn or ArticleStates.Killed
+                    ? current.State
                 : "unknown",
             Section = current is null ? null : string.Join(" / ", current.Article.Section),
         };
@@ -106,23 +105,23 @@ internal sealed class FrontOverviews(
     // Without words: the latest of the front's section or edition. Articles under embargo may wait in a slot.
     private async Task<IReadOnlyList<ListedArticle>?> FindArticlesAsync(string id, string words)
     {
-        var address = Uri.EscapeDataString(FrontId.GetAddress(id));
-        var filter =
-            words.Length > 0 ? "text=" + Uri.EscapeDataString(words)
-            : FrontId.IsHome(id) ? "language=" + address
-            : "section=" + address;
+        var address = FrontId.GetAddress(id);
+        ArticleListQuery filter =
+            words.Length > 0 ? new(0) { Text = words }
+            : FrontId.IsHome(id) ? new(0) { Language = address }
+            : new(0) { Section = address };
         var hits =
             words.Length > 0
                 ? await search.FindAsync(new("published") { Words = words }, context.RequestAborted)
                 : null;
         var published = hits is { Rows.Count: > 0 }
             ? hits.Rows.Select(row => row.Article!)
-            : await ListAsync("published", MostPublished);
-        return published is null ? null : [.. published, .. await ListAsync("embargoed", MostEmbargoed) ?? []];
+            : await ListAsync(ArticleStates.Published, MostPublished);
+        return published is null
+            ? null
+            : [.. published, .. await ListAsync(ArticleStates.Embargoed, MostEmbargoed) ?? []];
 
         async Task<IEnumerable<ListedArticle>?> ListAsync(string state, int limit) =>
-            (await api.GetAsync<ArticleListPage>($"/api/articles?order=newest&state={state}&limit={limit}&{filter}"))
-                .Value
-                ?.Articles;
+            (await api.Articles.ListAsync(filter with { State = state, Limit = limit })).Value?.Articles;
     }
 }

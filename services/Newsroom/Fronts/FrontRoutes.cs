@@ -1,3 +1,4 @@
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
@@ -121,11 +122,9 @@ internal static class FrontRoutes
             []
         );
 
-    private static async Task<IResult> PreviewAsync(string id, int? launch, ArticleClient api, HttpResponse response)
+    private static async Task<IResult> PreviewAsync(string id, int? launch, IngestionClient api, HttpResponse response)
     {
-        var preview = await api.GetAsync<FrontPreview>(
-            FrontOverviews.GetApiUrl(id) + (launch is null ? "/preview" : $"/preview?launch={launch}")
-        );
+        var preview = await api.Fronts.PreviewAsync(id, launch);
         if (!preview.Ok)
             return PageResults.Error(preview.Problem);
         response.Headers[PageHeaderNames.InlineStyles] = string.Join(' ', preview.Value.Styles);

@@ -1,3 +1,4 @@
+using Broadsheet.Clients.Rendering;
 using Broadsheet.Newsroom.Drafts.Pages;
 using Broadsheet.Site;
 
@@ -6,7 +7,7 @@ namespace Broadsheet.Newsroom.Guard;
 /// <summary>
 /// Keeps readers' links to a section or static page that an earlier release served at <c>/newsroom</c>.
 /// </summary>
-internal sealed class FormerSection(IHttpClientFactory clients)
+internal sealed class FormerSection(RenderingServiceClient rendering)
 {
     /// <summary>The new URL of the readers' page that a request means; null if the site has none there.</summary>
     public async Task<string?> FindAsync(HttpRequest request)
@@ -15,18 +16,7 @@ internal sealed class FormerSection(IHttpClientFactory clients)
             return null;
         var url =
             new PathString("/" + ReservedPaths.GetSectionSegment(ReservedPaths.Newsroom)) + rest + request.QueryString;
-        try
-        {
-            using var page = await clients
-                .CreateClient(DraftPreview.ClientName)
-                .GetAsync(url, HttpCompletionOption.ResponseHeadersRead, request.HttpContext.RequestAborted);
-            return page.IsSuccessStatusCode ? url : null;
-        }
-        catch (Exception exception)
-            when (exception is HttpRequestException or TaskCanceledException { InnerException: TimeoutException })
-        {
-            // People must be able to sign in while Rendering is down.
-            return null;
-        }
+        // People must be able to sign in while Rendering is down.
+        return await rendering.HasPageAsync(url, request.HttpContext.RequestAborted) ? url : null;
     }
 }

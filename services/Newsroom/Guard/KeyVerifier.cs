@@ -6,7 +6,7 @@ using Broadsheet.Web;
 namespace Broadsheet.Newsroom.Guard;
 
 /// <summary>Asks Ingestion, which stores the API keys, for the rights of a request's key.</summary>
-internal sealed class KeyVerifier(ArticleClient articles)
+internal sealed class KeyVerifier(IngestionClientFactory clients)
 {
     private static readonly Dictionary<string, Permissions> ByScope = new()
     {
@@ -22,7 +22,7 @@ internal sealed class KeyVerifier(ArticleClient articles)
         {
             Authorization = request.Headers.Authorization.ToString(),
         };
-        return (await articles.For(stranger).GetAsync<ApiCaller>("/api/me")).Then<Actor>(caller =>
+        return (await clients.Create(stranger).Operations.ReadCallerAsync()).Then<Actor>(caller =>
             stranger with
             {
                 Id = "key:" + caller.Id,

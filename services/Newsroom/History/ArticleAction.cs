@@ -1,72 +1,60 @@
-using System.Text.Json;
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using static Broadsheet.Contracts.ArticleStates;
 
 namespace Broadsheet.Newsroom.History;
 
 /// <summary>A request that changes a stored article.</summary>
 /// <param name="Name">Names its UI texts: <c>audit.article.NAME</c> and <c>history.done.NAME</c>.</param>
-/// <param name="Method">The method.</param>
-/// <param name="Path">Path and query below <c>/api/articles/{id}</c>.</param>
-/// <param name="Body">The JSON to send.</param>
-internal sealed record ArticleAction(string Name, HttpMethod Method, string Path, object? Body = null)
+/// <param name="Send">Sends it for the id and the version of an article.</param>
+/// <param name="State">The only state in which it makes sense; null for all but killed.</param>
+internal sealed record ArticleAction(
+    string Name,
+    Func<ArticlesClient, string, int, Task<Result<WriteOutcome>>> Send,
+    string? State = null
+)
 {
-    // In a merge patch null removes a field, so the serialiser must not leave it out.
-    private static readonly JsonElement Null = JsonElement.Parse("null");
-
-    /// <summary>The states in which it makes sense.</summary>
-    public string[] States { get; private init; } = ["published", "embargoed", "withdrawn"];
-
     /// <summary>Publishes an unpublished article again. An embargo that it has still holds.</summary>
     public static ArticleAction Republish { get; } =
-        Patch("republished", "withdrawn", new { Status = ArticleStatus.Published });
+        new("republished", (api, id, seen) => api.SetStatusAsync(id, ArticleStatus.Published, null, seen), Withdrawn);
 
-    public static ArticleAction PublishNow { get; } = Patch("publishedNow", "embargoed", new { Embargo = Null });
+    public static ArticleAction PublishNow { get; } =
+        new("publishedNow", (api, id, seen) => api.SetEmbargoAsync(id, null, seen), Embargoed);
 
     public static ArticleAction Unschedule { get; } =
-        Patch("unscheduled", "embargoed", new { Status = ArticleStatus.Withdrawn, Embargo = Null });
+        new("unscheduled", (api, id, seen) => api.UnscheduleAsync(id, seen), Embargoed);
 
-    public static ArticleAction Revive { get; } = new("revived", HttpMethod.Post, "/revive") { States = ["killed"] };
+    public static ArticleAction Revive { get; } = new("revived", (api, id, seen) => api.ReviveAsync(id, seen), Killed);
 
     public static ArticleAction Unpublish(string? reason) =>
-        Patch("unpublished", "published", new { Status = ArticleStatus.Withdrawn, Note = reason });
+        new("unpublished", (api, id, seen) => api.SetStatusAsync(id, ArticleStatus.Withdrawn, reason, seen), Published);
 
     public static ArticleAction Reschedule(DateTimeOffset time) =>
-        Patch("rescheduled", "embargoed", new { Embargo = time });
+        new("rescheduled", (api, id, seen) => api.SetEmbargoAsync(id, time, seen), Embargoed);
 
-    public static ArticleAction ChangeSection(string section) => new("moved", HttpMethod.Patch, "", new { section });
+    public static ArticleAction ChangeSection(string section) =>
+        new("moved", (api, id, seen) => api.SetSectionAsync(id, section, seen));
 
     public static ArticleAction MovePlan(string plan, DateTimeOffset time) =>
-        new("planMoved", HttpMethod.Put, $"/plans/{Uri.EscapeDataString(plan)}?time={time.UtcDateTime:O}");
+        new("planMoved", (api, id, seen) => api.MovePlanAsync(id, plan, time, seen));
 
     public static ArticleAction CancelPlan(string plan) =>
-        new("planCancelled", HttpMethod.Delete, $"/plans/{Uri.EscapeDataString(plan)}");
+        new("planCancelled", (api, id, seen) => api.CancelPlanAsync(id, plan, seen));
 
     public static ArticleAction AddNote(ArticleNoteKind kind, string text, bool showChanges) =>
-        new(
-            "noteAdded",
-            HttpMethod.Post,
-            "/notes",
-            new
-            {
-                kind,
-                text,
-                showChanges,
-            }
-        );
+        new("noteAdded", (api, id, seen) => api.AddNoteAsync(id, kind, text, showChanges, seen));
 
     public static ArticleAction Kill(KillKind kind, string reason, string? note) =>
-        new(
-            "killed",
-            HttpMethod.Post,
-            "/kill",
-            new
-            {
-                kind,
-                reason,
-                note,
-            }
-        );
+        new("killed", (api, id, seen) => api.KillAsync(
+                id,
+                new()
+                {
+                    Kind = kind,
+                    Reason = reason,
+                    Note = note,
+                },
+                seen
+            ));
 
-    private static ArticleAction Patch(string name, string state, object fields) =>
-        new(name, HttpMethod.Patch, "", fields) { States = [state] };
+    public bool AppliesTo(string state) => State is null ? state != Killed : state == State;
 }

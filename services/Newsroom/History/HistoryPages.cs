@@ -1,3 +1,4 @@
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
@@ -8,7 +9,7 @@ namespace Broadsheet.Newsroom.History;
 /// <summary>Responds to the pages and forms of a stored article.</summary>
 internal sealed class HistoryPages(
     StoredArticles stored,
-    ArticleClient articles,
+    IngestionClient api,
     ActionForms forms,
     Actor actor,
     UiText text
@@ -27,14 +28,14 @@ internal sealed class HistoryPages(
     /// <summary>The difference of two versions; by default of the newest and the one before.</summary>
     public Task<IResult> CompareAsync(string id, int? from, int? to) => WithArticleAsync(id, async current =>
         {
-            var (url, newest) = ($"/api/articles/{current.Article.Id}", current.Article.Version);
+            var (articleId, newest) = (current.Article.Id, current.Article.Version);
             var later = to ?? newest;
             var earlier = from ?? Math.Max(1, later - 1);
             if (Math.Min(earlier, later) < 1 || Math.Max(earlier, later) > newest)
                 return PageResults.Error(new(text["history.noVersion", newest], StatusCodes.Status404NotFound));
-            var difference = articles.GetAsync<VersionDifference>($"{url}/diff?from={earlier}&to={later}");
+            var difference = api.Articles.CompareAsync(articleId, earlier, later);
             var versions = await Task.WhenAll(
-                new[] { earlier, later }.Select(version => articles.GetAsync<ArticleState>($"{url}/versions/{version}"))
+                new[] { earlier, later }.Select(version => api.Articles.FindVersionAsync(articleId, version))
             );
             return ((await difference).Problem ?? versions[0].Problem ?? versions[1].Problem) is { } problem
                 ? PageResults.Error(problem)
@@ -51,11 +52,11 @@ internal sealed class HistoryPages(
     /// <summary>The receipts of a killed article, or else the form that kills it.</summary>
     public Task<IResult> ShowKillAsync(string id) => WithArticleAsync(id, async current =>
         {
-            if (current.State != "killed")
+            if (current.State != ArticleStates.Killed)
                 return actor.May(Permissions.Kill)
                     ? PageResults.Render<KillPage>(new { Current = current })
                     : PageResults.Error(new(text["error.needsKill"], StatusCodes.Status403Forbidden));
-            var progress = await articles.GetAsync<KillProgress>($"/api/articles/{current.Article.Id}/kill");
+            var progress = await api.Articles.ReadKillAsync(current.Article.Id);
             return progress.Ok
                 ? PageResults.Render<KillReceiptsPage>(new { Current = current, Progress = progress.Value })
                 : PageResults.Error(progress.Problem);
@@ -100,7 +101,7 @@ internal sealed class HistoryPages(
         var rejection = new Feedback("bad", problem.Detail) { Action = name, Form = form };
         return problem.Status >= 500 ? PageResults.Render<RetryPage>(new { Feedback = rejection }, problem.Status)
             : current is null ? PageResults.Error(problem)
-            : name == "kill" && current.State != "killed"
+            : name == "kill" && current.State != ArticleStates.Killed
                 ? PageResults.Render<KillPage>(new { Current = current, Feedback = rejection }, problem.Status)
             : await RenderArticleAsync(current, rejection, problem.Status);
     }
@@ -118,11 +119,10 @@ internal sealed class HistoryPages(
         int? upTo = null
     )
     {
-        var url = $"/api/articles/{current.Article.Id}";
         var last = Math.Clamp(upTo ?? int.MaxValue, 1, current.Article.Version);
         var count = Math.Min(last, VersionsPerPage);
-        var versions = await articles.GetAsync<ListedVersion[]>($"{url}/versions?after={last - count}&limit={count}");
-        var plans = await articles.GetAsync<ListedPlan[]>($"{url}/plans");
+        var versions = await api.Articles.ListVersionsAsync(current.Article.Id, last - count, count);
+        var plans = await api.Articles.ListPlansAsync(current.Article.Id);
         return (versions.Problem ?? plans.Problem) is { } problem
             ? PageResults.Error(problem)
             : PageResults.Render<ArticlePage>(

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
@@ -8,14 +9,14 @@ using Broadsheet.Newsroom.Layout;
 namespace Broadsheet.Newsroom.History;
 
 /// <summary>Reads stored articles, and changes them if they are still as the person has seen them.</summary>
-internal sealed class StoredArticles(ArticleClient articles, Actor actor, AuditLog audit, UiText text)
+internal sealed class StoredArticles(IngestionClient api, Actor actor, AuditLog audit, UiText text)
 {
     private const int IdLength = 16;
     private const int ParallelReads = 8;
 
     public async Task<Result<ArticleOverview>> FindAsync(string id)
     {
-        var found = IsId(id) ? await articles.GetAsync<ArticleDetails>($"/api/articles/{id}") : NotFound;
+        var found = IsId(id) ? await api.Articles.FindAsync(id) : NotFound;
         if (found.Value is not { } details)
             return Translate(found.Problem!);
         // An item that only the review queue has is not stored.
@@ -24,9 +25,7 @@ internal sealed class StoredArticles(ArticleClient articles, Actor actor, AuditL
         // Ingestion responds without a state while Storage is down.
         if (details.State is null)
             return new Problem(text["error.down"], StatusCodes.Status503ServiceUnavailable);
-        var current = await articles.GetAsync<ArticleState>(
-            $"/api/articles/{details.PartOf ?? id}/versions/{details.Version}"
-        );
+        var current = await api.Articles.FindVersionAsync(details.PartOf ?? id, details.Version);
         return current.Ok ? new ArticleOverview(details, current.Value.Article) : Translate(current.Problem);
     }
 
@@ -57,28 +56,24 @@ internal sealed class StoredArticles(ArticleClient articles, Actor actor, AuditL
     {
         if (seen != current.Seen)
             return Changed;
-        if (!action.States.Contains(current.State))
+        if (!action.AppliesTo(current.State))
             return new Problem(text["history.already." + current.State], StatusCodes.Status409Conflict);
         var article = current.Article;
-        var url = $"/api/articles/{article.Id}{action.Path}";
-        var response = await articles.SendAsync(action.Method, url, action.Body, article.Version);
+        var response = await action.Send(api.Articles, article.Id, article.Version);
         if (!response.Ok)
             return Translate(response.Problem);
         await audit.RecordAsync(actor, "article." + action.Name, article.Headline, current.Url);
-        var isStillHeld = action == ArticleAction.Republish && (string?)response.Value["state"] == "embargoed";
-        var notice = (string?)response.Value["notice"];
+        var isStillHeld = action == ArticleAction.Republish && response.Value.State == ArticleStates.Embargoed;
         return new ActionOutcome(
             isStillHeld ? "rescheduled" : action.Name,
-            ChangeReport.JoinNotices(isStillHeld ? text["history.stillHeld"] : null, notice)
+            ChangeReport.JoinNotices(isStillHeld ? text["history.stillHeld"] : null, response.Value.Notice)
         );
     }
 
     /// <summary>Erases a killed article. The audit log gets its id in place of its headline.</summary>
     public async Task<Result<ErasureReport>> EraseAsync(string id)
     {
-        var erased = IsId(id)
-            ? await articles.SendAsync<ErasureReport>(HttpMethod.Post, $"/api/articles/{id}/erase")
-            : NotFound;
+        var erased = IsId(id) ? await api.Articles.EraseAsync(id) : NotFound;
         if (!erased.Ok)
             return erased.Problem.Status == StatusCodes.Status409Conflict
                 ? erased.Problem with

@@ -1,3 +1,4 @@
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
@@ -13,7 +14,7 @@ namespace Broadsheet.Newsroom.Inbox;
 internal sealed class InboxDecider(
     InboxReader reader,
     DraftLists drafts,
-    ArticleClient articles,
+    IngestionClient api,
     AuditLog audit,
     Actor actor,
     UiText text,
@@ -39,20 +40,16 @@ internal sealed class InboxDecider(
         if (!isRejection && await drafts.FindWireEditAsync(id, isProposal) is { } draft)
             return new Problem(text["inbox.beingEdited", draft.ChangedBy], StatusCodes.Status409Conflict);
         at ??= isRejection ? null : item.Embargo;
-        var url = ArticleDetails.GetUrl(id);
-        var take = at is null ? "take" : $"take?time={at.Value.UtcDateTime:O}";
-        var sent = isProposal
-            ? await articles.SendAsync(
-                HttpMethod.Post,
-                $"{url}/proposals/{item.Tag}/{(isRejection ? "ignore" : take)}",
-                version: item.Version
-            )
-            : await articles.SendAsync(
-                HttpMethod.Post,
-                $"{url}/{(isRejection ? "reject" : "release")}",
+        var sent = await (
+            (isProposal, isRejection) switch
+            {
+                (true, true) => api.Articles.IgnoreProposalAsync(id, item.Tag, item.Version),
+                (true, false) => api.Articles.TakeProposalAsync(id, item.Tag, at, item.Version),
+                (false, true) => api.Articles.RejectAsync(id, item.Tag),
                 // A release keeps the item's own embargo, which its source may still move.
-                new { item.Tag, Time = decision.Action == "schedule" ? at : null }
-            );
+                _ => api.Articles.ReleaseAsync(id, item.Tag, decision.Action == "schedule" ? at : null, null),
+            }
+        );
         if (!sent.Ok)
             return sent.Problem.Status == StatusCodes.Status412PreconditionFailed ? Outdated(item) : sent.Problem;
         var act =
@@ -63,9 +60,9 @@ internal sealed class InboxDecider(
         await audit.RecordAsync(actor, $"{(isProposal ? "proposal" : "inbox")}.{act}", item.Headline, page);
         if (isRejection)
             return new InboxOutcome(text[isProposal ? "inbox.ignored" : "inbox.rejected", item.Headline], "info");
-        var outcome = await DescribeReleaseAsync(item, at, isPlan: isProposal || sent.Value["plan"] is not null);
+        var outcome = await DescribeReleaseAsync(item, at, isPlan: isProposal || sent.Value.Plan is not null);
         // The API states the embargo in UTC, and the message already has it in the publication's zone.
-        var notice = ((string?)sent.Value["notice"])?.Replace($"It appears at {at:u}.", "", StringComparison.Ordinal);
+        var notice = sent.Value.Notice?.Replace($"It appears at {at:u}.", "", StringComparison.Ordinal);
         return outcome with { Message = $"{outcome.Message} {notice}".Trim() };
     }
 
@@ -93,7 +90,7 @@ internal sealed class InboxDecider(
             return new(text["inbox.updateScheduled", item.Headline, FormatTime(planned)], "info");
         for (var start = time.GetTimestamp(); time.GetElapsedTime(start) < ReceiptTimeout; )
         {
-            var details = await articles.GetAsync<ArticleDetails>(ArticleDetails.GetUrl(item.Id));
+            var details = await api.Articles.FindAsync(item.Id);
             if (details.Value is { Waiting: 0, State: not null } stored && Describe(item, stored) is { } outcome)
                 return outcome;
             await Task.Delay(ReceiptInterval, time);
@@ -105,11 +102,11 @@ internal sealed class InboxDecider(
     private InboxOutcome? Describe(InboxItem item, ArticleDetails stored) =>
         stored switch
         {
-            { State: "embargoed" } when (DateTimeOffset?)stored.Article?["embargo"] is { } end => new(
+            { State: ArticleStates.Embargoed } when stored.ReadArticle()?.Embargo is { } end => new(
                 text[end == item.Embargo ? "inbox.embargoed" : "inbox.scheduled", item.Headline, FormatTime(end)],
                 "info"
             ),
-            { State: not "published" } => new(text["inbox.offSite", item.Headline], "warn"),
+            { State: not ArticleStates.Published } => new(text["inbox.offSite", item.Headline], "warn"),
             { PartOf: not null } when item.Version == 0 => new(text["inbox.copy", item.Headline], "info", stored.Path),
             _ when stored.Version == item.Version => new(text["inbox.unchanged", item.Headline], "warn"),
             { Visible: not null } => new(text["inbox.visible", item.Headline], "good", stored.Path),

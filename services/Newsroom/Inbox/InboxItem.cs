@@ -1,3 +1,4 @@
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 
 namespace Broadsheet.Newsroom.Inbox;
@@ -35,7 +36,7 @@ public sealed record InboxItem
 
     public bool IsProposal => Review is null;
 
-    public bool IsRejected => State == "rejected";
+    public bool IsRejected => State == ArticleStates.Rejected;
 
     public bool IsSuspectedKill => Review?.Candidates is not null;
 }

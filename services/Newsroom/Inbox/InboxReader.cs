@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Layout;
@@ -6,25 +7,23 @@ using Broadsheet.Newsroom.Layout;
 namespace Broadsheet.Newsroom.Inbox;
 
 /// <summary>Reads the review queue and the proposals through the article API.</summary>
-internal sealed class InboxReader(ArticleClient articles, UiText text, TimeProvider time)
+internal sealed class InboxReader(IngestionClient api, UiText text, TimeProvider time)
 {
-    private const string ListUrl = "/api/articles?order=newest&limit=100";
+    private const int PageSize = 100;
 
     private Problem Gone => new(text["inbox.gone"], StatusCodes.Status410Gone);
 
     /// <summary>Proposals come first, because readers have the text that they correct. Then the newest items.</summary>
     public async Task<Result<InboxList>> ListAsync(bool isRejected, string? after)
     {
-        var cursor = after is null ? "" : $"&after={Uri.EscapeDataString(after)}";
-        var queue = await articles.GetAsync<ArticleListPage>(
-            $"{ListUrl}&state={(isRejected ? "rejected" : "review")}{cursor}"
-        );
+        var state = isRejected ? ArticleStates.Rejected : ArticleStates.Review;
+        var queue = await api.Articles.ListAsync(new(PageSize, state, after));
         if (!queue.Ok)
             return queue.Problem;
         var proposals =
             isRejected || after is not null
                 ? new ArticleListPage([], null)
-                : await articles.GetAsync<ArticleListPage>($"{ListUrl}&has=proposals");
+                : await api.Articles.ListAsync(new(PageSize) { HasProposals = true });
         return proposals.Then<InboxList>(page => new InboxList(
             [
                 .. page.Articles.Select(article => new InboxRow(article, IsProposal: true)),
@@ -38,7 +37,7 @@ internal sealed class InboxReader(ArticleClient articles, UiText text, TimeProvi
     /// <summary>An article's item in review, or its first proposal. Status 410: it waits no longer.</summary>
     public async Task<Result<InboxItem>> FindAsync(string id, bool isProposal)
     {
-        var details = await articles.GetAsync<ArticleDetails>(ArticleDetails.GetUrl(id));
+        var details = await api.Articles.FindAsync(id);
         var item =
             !details.Ok ? details.Problem
             : isProposal ? await FindProposalAsync(details.Value)
@@ -47,8 +46,7 @@ internal sealed class InboxReader(ArticleClient articles, UiText text, TimeProvi
     }
 
     private Result<InboxItem> ToItem(ArticleDetails details) =>
-        details.Review.Deserialize<QueuedReview>(JsonDefaults.Options) is { } review
-        && (review.Article ?? details.Article.Deserialize<QueuedArticle>(JsonDefaults.Options)) is { } article
+        details.ReadReview() is { } review && (review.Article ?? details.ReadArticle()) is { } article
             ? new InboxItem
             {
                 Id = details.Id,
@@ -65,24 +63,21 @@ internal sealed class InboxReader(ArticleClient articles, UiText text, TimeProvi
 
     private async Task<Result<InboxItem>> FindProposalAsync(ArticleDetails details)
     {
-        var url = $"{ArticleDetails.GetUrl(details.Id)}/proposals";
-        var listed = await articles.GetAsync<ListedProposal[]>(url);
+        var listed = await api.Articles.ListProposalsAsync(details.Id);
         if (listed.Value is not [var proposal, ..])
             return listed.Problem ?? Gone;
         // The version was read before this difference, so a decision on it fails if an edit came between them.
-        var preview = await articles.GetAsync<ProposalEffect>($"{url}/{proposal.Id}");
+        var preview = await api.Articles.PreviewProposalAsync(details.Id, proposal.Id);
         return preview.Then<InboxItem>(taken => new InboxItem
         {
             Id = details.Id,
             State = "proposal",
             Tag = proposal.Id,
             Version = details.Version,
-            Article = taken.Article with { Source = proposal.Article.Source },
+            Article = taken.ReadArticle() with { Source = proposal.Article.Source },
             Received = proposal.Received,
             Embargo = proposal.Article.Embargo > time.Now() ? proposal.Article.Embargo : null,
             Difference = taken.Difference,
         });
     }
-
-    private sealed record ProposalEffect(QueuedArticle Article, VersionDifference? Difference);
 }

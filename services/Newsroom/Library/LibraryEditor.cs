@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
@@ -14,7 +15,8 @@ namespace Broadsheet.Newsroom.Library;
 
 /// <summary>Reads and changes the media library through the API, for the person who is signed in.</summary>
 internal sealed class LibraryEditor(
-    ArticleClient api,
+    IngestionClient api,
+    IngestionClientFactory clients,
     DocumentCollection<Draft> drafts,
     AuditLog audit,
     Actor actor,
@@ -28,18 +30,23 @@ internal sealed class LibraryEditor(
     private const int MostDrafts = 50;
 
     // The API has one scope for the library and for publishing, and writers may only use the library.
-    private ArticleClient Librarian => api.For(actor with { Permissions = Permissions.Read | Permissions.Publish });
+    private LibraryClient Librarian =>
+        clients.Create(actor with { Permissions = Permissions.Read | Permissions.Publish }).Library;
 
-    public Task<Result<MediaListPage>> ListAsync(MediaFilter filter) => api.GetAsync<MediaListPage>(filter.ToApiUrl());
+    public Task<Result<MediaListPage>> ListAsync(MediaFilter filter)
+    {
+        var (kind, state) = MediaFilter.Kinds.Contains(filter.Show) ? (filter.Show, "") : ("", filter.Show);
+        return api.Library.ListAsync(filter.Text, kind, state, filter.After, MediaFilter.PageSize);
+    }
 
-    public Task<Result<byte[]>> ReadPreviewAsync(string id) => api.GetAsync<byte[]>(GetUrl(id) + "/preview");
+    public Task<Result<byte[]>> ReadPreviewAsync(string id) => api.Library.ReadPreviewAsync(id);
 
     public async Task<Result<MediaFile>> FindAsync(string id)
     {
-        var item = await api.GetAsync<MediaItem>(GetUrl(id));
+        var item = await api.Library.FindAsync(id);
         if (!item.Ok)
             return item.Problem.Status == 404 ? item.Problem with { Detail = text["error.notFound"] } : item.Problem;
-        var uses = (await api.GetAsync<MediaUseReport>(GetUrl(id) + "/uses")).Value;
+        var uses = (await api.Library.ListUsesAsync(id)).Value;
         var isWithinSections = actor.Sections is null || uses is { HasMore: false, Places: [] };
         var isUnused = uses is { Articles: [], Places: [], HasMore: false };
         return new MediaFile(
@@ -69,27 +76,22 @@ internal sealed class LibraryEditor(
             FocusY = (item.Focus?.Y * 100)?.ToString("0", CultureInfo.InvariantCulture),
         };
 
-    /// <summary>Uploads a picture. The result is the API's response.</summary>
-    public async Task<Result<JsonObject>> UploadAsync(HttpContent content, string? name)
+    public async Task<Result<UploadedPicture>> UploadAsync(HttpContent content, string? name)
     {
-        content.Headers.ContentType = new("image/*");
-        var url = "/api/media" + QueryString.Create("name", name ?? "");
-        var uploaded = await Librarian.SendAsync(HttpMethod.Post, url, content);
+        var uploaded = await Librarian.UploadPictureAsync(content, name);
         if (uploaded.Ok)
-            await RecordAsync("uploaded", (string)uploaded.Value["id"]!);
+            await RecordAsync("uploaded", uploaded.Value.Id);
         return uploaded;
     }
 
     /// <summary>Streams a video or an audio file on, however long that takes. The gateway ends a stalled one.</summary>
-    public async Task<Result<JsonObject>> UploadRecordingAsync(HttpRequest request, string? name)
+    public async Task<Result<Recording>> UploadRecordingAsync(HttpRequest request, string? name)
     {
         if (request.ContentLength > Recording.MaxBytes)
             return Recording.TooLarge;
-        using var content = new StreamContent(request.Body) { Headers = { ContentType = new("video/mp4") } };
-        var url = "/api/recordings" + QueryString.Create("name", name ?? "");
-        var uploaded = await Librarian.Within(Recording.UploadTimeout).SendAsync(HttpMethod.Post, url, content);
+        var uploaded = await Librarian.UploadRecordingAsync(request.Body, name);
         if (uploaded.Ok)
-            await RecordAsync("uploaded", (string)uploaded.Value["id"]!);
+            await RecordAsync("uploaded", uploaded.Value.Id);
         return uploaded;
     }
 
@@ -105,56 +107,53 @@ internal sealed class LibraryEditor(
         var patch = CreatePatch(form, CreateForm(file.Value.Item));
         if (!patch.Ok)
             return patch.Problem;
-        var changesRight = patch.Value.ContainsKey("rightsEnd");
-        if ((changesRight || patch.Value.ContainsKey("focus")) && !file.Value.MayChangeRules)
+        var changesRight = patch.Value.SetsRightsEnd;
+        if ((changesRight || patch.Value.Focus is not null) && !file.Value.MayChangeRules)
             return new Problem(text["media.rulesLocked"], StatusCodes.Status403Forbidden);
-        var saved = await Librarian.SendAsync(HttpMethod.Patch, GetUrl(id), patch.Value, form.Version);
-        if (saved.Ok)
+        var problem = await Librarian.ChangeAsync(id, patch.Value, form.Version);
+        if (problem is null)
             await RecordAsync(changesRight ? "rightsChanged" : "changed", id);
-        return saved.Problem?.Status == conflict.Status ? conflict : saved.Problem;
+        return problem?.Status == conflict.Status ? conflict : problem;
     }
 
     public async Task<Problem?> KillAsync(string id, string reason)
     {
-        var killed = await api.SendAsync(HttpMethod.Post, GetUrl(id) + "/kill", new { reason });
-        if (killed.Ok)
+        var problem = await api.Library.KillAsync(id, reason);
+        if (problem is null)
             await RecordAsync("killed", id);
-        return killed.Problem;
+        return problem;
     }
 
     public async Task<Problem?> DeleteRecordingAsync(string id)
     {
-        var deleted = await api.SendAsync(HttpMethod.Delete, "/api/recordings/" + Uri.EscapeDataString(id));
-        if (deleted.Ok)
+        var problem = await api.Library.DeleteRecordingAsync(id);
+        if (problem is null)
             await RecordAsync("deleted", id);
-        return deleted.Problem;
+        return problem;
     }
 
     // The form shows the focal point and the end rounded, so they are sent only if they were changed.
-    private Result<JsonObject> CreatePatch(MediaForm form, MediaForm stored)
+    private Result<MediaChange> CreatePatch(MediaForm form, MediaForm stored)
     {
         if (form is { IsDecorative: true, Alt.Length: > 0 })
             return new Problem(text["media.altOrDecorative"]);
-        var patch = new JsonObject
-        {
-            ["caption"] = form.Caption,
-            ["credit"] = form.Credit,
-            ["alt"] = form.IsDecorative || form.Alt.Length > 0 ? form.Alt : null,
-            ["keywords"] = form.Keywords,
-            ["rights"] = form.Rights,
-        };
+        var alt = form.IsDecorative || form.Alt.Length > 0 ? form.Alt : null;
+        var patch = new MediaChange(form.Caption, form.Credit, alt, form.Keywords, form.Rights);
         if (form.RightsEnd is { } typed && typed != stored.RightsEnd)
         {
             var end = WallTime.Parse(typed, site.Value.FindZone());
             if (end is null && typed.Length > 0)
                 return new Problem(text["media.badTime"]);
-            patch["rightsEnd"] = end;
+            patch = patch with { SetsRightsEnd = true, RightsEnd = end };
         }
         if (form.FocusX is not null && (form.FocusX, form.FocusY) != (stored.FocusX, stored.FocusY))
         {
             if ((MediaForm.ParsePercent(form.FocusX), MediaForm.ParsePercent(form.FocusY)) is not ({ } x, { } y))
                 return new Problem(text["media.badFocus"]);
-            patch["focus"] = new JsonObject { ["x"] = x, ["y"] = y };
+            patch = patch with
+            {
+                Focus = new() { X = x, Y = y },
+            };
         }
         return patch;
     }
@@ -188,6 +187,4 @@ internal sealed class LibraryEditor(
     // The entry names no words of the file, because an erasure would not find them there.
     private Task RecordAsync(string action, string id) =>
         audit.RecordAsync(actor, "media." + action, id, "/newsroom/media/" + id);
-
-    private static string GetUrl(string id) => "/api/media/" + Uri.EscapeDataString(id);
 }

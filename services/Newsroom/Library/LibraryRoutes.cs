@@ -97,7 +97,7 @@ internal static class LibraryRoutes
         using var content = new StreamContent(file.OpenReadStream());
         var uploaded = await editor.UploadAsync(content, file.FileName);
         return uploaded.Ok
-            ? Results.Redirect($"/newsroom/media/{uploaded.Value["id"]}?done=uploaded")
+            ? Results.Redirect($"/newsroom/media/{uploaded.Value.Id}?done=uploaded")
             : await ShowListAsync(request, editor, uploaded.Problem);
     }
 

@@ -10,7 +10,7 @@ public sealed record MediaFilter(string Text, string Show, string After)
     internal static readonly string[] States = ["no-alt", "rights-ending", "rights-ended"];
 
     // Fills rows of two, three, four and six.
-    private const int PageSize = 48;
+    internal const int PageSize = 48;
 
     internal bool IsEmpty => Text.Length + Show.Length + After.Length == 0;
 
@@ -18,12 +18,4 @@ public sealed record MediaFilter(string Text, string Show, string After)
         new(query["q"].ToString().Trim(), query["show"].ToString(), query["after"].ToString());
 
     internal string ToQuery() => QueryString.Create("q", Text).Add("show", Show).Add("after", After).ToString();
-
-    internal string ToApiUrl() =>
-        "/api/media"
-        + QueryString
-            .Create("q", Text)
-            .Add(Kinds.Contains(Show) ? "kind" : "filter", Show)
-            .Add("after", After)
-            .Add("limit", $"{PageSize}");
 }

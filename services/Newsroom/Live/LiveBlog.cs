@@ -14,7 +14,7 @@ public sealed record LiveBlog(string Id, string Headline, string State, string? 
     public bool IsPublic => State is "live" or "ended";
 
     public static string GetState(string articleState, bool hasEnded) =>
-        articleState != "published" ? articleState
+        articleState != ArticleStates.Published ? articleState
         : hasEnded ? "ended"
         : "live";
 }

@@ -1,3 +1,4 @@
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
@@ -9,13 +10,7 @@ using Broadsheet.Text.Html;
 namespace Broadsheet.Newsroom.Live;
 
 /// <summary>Reads and changes live blogs through the article API, and records each change in the audit log.</summary>
-internal sealed class LiveBlogEditor(
-    ArticleClient articles,
-    AuditLog audit,
-    Actor actor,
-    UiText text,
-    TimeProvider time
-)
+internal sealed class LiveBlogEditor(IngestionClient api, AuditLog audit, Actor actor, UiText text, TimeProvider time)
 {
     // The API's limits. It would cut the texts of a picture silently, and explains the others only in English.
     internal const int MaxBody = 20_000;
@@ -26,32 +21,30 @@ internal sealed class LiveBlogEditor(
     private const int MaxSubject = 100;
 
     public Task<Result<ArticleListPage>> ListAsync(string? after) =>
-        articles.GetAsync<ArticleListPage>($"/api/articles?kind=Live&order=newest&limit=100{ToCursor(after)}");
+        api.Articles.ListAsync(new(100, After: after) { Kind = nameof(ArticleKind.Live) });
 
     public async Task<Result<LiveBlog>> FindAsync(string id) =>
-        (await articles.GetAsync<ArticleDetails>(ArticleDetails.GetUrl(id))).Then<LiveBlog>(details =>
+        (await api.Articles.FindAsync(id)).Then<LiveBlog>(details =>
             details switch
             {
                 { Version: > 0, Article: null } => new Problem(
                     text["error.down"],
                     StatusCodes.Status503ServiceUnavailable
                 ),
-                { Version: > 0, State: { } state, Article: { } article }
-                    when (string?)article["kind"] == nameof(ArticleKind.Live) => new LiveBlog(
-                    id,
-                    (string)article["headline"]!,
-                    LiveBlog.GetState(state, article["liveEnded"] is not null),
-                    details.Path
-                ),
+                { Version: > 0, State: { } state } when details.ReadArticle() is { Kind: ArticleKind.Live } article =>
+                    new LiveBlog(
+                        id,
+                        article.Headline,
+                        LiveBlog.GetState(state, article.LiveEnded is not null),
+                        details.Path
+                    ),
                 _ => new Problem(text["live.notLive"], StatusCodes.Status404NotFound),
             }
         );
 
-    public Task<Result<PostListPage>> ListPostsAsync(string id, string? after) =>
-        articles.GetAsync<PostListPage>($"{ArticleDetails.GetUrl(id)}/posts?limit=50{ToCursor(after)}");
+    public Task<Result<PostListPage>> ListPostsAsync(string id, string? after) => api.Posts.ListAsync(id, 50, after);
 
-    public Task<Result<LivePost>> FindPostAsync(string id, string post) =>
-        articles.GetAsync<LivePost>(GetPostUrl(id, post));
+    public Task<Result<LivePost>> FindPostAsync(string id, string post) => api.Posts.FindAsync(id, post);
 
     public async Task<Result<LivePost>> AddAsync(string id, PostForm form)
     {
@@ -59,17 +52,8 @@ internal sealed class LiveBlogEditor(
             return new Problem(text["live.needsGuid"]);
         if (Check(form) is { } problem)
             return problem;
-        var post = new
-        {
-            form.Guid,
-            form.Headline,
-            form.Body,
-            form.Pictures,
-            form.IsKeyEvent,
-            Bylines = new[] { actor.Name },
-        };
-        var url = $"{ArticleDetails.GetUrl(id)}/posts";
-        return await RecordAsync("posted", await articles.SendAsync<LivePost>(HttpMethod.Post, url, post));
+        var post = form.ToContent() with { Guid = form.Guid, Bylines = [actor.Name] };
+        return await RecordAsync("posted", await api.Posts.AddAsync(id, post));
     }
 
     /// <summary>Changes a post and keeps its byline. Status 412: it has a newer revision.</summary>
@@ -77,33 +61,15 @@ internal sealed class LiveBlogEditor(
     {
         if ((CheckRevision(form.Revision) ?? Check(form)) is { } problem)
             return problem;
-        var change = new
-        {
-            form.Headline,
-            form.Body,
-            form.Pictures,
-            form.IsKeyEvent,
-        };
-        var url = GetPostUrl(id, post);
-        return await RecordAsync(
-            "edited",
-            await articles.SendAsync<LivePost>(HttpMethod.Patch, url, change, form.Revision)
-        );
+        return await RecordAsync("edited", await api.Posts.ChangeAsync(id, post, form.ToContent(), form.Revision));
     }
 
     public async Task<Result<LivePost>> PinAsync(string id, string post, bool isPinned) =>
-        await RecordAsync(
-            isPinned ? "pinned" : "unpinned",
-            await articles.SendAsync<LivePost>(HttpMethod.Patch, GetPostUrl(id, post), new { isPinned })
-        );
+        await RecordAsync(isPinned ? "pinned" : "unpinned", await api.Posts.PinAsync(id, post, isPinned));
 
     /// <summary>Withdraws a post for good. Status 412: it has a newer revision.</summary>
     public async Task<Result<LivePost>> WithdrawAsync(string id, string post, int revision) =>
-        CheckRevision(revision)
-        ?? await RecordAsync(
-            "withdrawn",
-            await articles.SendAsync<LivePost>(HttpMethod.Delete, GetPostUrl(id, post), version: revision)
-        );
+        CheckRevision(revision) ?? await RecordAsync("withdrawn", await api.Posts.WithdrawAsync(id, post, revision));
 
     /// <summary>Ends or reopens the coverage. A blog that has ended already keeps the time of its end.</summary>
     public async Task<Result<LiveBlog>> SetEndedAsync(string id, bool hasEnded)
@@ -111,8 +77,7 @@ internal sealed class LiveBlogEditor(
         var found = await FindAsync(id);
         if (found.Value is not { } blog || blog.State == (hasEnded ? "ended" : "live"))
             return found;
-        var patch = new Dictionary<string, DateTimeOffset?> { ["liveEnded"] = hasEnded ? time.Now() : null };
-        var sent = await articles.SendAsync(HttpMethod.Patch, ArticleDetails.GetUrl(id), patch);
+        var sent = await api.Articles.SetLiveEndedAsync(id, hasEnded ? time.Now() : null);
         if (!sent.Ok)
             return sent.Problem;
         await audit.RecordAsync(
@@ -146,9 +111,4 @@ internal sealed class LiveBlogEditor(
     }
 
     private static Problem TooLarge(string message) => new(message, StatusCodes.Status413PayloadTooLarge);
-
-    private static string GetPostUrl(string id, string post) =>
-        $"{ArticleDetails.GetUrl(id)}/posts/{Uri.EscapeDataString(post)}";
-
-    private static string ToCursor(string? after) => after is null ? "" : $"&after={Uri.EscapeDataString(after)}";
 }

@@ -1,3 +1,4 @@
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 
 namespace Broadsheet.Newsroom.Live;
@@ -17,4 +18,6 @@ internal sealed record PostForm
 
     /// <summary>Each needs alt text. An empty one says that the picture is decorative.</summary>
     public IReadOnlyList<Picture?>? Pictures { get; init; }
+
+    public PostContent ToContent() => new(Headline, Body, Pictures, IsKeyEvent);
 }

@@ -1,77 +1,70 @@
+using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Layout;
 
 namespace Broadsheet.Newsroom.Overview;
 
-/// <summary>The parts of <c>GET /api/status</c> that the overview shows. A null is a part that was not read.</summary>
-internal sealed record SiteHealth
+/// <summary>Judges the status of the site for the overview. A null is a part that was not read.</summary>
+internal static class SiteHealth
 {
     private static readonly TimeSpan LongestDelivery = TimeSpan.FromMinutes(2);
 
     // The same as for the alerts and broadsheet doctor.
     private static readonly TimeSpan OldestBackup = TimeSpan.FromHours(26);
 
-    public string Version { get; init; } = "";
-    public DateTimeOffset Time { get; init; }
-    public bool BusConnected { get; init; }
-    public IReadOnlyList<Service> Services { get; init; } = [];
-    public IReadOnlyList<Service> Processes { get; init; } = [];
-    public int? Waiting { get; init; }
-    public DateTimeOffset? OldestWaiting { get; init; }
-    public int? Unannounced { get; init; }
-    public Backups? Backup { get; init; }
-    public int? Sources { get; init; }
-    public IReadOnlyList<string> FailingSources { get; init; } = [];
-    public IReadOnlyList<string> PausedSources { get; init; } = [];
-    public IReadOnlyList<string> UnreachableMirrors { get; init; } = [];
-
     /// <summary>One verdict for each part of the system.</summary>
-    public IEnumerable<Check> Judge(UiText text)
+    public static IEnumerable<Check> Judge(SiteStatus site, UiText text)
     {
-        var troubled = Services
-            .Concat(Processes)
-            .Where(service => service.Status != "healthy" || service.Warnings.Count > 0)
-            .Select(service => service.Describe(text))
+        var troubled = site
+            .Services.Select(service => (service.Name, service.Status, service.Missing, service.Warnings))
+            .Concat(site.Processes.Select(process => (process.Name, process.Status, process.Missing, process.Warnings)))
+            .Where(part => part.Status != "healthy" || part.Warnings.Count > 0)
+            .Select(part =>
+                string.Join(
+                    " ",
+                    [text["overview.status." + part.Status, part.Name], .. part.Missing.Values, .. part.Warnings.Values]
+                )
+            )
             .Distinct()
             .ToList();
         yield return new("overview.services", null, troubled is [] ? "good" : "bad", troubled);
-        yield return JudgeDelivery(text);
-        List<string> failing = [.. FailingSources, .. PausedSources];
+        yield return JudgeDelivery(site, text);
+        List<string> failing = [.. site.FailingSources, .. site.PausedSources];
         yield return new(
             "nav.sources",
             "/newsroom/sources",
-            Sources is null ? "unknown"
+            site.Sources is null ? "unknown"
                 : failing is [] ? "good"
                 : "warn",
             failing is [] ? [] : [text["overview.failing", string.Join(", ", failing)]]
         );
-        if (UnreachableMirrors is not [])
+        if (site.UnreachableMirrors is not [])
             yield return new(
                 "nav.mirrors",
                 "/newsroom/mirrors",
                 "warn",
-                [text["overview.unreachable", string.Join(", ", UnreachableMirrors)]]
+                [text["overview.unreachable", string.Join(", ", site.UnreachableMirrors)]]
             );
-        yield return JudgeBackups(text);
+        yield return JudgeBackups(site, text);
     }
 
-    private Check JudgeDelivery(UiText text)
+    private static Check JudgeDelivery(SiteStatus site, UiText text)
     {
-        var late = (Time - OldestWaiting > LongestDelivery ? Waiting ?? 0 : 0) + (Unannounced ?? 0);
+        var late = (site.Time - site.OldestWaiting > LongestDelivery ? site.Waiting ?? 0 : 0) + (site.Unannounced ?? 0);
         var (verdict, note) =
-            !BusConnected ? ("bad", text["overview.noBus"])
+            !site.BusConnected ? ("bad", text["overview.noBus"])
             : late > 0 ? ("bad", text["overview.late", text.FormatNumber(late)])
-            : (Waiting is null || Unannounced is null ? "unknown" : "good", null);
+            : (site.Waiting is null || site.Unannounced is null ? "unknown" : "good", null);
         return new("overview.delivery", null, verdict, note is null ? [] : [note]);
     }
 
-    private Check JudgeBackups(UiText text)
+    private static Check JudgeBackups(SiteStatus site, UiText text)
     {
-        var (verdict, note) = Backup switch
+        var (verdict, note) = site.Backup switch
         {
             null => ("unknown", null),
             { Failure: { } failure } => ("bad", failure),
             { LastAt: { } last } => (
-                Time - last > OldestBackup ? "warn" : "good",
+                site.Time - last > OldestBackup ? "warn" : "good",
                 text["overview.lastBackup", text.FormatTime(last)]
             ),
             _ => ("warn", text["overview.noBackup"]),
@@ -81,17 +74,4 @@ internal sealed record SiteHealth
 
     /// <summary>A part of the system. Its verdict is <c>good</c>, <c>warn</c>, <c>bad</c> or <c>unknown</c>.</summary>
     internal sealed record Check(string Key, string? Url, string Verdict, IReadOnlyList<string> Notes);
-
-    internal sealed record Backups(DateTimeOffset? LastAt, string? Failure);
-
-    internal sealed record Service(
-        string Name,
-        string Status,
-        Dictionary<string, string> Missing,
-        Dictionary<string, string> Warnings
-    )
-    {
-        public string Describe(UiText text) =>
-            string.Join(" ", [text["overview.status." + Status, Name], .. Missing.Values, .. Warnings.Values]);
-    }
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
@@ -10,11 +11,10 @@ using Broadsheet.Web;
 namespace Broadsheet.Newsroom.Redirects;
 
 /// <summary>The pages of the redirect table, and their forms.</summary>
-internal sealed class RedirectPages(ArticleClient api, AuditLog audit, Actor actor, HttpContext context, UiText text)
+internal sealed class RedirectPages(IngestionClient api, AuditLog audit, Actor actor, HttpContext context, UiText text)
 {
     public const string Url = "/newsroom/redirects";
 
-    private const string Api = "/api/site/redirects";
     private static readonly FormLimit FileLimit = new(16_000_000, TakesFile: true);
 
     public static void Map(RouteGroupBuilder pages)
@@ -22,7 +22,9 @@ internal sealed class RedirectPages(ArticleClient api, AuditLog audit, Actor act
         var group = pages.MapGroup("/redirects").Require(Permissions.Administer);
         group.MapGet("", (RedirectPages page) => page.ShowListAsync());
         group.MapPost("", (RedirectPages page) => page.SaveAsync(null));
-        group.MapGet("/csv", (RedirectPages page, IHttpClientFactory clients) => page.ExportAsync(clients));
+        group.MapGet("/csv", (IngestionClient api, HttpContext context) =>
+            api.Redirects.ExportAsync(context, PageResults.Error)
+        );
         group.MapPost("/csv", (RedirectPages page) => page.ImportAsync());
         group.MapGet("/{id}", (string id, RedirectPages page) => page.ShowAsync(id));
         group.MapPost("/{id}", (string id, RedirectPages page) => page.SaveAsync(id));
@@ -36,12 +38,10 @@ internal sealed class RedirectPages(ArticleClient api, AuditLog audit, Actor act
     )
     {
         var query = context.Request.Query;
-        var list = await api.GetAsync<RedirectListPage>(
-            Api + QueryString.Create("q", query["q"].ToString()).Add("after", query["after"].ToString())
-        );
+        var list = await api.Redirects.ListAsync(query["q"].ToString(), query["after"].ToString());
         if (!list.Ok)
             return PageResults.Error(problem ?? list.Problem);
-        var saved = query["saved"] is [{ } id] ? await api.GetAsync<ListedRedirect>(GetApiUrl(id)) : default;
+        var saved = query["saved"] is [{ } id] ? await api.Redirects.FindAsync(id) : default;
         return PageResults.Render<RedirectTablePage>(
             new
             {
@@ -59,7 +59,7 @@ internal sealed class RedirectPages(ArticleClient api, AuditLog audit, Actor act
 
     private async Task<IResult> ShowAsync(string id, RedirectForm? form = null, Problem? problem = null)
     {
-        var found = await api.GetAsync<ListedRedirect>(GetApiUrl(id));
+        var found = await api.Redirects.FindAsync(id);
         if (found.Value is not { } rule)
             return PageResults.Error(found.Problem!);
         return PageResults.Render<RedirectEditPage>(
@@ -89,17 +89,7 @@ internal sealed class RedirectPages(ArticleClient api, AuditLog audit, Actor act
             fields.Value.GetText("status") == "302" ? 302 : 301,
             GetVersion(fields.Value)
         );
-        var saved = await api.SendAsync<ListedRedirect>(
-            id is null ? HttpMethod.Post : HttpMethod.Put,
-            id is null ? Api : GetApiUrl(id),
-            new
-            {
-                form.From,
-                form.To,
-                form.Status,
-            },
-            form.Version
-        );
+        var saved = await api.Redirects.SaveAsync(id, form.From, form.To, form.Status, form.Version);
         if (!saved.Ok)
             return id is null ? await ShowListAsync(form, saved.Problem) : await ShowAsync(id, form, saved.Problem);
         var rule = saved.Value;
@@ -110,12 +100,11 @@ internal sealed class RedirectPages(ArticleClient api, AuditLog audit, Actor act
     private async Task<IResult> DeleteAsync(string id)
     {
         var fields = await RequestForm.ReadFieldsAsync(context.Request, FormLimit.Fields);
-        var found = fields.Ok ? await api.GetAsync<ListedRedirect>(GetApiUrl(id)) : fields.Problem;
+        var found = fields.Ok ? await api.Redirects.FindAsync(id) : fields.Problem;
         if (!found.Ok)
             return PageResults.Error(found.Problem);
-        var deleted = await api.SendAsync(HttpMethod.Delete, GetApiUrl(id), version: GetVersion(fields.Value!));
-        if (!deleted.Ok)
-            return await ShowAsync(id, problem: deleted.Problem);
+        if (await api.Redirects.DeleteAsync(id, GetVersion(fields.Value!)) is { } problem)
+            return await ShowAsync(id, problem: problem);
         await audit.RecordAsync(actor, "redirect.deleted", $"{found.Value.From} → {found.Value.To}");
         return Results.Redirect(Url + "?deleted");
     }
@@ -125,35 +114,11 @@ internal sealed class RedirectPages(ArticleClient api, AuditLog audit, Actor act
         var fields = await RequestForm.ReadFieldsAsync(context.Request, FileLimit);
         if (fields.Value?.Files["file"] is not { Length: > 0 } file)
             return await ShowListAsync(problem: fields.Problem ?? new(text["redirects.noFile"]));
-        using var content = new StreamContent(file.OpenReadStream());
-        content.Headers.ContentType = new("text/csv");
-        var report = await api.SendAsync<RedirectImportReport>(HttpMethod.Post, Api + "/csv", content);
+        var report = await api.Redirects.ImportAsync(file.OpenReadStream());
         if (report.Ok)
             await audit.RecordAsync(actor, "redirect.imported", file.FileName, Url);
         return await ShowListAsync(problem: report.Problem, report: report.Value);
     }
-
-    private async Task<IResult> ExportAsync(IHttpClientFactory clients)
-    {
-        using var request = new HttpRequestMessage(HttpMethod.Get, Api + "/csv");
-        api.Authorize(request);
-        try
-        {
-            var response = await clients
-                .CreateClient(ArticleClient.ClientName)
-                .SendAsync(request, HttpCompletionOption.ResponseHeadersRead, context.RequestAborted);
-            context.Response.RegisterForDispose(response);
-            var body = await response.EnsureSuccessStatusCode().Content.ReadAsStreamAsync(context.RequestAborted);
-            return Results.Stream(body, "text/csv; charset=utf-8", "redirects.csv");
-        }
-        catch (Exception exception)
-            when (exception is HttpRequestException or TaskCanceledException { InnerException: TimeoutException })
-        {
-            return PageResults.Error(new(text["error.down"], StatusCodes.Status503ServiceUnavailable));
-        }
-    }
-
-    private static string GetApiUrl(string id) => $"{Api}/{Uri.EscapeDataString(id)}";
 
     private static int GetVersion(IFormCollection fields) =>
         int.TryParse(fields.GetText("version"), CultureInfo.InvariantCulture, out var version) ? version : 0;

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
@@ -12,9 +13,6 @@ namespace Broadsheet.Newsroom.Settings;
 /// <summary>The pages of the site's settings, their preview and their history. Only administrators get them.</summary>
 internal static class SettingsRoutes
 {
-    /// <summary>The endpoint of the settings.</summary>
-    public const string ApiUrl = "/api/site/settings";
-
     /// <summary>Versions on a page of the history.</summary>
     public const int PageSize = 20;
 
@@ -31,26 +29,26 @@ internal static class SettingsRoutes
         var settings = pages
             .MapGroup("/settings")
             .WithFormOptions(memoryBufferThreshold: MaxInMemory, valueCountLimit: MaxFields);
-        settings.MapGet("", (string? done, ArticleClient api) => ShowAsync(api, [], done: done));
+        settings.MapGet("", (string? done, IngestionClient api) => ShowAsync(api, [], done: done));
         settings.MapPost("", SaveAsync);
         settings.MapGet("/preview", PreviewVersionAsync);
         settings.MapPost("/preview", PreviewFormAsync);
-        settings.MapGet("/history", (int? before, ArticleClient api) => ShowHistoryAsync(api, before));
+        settings.MapGet("/history", (int? before, IngestionClient api) => ShowHistoryAsync(api, before));
         settings.MapPost("/history/{earlier:int}", RestoreAsync);
-        pages.MapPost("/api/settings/pictures", async (HttpRequest request, ArticleClient api) =>
-            (await UploadAsync(api, request.Body)).ToResult()
+        pages.MapPost("/api/settings/pictures", async (HttpRequest request, IngestionClient api) =>
+            (await api.Settings.UploadPictureAsync(request.Body)).ToResult()
         );
     }
 
     private static async Task<IResult> ShowAsync(
-        ArticleClient api,
+        IngestionClient api,
         JsonObject typed,
         Problem? problem = null,
         string? done = null,
         int? basis = null
     )
     {
-        var current = await api.GetAsync<SettingsVersion>(ApiUrl);
+        var current = await api.Settings.ReadAsync();
         if (!current.Ok)
             return PageResults.Error(problem ?? current.Problem);
         var values = SettingsForm.Overlay(current.Value.Settings, typed);
@@ -69,7 +67,7 @@ internal static class SettingsRoutes
 
     private static async Task<IResult> SaveAsync(
         IFormCollection form,
-        ArticleClient api,
+        IngestionClient api,
         Actor actor,
         AuditLog audit,
         UiText text
@@ -78,9 +76,7 @@ internal static class SettingsRoutes
         var read = await ReadChangesAsync(form, api);
         if (read.Value is not var (basis, changes, uploadProblem))
             return PageResults.Error(read.Problem!);
-        var saved = uploadProblem is not null
-            ? uploadProblem
-            : await api.SendAsync<SettingsVersion>(HttpMethod.Patch, ApiUrl, changes, basis);
+        var saved = uploadProblem is not null ? uploadProblem : await api.Settings.ChangeAsync(changes, basis);
         if (!saved.Ok)
             return await ShowAsync(api, changes, Translate(saved.Problem, text), basis: basis);
         if (saved.Value.Version == basis)
@@ -91,7 +87,7 @@ internal static class SettingsRoutes
 
     private static async Task<IResult> PreviewFormAsync(
         IFormCollection form,
-        ArticleClient api,
+        IngestionClient api,
         HttpResponse response,
         UiText text
     )
@@ -104,14 +100,14 @@ internal static class SettingsRoutes
 
     private static async Task<IResult> PreviewVersionAsync(
         int? version,
-        ArticleClient api,
+        IngestionClient api,
         HttpResponse response,
         UiText text
     )
     {
         if (version is null)
             return await PreviewAsync([], null, api, response, text);
-        var (current, earlier) = (await api.GetAsync<SettingsVersion>(ApiUrl), await FindAsync(api, version.Value));
+        var (current, earlier) = (await api.Settings.ReadAsync(), await api.Settings.FindVersionAsync(version.Value));
         return current.Ok && earlier.Ok
             ? await PreviewAsync(
                 SettingsForm.FindChanges(current.Value, earlier.Value.Settings),
@@ -126,13 +122,12 @@ internal static class SettingsRoutes
     private static async Task<IResult> PreviewAsync(
         JsonObject changes,
         string? path,
-        ArticleClient api,
+        IngestionClient api,
         HttpResponse response,
         UiText text
     )
     {
-        var url = $"{ApiUrl}/preview{QueryString.Create("path", path ?? "/")}";
-        var preview = await api.SendAsync<SettingsPreview>(HttpMethod.Post, url, changes);
+        var preview = await api.Settings.PreviewAsync(changes, path ?? "/");
         if (preview.Value is not { } page)
             return ShowPreviewError(preview.Problem!, text);
         response.Headers[PageHeaderNames.InlineStyles] = string.Join(' ', page.Styles);
@@ -144,12 +139,10 @@ internal static class SettingsRoutes
     private static IResult ShowPreviewError(Problem problem, UiText text) =>
         PageResults.Render<PreviewError>(new { Message = Translate(problem, text).Detail }, problem.Status);
 
-    private static async Task<IResult> ShowHistoryAsync(ArticleClient api, int? before, Problem? problem = null)
+    private static async Task<IResult> ShowHistoryAsync(IngestionClient api, int? before, Problem? problem = null)
     {
-        var current = await api.GetAsync<SettingsVersion>(ApiUrl);
-        var versions = await api.GetAsync<List<SettingsVersion>>(
-            FormattableString.Invariant($"{ApiUrl}/versions?limit={PageSize}&before={before ?? int.MaxValue}")
-        );
+        var current = await api.Settings.ReadAsync();
+        var versions = await api.Settings.ListVersionsAsync(before, PageSize);
         return current.Ok && versions.Ok
             ? PageResults.Render<SettingsHistoryPage>(
                 new
@@ -166,14 +159,14 @@ internal static class SettingsRoutes
     private static async Task<IResult> RestoreAsync(
         int earlier,
         IFormCollection form,
-        ArticleClient api,
+        IngestionClient api,
         Actor actor,
         AuditLog audit,
         UiText text
     )
     {
-        var (url, basis) = (FormattableString.Invariant($"{ApiUrl}/versions/{earlier}/restore"), ReadVersion(form));
-        var saved = await api.SendAsync<SettingsVersion>(HttpMethod.Post, url, version: basis);
+        var basis = ReadVersion(form);
+        var saved = await api.Settings.RestoreAsync(earlier, basis);
         if (!saved.Ok)
             return await ShowHistoryAsync(api, null, Translate(saved.Problem, text));
         if (saved.Value.Version == basis)
@@ -183,9 +176,9 @@ internal static class SettingsRoutes
     }
 
     // Only what differs from the version that the form showed is sent, so that nobody undoes another's change.
-    private static async Task<Result<FormChanges>> ReadChangesAsync(IFormCollection form, ArticleClient api)
+    private static async Task<Result<FormChanges>> ReadChangesAsync(IFormCollection form, IngestionClient api)
     {
-        var basis = await FindAsync(api, ReadVersion(form));
+        var basis = await api.Settings.FindVersionAsync(ReadVersion(form));
         if (!basis.Ok)
             return basis.Problem;
         var changes = SettingsForm.FindChanges(basis.Value, SettingsForm.Read(form));
@@ -193,7 +186,7 @@ internal static class SettingsRoutes
         foreach (var field in (string[])["logo", "icon"])
             if (form.Files[field + ".file"] is { Length: > 0 } file)
             {
-                var picture = await UploadAsync(api, file.OpenReadStream());
+                var picture = await api.Settings.UploadPictureAsync(file.OpenReadStream());
                 if (picture.Ok)
                     changes[field] = picture.Value.Id;
                 else
@@ -201,15 +194,6 @@ internal static class SettingsRoutes
             }
         return new FormChanges(basis.Value.Version, changes, problem);
     }
-
-    private static async Task<Result<SitePicture>> UploadAsync(ArticleClient api, Stream file)
-    {
-        using var content = new StreamContent(file) { Headers = { ContentType = new("application/octet-stream") } };
-        return await api.SendAsync<SitePicture>(HttpMethod.Post, ApiUrl + "/pictures", content);
-    }
-
-    private static Task<Result<SettingsVersion>> FindAsync(ArticleClient api, int version) =>
-        api.GetAsync<SettingsVersion>(FormattableString.Invariant($"{ApiUrl}/versions/{version}"));
 
     private static int ReadVersion(IFormCollection form) =>
         int.TryParse(form["version"], NumberStyles.None, CultureInfo.InvariantCulture, out var version) && version > 0

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
@@ -11,11 +12,15 @@ using Broadsheet.Web;
 namespace Broadsheet.Newsroom.StaticPages;
 
 /// <summary>The newsroom's pages for static pages, and their forms. A rejected form comes back with its text.</summary>
-internal sealed class StaticPageForms(ArticleClient api, AuditLog audit, Actor actor, HttpContext context, UiText text)
+internal sealed class StaticPageForms(
+    IngestionClient api,
+    AuditLog audit,
+    Actor actor,
+    HttpContext context,
+    UiText text
+)
 {
     public const string Url = "/newsroom/pages";
-
-    private const string Api = "/api/site/pages";
 
     // The longest body, in a script whose letters take nine bytes each when they are percent-encoded.
     private static readonly FormLimit TextLimit = new(6_000_000);
@@ -62,7 +67,7 @@ internal sealed class StaticPageForms(ArticleClient api, AuditLog audit, Actor a
 
     private async Task<IResult> ShowListAsync()
     {
-        var list = await api.GetAsync<StaticPageList>(Api);
+        var list = await api.Pages.ListAsync();
         return list.Ok
             ? PageResults.Render<StaticPagesPage>(new { List = list.Value, Query = context.Request.Query })
             : PageResults.Error(list.Problem);
@@ -70,7 +75,7 @@ internal sealed class StaticPageForms(ArticleClient api, AuditLog audit, Actor a
 
     private async Task<IResult> ShowAsync(string id, Problem? problem = null)
     {
-        var page = await api.GetAsync<StaticPageReport>(GetApiUrl(id));
+        var page = await api.Pages.FindAsync(id);
         return page.Ok ? await RenderAsync(page.Value, page.Value, problem) : PageResults.Error(page.Problem);
     }
 
@@ -80,7 +85,7 @@ internal sealed class StaticPageForms(ArticleClient api, AuditLog audit, Actor a
             {
                 Stored = stored,
                 Form = form,
-                Others = stored.Id is "" ? [] : (await api.GetAsync<StaticPageList>(Api)).Value?.Pages ?? [],
+                Others = stored.Id is "" ? [] : (await api.Pages.ListAsync()).Value?.Pages ?? [],
                 Error = problem?.Detail,
                 IsSaved = problem is null && (stored.Changes is not null || context.Request.Query.ContainsKey("saved")),
             },
@@ -101,19 +106,18 @@ internal sealed class StaticPageForms(ArticleClient api, AuditLog audit, Actor a
             IsHidden = !fields.ContainsKey("inFooter"),
             Version = GetVersion(fields),
         };
-        var saved = await api.SendAsync<StaticPageReport>(
-            id is null ? HttpMethod.Post : HttpMethod.Patch,
-            id is null ? Api : GetApiUrl(id),
-            new
+        var saved = await api.Pages.SaveAsync(
+            id,
+            new()
             {
-                form.Path,
-                form.Title,
-                form.Standfirst,
-                form.Body,
-                form.Language,
-                form.Pictures,
-                form.IsDraft,
-                form.IsHidden,
+                Path = form.Path,
+                Title = form.Title,
+                Standfirst = form.Standfirst,
+                Body = form.Body,
+                Language = form.Language,
+                Pictures = form.Pictures,
+                IsDraft = form.IsDraft,
+                IsHidden = form.IsHidden,
             },
             form.Version
         );
@@ -131,7 +135,7 @@ internal sealed class StaticPageForms(ArticleClient api, AuditLog audit, Actor a
         // A page that was renamed or deleted meanwhile can be saved as a new one.
         if (id is null || problem.Status == StatusCodes.Status404NotFound)
             return await RenderAsync(Blank, form with { Version = 0 }, problem);
-        var stored = (await api.GetAsync<StaticPageReport>(GetApiUrl(id))).Value;
+        var stored = (await api.Pages.FindAsync(id)).Value;
         return stored is not null && problem.Status == StatusCodes.Status412PreconditionFailed
             ? await RenderAsync(
                 stored,
@@ -149,7 +153,7 @@ internal sealed class StaticPageForms(ArticleClient api, AuditLog audit, Actor a
 
     private async Task<IResult> MoveAsync(string id, IFormCollection fields)
     {
-        var list = await api.GetAsync<StaticPageList>(Api);
+        var list = await api.Pages.ListAsync();
         if (!list.Ok)
             return PageResults.Error(list.Problem);
         var (ids, direction) = (
@@ -160,7 +164,7 @@ internal sealed class StaticPageForms(ArticleClient api, AuditLog audit, Actor a
         if (from < 0 || to < 0 || to >= ids.Count)
             return Results.Redirect(Url);
         (ids[from], ids[to]) = (ids[to], ids[from]);
-        if ((await api.SendAsync(HttpMethod.Put, Api + "/order", new { ids })).Problem is { } problem)
+        if (await api.Pages.SetOrderAsync(ids) is { } problem)
             return PageResults.Error(problem);
         await audit.RecordAsync(actor, "page.ordered", url: Url);
         return Results.Redirect(Url + QueryString.Create(direction, id));
@@ -169,11 +173,11 @@ internal sealed class StaticPageForms(ArticleClient api, AuditLog audit, Actor a
     private async Task<IResult> RemoveAsync(string id, IFormCollection fields, bool isMerge)
     {
         var into = fields.GetText("into");
-        var removed = isMerge
-            ? await api.SendAsync(HttpMethod.Post, GetApiUrl(id) + "/merge", new { into }, GetVersion(fields))
-            : await api.SendAsync(HttpMethod.Delete, GetApiUrl(id), version: GetVersion(fields));
-        if (!removed.Ok)
-            return await ShowAsync(id, removed.Problem);
+        var problem = isMerge
+            ? await api.Pages.MergeAsync(id, into, GetVersion(fields))
+            : await api.Pages.DeleteAsync(id, GetVersion(fields));
+        if (problem is not null)
+            return await ShowAsync(id, problem);
         var (outcome, subject) = isMerge ? ("merged", $"/{id} → /{into}") : ("deleted", "/" + id);
         await audit.RecordAsync(actor, "page." + outcome, subject.Replace('.', '/'));
         return Results.Redirect($"{Url}?{outcome}");
@@ -191,8 +195,6 @@ internal sealed class StaticPageForms(ArticleClient api, AuditLog audit, Actor a
             throw new BadHttpRequestException("The field pictures is not a list of pictures.", exception);
         }
     }
-
-    private static string GetApiUrl(string id) => $"{Api}/{Uri.EscapeDataString(id)}";
 
     private static int GetVersion(IFormCollection fields) =>
         int.TryParse(fields.GetText("version"), CultureInfo.InvariantCulture, out var version) ? version : 0;

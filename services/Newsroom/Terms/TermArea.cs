@@ -13,16 +13,12 @@ public sealed record TermArea(TermKind Kind, string Name)
 
     public string Url => "/newsroom/" + Name;
 
-    public string ApiUrl => "/api/site/" + Name;
-
     public bool IsSections => Kind == TermKind.Section;
 
     /// <summary>A term's name with its parents.</summary>
     public static string GetFullName(TermReport term) => string.Join(" / ", term.Parents.Append(term.Name));
 
     public string GetUrl(string id) => $"{Url}/{Uri.EscapeDataString(id)}";
-
-    public string GetApiUrl(string id) => $"{ApiUrl}/{Uri.EscapeDataString(id)}";
 
     /// <summary>Whether somebody may change the term with these names, or order those below it.</summary>
     public bool MayChange(Actor actor, IEnumerable<string> names) =>

@@ -1,3 +1,4 @@
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
@@ -11,7 +12,7 @@ namespace Broadsheet.Newsroom.Terms;
 
 /// <summary>Shows the pages of sections, topics and authors, and sends their forms to the API.</summary>
 internal sealed class TermForms(
-    ArticleClient api,
+    IngestionClient api,
     Actor actor,
     AuditLog audit,
     UiText text,
@@ -37,7 +38,7 @@ internal sealed class TermForms(
     )
     {
         var limit = area.IsSections ? MaxListed : PageSize;
-        var page = await api.GetAsync<TermListPage>($"{area.ApiUrl}{KeepPlace(query).Add("limit", $"{limit}")}");
+        var page = await api.Terms(area.Kind).ListAsync(limit, query["text"], query["after"]);
         return page.Ok
             ? PageResults.Render<TermsPage>(
                 new
@@ -61,10 +62,10 @@ internal sealed class TermForms(
         IFormCollection? typed = null
     )
     {
-        var term = await api.GetAsync<TermReport>(area.GetApiUrl(id));
+        var term = await api.Terms(area.Kind).FindAsync(id);
         if (!term.Ok)
             return PageResults.Error(term.Problem);
-        var others = await api.GetAsync<TermListPage>($"{area.ApiUrl}?limit={MaxListed}");
+        var others = await api.Terms(area.Kind).ListAsync(MaxListed);
         var error =
             problem?.Status == StatusCodes.Status412PreconditionFailed ? text["terms.outdated"] : problem?.Detail;
         return others.Ok
@@ -90,11 +91,10 @@ internal sealed class TermForms(
 
     public async Task<IResult> CreateAsync(TermArea area, IFormCollection form)
     {
-        var created = await api.SendAsync<TermReport>(
-            HttpMethod.Post,
-            area.ApiUrl,
-            new { Name = form.GetText("name"), Parent = area.IsSections ? form.GetText("parent") : null }
-        );
+        var created = await api.Terms(area.Kind)
+            .CreateAsync(
+                new() { Name = form.GetText("name"), Parent = area.IsSections ? form.GetText("parent") : null }
+            );
         return created.Ok
             ? await FinishAsync(area, "created", created.Value)
             : await ListAsync(area, QueryCollection.Empty, created.Problem, form);
@@ -105,18 +105,18 @@ internal sealed class TermForms(
     {
         var action = form.GetText("action");
         _ = int.TryParse(form["position"], out var position);
-        object? change = action switch
+        TermChange? change = action switch
         {
-            "up" => new { Position = Math.Max(1, position - 1) },
-            "down" => new { Position = position + 1 },
-            "add" => new { Position = int.MaxValue, IsHidden = false },
-            "remove" => new { Position = 0 },
-            "hide" or "show" => new { IsHidden = action == "hide" },
+            "up" => new() { Position = Math.Max(1, position - 1) },
+            "down" => new() { Position = position + 1 },
+            "add" => new() { Position = int.MaxValue, IsHidden = false },
+            "remove" => new() { Position = 0 },
+            "hide" or "show" => new() { IsHidden = action == "hide" },
             _ => null,
         };
         var changed = change is null
             ? new Problem(text["error.notFound"])
-            : await api.SendAsync<TermReport>(HttpMethod.Patch, area.GetApiUrl(id), change);
+            : await api.Terms(area.Kind).ChangeAsync(id, change);
         if (!changed.Ok)
             return await ListAsync(area, query, changed.Problem);
         await RecordAsync(area, action is "hide" or "show" ? action : "ordered", changed.Value);
@@ -125,7 +125,7 @@ internal sealed class TermForms(
 
     public async Task<IResult> SaveAsync(TermArea area, string id, IFormCollection form)
     {
-        var known = await api.GetAsync<TermReport>(area.GetApiUrl(id));
+        var known = await api.Terms(area.Kind).FindAsync(id);
         if (known.Value is not { } term)
             return PageResults.Error(known.Problem!);
         var colour = form.ContainsKey("hasColour") ? form.GetText("colour") : "";
@@ -138,7 +138,7 @@ internal sealed class TermForms(
             )
             .Where(name => name.Value is not null)
             .ToDictionary();
-        var change = new
+        var change = new TermChange
         {
             Name = Read("name", term.Name),
             Parent = Read("parent", TermReport.ToId(SectionLimit.ToPath(term.Parents))),
@@ -147,10 +147,10 @@ internal sealed class TermForms(
             IsHidden = form.ContainsKey("isHidden"),
             Colour = colour.Equals(term.Colour?.Light ?? "", StringComparison.OrdinalIgnoreCase)
                 ? null
-                : new { Light = colour },
+                : new() { Light = colour },
             Names = names.Count > 0 ? names : null,
         };
-        var saved = await api.SendAsync<TermReport>(HttpMethod.Patch, area.GetApiUrl(id), change, ReadVersion(form));
+        var saved = await api.Terms(area.Kind).ChangeAsync(id, change, ReadVersion(form));
         return !saved.Ok ? await ShowAsync(area, id, null, saved.Problem, form)
             : change is { Name: null, Parent: null } ? await FinishAsync(area, "saved", saved.Value)
             : await FinishAsync(area, "renamed", saved.Value, term);
@@ -162,14 +162,8 @@ internal sealed class TermForms(
 
     public async Task<IResult> MergeAsync(TermArea area, string id, IFormCollection form)
     {
-        var term = await api.GetAsync<TermReport>(area.GetApiUrl(id));
-        var merged = term.Ok
-            ? await api.SendAsync<TermReport>(
-                HttpMethod.Post,
-                area.GetApiUrl(id) + "/merge",
-                new { Into = form.GetText("into") }
-            )
-            : term;
+        var term = await api.Terms(area.Kind).FindAsync(id);
+        var merged = term.Ok ? await api.Terms(area.Kind).MergeAsync(id, form.GetText("into")) : term;
         return merged.Ok
             ? await FinishAsync(area, "merged", merged.Value, term.Value)
             : await ShowAsync(area, id, null, merged.Problem, form);
@@ -177,30 +171,20 @@ internal sealed class TermForms(
 
     public async Task<IResult> SetPhotoAsync(TermArea area, string id, IFormCollection form)
     {
-        using var content = form.Files["photo"] is { Length: > 0 } file
-            ? new StreamContent(file.OpenReadStream())
-            : null;
         var changed =
-            form.ContainsKey("remove")
-                ? await api.SendAsync<TermReport>(HttpMethod.Delete, area.GetApiUrl(id) + "/photo")
-            : content is null ? new Problem(text["authors.noFile"])
-            : await api.SendAsync<TermReport>(HttpMethod.Put, area.GetApiUrl(id) + "/photo", WithType(content));
+            form.ContainsKey("remove") ? await api.Terms(area.Kind).SetPhotoAsync(id, null)
+            : form.Files["photo"] is { Length: > 0 } file
+                ? await api.Terms(area.Kind).SetPhotoAsync(id, file.OpenReadStream())
+            : new Problem(text["authors.noFile"]);
         return changed.Ok
             ? await FinishAsync(area, "saved", changed.Value)
             : await ShowAsync(area, id, null, changed.Problem);
-
-        // The API detects the format.
-        static StreamContent WithType(StreamContent content)
-        {
-            content.Headers.ContentType = new("image/jpeg");
-            return content;
-        }
     }
 
     public async Task<IResult> DeleteAsync(TermArea area, string id)
     {
-        var term = await api.GetAsync<TermReport>(area.GetApiUrl(id));
-        if ((term.Problem ?? (await api.SendAsync(HttpMethod.Delete, area.GetApiUrl(id))).Problem) is { } problem)
+        var term = await api.Terms(area.Kind).FindAsync(id);
+        if ((term.Problem ?? await api.Terms(area.Kind).DeleteAsync(id)) is { } problem)
             return await ShowAsync(area, id, null, problem);
         await audit.RecordAsync(actor, "term.deleted", TermArea.GetFullName(term.Value!), area.Url);
         return Results.Redirect(area.Url + "?done=deleted");
@@ -214,8 +198,7 @@ internal sealed class TermForms(
     private static int ReadVersion(IFormCollection form) =>
         int.TryParse(form["version"], out var version) && version > 0 ? version : int.MaxValue;
 
-    private Task<Result<TermListPage>> ListMovesAsync(TermArea area) =>
-        api.GetAsync<TermListPage>(area.ApiUrl + "?limit=1");
+    private Task<Result<TermListPage>> ListMovesAsync(TermArea area) => api.Terms(area.Kind).ListAsync(limit: 1);
 
     private Task RecordAsync(TermArea area, string action, TermReport term, TermReport? former = null) =>
         audit.RecordAsync(

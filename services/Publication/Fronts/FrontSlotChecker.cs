@@ -109,9 +109,9 @@ internal sealed class FrontSlotChecker(StorageClient storage, SiteRecords record
             return found.Problem!.Status is StatusCodes.Status404NotFound or StatusCodes.Status410Gone
                 ? missing
                 : found.Problem;
-        if (state.State != "published" && !SectionLimit.Includes(sections, state.Article))
+        if (state.State != ArticleStates.Published && !SectionLimit.Includes(sections, state.Article))
             return missing;
-        return state.State is "published" or "embargoed"
+        return state.State is ArticleStates.Published or ArticleStates.Embargoed
             ? state.Article
             : new Problem("this article is off the site. Publish or revive it first.", StatusCodes.Status409Conflict);
     }

@@ -1,3 +1,4 @@
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Content.Articles;
 using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;

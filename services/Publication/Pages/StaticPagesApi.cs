@@ -1,4 +1,5 @@
 using Broadsheet.Api;
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 
 namespace Broadsheet.Publication.Pages;

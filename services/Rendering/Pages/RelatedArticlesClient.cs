@@ -1,3 +1,4 @@
+using Broadsheet.Clients.Search;
 using Broadsheet.Contracts;
 using Microsoft.Extensions.Caching.Memory;
 
@@ -7,12 +8,11 @@ namespace Broadsheet.Rendering.Pages;
 /// Asks Search for related articles and caches the answer, because it is the most expensive part of a page. If Search
 /// is slow or fails, the page has no related articles.
 /// </summary>
-internal sealed partial class RelatedArticlesClient(IHttpClientFactory clients, ILogger<RelatedArticlesClient> logger)
+internal sealed partial class RelatedArticlesClient(SearchClient search, ILogger<RelatedArticlesClient> logger)
     : IDisposable
 {
     private static readonly TimeSpan CacheTime = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan EmptyCacheTime = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan SearchTimeout = TimeSpan.FromMilliseconds(400);
 
     private readonly MemoryCache cache = new(new MemoryCacheOptions { SizeLimit = 10_000 });
 
@@ -24,31 +24,23 @@ internal sealed partial class RelatedArticlesClient(IHttpClientFactory clients, 
     {
         if (FindCached(article.Id) is { } cached)
             return cached;
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        timeout.CancelAfter(SearchTimeout);
-        try
+        var response = await search.FindRelatedAsync(article.Id, cancellation);
+        if (response.Value is not { } ids)
         {
-            var ids = await clients
-                .CreateClient("search")
-                .GetFromJsonAsync<string[]>($"/api/search/related/{article.Id}", JsonDefaults.Options, timeout.Token)
-                ?? [];
-            // An empty answer is cached for a shorter time: Search may not have indexed the article yet.
-            cache.Set(
-                article.Id,
-                ids,
-                new MemoryCacheEntryOptions
-                {
-                    Size = 1,
-                    AbsoluteExpirationRelativeToNow = ids.Length > 0 ? CacheTime : EmptyCacheTime,
-                }
-            );
-            return ids;
-        }
-        catch (Exception exception) when (!cancellation.IsCancellationRequested)
-        {
-            Log.NoAnswer(logger, article.Id, exception.Message);
+            Log.NoAnswer(logger, article.Id, response.Problem?.Detail);
             return [];
         }
+        // An empty answer is cached for a shorter time: Search may not have indexed the article yet.
+        cache.Set(
+            article.Id,
+            ids,
+            new MemoryCacheEntryOptions
+            {
+                Size = 1,
+                AbsoluteExpirationRelativeToNow = ids.Length > 0 ? CacheTime : EmptyCacheTime,
+            }
+        );
+        return ids;
     }
 
     /// <inheritdoc />
@@ -57,6 +49,6 @@ internal sealed partial class RelatedArticlesClient(IHttpClientFactory clients, 
     private static partial class Log
     {
         [LoggerMessage(Level = LogLevel.Debug, Message = "Search returned no related articles for {Id}: {Reason}")]
-        public static partial void NoAnswer(ILogger logger, string id, string reason);
+        public static partial void NoAnswer(ILogger logger, string id, string? reason);
     }
 }

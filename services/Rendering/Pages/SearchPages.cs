@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net;
 using System.Text.Json;
+using Broadsheet.Clients.Search;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Rendering.Branding;
@@ -21,7 +22,7 @@ internal sealed partial class SearchPages(
     PageContextBuilder contexts,
     MessagePages messages,
     IReadModel model,
-    IHttpClientFactory clients,
+    SearchClient searches,
     ILogger<SearchPages> logger,
     OutageSignal? outage = null
 )
@@ -31,9 +32,6 @@ internal sealed partial class SearchPages(
     private const int MaxIdeas = 40;
 
     private const int MaxQueryLength = 200;
-
-    // Shorter than the time-out and retries between services, because a reader is waiting.
-    private static readonly TimeSpan SearchTimeout = TimeSpan.FromSeconds(3);
 
     public async Task<PageResponse> GetResultsAsync(
         Edition edition,
@@ -58,49 +56,26 @@ internal sealed partial class SearchPages(
         };
 
         // Not linked to the request's token, which an outage of the database cancels.
-        using var timeout = new CancellationTokenSource(SearchTimeout);
-        try
+        var response = await searches.SearchAsync(search.Query, search.Page, CancellationToken.None);
+        if (response.Problem?.Status == StatusCodes.Status400BadRequest)
+            return await messages.BadRequestAsync(edition, cancellation);
+        if (response.Value is not { } found)
         {
-            using var response = await clients
-                .CreateClient("search")
-                .GetAsync($"/api/search?{search.Query}&page={search.Page}", timeout.Token);
-            if (response.StatusCode == HttpStatusCode.BadRequest)
-                return await messages.BadRequestAsync(edition, cancellation);
-            response.EnsureSuccessStatusCode();
-            var results = await response.Content.ReadFromJsonAsync<SearchPageResults>(
-                JsonDefaults.Options,
-                timeout.Token
-            ) ?? throw new JsonException("Search returned null.");
-            return results.Hits.Count == 0 && search.Page > 1
-                ? await messages.NotFoundAsync(edition, cancellation)
-                : PageResponse.FromPage(
-                    context,
-                    SearchView.Render(
-                        context,
-                        search,
-                        results with
-                        {
-                            Hits = await ReadOptionalAsync(() => AddPicturesAsync(results.Hits, cancellation))
-                                ?? results.Hits,
-                            Named = await ReadOptionalAsync(() =>
-                                FindNamedAsync(context, search, results, cancellation)
-                            ) ?? [],
-                        }
-                    )
-                );
-        }
-        catch (Exception exception) when (!cancellation.IsCancellationRequested)
-        {
-            Log.SearchFailed(logger, exception.Message);
-            return PageResponse.FromPage(
-                context,
-                SearchView.RenderUnavailable(context, search),
-                StatusCodes.Status503ServiceUnavailable
-            ) with
+            Log.SearchFailed(logger, response.Problem?.Detail);
+            var page = SearchView.RenderUnavailable(context, search);
+            return PageResponse.FromPage(context, page, StatusCodes.Status503ServiceUnavailable) with
             {
                 RetryAfter = 30,
             };
         }
+        if (found.Hits.Count == 0 && search.Page > 1)
+            return await messages.NotFoundAsync(edition, cancellation);
+        var results = new SearchPageResults(found)
+        {
+            Pictures = await ReadOptionalAsync(() => FindPicturesAsync(found.Hits, cancellation)) ?? [],
+            Named = await ReadOptionalAsync(() => FindNamedAsync(context, search, found, cancellation)) ?? [],
+        };
+        return PageResponse.FromPage(context, SearchView.Render(context, search, results));
     }
 
     // Null if the database is down, or goes down meanwhile.
@@ -145,21 +120,18 @@ internal sealed partial class SearchPages(
         ];
     }
 
-    private async Task<IReadOnlyList<SearchPageHit>> AddPicturesAsync(
-        IReadOnlyList<SearchPageHit> hits,
+    private async Task<Dictionary<string, Picture?>> FindPicturesAsync(
+        IReadOnlyList<ArticleHit> hits,
         CancellationToken cancellation
-    )
-    {
-        var pictures = (await model.FindAsync([.. hits.Select(hit => hit.Id)], cancellation))
+    ) =>
+        (await model.FindAsync([.. hits.Select(hit => hit.Id)], cancellation))
             .Where(article => article.Status == ArticleStatus.Published)
             .ToDictionary(article => article.Id, PictureView.FindFirst);
-        return [.. hits.Select(hit => hit with { Picture = pictures.GetValueOrDefault(hit.Id) })];
-    }
 
     private async Task<IReadOnlyList<ListPage>> FindNamedAsync(
         PageContext context,
         SearchPageQuery search,
-        SearchPageResults results,
+        SearchResponse results,
         CancellationToken cancellation
     )
     {
@@ -234,6 +206,6 @@ internal sealed partial class SearchPages(
             Level = LogLevel.Warning,
             Message = "Showed the search page without results, because Search did not answer: {Reason}"
         )]
-        public static partial void SearchFailed(ILogger logger, string reason);
+        public static partial void SearchFailed(ILogger logger, string? reason);
     }
 }

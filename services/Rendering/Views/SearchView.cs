@@ -1,4 +1,5 @@
 using System.Net;
+using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
 
 namespace Broadsheet.Rendering.Views;
@@ -67,7 +68,7 @@ internal static class SearchView
                 (
                     answer is null
                         ? question.Words.Length == 0
-                        : answer.Total > 0 && question is { IsNarrowed: false, Sort: null, Page: 1 }
+                        : answer.Found.Total > 0 && question is { IsNarrowed: false, Sort: null, Page: 1 }
                 )
                     ? context.Edition.PathPrefix + "/search"
                     : null,
@@ -113,7 +114,7 @@ internal static class SearchView
         var strings = context.Strings;
         if (question.Words.Length == 0 && answer is null)
             return SafeHtml.None;
-        var sections = (answer?.Sections ?? [])
+        var sections = (answer?.Found.Sections ?? [])
             .Take(SectionsShown)
             .Select(section =>
                 SafeHtml.Format(
@@ -125,7 +126,7 @@ internal static class SearchView
                 )
             );
         var other =
-            question.Section is { } chosen && answer?.Sections.Any(section => section.Address == chosen) != true
+            question.Section is { } chosen && answer?.Found.Sections.Any(section => section.Address == chosen) != true
                 ? SafeHtml.Format($"<option selected>{chosen}</option>")
                 : SafeHtml.None;
         (string? Value, string Text)[] orders =
@@ -166,7 +167,7 @@ internal static class SearchView
         var strings = context.Strings;
         var address = $"{context.Edition.PathPrefix}/search?{question.Query}";
         var suggestion = Suggestion(context, question, answer);
-        if (answer.Total == 0)
+        if (answer.Found.Total == 0)
             return SafeHtml.Format(
                 $"""
                 <div class="notice">
@@ -180,20 +181,20 @@ internal static class SearchView
                 """
             );
         var found =
-            answer.WithAllWords is { } complete
+            answer.Found.WithAllWords is { } complete
                 ? strings.FoundPartly.Replace("{count}", strings.FormatNumber(complete), StringComparison.Ordinal)
-            : answer.Total == 1 ? strings.FoundOne
-            : strings.Found.Replace("{count}", strings.FormatNumber(answer.Total), StringComparison.Ordinal);
+            : answer.Found.Total == 1 ? strings.FoundOne
+            : strings.Found.Replace("{count}", strings.FormatNumber(answer.Found.Total), StringComparison.Ordinal);
         return SafeHtml.Format(
             $"""
             {answer.Named.Select(list => Named(list, context))}<section class="block"><h2 class="found">{found}</h2>
             {suggestion}<div class="cards rows">
-            {answer.Hits.Select(hit => Hit(hit, context))}
+            {answer.Found.Hits.Select(hit => Hit(hit, answer.Pictures.GetValueOrDefault(hit.Id), context))}
             </div>
             </section>
             {ListView.PageLinks(
-                Before(address, answer.Page),
-                answer.Page < answer.Pages ? $"{address}&page={answer.Page + 1}" : null,
+                Before(address, answer.Found.Page),
+                answer.Found.Page < answer.Found.Pages ? $"{address}&page={answer.Found.Page + 1}" : null,
                 strings.Previous,
                 strings.Next,
                 strings
@@ -205,12 +206,12 @@ internal static class SearchView
     // The corrected query: its results are shown with the way back, or it is offered.
     private static SafeHtml Suggestion(PageContext context, SearchPageQuery question, SearchPageResults answer)
     {
-        if (answer.Suggestion is not { Length: > 0 } suggestion)
+        if (answer.Found.Suggestion is not { Length: > 0 } suggestion)
             return SafeHtml.None;
-        var (text, query, words) = answer.IsCorrected
+        var (text, query, words) = answer.Found.IsCorrected
             ? (context.Strings.SearchInstead, question with { AsTyped = true }, question.Words)
             : (context.Strings.DidYouMean, question with { Words = suggestion, AsTyped = false }, suggestion);
-        var shown = answer.IsCorrected
+        var shown = answer.Found.IsCorrected
             ? PageLayout.Fill(context.Strings.ResultsFor, "{words}", SafeHtml.Format($"<b><bdi>{suggestion}</bdi></b>"))
             : SafeHtml.None;
         var link = SafeHtml.Format(
@@ -241,18 +242,18 @@ internal static class SearchView
         };
 
     // The colour is that of the section, with which the article's path begins.
-    private static string Classes(SearchPageHit hit, PageContext context) =>
-        (PictureView.HasOwnCopy(hit.Picture) ? "card " : "card text ")
+    private static string Classes(ArticleHit hit, Picture? picture, PageContext context) =>
+        (PictureView.HasOwnCopy(picture) ? "card " : "card text ")
         + context.Publication.ColourClassOf(Uri.UnescapeDataString(hit.Path.TrimStart('/')));
 
-    private static SafeHtml Hit(SearchPageHit hit, PageContext context) =>
+    private static SafeHtml Hit(ArticleHit hit, Picture? picture, PageContext context) =>
         SafeHtml.Format(
             $"""
-            <article class="{Classes(hit, context)}"{PageLayout.LangAttributes(
+            <article class="{Classes(hit, picture, context)}"{PageLayout.LangAttributes(
                 hit.Language,
                 context.Strings
             )}>
-            {(hit.Picture is null ? SafeHtml.None : PictureView.Render(hit.Picture, PicturePlacement.Row, alt: ""))}{(
+            {(picture is null ? SafeHtml.None : PictureView.Render(picture, PicturePlacement.Row, alt: ""))}{(
                 hit.Section.Count == 0 ? SafeHtml.None : SafeHtml.Format($"<p class=\"kicker\">{hit.Section[^1]}</p>\n")
             )}<h3><a href="{hit.Path}">{RenderMarks(hit.HeadlineHtml)}</a></h3>
             <p class="standfirst">{RenderMarks(hit.ExtractHtml)}</p>

@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Search.Engines;
 using Broadsheet.Search.Indexing;
 using Broadsheet.Site;
@@ -57,7 +58,7 @@ internal static class QueryRunner
             Math.Min((found.Total + pageSize - 1) / pageSize, SearchRequest.LastPage),
             pageSize,
             [.. (await index.LoadAsync(found.Hits)).Select(article => CreateHit(article, parsedQuery))],
-            SectionCount.GetLargest(found.Levels, MaxSections)
+            SectionCounter.GetLargest(found.Levels, MaxSections)
         )
         {
             Suggestion = correction?.Text,

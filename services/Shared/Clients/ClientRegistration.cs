@@ -1,3 +1,4 @@
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Clients.Newsroom;
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Clients.Search;
@@ -14,10 +15,22 @@ public static class ClientRegistration
     {
         builder.AddClient<StorageClient>("storage", TimeSpan.FromSeconds(10));
         builder.Services.TryAddSingleton<MediaClient>();
+        builder.AddForwarder();
     }
 
-    public static void AddSearchClient(this IHostApplicationBuilder builder) =>
+    public static void AddSearchClient(this IHostApplicationBuilder builder)
+    {
         builder.AddClient<SearchClient>("search", TimeSpan.FromSeconds(3));
+        builder.AddServiceClient("search");
+    }
+
+    /// <summary>Prepares for an <see cref="IngestionClient"/>, which is created for each person or key.</summary>
+    public static void AddIngestionClient(this IHostApplicationBuilder builder)
+    {
+        // Below the 30 s for which the gateway waits, so that the person gets our explanation.
+        builder.AddHttpClient(nameof(IngestionClient), "ingestion", TimeSpan.FromSeconds(25));
+        builder.AddForwarder();
+    }
 
     public static void AddRenderingClient(this IHostApplicationBuilder builder)
     {
@@ -28,8 +41,11 @@ public static class ClientRegistration
     public static void AddNewsroomClient(this IHostApplicationBuilder builder) =>
         builder.AddClient<NewsroomClient>(ServiceOptions.NewsroomName, TimeSpan.FromSeconds(15));
 
-    public static void AddModuleClient(this IHostApplicationBuilder builder) =>
+    public static void AddModuleClient(this IHostApplicationBuilder builder)
+    {
         builder.AddClient<ModuleClient>(service: null, TimeSpan.FromSeconds(15));
+        builder.AddForwarder();
+    }
 
     internal static SocketsHttpHandler CreateHandler(bool followsRedirects) =>
         new()
@@ -48,11 +64,26 @@ public static class ClientRegistration
     {
         if (builder.Services.Any(known => known.ServiceType == typeof(T)))
             return;
-        builder.Services.AddSingleton<T>().AddHttpForwarder().TryAddSingleton<ServiceForwarder>();
+        builder.Services.AddSingleton<T>();
+        builder.AddHttpClient(typeof(T).Name, service, timeout);
+    }
+
+    private static void AddForwarder(this IHostApplicationBuilder builder)
+    {
+        builder.Services.AddHttpForwarder().TryAddSingleton<ServiceForwarder>();
         // YARP logs every request, and every failure with its stack trace.
         builder.Logging.AddFilter("Yarp", LogLevel.Error);
+    }
+
+    private static void AddHttpClient(
+        this IHostApplicationBuilder builder,
+        string name,
+        string? service,
+        TimeSpan timeout
+    )
+    {
         builder
-            .Services.AddHttpClient(typeof(T).Name, client =>
+            .Services.AddHttpClient(name, client =>
             {
                 client.BaseAddress = service is null ? null : builder.Configuration.GetServiceAddress(service);
                 client.SendServiceToken(builder.Configuration);

@@ -79,7 +79,11 @@ public abstract class ServiceClient(IHttpClientFactory clients, string name, Pro
         var status = (int)response.StatusCode;
         if (status >= 500 && !request.ExplainedStatuses.Contains(status))
             return outage;
-        var problem = (await response.Content.ReadFromJsonAsync<ProblemDetails>(cancellation))!;
+        // The server itself rejects a malformed request without a body.
+        var problem =
+            status == StatusCodes.Status400BadRequest && response.Content.Headers.ContentLength == 0
+                ? new()
+                : (await response.Content.ReadFromJsonAsync<ProblemDetails>(cancellation))!;
         return new(problem.Detail ?? response.ReasonPhrase ?? "", status)
         {
             Extensions = problem.Extensions.AsReadOnly(),

@@ -77,6 +77,9 @@ public sealed class ServiceForwarder(IHttpForwarder forwarder, IHttpClientFactor
                 sent.Headers.TryAddWithoutValidation(name, values);
             if (context.Request.Headers.Accept is [{ } accept, ..])
                 sent.Headers.TryAddWithoutValidation("Accept", accept);
+            // YARP sends no content for an empty body, but a form without fields still needs its type.
+            if (context.Request is { ContentLength: 0, ContentType: not null })
+                sent.Content ??= new ByteArrayContent([]);
             sent.Content?.Headers.ContentLength = context.Request.ContentLength;
             if (context.Request.ContentType is { } type)
                 sent.Content?.Headers.TryAddWithoutValidation("Content-Type", type);

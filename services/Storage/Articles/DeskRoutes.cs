@@ -70,10 +70,10 @@ internal static class DeskRoutes
 
     /// <summary>The name of the article's state.</summary>
     public static string GetStateName(StoredArticle stored, DateTimeOffset now) =>
-        stored.Article.Kill is not null ? "killed"
-        : stored.IsRecalled || stored.IsHeld(now) ? "embargoed"
-        : stored.Article.Status == ArticleStatus.Withdrawn ? "withdrawn"
-        : "published";
+        stored.Article.Kill is not null ? ArticleStates.Killed
+        : stored.IsRecalled || stored.IsHeld(now) ? ArticleStates.Embargoed
+        : stored.Article.Status == ArticleStatus.Withdrawn ? ArticleStates.Withdrawn
+        : ArticleStates.Published;
 
     private static async Task<IResult> GetStateAsync(
         string id,

@@ -66,7 +66,9 @@ public sealed class KillReportTests
     public void An_article_that_was_never_public_is_gone_at_once()
     {
         Report("gateway", 0);
-        Assert.True(KillReport.Create(Killed with { WasPublic = false }, null, [], processes, false, At(0)).IsComplete);
+        Assert.True(
+            KillTracker.Create(Killed with { WasPublic = false }, null, [], processes, false, At(0)).IsComplete
+        );
     }
 
     private static DateTimeOffset At(int seconds) => ArticleSamples.Noon.AddSeconds(seconds);
@@ -98,7 +100,7 @@ public sealed class KillReportTests
     private string FindOpen(int now, bool isPurging = false) =>
         string.Join(
             ", ",
-            KillReport
+            KillTracker
                 .Create(Killed, At(1), receipts, processes, isPurging, At(now))
                 .Targets.Where(target => target.State != "done")
                 .Select(target => $"{target.Service} {target.State}")

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Broadsheet.Contracts;
 using Broadsheet.Gateway.Routing;
 using Broadsheet.Search.Queries;
 using Microsoft.AspNetCore.Http;

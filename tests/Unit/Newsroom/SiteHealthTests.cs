@@ -15,6 +15,8 @@ public sealed class SiteHealthTests
 {
     private const string Healthy = """
         {"time":"2026-05-03T12:00:00Z","busConnected":true,"waiting":1,"oldestWaiting":"2026-05-03T11:59:59Z",
+        "version":"1","address":"","bus":"memory","database":"sqlite","services":[],
+        "hasWeakBrokerPassword":false,"hasOpenDatabase":false,
         "unannounced":0,"sources":2,"backup":{"lastAt":"2026-05-03T03:00:00Z"},
         "processes":[{"name":"search","status":"healthy","missing":{},"warnings":{}}]}
         """;
@@ -39,9 +41,10 @@ public sealed class SiteHealthTests
     {
         var status = JsonNode.Parse(Healthy)!;
         status[field] = JsonNode.Parse(value);
-        var checks = status
-            .Deserialize<SiteHealth>(JsonDefaults.Options)!
-            .Judge(new UiText(new DefaultHttpContext(), Options.Create(new SiteOptions())));
+        var checks = SiteHealth.Judge(
+            status.Deserialize<SiteStatus>(JsonDefaults.Options)!,
+            new UiText(new DefaultHttpContext(), Options.Create(new SiteOptions()))
+        );
         Assert.Equal(
             expected,
             string.Concat(

@@ -38,39 +38,31 @@ public sealed partial class HtmlEscapingTests
         Breaking = ArticleSamples.Hostile() with { Id = "0000000000000009", Path = "/breaking" },
     };
 
-    private static readonly SearchPageResults Found = new()
-    {
-        Total = 30,
-        Page = 1,
-        Pages = 2,
-        Hits =
-        [
-            new SearchPageHit
-            {
-                Id = "x",
-                Path = "/x",
-                HeadlineHtml = ArticleSamples.Script + "<mark>marked</mark>",
-                ExtractHtml = ArticleSamples.Script,
-                Section = [ArticleSamples.Script],
-                Language = "en",
-            },
-        ],
-        Sections =
-        [
-            new SearchPageSection
-            {
-                Address = ArticleSamples.Script,
-                Name = ArticleSamples.Script,
-                Count = 3,
-            },
-            new SearchPageSection
-            {
-                Address = "b",
-                Name = ArticleSamples.Script,
-                Count = 2,
-            },
-        ],
-    };
+    private static readonly SearchPageResults Found = new(
+        new(
+            "",
+            Total: 30,
+            Page: 1,
+            Pages: 2,
+            PageSize: 20,
+            [
+                new()
+                {
+                    Id = "x",
+                    Path = "/x",
+                    Headline = "",
+                    HeadlineHtml = ArticleSamples.Script + "<mark>marked</mark>",
+                    ExtractHtml = ArticleSamples.Script,
+                    Section = [ArticleSamples.Script],
+                    Language = "en",
+                    FirstPublished = default,
+                    Updated = default,
+                    Source = ArticleSamples.Script,
+                },
+            ],
+            [new(ArticleSamples.Script, ArticleSamples.Script, [], 3), new("b", ArticleSamples.Script, [], 2)]
+        )
+    );
 
     public static TheoryData<string> Pages => ["article", "home", "section", "search", "search down", "message"];
 

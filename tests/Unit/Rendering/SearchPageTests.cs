@@ -11,7 +11,7 @@ public sealed class SearchPageTests : RenderingServiceTestBase
     public async Task The_search_page_forwards_the_query_and_shows_the_results()
     {
         Search.ResponseBody =
-            """{"total":21,"page":2,"pages":2,"hits":[{"id":"0000000000000001","path":"/x-0000000000000001","headlineHtml":"A <mark>word</mark>","extractHtml":"","section":["News"],"language":"en","firstPublished":"2026-05-03T12:00:00Z","more":1}],"sections":[]}""";
+            """{"total":21,"page":2,"pages":2,"hits":[{"id":"0000000000000001","path":"/x-0000000000000001","headlineHtml":"A <mark>word</mark>","extractHtml":"","section":["News"],"language":"en","firstPublished":"2026-05-03T12:00:00Z","headline":"A word","updated":"2026-05-03T12:00:00Z","source":"","more":1}],"sections":[]}""";
         using var answer = await Reader.GetAsync("/search?q=a%20%26%20b&section=news/politics&sort=newest&page=2");
         var html = await answer.Content.ReadAsStringAsync();
         Assert.Equal("/api/search?q=a%20%26%20b&section=news%2Fpolitics&sort=newest&page=2", Search.LastRequest);
@@ -46,7 +46,9 @@ public sealed class SearchPageTests : RenderingServiceTestBase
         );
         Search.ResponseBody = $$"""
             {"total":9,"page":1,"pages":1,"suggestion":"bridges","isCorrected":true,"withAllWords":4,"sections":[],
-            "hits":[{"id":"{{First.Id}}","path":"{{First.Path}}","headlineHtml":"A bridge"}]}
+            "hits":[{"id":"{{First.Id}}","path":"{{First.Path}}","headlineHtml":"A bridge","headline":"A bridge",
+            "extractHtml":"","section":[],"language":"en","source":"",
+            "firstPublished":"2026-05-03T12:00:00Z","updated":"2026-05-03T12:00:00Z"}]}
             """;
         var html = await Reader.GetStringAsync("/search?q=brigdes");
         Assert.Contains($"/media/{new string('a', 32)}/", html);

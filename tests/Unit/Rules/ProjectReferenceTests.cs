@@ -47,9 +47,9 @@ public sealed class ProjectReferenceTests
         ),
         ["services/Storage"] = ("Contracts Hosting Imaging S3 Site Stores", "DiffPlex"),
         ["services/Search"] = ("Contracts Hosting Site", "Lucene.Net Lucene.Net.Analysis.Common"),
-        ["services/Rendering"] = ("Contracts Hosting Imaging Site Stores Web", "Markdig System.IO.Hashing"),
+        ["services/Rendering"] = ("Clients Contracts Hosting Imaging Site Stores Web", "Markdig System.IO.Hashing"),
         ["services/Newsroom"] = (
-            "Contracts Hosting Site Stores Text Web",
+            "Clients Contracts Hosting Site Stores Text Web",
             "DiffPlex Microsoft.AspNetCore.Authentication.OpenIdConnect QRCoder"
         ),
         ["gateway"] = ("Contracts Hosting Site", "Yarp.ReverseProxy"),

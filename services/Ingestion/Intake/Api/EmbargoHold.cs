@@ -57,7 +57,7 @@ internal sealed class EmbargoHold(StorageClient storage, IAcceptanceStore accept
 
     // An embargo that the desk has set is the desk's to change, and so is an article that another source leads.
     private DateTimeOffset? FindEmbargo(ArticleState state, PendingArticle update) =>
-        state is { State: "embargoed", Article.Embargo: { } end }
+        state is { State: ArticleStates.Embargoed, Article.Embargo: { } end }
         && end > time.Now()
         && state.Article.Id == update.Article.Id
         && (!state.IsKeptByDesk || update.Origin?.IsDesk == true)

@@ -53,7 +53,7 @@ internal static class ResponseRedactor
             _ => outcome,
         };
 
-    private static bool IsPublic(ArticleState? state) => state?.State == "published";
+    private static bool IsPublic(ArticleState? state) => state?.State == ArticleStates.Published;
 
     private static Article HideArticle(ArticleState state) =>
         new()

@@ -17,7 +17,7 @@ internal sealed partial class KilledArticleFinder(SearchClient client, ILogger<K
         var found = new List<KillCandidate>();
         foreach (var search in searches)
         {
-            var result = await client.FindExactAsync(search, cancellation);
+            var result = await client.FindExactAsync(search, 1, cancellation);
             if (!result.Ok)
             {
                 Log.NoResponse(logger, result.Problem.Detail);

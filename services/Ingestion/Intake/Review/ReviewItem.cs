@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using Broadsheet.Contracts;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Stores.Documents;
 
@@ -8,9 +9,9 @@ namespace Broadsheet.Ingestion.Intake.Review;
 /// <summary>An item that waits for a person, or the memory of the decision on it.</summary>
 internal sealed record ReviewItem : IDocument
 {
-    public const string Waiting = "review";
+    public const string Waiting = ArticleStates.Review;
     public const string Released = "released";
-    public const string Rejected = "rejected";
+    public const string Rejected = ArticleStates.Rejected;
 
     public static readonly DocumentSchema<ReviewItem> Schema = new(
         "reviews",

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Layout;
@@ -30,11 +31,11 @@ internal static class EditorApi
         api.MapPost("/clean", (HttpRequest request, IOptions<SiteOptions> site) =>
             JsonBody.HandleAsync<Paste>(request, paste => Task.FromResult(Clean(paste.Html, site.Value)))
         );
-        api.MapGet("/latest", async (ArticleClient articles) =>
-            (await articles.GetAsync<JsonObject>("/api/articles?order=newest&state=published&limit=100")).ToResult()
+        api.MapGet("/latest", async (IngestionClient ingestion) =>
+            (await ingestion.Articles.ListAsync(new(100, ArticleStates.Published))).ToResult()
         );
-        api.MapGet("/articles/{id}", async (string id, ArticleClient articles) =>
-            (await articles.GetAsync<ArticleDetails>(ArticleDetails.GetUrl(id)))
+        api.MapGet("/articles/{id}", async (string id, IngestionClient ingestion) =>
+            (await ingestion.Articles.FindAsync(id))
                 .Then<ArticleDetails>(details => details with { Article = null, Review = null })
                 .ToResult()
         );

@@ -1,6 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
+using Broadsheet.Clients.Ingestion;
+using Broadsheet.Clients.Rendering;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
@@ -12,24 +14,14 @@ namespace Broadsheet.Newsroom.Drafts.Pages;
 /// <summary>The readers' page of a draft: the article API cleans it, and Rendering writes it.</summary>
 internal sealed class DraftPreview(
     DocumentCollection<Draft> drafts,
-    ArticleClient articles,
-    IHttpClientFactory clients,
+    IngestionClientFactory clients,
+    RenderingServiceClient rendering,
     HttpContext context,
     UiText text,
     TimeProvider time
 )
 {
-    /// <summary>Name of the HTTP client for Rendering.</summary>
-    public const string ClientName = "newsroom-rendering";
-
     private static readonly Actor Reader = new("", "share link", Permissions.Read, null);
-
-    private static readonly string[] PolicyHeaders =
-    [
-        PageHeaderNames.InlineStyles,
-        PageHeaderNames.InlineScripts,
-        PageHeaderNames.InlineFrames,
-    ];
 
     /// <summary>The page of a share link. Links that are wrong, expired or removed get the same response.</summary>
     public async Task<IResult> RenderSharedAsync(string token) =>
@@ -43,47 +35,31 @@ internal sealed class DraftPreview(
 
     public async Task<IResult> RenderAsync(Draft draft, bool isShared = false)
     {
-        var (api, article, query) = (articles.For(Reader), DraftArticle.Parse(draft.Article), "");
+        var (articles, article) = (clients.Create(Reader).Articles, DraftArticle.Parse(draft.Article));
+        string? storedId = null;
         if (draft.ArticleId is { } id)
         {
-            var read = await api.GetAsync<ArticleDetails>(ArticleDetails.GetUrl(id));
+            var read = await articles.FindAsync(id);
             if (read.Value is not { Article: { } stored } details)
                 return PageResults.Error(read.Problem ?? Down());
             // A takedown must reach the people who were sent a link, too.
-            if (isShared && (details.State == "killed" || details.IsWithdrawnBySource))
+            if (isShared && (details.State == ArticleStates.Killed || details.IsWithdrawnBySource))
                 return Expired();
-            query = details.Version > 0 ? $"?id={id}" : "";
+            storedId = details.Version > 0 ? id : null;
             foreach (var name in (string[])["notes", "liveEnded"])
                 article[name] = stored[name]?.DeepClone();
         }
         article["headline"] ??= text["draft.untitled"];
         if (article["standfirst"] is null && article["pictures"] is null)
             article["body"] ??= "…";
-        var cleaned = await api.SendAsync(HttpMethod.Post, "/api/preview" + query, article);
-        return cleaned.Ok ? await RenderAsync(cleaned.Value["article"]!) : PageResults.Error(cleaned.Problem);
-    }
-
-    private async Task<IResult> RenderAsync(JsonNode article)
-    {
-        try
-        {
-            using var page = await clients
-                .CreateClient(ClientName)
-                .PostAsJsonAsync("/render", article, context.RequestAborted);
-            page.EnsureSuccessStatusCode();
-            foreach (var name in PolicyHeaders)
-                if (page.Headers.TryGetValues(name, out var values))
-                    context.Response.Headers[name] = values.ToArray();
-            return Results.Bytes(
-                await page.Content.ReadAsByteArrayAsync(context.RequestAborted),
-                "text/html; charset=utf-8"
-            );
-        }
-        catch (Exception exception)
-            when (exception is HttpRequestException or TaskCanceledException { InnerException: TimeoutException })
-        {
+        var cleaned = await articles.PreviewAsync(article, storedId);
+        if (!cleaned.Ok)
+            return PageResults.Error(cleaned.Problem);
+        if ((await rendering.PreviewArticleAsync(cleaned.Value.Article, context.RequestAborted)).Value is not { } page)
             return PageResults.Error(Down());
-        }
+        foreach (var (name, values) in page.PolicyHeaders)
+            context.Response.Headers[name] = values;
+        return Results.Bytes(page.Html, "text/html; charset=utf-8");
     }
 
     private Problem Down() => new(text["error.down"], StatusCodes.Status503ServiceUnavailable);

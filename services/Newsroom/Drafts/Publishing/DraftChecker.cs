@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
@@ -8,7 +9,7 @@ using Broadsheet.Newsroom.Layout;
 namespace Broadsheet.Newsroom.Drafts.Publishing;
 
 /// <summary>Checks a draft against the checklist, its stored article and a dry run of the article API.</summary>
-internal sealed class DraftChecker(ArticleClient articles, Actor actor, UiText text, TimeProvider time)
+internal sealed class DraftChecker(IngestionClient api, Actor actor, UiText text, TimeProvider time)
 {
     public async Task<Result<PublishCheck>> CheckAsync(Draft draft)
     {
@@ -23,7 +24,7 @@ internal sealed class DraftChecker(ArticleClient articles, Actor actor, UiText t
             if (!compared.Ok)
                 return compared;
             check = compared.Value;
-            if (check.Current!.State == "killed")
+            if (check.Current!.State == ArticleStates.Killed)
                 return check with { Checklist = [new(text["check.killed"], null, true)] };
             if (check.ReviewTag is null)
                 result = check.Current.Article!.DeepClone().AsObject();
@@ -39,30 +40,31 @@ internal sealed class DraftChecker(ArticleClient articles, Actor actor, UiText t
 
     private async Task<Result<PublishCheck>> CompareAsync(PublishCheck check, Draft draft, DraftOrigin origin)
     {
-        var url = ArticleDetails.GetUrl(draft.ArticleId!);
-        var read = await articles.GetAsync<ArticleDetails>(url);
+        var read = await api.Articles.FindAsync(draft.ArticleId!);
         if (read.Value is not { Article: { } stored } current)
             return read.Problem ?? new Problem(text["error.down"], StatusCodes.Status503ServiceUnavailable);
         var plans = origin.PlanId is null
-            ? new List<ListedPlan>()
-            : await articles.GetAsync<List<ListedPlan>>($"{url}/plans");
+            ? Array.Empty<ListedPlan>()
+            : await api.Articles.ListPlansAsync(draft.ArticleId!);
         if (!plans.Ok)
             return plans.Problem;
         // Once somebody has released the item, the draft's edits are those of its article.
-        var review = origin.ReviewTag is null ? null : current.Review;
-        var item = review is null ? null : review["article"]?.AsObject() ?? stored;
+        var item = origin.ReviewTag is null ? null : current.ReviewArticle;
         var merge = item is null
             ? DraftMerge.ForArticle(draft, origin, stored)
             : DraftMerge.ForItem(draft, origin, item);
-        var due = plans.Value.Find(plan => plan.Id == origin.PlanId)?.Time
+        var due = plans.Value.FirstOrDefault(plan => plan.Id == origin.PlanId)?.Time
             ?? (DateTimeOffset?)(item ?? stored)["embargo"];
         return check with
         {
             Current = current,
-            ReviewTag = DraftArticle.GetText(review?["tag"]),
+            ReviewTag = item is null ? null : current.ReviewTag,
             Patch = merge.Patch,
             IsChanged = item is not null || merge.Patch.Count > 0,
-            Conflicts = current.State == "withdrawn" && item is null ? [.. merge.Conflicts, "status"] : merge.Conflicts,
+            Conflicts =
+                current.State == ArticleStates.Withdrawn && item is null
+                    ? [.. merge.Conflicts, "status"]
+                    : merge.Conflicts,
             Time = due > time.GetUtcNow() ? due : null,
         };
     }
@@ -88,15 +90,17 @@ internal sealed class DraftChecker(ArticleClient articles, Actor actor, UiText t
 
     private async Task<Result<PublishCheck>> AddDryRunAsync(PublishCheck check, JsonObject article)
     {
-        var query = check.Current is { Version: > 0 } current ? $"?id={current.Id}" : "";
-        var dryRun = await articles.SendAsync(HttpMethod.Post, "/api/preview" + query, article);
+        var dryRun = await api.Articles.PreviewAsync(
+            article,
+            check.Current is { Version: > 0 } ? check.Current.Id : null
+        );
         if (dryRun.Problem is { Status: >= StatusCodes.Status500InternalServerError } outage)
             return outage;
         return dryRun.Ok
             ? check with
             {
-                Difference = dryRun.Value["difference"].Deserialize<VersionDifference>(JsonDefaults.Options),
-                Changes = dryRun.Value["changes"].Deserialize<string[]>() ?? [],
+                Difference = dryRun.Value.Difference,
+                Changes = dryRun.Value.Changes,
             }
             : check with
             {

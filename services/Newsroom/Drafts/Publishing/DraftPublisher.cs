@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
@@ -18,7 +19,7 @@ internal sealed class DraftPublisher(
     DraftStore store,
     DraftChecker checker,
     DraftOpener opener,
-    ArticleClient articles,
+    IngestionClient api,
     Actor actor,
     AuditLog audit,
     UiText text,
@@ -64,7 +65,7 @@ internal sealed class DraftPublisher(
             )
         : check;
 
-    private async Task<Result<JsonObject>> SendAsync(
+    private async Task<Result<WriteOutcome>> SendAsync(
         Draft draft,
         PublishCheck check,
         PublishOrder order,
@@ -80,48 +81,36 @@ internal sealed class DraftPublisher(
         if (current is null)
         {
             (fields["guid"], fields["embargo"]) = ($"newsroom-{draft.Id}", time);
-            return await articles.SendAsync(HttpMethod.Post, "/api/articles", fields);
+            return await api.Articles.CreateAsync(fields);
         }
-        var url = ArticleDetails.GetUrl(current.Id);
         if (check.ReviewTag is { } tag)
-            return await articles.SendAsync(
-                HttpMethod.Post,
-                $"{url}/release",
-                new
-                {
-                    tag,
-                    time,
-                    changes = fields.Count > 0 ? fields : null,
-                }
-            );
-        if (current.State == "withdrawn")
+            return await api.Articles.ReleaseAsync(current.Id, tag, time, fields.Count > 0 ? fields : null);
+        if (current.State == ArticleStates.Withdrawn)
             fields["status"] = nameof(ArticleStatus.Published);
-        if (current.State == "embargoed" && (time is not null || order.LiftsEmbargo))
+        if (current.State == ArticleStates.Embargoed && (time is not null || order.LiftsEmbargo))
             (fields["embargo"], time) = (time, null);
         if (fields.Count == 0)
-            return new JsonObject();
-        if (time is null)
-            return await articles.SendAsync(HttpMethod.Patch, url, fields, current.Version);
-        fields["time"] = time;
-        return await articles.SendAsync(HttpMethod.Post, $"{url}/plans", fields, current.Version);
+            return new WriteOutcome();
+        return time is { } at
+            ? await api.Articles.AddPlanAsync(current.Id, fields, at, current.Version)
+            : await api.Articles.ChangeAsync(current.Id, fields, current.Version);
     }
 
     // The article has changed, so the rest is not cancelled with the request.
     private async Task<Result<PublishReport>> RecordAsync(
         Draft draft,
         PublishCheck check,
-        JsonObject response,
+        WriteOutcome response,
         DateTimeOffset? time
     )
     {
         var before = check.Current;
-        var articleId = before?.Id ?? DraftArticle.GetText(response["id"])!;
-        var (url, planId) = (ArticleDetails.GetUrl(articleId), DraftArticle.GetText(response["plan"]));
+        var (articleId, planId) = (before?.Id ?? response.Id!, response.Plan);
         if (draft.Origin?.PlanId is { } replaced)
-            await articles.SendAsync(HttpMethod.Delete, $"{url}/plans/{replaced}");
+            await api.Articles.CancelPlanAsync(articleId, replaced);
         if (draft.Origin?.ProposalId is { } proposal)
-            await articles.SendAsync(HttpMethod.Post, $"{url}/proposals/{Uri.EscapeDataString(proposal)}/ignore");
-        var after = (await articles.GetAsync<ArticleDetails>(url)).Value is { Waiting: 0, Article: not null } stored
+            await api.Articles.IgnoreProposalAsync(articleId, proposal);
+        var after = (await api.Articles.FindAsync(articleId)).Value is { Waiting: 0, Article: not null } stored
             ? stored
             : null;
         var hashes = after is null ? [] : DraftArticle.Hash(after.Article!);
@@ -135,7 +124,7 @@ internal sealed class DraftPublisher(
                     PlanId = planId,
                 }
                 : new DraftOrigin(draft.Article, KeepUnseenChanges(draft, check, hashes));
-        var isOut = planId is null && after?.State != "embargoed";
+        var isOut = planId is null && after?.State != ArticleStates.Embargoed;
         var recorded = await store.ChangeAsync(
             draft.Id,
             now =>
@@ -163,9 +152,10 @@ internal sealed class DraftPublisher(
         {
             null => "accepted",
             _ when planId is not null => "scheduled",
-            _ when after.Version == before?.Version && after.State == before.State && after.State != "embargoed" =>
-                "unchanged",
-            "embargoed" => "scheduled",
+            _ when after.Version == before?.Version
+                    && after.State == before.State
+                    && after.State != ArticleStates.Embargoed => "unchanged",
+            ArticleStates.Embargoed => "scheduled",
             var state => state,
         };
         if (outcome != "unchanged")
@@ -175,13 +165,12 @@ internal sealed class DraftPublisher(
                 draft.Headline,
                 $"/newsroom/articles/{articleId}"
             );
-        var changes = response["changes"].Deserialize<string[]>() ?? [];
         return new PublishReport(
             articleId,
             recorded.Value?.Headline ?? draft.Headline,
             outcome,
-            outcome == "scheduled" ? time ?? after!.Article!["embargo"]?.GetValue<DateTimeOffset>() : null,
-            ChangeReport.JoinNotices([DraftArticle.GetText(response["notice"]), .. changes])
+            outcome == "scheduled" ? time ?? after!.ReadArticle()!.Embargo : null,
+            ChangeReport.JoinNotices([response.Notice, .. response.Changes ?? []])
         );
     }
 

@@ -16,6 +16,36 @@ public sealed class RenderingServiceClient(IHttpClientFactory clients)
         StatusCodes.Status503ServiceUnavailable
     );
 
+    private static readonly string[] PolicyHeaders =
+    [
+        PageHeaderNames.InlineStyles,
+        PageHeaderNames.InlineScripts,
+        PageHeaderNames.InlineFrames,
+    ];
+
+    /// <summary>The page that an article would have.</summary>
+    public Task<Result<PreviewPage>> PreviewArticleAsync(Article article, CancellationToken cancellation) =>
+        SendAsync<PreviewPage>(
+            new(HttpMethod.Post, "/render", article),
+            async response => new PreviewPage(
+                await response.EnsureSuccessStatusCode().Content.ReadAsByteArrayAsync(cancellation),
+                PolicyHeaders
+                    .Where(response.Headers.Contains)
+                    .ToDictionary(name => name, name => response.Headers.GetValues(name).ToArray())
+            ),
+            cancellation
+        );
+
+    /// <summary>Whether readers get a page at a path and query, after redirects. False in an outage.</summary>
+    public async Task<bool> HasPageAsync(string url, CancellationToken cancellation) =>
+        (
+            await SendAsync<string>(
+                new(HttpMethod.Get, url),
+                response => Task.FromResult<Result<string>>(response.IsSuccessStatusCode ? url : Unavailable),
+                cancellation
+            )
+        ).Ok;
+
     /// <summary>All pages that can have a front.</summary>
     public Task<Result<FrontList>> ListFrontsAsync(CancellationToken cancellation) =>
         PostAsync<FrontList>(FrontList.RenderPath, new { }, cancellation);

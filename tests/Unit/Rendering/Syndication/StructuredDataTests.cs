@@ -252,12 +252,7 @@ public sealed partial class StructuredDataTests
                     Frame,
                     question,
                     found is { } total
-                        ? new SearchPageResults
-                        {
-                            Total = total,
-                            Page = 1,
-                            Pages = 1,
-                        }
+                        ? new SearchPageResults(new("", total, Page: 1, Pages: 1, PageSize: 20, [], []))
                         : null
                 )
             ).Head

@@ -1,9 +1,9 @@
 using Broadsheet.Contracts;
 
-namespace Broadsheet.Publication.Pages;
+namespace Broadsheet.Clients.Ingestion;
 
 /// <summary>A static page as a client sends it. A change keeps the fields that are left out.</summary>
-internal sealed record PageRequest
+public sealed record PageRequest
 {
     /// <summary>Its path, like <c>about/team</c>; made of the title if left out. A new one renames the page.</summary>
     public string? Path { get; init; }

@@ -1,9 +1,9 @@
 using Broadsheet.Contracts;
 
-namespace Broadsheet.Ingestion.Intake.Api;
+namespace Broadsheet.Clients.Ingestion;
 
 /// <summary>A request to kill an article.</summary>
-internal sealed record KillRequest
+public sealed record KillRequest
 {
     /// <summary>The reason, for the desk only.</summary>
     public string? Reason { get; init; }

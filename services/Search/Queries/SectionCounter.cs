@@ -1,14 +1,10 @@
+using Broadsheet.Contracts;
 using Broadsheet.Search.Indexing;
 
 namespace Broadsheet.Search.Queries;
 
-/// <summary>The number of matching articles in a section.</summary>
-/// <param name="Address">The path of the section without the leading slash, percent-encoded as in addresses. Accepted
-/// as the parameter <c>section</c>.</param>
-/// <param name="Name">The name of the section.</param>
-/// <param name="Section">The names of the section and its parents, outermost first.</param>
-/// <param name="Count">The number of articles.</param>
-internal sealed record SectionCount(string Address, string Name, IReadOnlyList<string> Section, int Count)
+/// <summary>Counts the hits of a search by section.</summary>
+internal static class SectionCounter
 {
     /// <summary>
     /// The sections with the most articles, from the counts for the values of <see cref="IndexFields.Levels"/>. If

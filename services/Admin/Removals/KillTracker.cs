@@ -1,13 +1,12 @@
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Messaging;
 
 namespace Broadsheet.Admin.Removals;
 
-/// <summary>
-/// Progress of a kill: every service and process that had the article, and the time at which it removed it.
-/// </summary>
-internal sealed record KillReport
+/// <summary>Derives the progress of a kill from receipts and from the reports of processes.</summary>
+internal static class KillTracker
 {
     /// <summary>
     /// Processes that have not reported for longer are ignored, because they were replaced by others.
@@ -19,30 +18,7 @@ internal sealed record KillReport
     // The extra minute lets a process notice that its connection is dead, and covers differences of clocks.
     private static readonly TimeSpan LostAfter = CutOffTimer.Limit + TimeSpan.FromMinutes(1);
 
-    /// <summary>Id of the article.</summary>
-    public required string Id { get; init; }
-
-    /// <summary>The kind of reason and the note for readers.</summary>
-    public required KillNotice Kill { get; init; }
-
-    /// <summary>The reason, for the desk.</summary>
-    public string? Reason { get; init; }
-
-    /// <summary>The key or person that killed the article.</summary>
-    public string? By { get; init; }
-
-    /// <summary>Time of the kill.</summary>
-    public required DateTimeOffset KilledAt { get; init; }
-
-    /// <summary>Whether the article is gone everywhere.</summary>
-    public bool IsComplete => Targets.All(target => target.State == Done);
-
-    /// <summary>The places, in the order in which a kill reaches them.</summary>
-    public required IReadOnlyList<RemovalTarget> Targets { get; init; }
-
     public const string Gateway = "gateway";
-    public const string Waiting = "waiting";
-    public const string Done = "done";
 
     /// <summary>Creates the report for a killed article.</summary>
     /// <param name="killed">The article.</param>
@@ -97,7 +73,7 @@ internal sealed record KillReport
                 receipt.Service is not (PurgeQueue.ServiceName or RemovalReceipts.HubName)
                 && !targets.Any(target => (target.Service, target.Process) == (receipt.Service, receipt.Process))
             )
-                targets.Add(new(receipt.Service, receipt.Process, Done, receipt.RemovedAt, null));
+                targets.Add(new(receipt.Service, receipt.Process, RemovalTarget.Done, receipt.RemovedAt, null));
         targets.Add(CreateShared(RemovalReceipts.HubName, GetTimes(RemovalReceipts.HubName).Min()));
         // Reports of the CDN end when the gateways are restarted without one.
         if (GetLastReport(PurgeQueue.ServiceName) is { } reported && !(GetLastReport(Gateway) > reported + LostAfter))
@@ -108,9 +84,9 @@ internal sealed record KillReport
         {
             var removedAt = FindRemovalTime(process) ?? FindLossTime(process);
             var state =
-                removedAt is not null ? Done
-                : now - process.ReportedAt > MaxReportAge ? "down"
-                : Waiting;
+                removedAt is not null ? RemovalTarget.Done
+                : now - process.ReportedAt > MaxReportAge ? RemovalTarget.Down
+                : RemovalTarget.Waiting;
             return new(process.Service, process.Process, state, removedAt, process.ReportedAt);
         }
 
@@ -149,5 +125,5 @@ internal sealed record KillReport
     }
 
     private static RemovalTarget CreateShared(string service, DateTimeOffset? removedAt) =>
-        new(service, null, removedAt is null ? Waiting : Done, removedAt, null);
+        new(service, null, removedAt is null ? RemovalTarget.Waiting : RemovalTarget.Done, removedAt, null);
 }

@@ -1,9 +1,9 @@
 using Broadsheet.Site;
 
-namespace Broadsheet.Publication.Terms;
+namespace Broadsheet.Clients.Ingestion;
 
 /// <summary>A new term, or a change of one. A field that is left out stays as it is; an empty one is cleared.</summary>
-internal sealed record TermChange
+public sealed record TermChange
 {
     /// <summary>Its own name. A new one renames the term in all articles, and its old URLs redirect.</summary>
     public string? Name { get; init; }

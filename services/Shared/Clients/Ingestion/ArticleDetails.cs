@@ -1,7 +1,9 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
 using Broadsheet.Contracts;
 
-namespace Broadsheet.Newsroom.Articles;
+namespace Broadsheet.Clients.Ingestion;
 
 /// <summary>The response of <c>GET /api/articles/{id}</c>; <c>openapi.json</c> describes its fields.</summary>
 public sealed record ArticleDetails(string Id, int Version, int Waiting, string? State, JsonObject? Article)
@@ -23,6 +25,15 @@ public sealed record ArticleDetails(string Id, int Version, int Waiting, string?
     /// <summary>The version that waits for review or was rejected; null if there is none.</summary>
     public JsonObject? Review { get; init; }
 
-    /// <summary>The URL of an article in the API.</summary>
-    public static string GetUrl(string id) => $"/api/articles/{Uri.EscapeDataString(id)}";
+    /// <summary>The tag of <see cref="Review"/>.</summary>
+    [JsonIgnore]
+    public string? ReviewTag => (string?)Review?["tag"];
+
+    /// <summary>The content of <see cref="Review"/>, which is the article's own if none is stored.</summary>
+    [JsonIgnore]
+    public JsonObject? ReviewArticle => Review is null ? null : Review["article"]?.AsObject() ?? Article;
+
+    public QueuedArticle? ReadArticle() => Article.Deserialize<QueuedArticle>(JsonDefaults.Options);
+
+    public QueuedReview? ReadReview() => Review.Deserialize<QueuedReview>(JsonDefaults.Options);
 }

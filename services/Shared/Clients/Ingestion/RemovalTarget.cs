@@ -1,4 +1,4 @@
-namespace Broadsheet.Admin.Removals;
+namespace Broadsheet.Clients.Ingestion;
 
 /// <summary>A store or process that must no longer serve a killed article.</summary>
 /// <param name="Service">The service.</param>
@@ -6,10 +6,17 @@ namespace Broadsheet.Admin.Removals;
 /// <param name="State"><c>done</c>; <c>waiting</c> for its receipt; or <c>down</c>, because it does not report.</param>
 /// <param name="RemovedAt">Time at which it removed the article; for a lost process, the latest possible.</param>
 /// <param name="LastSeen">Time of the last report of the process.</param>
-internal sealed record RemovalTarget(
+public sealed record RemovalTarget(
     string Service,
     string? Process,
     string State,
     DateTimeOffset? RemovedAt,
     DateTimeOffset? LastSeen
-);
+)
+{
+    public const string Done = "done";
+
+    public const string Waiting = "waiting";
+
+    public const string Down = "down";
+}

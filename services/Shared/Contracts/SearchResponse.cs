@@ -1,4 +1,4 @@
-namespace Broadsheet.Search.Queries;
+namespace Broadsheet.Contracts;
 
 /// <summary>The response of <c>GET /api/search</c>.</summary>
 /// <param name="Query">The query as given.</param>
@@ -9,7 +9,7 @@ namespace Broadsheet.Search.Queries;
 /// <param name="Hits">The articles of this page.</param>
 /// <param name="Sections">The number of matching articles per section, including subsections. Sorted by count, at most
 /// 200.</param>
-internal sealed record SearchResponse(
+public sealed record SearchResponse(
     string Query,
     int Total,
     int Page,

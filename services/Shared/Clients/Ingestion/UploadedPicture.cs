@@ -1,13 +1,13 @@
 using Broadsheet.Contracts;
 
-namespace Broadsheet.Publication.Library;
+namespace Broadsheet.Clients.Ingestion;
 
 /// <summary>A stored picture.</summary>
 /// <param name="Id">Its id, for <c>pictures[].mediaId</c> of an article.</param>
 /// <param name="Width">Width of the master in pixels.</param>
 /// <param name="Height">Height of the master in pixels.</param>
 /// <param name="Focus">The focal point, which crops keep.</param>
-internal sealed record UploadedPicture(string Id, int Width, int Height, FocalPoint Focus)
+public sealed record UploadedPicture(string Id, int Width, int Height, FocalPoint Focus)
 {
     /// <summary>The caption in the file's metadata.</summary>
     public string? Caption { get; init; }

@@ -1,10 +1,10 @@
-namespace Broadsheet.Search.Queries;
+namespace Broadsheet.Contracts;
 
 /// <summary>
 /// An article in search results. Properties named <c>…Html</c> hold escaped text with <c>mark</c> around matches, and
 /// no other markup.
 /// </summary>
-internal sealed record ArticleHit
+public sealed record ArticleHit
 {
     /// <summary>The article's id.</summary>
     public required string Id { get; init; }

@@ -1,6 +1,6 @@
 using Broadsheet.Contracts;
 
-namespace Broadsheet.Newsroom.Inbox;
+namespace Broadsheet.Clients.Ingestion;
 
 /// <summary>
 /// The field <c>review</c> of <c>GET /api/articles/{id}</c>; <c>openapi.json</c> describes its fields.

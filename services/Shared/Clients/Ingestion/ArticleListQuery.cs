@@ -1,0 +1,22 @@
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Clients.Ingestion;
+
+/// <summary>A page of the list of articles, the newest change first. Null filters nothing.</summary>
+/// <param name="Limit">The most articles.</param>
+/// <param name="State">One of <see cref="ArticleStates"/>.</param>
+/// <param name="After">The <see cref="ArticleListPage.Next"/> of the page before.</param>
+public sealed record ArticleListQuery(int Limit, string? State = null, string? After = null)
+{
+    public bool HasProposals { get; init; }
+
+    public string? Text { get; init; }
+
+    public string? Section { get; init; }
+
+    public string? Author { get; init; }
+
+    public string? Kind { get; init; }
+
+    public string? Language { get; init; }
+}

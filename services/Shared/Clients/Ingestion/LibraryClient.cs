@@ -1,0 +1,36 @@
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Clients.Ingestion;
+
+/// <summary>The endpoints of the media library. The API detects the format of an upload.</summary>
+public sealed class LibraryClient(IngestionClient api)
+{
+    public Task<Result<MediaListPage>> ListAsync(string words, string? kind, string? filter, string after, int limit) =>
+        api.GetAsync<MediaListPage>($"/api/media{words:q}{kind:kind}{filter:filter}{after:after}{limit:limit}");
+
+    public Task<Result<MediaItem>> FindAsync(string id) => api.GetAsync<MediaItem>($"/api/media/{id}");
+
+    public Task<Result<byte[]>> ReadPreviewAsync(string id) => api.GetAsync<byte[]>($"/api/media/{id}/preview");
+
+    public Task<Result<MediaUseReport>> ListUsesAsync(string id) =>
+        api.GetAsync<MediaUseReport>($"/api/media/{id}/uses");
+
+    public Task<Result<UploadedPicture>> UploadPictureAsync(HttpContent file, string? name)
+    {
+        file.Headers.ContentType = new("image/*");
+        return api.PostAsync<UploadedPicture>($"/api/media{name:name}", file);
+    }
+
+    public Task<Result<Recording>> UploadRecordingAsync(Stream file, string? name) =>
+        api.Within(Recording.UploadTimeout)
+            .PostAsync<Recording>($"/api/recordings{name:name}", IngestionClient.CreateContent(file, "video/mp4"));
+
+    public Task<Problem?> ChangeAsync(string id, MediaChange change, int version) =>
+        api.ExecuteAsync(HttpMethod.Patch, $"/api/media/{id}", change.ToPatch(), version);
+
+    public Task<Problem?> KillAsync(string id, string reason) =>
+        api.ExecuteAsync(HttpMethod.Post, $"/api/media/{id}/kill", new { reason });
+
+    public Task<Problem?> DeleteRecordingAsync(string id) =>
+        api.ExecuteAsync(HttpMethod.Delete, $"/api/recordings/{id}");
+}

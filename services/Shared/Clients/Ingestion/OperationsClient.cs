@@ -1,0 +1,30 @@
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Clients.Ingestion;
+
+/// <summary>The endpoints of keys, status, sources, samples and failed messages.</summary>
+public sealed class OperationsClient(IngestionClient api)
+{
+    /// <summary>The name and the rights of the client's own key.</summary>
+    public Task<Result<ApiCaller>> ReadCallerAsync() => api.GetAsync<ApiCaller>($"/api/me");
+
+    public Task<Result<SiteStatus>> ReadStatusAsync() => api.GetAsync<SiteStatus>($"/api/status");
+
+    /// <summary>Null if the API does not answer.</summary>
+    public async Task<int?> CountFailedAsync() =>
+        (await api.GetAsync<FailedGroupSize[]>($"/api/failed")).Value?.Sum(group => group.Count);
+
+    public Task<Result<SourceName[]>> ListSourcesAsync() => api.GetAsync<SourceName[]>($"/api/sources");
+
+    public Task<Result<SourceName>> AddSourceAsync(string address, bool reviewsAll) =>
+        api.PostAsync<SourceName>($"/api/sources", new { address, Policy = reviewsAll ? "review-all" : null });
+
+    public Task<Result<SampleReport>> ListSamplesAsync() => api.GetAsync<SampleReport>($"/api/samples");
+
+    public Task<Result<SampleReport>> RemoveSamplesAsync(bool includesEdited) =>
+        api.SendAsync<SampleReport>(HttpMethod.Delete, $"/api/samples{includesEdited:includeEdited}");
+
+    public sealed record SourceName(string? Name);
+
+    private sealed record FailedGroupSize(int Count);
+}

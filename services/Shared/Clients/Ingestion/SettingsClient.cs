@@ -1,0 +1,35 @@
+using System.Text.Json.Nodes;
+using Broadsheet.Contracts;
+using Broadsheet.Site;
+
+namespace Broadsheet.Clients.Ingestion;
+
+/// <summary>The endpoints of the site's settings. A change is a merge patch of <see cref="SiteSettings"/>.</summary>
+public sealed class SettingsClient(IngestionClient api)
+{
+    public Task<Result<SettingsVersion>> ReadAsync() => api.GetAsync<SettingsVersion>($"/api/site/settings");
+
+    public Task<Result<SettingsVersion>> ChangeAsync(JsonObject changes, int version) =>
+        api.SendAsync<SettingsVersion>(HttpMethod.Patch, $"/api/site/settings", changes, version);
+
+    public Task<Result<SettingsPreview>> PreviewAsync(JsonObject changes, string path) =>
+        api.PostAsync<SettingsPreview>($"/api/site/settings/preview{path:path}", changes);
+
+    public Task<Result<List<SettingsVersion>>> ListVersionsAsync(int? before, int limit) =>
+        api.GetAsync<List<SettingsVersion>>($"/api/site/settings/versions{before:before}{limit:limit}");
+
+    public Task<Result<SettingsVersion>> FindVersionAsync(int number) =>
+        api.GetAsync<SettingsVersion>($"/api/site/settings/versions/{number}");
+
+    public Task<Result<SettingsVersion>> RestoreAsync(int earlier, int version) =>
+        api.PostAsync<SettingsVersion>($"/api/site/settings/versions/{earlier}/restore", null, version);
+
+    public Task<Result<SitePicture>> FindPictureAsync(string id) =>
+        api.GetAsync<SitePicture>($"/api/site/settings/pictures/{id}");
+
+    public Task<Result<SitePicture>> UploadPictureAsync(Stream file) =>
+        api.PostAsync<SitePicture>(
+            $"/api/site/settings/pictures",
+            IngestionClient.CreateContent(file, "application/octet-stream")
+        );
+}
