@@ -112,6 +112,31 @@ public sealed class PollWorkerTests : HttpMessageHandler, IHttpClientFactory
         );
     }
 
+    [Fact]
+    public async Task A_source_whose_poll_is_interrupted_by_a_stop_is_due_again_at_once()
+    {
+        using var services = new PollingServices(folder, this, TimeProvider.System);
+        using var poller = services.CreateWorker();
+        var source = new FeedSource
+        {
+            Id = "slow",
+            Name = "Slow",
+            Address = "http://slow-0.example/",
+            Host = "slow-0.example",
+            State = new SourceState { NextPoll = DateTimeOffset.UnixEpoch },
+        };
+        await services.Sources.AddAsync(source, CancellationToken.None);
+        using var stopping = new CancellationTokenSource();
+        await poller.RunAsync(stopping.Token);
+        Assert.Equal(1, poller.Running);
+
+        await stopping.CancelAsync();
+        await poller.ReleaseAsync(CancellationToken.None);
+
+        var now = TimeProvider.System.GetUtcNow();
+        Assert.NotNull(await services.Sources.ClaimDueAsync(now, now.AddMinutes(5), [], CancellationToken.None));
+    }
+
     private static async Task<int> CountAcceptedAsync(SqliteAcceptanceStore acceptances) =>
         (await acceptances.ListWaitingAsync(Guid.Empty, 1_000, CancellationToken.None)).Count;
 

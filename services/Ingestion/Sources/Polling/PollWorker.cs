@@ -24,7 +24,7 @@ internal sealed partial class PollWorker(
 {
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(1);
 
-    // Longer than any poll can take. If the process ends during a poll, another process polls the source after this
+    // Longer than any poll can take. If the process dies during a poll, another process polls the source after this
     // time.
     private static readonly TimeSpan ClaimTime = TimeSpan.FromMinutes(5);
 
@@ -98,7 +98,13 @@ internal sealed partial class PollWorker(
             // The source stays claimed, so it is polled again in some minutes.
             Log.NotPolled(logger, source.Name, exception.Message);
         }
-        catch (OperationCanceledException) { }
+        catch (Exception)
+        {
+            // The process stops. If the claim cannot be given back, it ends by itself.
+            using var timeout = new CancellationTokenSource(CheckInterval, time);
+            Task release = sources.SetStateAsync(source.Id, source.State with { NextPoll = time.Now() }, timeout.Token);
+            await release.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
         finally
         {
             Interlocked.Add(ref slowCount, isSlow ? -1 : 0);

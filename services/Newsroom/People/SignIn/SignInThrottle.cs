@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Stores.Documents;
 
@@ -9,8 +10,8 @@ namespace Broadsheet.Newsroom.People.SignIn;
 /// </summary>
 internal sealed class SignInThrottle(DocumentCollection<AttemptCount> counts, UiText text, TimeProvider time)
 {
-    private const int FirstWaitSeconds = 30;
-    private const int LongestWaitSeconds = 15 * 60;
+    private static readonly TimeSpan FirstWait = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(15 * 60);
 
     /// <summary>Counts an attempt as failed, or returns the problem that it must wait.</summary>
     public async Task<Problem?> BeginAsync(params AttemptLimit[] limits)
@@ -54,8 +55,8 @@ internal sealed class SignInThrottle(DocumentCollection<AttemptCount> counts, Ui
     private static AttemptCount Increase(AttemptCount? known, string id, AttemptLimit limit, DateTimeOffset now)
     {
         var count = (known?.Count ?? 0) + 1;
-        var seconds = Math.Min(FirstWaitSeconds * Math.Pow(2, count - limit.FreeAttempts), LongestWaitSeconds);
-        var notBefore = count < limit.FreeAttempts ? default : now.AddSeconds(seconds);
+        var wait = Backoff.GetPause(count - limit.FreeAttempts + 1, FirstWait, LongestWait);
+        var notBefore = count < limit.FreeAttempts ? default : now + wait;
         return new(id, count, notBefore, known?.Expires ?? now + limit.Window);
     }
 }

@@ -21,7 +21,7 @@ public interface IIntake
     /// <summary>The time at which Rendering confirmed this version of an article or a later one; else null.</summary>
     Task<DateTimeOffset?> FindVisibleTimeAsync(string id, int version, CancellationToken cancellation);
 
-    /// <summary>Those of some acceptances that Storage has not confirmed.</summary>
+    /// <summary>Selects the acceptances that Storage has not confirmed.</summary>
     Task<IReadOnlySet<Guid>> FilterWaitingAsync(IReadOnlyList<Guid> ids, CancellationToken cancellation);
 
     /// <summary>Deletes an acceptance, so that it is never sent again.</summary>
