@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Reflection;
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -37,6 +38,9 @@ internal sealed class HostedProgram(
 
     /// <summary>Runs instead of the assembly's <c>Main</c>, for a program with a module of a test.</summary>
     public Func<string[], int>? EntryPoint { get; init; }
+
+    /// <summary>Stands for the <c>module.json</c> of a test's module.</summary>
+    public ModuleManifest? AddedManifest { get; init; }
 
     /// <inheritdoc />
     public override bool IsRunning => !main.IsCompleted;
@@ -113,6 +117,8 @@ internal sealed class HostedProgram(
     private void Configure(IServiceCollection services)
     {
         activity.Configure(Name, services);
+        if (AddedManifest is not null)
+            services.AddSingleton(AddedManifest);
         services.AddSingleton<IHostLifetime, TestLifetime>();
         // It would collect the garbage of all sites, with all of them stopped meanwhile.
         foreach (var trimmer in services.Where(IsMemoryTrimmer).ToList())

@@ -22,6 +22,9 @@ public sealed class SiteActivity
     /// <summary>The clock of all programs.</summary>
     public SiteClock Clock { get; } = new();
 
+    /// <summary>Gets the requests between the services, like <c>GET /media/ID</c>, while it is set.</summary>
+    public ConcurrentQueue<string>? ServiceRequests { get; set; }
+
     internal BusTraffic Bus { get; } = new();
 
     private IEnumerable<IBackgroundJob> Jobs => jobsByProgram.Values.SelectMany(jobs => jobs);
@@ -110,6 +113,8 @@ public sealed class SiteActivity
         {
             if (!request.Headers.Contains("Broadsheet-Token"))
                 Interlocked.Increment(ref activity.outsideRequests);
+            else
+                activity.ServiceRequests?.Enqueue($"{request.Method} {request.RequestUri!.AbsolutePath}");
             return base.SendAsync(request, cancellationToken);
         }
     }

@@ -1,5 +1,7 @@
 using System.Net.Http.Json;
 using Broadsheet.AllInOne;
+using Broadsheet.Hosting;
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Tests.EndToEnd.Hosted;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Xunit;
@@ -16,6 +18,36 @@ public sealed class ModuleContractTests
     {
         await using SiteWithNotes origin = new(service),
             copy = new(service);
+        await AssertContractAsync(origin, copy, origin.Folder);
+    }
+
+    [Fact]
+    [Trait("level", "all")]
+    public async Task A_new_service_of_a_distributed_site_takes_part_in_the_same_way()
+    {
+        var added = (new NotesModule("notes").Manifest, (Func<string[], int>)RunNotesService);
+        await using HostedDistributedSite origin = new() { AddedService = added },
+            copy = new() { AddedService = added };
+        await AssertContractAsync(origin, copy, origin.Folder);
+    }
+
+    private static int RunNotesService(string[] arguments) =>
+        Startup.Run(
+            () =>
+                ProcessDefaults
+                    .CreateBuilder(arguments)
+                    .AddDefaults("notes")
+                    .RequireServiceToken()
+                    .AddModules(new NotesModule("notes")),
+            app =>
+            {
+                app.UseDefaults().UseServiceToken();
+                app.MapModules();
+            }
+        );
+
+    private static async Task AssertContractAsync(TestSite origin, TestSite copy, string workFolder)
+    {
         await origin.InitializeAsync();
         await copy.InitializeAsync();
         var id = await origin.PostArticleAsync(
@@ -32,9 +64,10 @@ public sealed class ModuleContractTests
         var note = $"/api/notes/{id}";
         using var written = await origin.Reader.PostAsync(note + "?text=checked", null);
         Assert.Equal("checked", await origin.GetTextAsync(note));
+        await origin.AdvanceAsync(TimeSpan.FromMinutes(1));
         Assert.Contains("note-expiry: ran at", (await CommandLine.RunAsync(origin, "status")).Output);
 
-        var folder = Path.Combine(origin.Folder, "backup");
+        var folder = Path.Combine(workFolder, "backup");
         await RunAsync(origin, "backup", folder);
         Assert.Equal("none", await copy.GetTextAsync(note));
         await RunAsync(copy, "restore", folder);

@@ -1,3 +1,4 @@
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Tests.EndToEnd.Hosted;
 using Broadsheet.Tests.Unit;
 using Xunit;
@@ -24,6 +25,9 @@ public sealed class HostedDistributedSite : TestSite
 
     /// <summary>Holds the logs and data folders.</summary>
     public string Folder { get; } = TestEnvironment.CreateFolder("distributed");
+
+    /// <summary>A module of a test that runs as a further service, and the <c>Main</c> of its program.</summary>
+    internal (ModuleManifest Manifest, Func<string[], int> Main)? AddedService { get; init; }
 
     /// <inheritdoc />
     protected override SiteActivity Activity { get; } = new();
@@ -57,6 +61,8 @@ public sealed class HostedDistributedSite : TestSite
         if (!SharedServers.AreRunning && TestContext.Current.Test is null)
             return;
         RequireServers();
+        if (AddedService is { } added)
+            ports[added.Manifest.Service] = LoopbackPorts.Reserve();
         var settings = CreateSettings(Folder);
         settings["ConnectionStrings__MongoDB"] = database = SharedServers.CreateMongoConnection();
         settings["ConnectionStrings__RabbitMQ"] = SharedServers.TakeBrokerConnection();
@@ -74,6 +80,10 @@ public sealed class HostedDistributedSite : TestSite
                     new Dictionary<string, string>(settings) { ["Data"] = GetDataFolder(name) },
                     Activity
                 )
+                {
+                    AddedManifest = AddedService?.Manifest,
+                    EntryPoint = name == AddedService?.Manifest.Service ? AddedService.Value.Main : null,
+                }
             );
         await Task.WhenAll(programs.Select(program => program.StartAsync()));
         Activity.Bus.Forget();
