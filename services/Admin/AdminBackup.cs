@@ -6,7 +6,6 @@ using Broadsheet.Api;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Jobs;
-using Broadsheet.Hosting.Metrics;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Admin;

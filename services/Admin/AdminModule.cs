@@ -14,7 +14,6 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
-using Broadsheet.Hosting.Metrics;
 using Broadsheet.Hosting.Modules;
 using MassTransit;
 

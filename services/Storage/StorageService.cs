@@ -4,7 +4,6 @@ using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
-using Broadsheet.Hosting.Metrics;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Storage.Backup;

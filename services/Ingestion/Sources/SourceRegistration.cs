@@ -1,7 +1,6 @@
 using Broadsheet.Content.Pictures;
 using Broadsheet.Fetching;
 using Broadsheet.Hosting.Jobs;
-using Broadsheet.Hosting.Metrics;
 using Broadsheet.Ingestion.Intake;
 using Broadsheet.Ingestion.Sources.Admin;
 using Broadsheet.Ingestion.Sources.Polling;

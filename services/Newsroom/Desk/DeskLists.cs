@@ -1,6 +1,5 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
-using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Drafts;
 using Broadsheet.Newsroom.History;
 using Broadsheet.Newsroom.Layout;

@@ -1,4 +1,3 @@
-using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
 
 namespace Broadsheet.Newsroom.Desk;

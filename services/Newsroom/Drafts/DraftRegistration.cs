@@ -1,4 +1,3 @@
-using Broadsheet.Hosting;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.Newsroom.Access;

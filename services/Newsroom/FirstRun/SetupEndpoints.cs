@@ -1,7 +1,6 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
-using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.People;

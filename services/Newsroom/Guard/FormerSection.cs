@@ -1,5 +1,4 @@
 using Broadsheet.Clients.Rendering;
-using Broadsheet.Newsroom.Drafts.Pages;
 using Broadsheet.Site;
 
 namespace Broadsheet.Newsroom.Guard;

@@ -1,6 +1,5 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
-using Broadsheet.Newsroom.Articles;
 
 namespace Broadsheet.Newsroom.History;
 

@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
-using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
 

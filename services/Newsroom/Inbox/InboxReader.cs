@@ -1,7 +1,5 @@
-using System.Text.Json;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
-using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Layout;
 
 namespace Broadsheet.Newsroom.Inbox;

@@ -1,10 +1,6 @@
 using System.Net;
-using System.Net.Http.Headers;
 using Broadsheet.Clients.Ingestion;
-using Broadsheet.Contracts;
-using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
-using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Web;

@@ -1,4 +1,3 @@
-using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 
 namespace Broadsheet.Rendering.Layout;

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Net;
-using System.Text.Json;
 using Broadsheet.Clients.Search;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;

@@ -1,5 +1,4 @@
 using System.Net;
-using Broadsheet.Rendering.Branding;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Rendering;

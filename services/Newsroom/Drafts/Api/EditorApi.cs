@@ -1,7 +1,5 @@
-using System.Text.Json.Nodes;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
-using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.Library;
 using Broadsheet.Newsroom.People;

@@ -1,7 +1,5 @@
 using System.Security.Cryptography;
 using System.Text;
-using System.Text.Json.Nodes;
-using Broadsheet.Clients.Ingestion;
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;

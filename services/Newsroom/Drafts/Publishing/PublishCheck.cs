@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
-using Broadsheet.Newsroom.Articles;
 
 namespace Broadsheet.Newsroom.Drafts.Publishing;
 
