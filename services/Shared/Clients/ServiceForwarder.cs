@@ -65,26 +65,26 @@ public sealed class ServiceForwarder(IHttpForwarder forwarder, IHttpClientFactor
 
         public IResult? Substitute { get; private set; }
 
-        public override ValueTask TransformRequestAsync(
+        public override async ValueTask TransformRequestAsync(
             HttpContext context,
             HttpRequestMessage sent,
             string prefix,
             CancellationToken cancellation
         )
         {
+            // Only YARP may create the content, and it does so for an empty form only while it copies the headers.
+            await base.TransformRequestAsync(context, sent, prefix, cancellation);
+            sent.Headers.Clear();
+            sent.Content?.Headers.Clear();
             sent.RequestUri = target;
             foreach (var (name, values) in ownHeaders)
                 sent.Headers.TryAddWithoutValidation(name, values);
             if (context.Request.Headers.Accept is [{ } accept, ..])
                 sent.Headers.TryAddWithoutValidation("Accept", accept);
-            // YARP sends no content for an empty body, but a form without fields still needs its type.
-            if (context.Request is { ContentLength: 0, ContentType: not null })
-                sent.Content ??= new ByteArrayContent([]);
             sent.Content?.Headers.ContentLength = context.Request.ContentLength;
             if (context.Request.ContentType is { } type)
                 sent.Content?.Headers.TryAddWithoutValidation("Content-Type", type);
             request.Prepare?.Invoke(sent);
-            return ValueTask.CompletedTask;
         }
 
         public override async ValueTask<bool> TransformResponseAsync(

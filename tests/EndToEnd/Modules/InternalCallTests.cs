@@ -34,9 +34,11 @@ public sealed class InternalCallTests
         await site.SettleAsync();
 
         TestContext.Current.TestOutputHelper!.WriteLine(string.Join('\n', requests));
+        var lookup = "GET /articles/media/" + mediaId;
+        // The last is the outbox's, after the response.
         Assert.Equal(
-            ["POST /api/preview", "LOOKUP", "POST /api/articles", "LOOKUP"],
-            requests.Select(request => request.Contains(mediaId) ? "LOOKUP" : request)
+            ["POST /api/preview", lookup, "POST /api/articles", lookup, lookup],
+            requests.Where(request => request == lookup || request.StartsWith("POST /api/", StringComparison.Ordinal))
         );
     }
 
