@@ -106,6 +106,7 @@ internal static partial class SecurityHeaders
                         if (context.Request.IsHttps)
                             headers.StrictTransportSecurity = StrictTransportSecurity;
                         headers.Remove("Server");
+                        KeepOutOfCaches(headers);
                         return Task.CompletedTask;
                     },
                     context
@@ -113,6 +114,20 @@ internal static partial class SecurityHeaders
                 return next(context);
             }
         );
+
+    // Some CDNs store a response without Cache-Control although its request had a key, and some know only "private".
+    private static void KeepOutOfCaches(IHeaderDictionary headers)
+    {
+        var declared = headers.CacheControl.ToString();
+        if (
+            declared.Contains("public", StringComparison.Ordinal)
+            && !declared.Contains("no-store", StringComparison.Ordinal)
+        )
+            return;
+        headers.CacheControl = declared.Contains("no-transform", StringComparison.Ordinal)
+            ? "private, no-store, no-transform"
+            : "private, no-store";
+    }
 
     private static PolicyWithHashes? latestPolicy;
 

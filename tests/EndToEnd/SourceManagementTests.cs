@@ -227,7 +227,7 @@ public abstract class SourceManagementTests(TestSite site) : WebServerTestBase(s
     {
         using var page = await site.Reader.GetAsync("/ops/sources");
         Assert.Equal(
-            (HttpStatusCode.Unauthorized, "no-store", false),
+            (HttpStatusCode.Unauthorized, "no-store, private", false),
             (page.StatusCode, page.Headers.CacheControl!.ToString(), page.Headers.Contains("X-Cache"))
         );
         Assert.Contains("style-src 'self' 'sha256-", page.Headers.GetValues("Content-Security-Policy").Single());

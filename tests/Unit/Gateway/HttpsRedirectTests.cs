@@ -35,7 +35,7 @@ public sealed class HttpsRedirectTests(MirroredGatewayFixture edge) : IClassFixt
         {
             Assert.StartsWith("HTTP/1.1 308 ", answer, StringComparison.Ordinal);
             Assert.Contains($"\r\nLocation: {location}\r\n", answer, StringComparison.Ordinal);
-            Assert.Contains("\r\nCache-Control: no-store\r\n", answer, StringComparison.Ordinal);
+            Assert.Contains("\r\nCache-Control: private, no-store\r\n", answer, StringComparison.Ordinal);
             Assert.DoesNotContain("Strict-Transport-Security", answer, StringComparison.Ordinal);
         }
     }

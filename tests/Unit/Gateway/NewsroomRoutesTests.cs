@@ -43,7 +43,7 @@ public sealed class NewsroomRoutesTests(NewsroomGatewayFixture edge, GatewayFixt
         using var first = await GetAsync(path);
         using var second = await GetAsync(path);
         Assert.NotEqual(await first.Content.ReadAsStringAsync(), await second.Content.ReadAsStringAsync());
-        Assert.Equal("no-store", second.Headers.CacheControl?.ToString());
+        Assert.Equal("no-store, private", second.Headers.CacheControl?.ToString());
         Assert.All(["CDN-Cache-Control", "Surrogate-Control", "Cache-Tag", "Surrogate-Key", "X-Cache"], name =>
             Assert.False(second.Headers.Contains(name), name)
         );
