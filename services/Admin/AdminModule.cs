@@ -71,11 +71,11 @@ public sealed class AdminModule() : SiteModule(ModuleManifest.Find("admin"))
 
     public override void Map(IEndpointRouteBuilder routes)
     {
-        var (api, operators) = (routes.GetApi(), routes.GetOperatorApi());
+        var (api, operators) = (routes.GetApi(SectionReach.None), routes.GetOperatorApi());
         api.MapGet("/me", RequestActor.Describe)
             .RequireScope(ScopePolicy.AnyScope)
             .WithSummary("Read the name and the rights of the key");
-        api.MapKillReport();
+        routes.GetApi(SectionReach.Article).MapKillReport();
         api.MapPictureKill();
         operators.MapKeys();
         operators.MapFailedMessages();

@@ -78,7 +78,7 @@ public sealed class IngestionService() : SiteModule(ModuleManifest.Find(ServiceO
     public override void Map(IEndpointRouteBuilder routes)
     {
         routes.MapApiDescription();
-        routes.GetApi().MapIntake();
+        routes.MapIntake();
         routes.GetOperatorApi().MapSources();
         routes.GetOperatorApi().MapImports();
         routes.MapWebSub();

@@ -27,6 +27,7 @@ using Broadsheet.Newsroom.StaticPages;
 using Broadsheet.Newsroom.Terms;
 using Broadsheet.Stores;
 using Broadsheet.Stores.Documents;
+using MassTransit;
 
 namespace Broadsheet.Newsroom;
 
@@ -74,6 +75,8 @@ public sealed class NewsroomService() : SiteModule(ModuleManifest.Find("newsroom
         builder.AddMediaLibrary();
         builder.AddLiveBlogs();
     }
+
+    public override void AddConsumers(IBusRegistrationConfigurator bus) => bus.AddConsumer<RecordAct>();
 
     public override ModuleEraser CreateEraser(IServiceProvider services) =>
         ActivatorUtilities.CreateInstance<DraftEraser>(services);

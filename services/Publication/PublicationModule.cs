@@ -67,7 +67,7 @@ public sealed class PublicationModule() : SiteModule(ModuleManifest.Find("public
 
     public override void Map(IEndpointRouteBuilder routes)
     {
-        var (api, operators) = (routes.GetApi(), routes.GetOperatorApi());
+        var (api, operators) = (routes.GetApi(SectionReach.Handler), routes.GetOperatorApi());
         api.MapStaticPages();
         api.MapTerms();
         ReadsApi.Map(api);

@@ -1,6 +1,7 @@
 using Broadsheet.Api;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.Extensions.Options;
@@ -12,7 +13,8 @@ internal sealed class ApiKeyAuthentication(
     IOptionsMonitor<AuthenticationSchemeOptions> options,
     ApiKeyVerifier keys,
     IConfiguration configuration,
-    IOptions<SiteOptions> site
+    IOptions<SiteOptions> site,
+    SiteRecords records
 ) : ScopeAuthentication(options)
 {
     public const string Policy = ApiGroups.KeyPolicy;
@@ -26,12 +28,14 @@ internal sealed class ApiKeyAuthentication(
         if ((newsroom ?? await keys.FindAsync(Request.Headers.Authorization, Context.RequestAborted)) is not { } key)
             return AuthenticateResult.NoResult();
         var taxonomy = site.Value.GetTaxonomy();
-        key = key with { Sections = taxonomy.FollowRenames(key.Sections) };
+        key = key with { Sections = ReusedSection.FollowLimit(key.Sections, key.MadeAt, site.Value, records) };
         person = person is null ? null : person with { Sections = taxonomy.FollowRenames(person.Sections) };
         var caller = OnBehalfOf.FindProblem(Request)
             ?? (person is null ? Result.Success(key) : Delegation.Apply(key, person, isVerified: newsroom is not null));
         refusal = caller.Problem;
         Context.Features.Set(caller.Value);
+        if (newsroom is not null)
+            Context.Features.Set(person);
         return caller.Ok ? Grant(caller.Value.Scopes) : AuthenticateResult.NoResult();
     }
 

@@ -60,6 +60,7 @@ internal static class BackupApi
                 ListNames(contents => contents.Removable)
             )
             {
+                Permanent = ListNames(contents => contents.Permanent),
                 HasMixedReleases = processes.List().Any(process => process.Version != ProductVersion.Current),
             }
         );

@@ -9,7 +9,11 @@ internal sealed record BackupState : IDocument
 {
     public const string OnlyId = "site";
 
-    public static readonly DocumentSchema<BackupState> Schema = new("backups") { IsBackedUp = false };
+    public static readonly DocumentSchema<BackupState> Schema = new("backups")
+    {
+        Holds = HeldData.None,
+        IsBackedUp = false,
+    };
 
     public string Id { get; init; } = OnlyId;
 

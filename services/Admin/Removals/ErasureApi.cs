@@ -11,6 +11,7 @@ internal static class ErasureApi
 
     public static void MapErasure(this RouteGroupBuilder api) =>
         api.MapPost("/articles/{id}/erase", EraseAsync)
+            .Audit("article.erased")
             .WithSummary(
                 "Erase a killed article's text and history for good; repeat the request after status 202 or 503"
             )

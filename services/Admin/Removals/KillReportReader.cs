@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Modules;
 
@@ -18,6 +19,8 @@ internal sealed partial class KillReportReader(
     ProcessReporter reporter,
     StorageClient storage,
     BusConnectionMonitor connection,
+    ModuleCatalog modules,
+    IServiceProvider services,
     TimeProvider time,
     ILogger<KillReportReader> logger
 )
@@ -43,6 +46,16 @@ internal sealed partial class KillReportReader(
             isPurging,
             now
         );
+        foreach (var module in killed.WasPublic ? modules.ListHosted(ServiceOptions.IngestionName) : [])
+            if (await module.ListKillNoticesAsync(services, killed, cancellation) is [_, ..] times)
+                report = report with
+                {
+                    Targets =
+                    [
+                        .. report.Targets,
+                        KillTracker.CreateShared(module.Manifest.Name, times.Contains(null) ? null : times.Max()),
+                    ],
+                };
         if (
             now - killed.Stored > Patience
             && report.Targets.Any(target =>

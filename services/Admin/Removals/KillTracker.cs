@@ -124,6 +124,7 @@ internal static class KillTracker
             processes.Where(process => process.Service == service).Max(process => (DateTimeOffset?)process.ReportedAt);
     }
 
-    private static RemovalTarget CreateShared(string service, DateTimeOffset? removedAt) =>
+    /// <summary>A target that all processes of a service share.</summary>
+    public static RemovalTarget CreateShared(string service, DateTimeOffset? removedAt) =>
         new(service, null, removedAt is null ? RemovalTarget.Waiting : RemovalTarget.Done, removedAt, null);
 }

@@ -16,7 +16,8 @@ internal static class PictureKillApi
         api.MapPost("/media/{id}/kill", KillAsync)
             .Accepts<ReasonRequest>(isOptional: true, "application/json")
             .RequireScope(KeyScope.Kill)
-            .RequireAllSections()
+            .Declare(SectionReach.Site, EndpointEffect.Private)
+            .Audit("media.killed")
             .WithSummary("Kill a picture: delete it, remove it from every article, and block it permanently")
             .Produces<PictureKillReport>()
             .ProducesProblem(404);

@@ -111,7 +111,12 @@ internal sealed class SiteStatusReader(
                 health.Warnings ?? new Dictionary<string, string>(),
                 health.Version,
                 Math.Round(difference)
-            );
+            )
+            {
+                Backends = (health.Backends ?? [])
+                    .Where(part => part.Key != "database" || service.BackupPath is not null)
+                    .ToDictionary(),
+            };
         }
         catch (Exception) when (!cancellation.IsCancellationRequested)
         {
@@ -140,6 +145,7 @@ internal sealed class SiteStatusReader(
         string Status,
         IReadOnlyDictionary<string, string>? Missing,
         IReadOnlyDictionary<string, string>? Warnings,
-        string? Version
+        string? Version,
+        Dictionary<string, string>? Backends
     );
 }

@@ -16,8 +16,8 @@ internal sealed class SchemaDescription : IOpenApiSchemaTransformer
         // Quoted numbers are tolerated in requests, but never written.
         if ((schema.Type & (JsonSchemaType.Integer | JsonSchemaType.Number)) > 0)
             (schema.Type, schema.Pattern) = (schema.Type & ~JsonSchemaType.String, null);
-        // A converter hides the type of an embargo.
-        if (type == typeof(DateTimeOffset))
+        // A converter hides the type of an embargo and of a slug.
+        if (type == typeof(DateTimeOffset) || type == typeof(string))
             schema.Type ??= JsonSchemaType.String | JsonSchemaType.Null;
         // An upload is the file itself, not Base64.
         if (type == typeof(byte[]) && context.JsonPropertyInfo is null)

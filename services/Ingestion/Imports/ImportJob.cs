@@ -10,7 +10,11 @@ namespace Broadsheet.Ingestion.Imports;
 internal sealed record ImportJob(string Id, ArchiveImport Status, ImportOrder Order) : IDocument
 {
     // A job is of no use without its spool, which must stay out of backups.
-    public static readonly DocumentSchema<ImportJob> Schema = new("imports", [nameof(HasSpool)]) { IsBackedUp = false };
+    public static readonly DocumentSchema<ImportJob> Schema = new("imports", [nameof(HasSpool)])
+    {
+        Holds = HeldData.Person,
+        IsBackedUp = false,
+    };
 
     /// <summary>False once the job has ended and its spool is deleted.</summary>
     public bool HasSpool { get; init; } = true;

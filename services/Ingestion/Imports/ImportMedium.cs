@@ -11,7 +11,11 @@ namespace Broadsheet.Ingestion.Imports;
 /// <param name="Sources">URLs to try, the best first.</param>
 internal sealed record ImportMedium(string Id, string Url, IReadOnlyList<string> Sources) : IDocument
 {
-    public static readonly DocumentSchema<ImportMedium> Schema = new("import_media") { IsBackedUp = false };
+    public static readonly DocumentSchema<ImportMedium> Schema = new("import_media")
+    {
+        Holds = HeldData.Picture,
+        IsBackedUp = false,
+    };
 
     // The folders in which WordPress and Ghost keep uploads.
     private static readonly string[] Roots = ["/uploads/", "/content/images/", "/content/media/", "/content/files/"];

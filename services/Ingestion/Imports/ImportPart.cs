@@ -10,7 +10,11 @@ namespace Broadsheet.Ingestion.Imports;
 /// <param name="Content">Compressed JSON, because a SQLite file keeps the size that it once had.</param>
 internal sealed record ImportPart(string Id, byte[] Content) : IDocument
 {
-    public static readonly DocumentSchema<ImportPart> Schema = new("import_parts") { IsBackedUp = false };
+    public static readonly DocumentSchema<ImportPart> Schema = new("import_parts")
+    {
+        Holds = HeldData.Article,
+        IsBackedUp = false,
+    };
 
     public static ImportPart Create<T>(string id, T value)
     {

@@ -10,7 +10,11 @@ namespace Broadsheet.Ingestion.Imports;
 /// <param name="Id">Id of the draft, or <see cref="ImportMedium.GetKey"/> of the file's old URL.</param>
 internal sealed record ImportedItem(string Id) : IDocument
 {
-    public static readonly DocumentSchema<ImportedItem> Schema = new("imported_items") { IsJournaled = true };
+    public static readonly DocumentSchema<ImportedItem> Schema = new("imported_items")
+    {
+        Holds = HeldData.None,
+        IsJournaled = true,
+    };
 
     /// <summary>Id of the file in the media library.</summary>
     public string? MediaId { get; init; }

@@ -27,7 +27,6 @@ internal static class ImportsApi
             )
             .WithSummary("List the latest imports from WordPress and Ghost");
         api.MapPost("/imports", PostAsync)
-            .RequireAllSections()
             .WithMetadata(new DisableRequestSizeLimitAttribute())
             .Accepts<byte[]>("application/xml", "application/json", "*/*")
             .WithSummary("Import an export of WordPress (WXR) or Ghost (JSON)")
@@ -62,7 +61,6 @@ internal static class ImportsApi
         one.MapPost("/start", (string id, bool? download, ImportControl imports, CancellationToken cancellation) =>
                 RespondAsync(imports.StartAsync(id, download, cancellation))
             )
-            .RequireAllSections()
             .WithSummary("Start an import after its dry run; download=false fetches no media")
             .ProducesProblem(409);
         one.MapPost("/cancel", (string id, ImportControl imports, CancellationToken cancellation) =>

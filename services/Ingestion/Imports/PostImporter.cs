@@ -6,6 +6,7 @@ using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Ingestion.Intake.Review;
+using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Ingestion.Imports;
@@ -42,7 +43,9 @@ internal sealed class PostImporter(
         foreach (var post in posts)
         {
             var (known, item) = (receipts.GetValueOrDefault(post.Article.Id), items.GetValueOrDefault(post.Article.Id));
-            if (post.IsDraft() && known is null && item is null)
+            if (item?.Pending is { } held && !SectionLimit.Includes(job.Order.Sections, held.Article))
+                tally.Skip(post, "Its guid belongs to an item outside the sections of this key.");
+            else if (post.IsDraft() && known is null && item is null)
                 drafts.Add(post);
             else if (Decide(job, post, known, item, tally) is { } article)
                 pending.Add(article);

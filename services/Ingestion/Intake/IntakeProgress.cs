@@ -4,6 +4,7 @@ using Broadsheet.Formats.Articles;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Ingestion.Intake.Acceptances;
+using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Ingestion.Intake.Files;
 using Broadsheet.Site;
 using Microsoft.Extensions.Options;
@@ -14,6 +15,7 @@ namespace Broadsheet.Ingestion.Intake;
 internal sealed class IntakeProgress(
     PendingWrites pending,
     IAcceptanceStore acceptances,
+    IServiceProvider services,
     DataFolder data,
     IOptions<IngestionOptions> options,
     IOptions<SiteOptions> site
@@ -26,6 +28,10 @@ internal sealed class IntakeProgress(
 
     public Task<bool> WaitForArticleAsync(string id, CancellationToken cancellation) =>
         pending.WaitForArticleAsync(id, cancellation);
+
+    // Resolved late, because Storage's client needs this class.
+    public Task<Problem?> CheckSectionAsync(string id, string sections, CancellationToken cancellation) =>
+        SectionFilter.CheckArticleAsync(services, id, sections, cancellation);
 
     public async Task<DateTimeOffset?> FindVisibleTimeAsync(string id, int version, CancellationToken cancellation) =>
         (await acceptances.FindAsync(id, cancellation))?.Visible is { } step && step.Version >= version

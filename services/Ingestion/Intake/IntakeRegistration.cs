@@ -62,19 +62,19 @@ internal static class IntakeRegistration
     }
 
     /// <summary>Maps the endpoints for articles, live posts, saved pages and pictures.</summary>
-    public static void MapIntake(this RouteGroupBuilder api)
+    public static void MapIntake(this IEndpointRouteBuilder routes)
     {
-        api.RequireOwnSection();
-        api.RequireUnreviewedKey();
-        api.ExplainItemsInReview();
-        api.MapReview();
-        api.MapArticles();
-        api.MapArticleReads();
-        PreviewApi.Map(api);
-        var changes = api.MapGroup("").WithMetadata(ApiParameter.IfMatch);
+        routes.GetApi().ExplainItemsInReview();
+        var articles = routes.GetApi(SectionReach.Article);
+        articles.MapReview();
+        articles.MapArticles();
+        articles.MapArticleReads();
+        var submissions = routes.GetApi(SectionReach.Handler, EndpointEffect.Private);
+        PreviewApi.Map(submissions);
+        submissions.MapDocuments();
+        var changes = articles.MapGroup("").WithMetadata(ApiParameter.IfMatch);
         changes.MapArticleOrders();
         changes.MapArticleEdits();
         changes.MapLivePosts();
-        api.MapDocuments();
     }
 }

@@ -1,4 +1,5 @@
 using Broadsheet.Site;
+using Broadsheet.Web;
 
 namespace Broadsheet.Newsroom.Access;
 
@@ -9,14 +10,32 @@ namespace Broadsheet.Newsroom.Access;
 /// <param name="Sections">The sections that it reaches, see <see cref="SectionLimit"/>; null for all.</param>
 public sealed record Actor(string Id, string Name, Permissions Permissions, string? Sections)
 {
+    internal const string KeyPrefix = "key:";
+
     /// <summary>The language that the person has chosen; null for that of the browser.</summary>
     public string? Language { get; init; }
 
     /// <summary>The <c>Authorization</c> header of a key, which is passed on to the article API.</summary>
     internal string? Authorization { get; init; }
 
+    /// <summary>The person for whom a key acts, which is passed on too.</summary>
+    internal OnBehalfOf? Person { get; init; }
+
+    /// <summary>Whether it is a key whose work is all reviewed.</summary>
+    internal bool IsReviewed { get; init; }
+
+    /// <summary>Gives today's path of a section that may have been renamed or merged.</summary>
+    internal Func<string, string> ResolveSection { get; init; } = path => path;
+
+    /// <summary>Whether its approval of a draft counts.</summary>
+    internal bool MayApprove => May(Permissions.Publish) && !IsReviewed;
+
+    /// <summary>Reads every article, for the newsroom's own checks and for share links.</summary>
+    internal static Actor SiteReader { get; } = new("", "newsroom", Permissions.Read, null);
+
     public bool May(Permissions permissions) => Permissions.HasFlag(permissions);
 
     /// <summary>Whether a section's path, such as <c>news/local</c>, is within the limit.</summary>
-    public bool Reaches(string sectionPath) => SectionLimit.Includes(Sections, sectionPath);
+    public bool Reaches(string sectionPath) =>
+        Sections is null || SectionLimit.Includes(Sections, ResolveSection(sectionPath));
 }

@@ -47,6 +47,7 @@ internal sealed class IngestionClientFactory(
             "Authorization",
             actor.Authorization ?? $"Bearer {ServiceToken.DeriveNewsroomKey(configuration)}"
         );
+        actor.Person?.WriteTo(request);
         if (actor.Authorization is not null)
             return;
         var granted = Scopes.Where(pair => actor.May(pair.Permission)).Select(pair => pair.Scope);

@@ -22,8 +22,10 @@ public sealed record AuditEntry(
 {
     internal static readonly DocumentSchema<AuditEntry> Schema = new("audit", [nameof(ActorId), nameof(Id)])
     {
+        Holds = HeldData.Article | HeldData.Person,
+        IsPermanent = true,
         IsJournaled = true,
         // An erasure on either site holds.
-        Merge = (known, restored) => restored.Subject is null ? restored : known,
+        Merge = (known, restored) => restored.Subject is null || known.Subject is not null ? restored : known,
     };
 }

@@ -4,7 +4,7 @@ using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Newsroom.Audit;
 
-/// <summary>Appends to the audit log. Entries are never removed, and only an erasure changes one.</summary>
+/// <summary>Appends to the audit log. Entries are never removed, and keep their actor, act and time.</summary>
 internal sealed class AuditLog(DocumentCollection<AuditEntry> entries, TimeProvider time)
 {
     /// <summary>Takes the headlines out of the entries about some pages. Actor, act and time stay.</summary>
@@ -15,6 +15,13 @@ internal sealed class AuditLog(DocumentCollection<AuditEntry> entries, TimeProvi
             await entries.SetAsync(entry with { Subject = null }, cancellation);
         if (found.Count > 0)
             await entries.Journal!.NoteRemovalAsync(AuditEntry.Schema.Name, cancellation);
+    }
+
+    /// <summary>Points the entries about a page that is gone to another.</summary>
+    public async Task MoveAsync(string from, string to)
+    {
+        foreach (var entry in await entries.ListAsync(new((nameof(AuditEntry.Url), Comparison.Equal, from)), default))
+            await entries.ChangeAsync(entry.Id, known => known with { Url = to }, default);
     }
 
     /// <summary>Records an act that was done, also if its request is cancelled meanwhile.</summary>

@@ -19,6 +19,7 @@ public sealed record Draft : IDocument
         [nameof(ArticleId)]
     )
     {
+        Holds = HeldData.Article | HeldData.Picture | HeldData.Person,
         IsJournaled = true,
     };
 
@@ -50,7 +51,7 @@ public sealed record Draft : IDocument
     /// <summary>Names of the section, like <c>News / Local</c>.</summary>
     public string? Section { get; init; }
 
-    /// <summary>Path of the section, which decides who reaches the draft.</summary>
+    /// <summary>Path of the section, which decides who reaches the draft. With an article, it is the article's.</summary>
     public string SectionPath { get; init; } = DraftArticle.DefaultSectionPath;
 
     /// <summary>Media id of the first picture.</summary>
@@ -72,6 +73,9 @@ public sealed record Draft : IDocument
     /// <summary>The secret of its share link; null if there is none.</summary>
     public string? ShareSecret { get; init; }
     public DateTimeOffset? ShareExpires { get; init; }
+
+    /// <summary>The facts on which its share link depends; null for a link of an earlier release.</summary>
+    public ShareOrigin? ShareOrigin { get; init; }
 
     /// <summary>Path of its page in the editor.</summary>
     public string GetUrl() => $"/newsroom/drafts/{Id}";

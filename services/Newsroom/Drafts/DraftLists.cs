@@ -8,7 +8,7 @@ using Broadsheet.Stores.Documents;
 namespace Broadsheet.Newsroom.Drafts;
 
 /// <summary>Lists the drafts that the request's actor reaches.</summary>
-internal sealed class DraftLists(DocumentCollection<Draft> drafts, Actor actor, UiText text)
+internal sealed class DraftLists(DocumentCollection<Draft> drafts, DraftSections sections, Actor actor, UiText text)
 {
     private const int MaxLimit = 200;
 
@@ -41,8 +41,12 @@ internal sealed class DraftLists(DocumentCollection<Draft> drafts, Actor actor, 
                 if (found.Count == filter.Limit)
                     return new DraftListPage(found, $"{position.Changed.ToUnixTimeMilliseconds()}_{position.Id}");
                 position = (draft.Changed, draft.Id);
-                if (Matches(draft, filter))
-                    found.Add(draft);
+                if (
+                    Matches(draft, filter)
+                    && await sections.FollowAsync(draft, cancellation) is { } current
+                    && actor.Reaches(current.SectionPath)
+                )
+                    found.Add(current);
             }
             if (page.Count < size)
                 return new DraftListPage(found, null);

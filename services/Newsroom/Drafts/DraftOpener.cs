@@ -29,9 +29,9 @@ internal sealed class DraftOpener(
         var details = read.Value;
         var known = await drafts.ListAsync(new((nameof(Draft.ArticleId), Comparison.Equal, articleId)), cancellation);
         if (known.Where(draft => draft.State != DraftState.Binned).MaxBy(draft => draft.Changed) is { } open)
-            return actor.Reaches(open.SectionPath)
-                ? await RefreshAsync(open, details, cancellation)
-                : new Problem(text["error.section"], StatusCodes.Status403Forbidden);
+            return await store.FindAsync(open.Id, cancellation) is var found && found.Ok
+                ? await RefreshAsync(found.Value, details, cancellation)
+                : found;
         // The id is the same for two people who open the article at once.
         var id = Enumerable
             .Range(1, known.Count + 1)
@@ -87,6 +87,8 @@ internal sealed class DraftOpener(
             )
         )
             return draft;
+        if (hasEdits && DraftRules.FindObstacle(draft, DraftState.Binned, actor) is { } obstacle)
+            return new Problem(text[obstacle], StatusCodes.Status403Forbidden);
         if (hasEdits)
             await store.AddAsync(DraftRules.Move(CopyText(draft), DraftState.Binned, actor, time.Now()), cancellation);
         var json = DraftArticle.Serialize(other.Value!);
@@ -165,6 +167,15 @@ internal sealed class DraftOpener(
     /// <summary>Takes this state of the article into a draft without pending edits.</summary>
     public async Task<Result<Draft>> RefreshAsync(Draft draft, ArticleDetails details, CancellationToken cancellation)
     {
+        if (draft.ShareSecret is not null && draft.ShareOrigin?.HasEnded(details) == true)
+            draft = (
+                await store.ChangeAsync(
+                    draft.Id,
+                    known => known with { ShareSecret = null, ShareExpires = null },
+                    cancellation
+                )
+            ).Value
+                ?? draft;
         if (draft is not { State: DraftState.Published, Origin: { } origin })
             return draft;
         if (origin.PlanId is { } planId)
@@ -197,6 +208,7 @@ internal sealed class DraftOpener(
         {
             Origin = new(json, DraftArticle.Hash(details.Article!)) { ReviewTag = tag },
             State = DraftState.Published,
+            SectionPath = details.ReadSectionPath()!,
             WaitsFor = null,
         };
         return tag is null

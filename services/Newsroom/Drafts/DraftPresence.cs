@@ -20,6 +20,7 @@ internal sealed record DraftPresence(
 {
     public static readonly DocumentSchema<DraftPresence> Schema = new("presence", [nameof(DraftId)], [nameof(Seen)])
     {
+        Holds = HeldData.Person,
         IsBackedUp = false,
     };
 }

@@ -19,7 +19,7 @@ internal static class DraftRegistration
         services.AddDocuments(NewsroomService.Name, DraftPresence.Schema);
         services.AddScoped<DraftStore>().AddScoped<DraftLists>().AddScoped<DraftWorkflow>().AddScoped<DraftComments>();
         services.AddScoped<DraftOpener>().AddScoped<DraftSync>().AddScoped<DraftChecker>().AddScoped<DraftPublisher>();
-        services.AddScoped<DraftPreview>().AddJob<DraftUpkeep>();
+        services.AddScoped<DraftPreview>().AddScoped<DraftSections>().AddJob<DraftUpkeep>();
         builder.AddMeasurement("drafts", async (provider, cancellation) =>
         {
             var drafts = provider.GetRequiredService<DocumentCollection<Draft>>();

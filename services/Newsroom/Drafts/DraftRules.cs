@@ -31,7 +31,7 @@ internal static class DraftRules
             Headline = PlainText.ToLine(DraftArticle.GetText(article["headline"]), MaxListedText) ?? "",
             Section = PlainText.ToLine(string.Join(" / ", section), MaxListedText),
             // Rejecting the save would strand the words that come with it. The checklist reports the section.
-            SectionPath = actor.Reaches(path) ? path : draft.SectionPath,
+            SectionPath = draft.ArticleId is null && actor.Reaches(path) ? path : draft.SectionPath,
             Picture = picture is { Length: 32 } && picture.All(char.IsAsciiHexDigit) ? picture : null,
         };
     }
@@ -47,7 +47,7 @@ internal static class DraftRules
             DraftState.Draft when isUndone => DraftState.Published,
             DraftState.Published when !isUndone => DraftState.Draft,
             // An editor approved another text.
-            DraftState.Ready when !actor.May(Permissions.Publish) => DraftState.InReview,
+            DraftState.Ready when !actor.MayApprove => DraftState.InReview,
             var same => same,
         };
         // The edits of a published article belong to the person who begins them.
@@ -60,10 +60,10 @@ internal static class DraftRules
     public static string? FindObstacle(Draft draft, DraftState state, Actor actor) =>
         state switch
         {
-            DraftState.Returned or DraftState.Ready when !actor.May(Permissions.Publish) => "error.needsPublish",
+            DraftState.Returned or DraftState.Ready when !actor.MayApprove => "error.needsPublish",
             _ when (state == DraftState.Binned || draft.State == DraftState.Binned)
                     && draft.OwnerId != actor.Id
-                    && !actor.May(Permissions.Publish) => "draft.error.notYours",
+                    && !actor.MayApprove => "draft.error.notYours",
             DraftState.Published => "draft.error.publishInstead",
             _ when draft.State == DraftState.Published => "draft.error.unchanged",
             _ => null,

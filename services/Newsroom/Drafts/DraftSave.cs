@@ -10,7 +10,11 @@ namespace Broadsheet.Newsroom.Drafts;
 public sealed record DraftSave(string Id, DateTimeOffset Time, string? Steps, string? Article) : IDocument
 {
     // A restored draft needs only its text.
-    internal static readonly DocumentSchema<DraftSave> Schema = new("saves", [nameof(Time)]) { IsBackedUp = false };
+    internal static readonly DocumentSchema<DraftSave> Schema = new("saves", [nameof(Time)])
+    {
+        Holds = HeldData.Article,
+        IsBackedUp = false,
+    };
 
     /// <summary>An id that sorts the saves of a draft by version.</summary>
     internal static string GetId(string draftId, int version) => $"{draftId}:{version:D10}";

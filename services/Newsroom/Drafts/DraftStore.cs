@@ -12,6 +12,7 @@ namespace Broadsheet.Newsroom.Drafts;
 internal sealed class DraftStore(
     DocumentCollection<Draft> drafts,
     DocumentCollection<DraftSave> saves,
+    DraftSections sections,
     Actor actor,
     UiText text,
     TimeProvider time
@@ -21,7 +22,7 @@ internal sealed class DraftStore(
     private const int MaxSaves = 200;
 
     public async Task<Result<Draft>> FindAsync(string id, CancellationToken cancellation) =>
-        Check(await drafts.FindAsync(id, cancellation));
+        Check(await sections.FollowAsync(await drafts.FindAsync(id, cancellation), cancellation));
 
     /// <summary>Adds a draft unless its id exists. Returns the one that is stored.</summary>
     public async Task<Result<Draft>> AddAsync(Draft draft, CancellationToken cancellation) =>
@@ -34,6 +35,8 @@ internal sealed class DraftStore(
         CancellationToken cancellation
     )
     {
+        if (actor.Sections is not null && await FindAsync(id, cancellation) is { Ok: false } refusal)
+            return refusal;
         Result<Draft> result = default;
         await drafts.UpsertAsync(id, known => (result = Check(known).Then(change)).Value ?? known, cancellation);
         return result;

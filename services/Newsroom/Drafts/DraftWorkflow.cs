@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
@@ -8,7 +9,14 @@ using Broadsheet.Newsroom.Layout;
 namespace Broadsheet.Newsroom.Drafts;
 
 /// <summary>Creates drafts and moves them through review and bin. Each act goes into the audit log.</summary>
-internal sealed class DraftWorkflow(DraftStore store, Actor actor, AuditLog audit, UiText text, TimeProvider time)
+internal sealed class DraftWorkflow(
+    DraftStore store,
+    IngestionClient api,
+    Actor actor,
+    AuditLog audit,
+    UiText text,
+    TimeProvider time
+)
 {
     public async Task<Result<Draft>> CreateAsync(JsonObject article, CancellationToken cancellation)
     {
@@ -93,21 +101,47 @@ internal sealed class DraftWorkflow(DraftStore store, Actor actor, AuditLog audi
         );
         if (binned.Ok)
             await store.RemoveAsync(id, cancellation);
-        return await RecordAsync(binned, "draft.deleted");
+        await RecordAsync(binned, "draft.deleted");
+        // Nothing else would tell an erasure of the article that these entries have its headline.
+        if (binned.Value is { ArticleId: { } articleId } deleted)
+            await audit.MoveAsync(deleted.GetUrl(), $"/newsroom/articles/{articleId}");
+        return binned;
     }
 
     /// <summary>Creates a share link in place of the earlier one, or with null removes it.</summary>
     public async Task<Result<Draft>> ShareAsync(string id, TimeSpan? lifetime, CancellationToken cancellation)
     {
+        var origin = lifetime is null ? default : await CreateShareOriginAsync(id, cancellation);
+        if (origin.Problem is { } problem)
+            return problem;
         var secret = lifetime is null ? null : RandomNumberGenerator.GetHexString(32, lowercase: true);
         return await RecordAsync(
             await store.ChangeAsync(
                 id,
-                draft => draft with { ShareSecret = secret, ShareExpires = time.Now() + lifetime },
+                draft =>
+                    draft with
+                    {
+                        ShareSecret = secret,
+                        ShareExpires = time.Now() + lifetime,
+                        ShareOrigin = origin.Value,
+                    },
                 cancellation
             ),
             lifetime is null ? "draft.unshared" : "draft.shared"
         );
+    }
+
+    private async Task<Result<ShareOrigin>> CreateShareOriginAsync(string id, CancellationToken cancellation)
+    {
+        var draft = await store.FindAsync(id, cancellation);
+        if (draft.Value?.ArticleId is not { } articleId)
+            return draft.Then<ShareOrigin>(_ => new ShareOrigin(actor.Id, time.Now(), 0, null));
+        return (await api.Articles.FindAsync(articleId)).Then<ShareOrigin>(article => new ShareOrigin(
+            actor.Id,
+            time.Now(),
+            article.Version,
+            article.State
+        ));
     }
 
     private Result<Draft> Check(Draft draft, DraftState state) =>

@@ -1,12 +1,14 @@
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
+using Broadsheet.Site;
 using Broadsheet.Web;
+using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Newsroom.Guard;
 
 /// <summary>Asks Ingestion, which stores the API keys, for the rights of a request's key.</summary>
-internal sealed class KeyVerifier(IngestionClientFactory clients)
+internal sealed class KeyVerifier(IngestionClientFactory clients, IOptions<SiteOptions> site)
 {
     private static readonly Dictionary<string, Permissions> ByScope = new()
     {
@@ -18,15 +20,20 @@ internal sealed class KeyVerifier(IngestionClientFactory clients)
 
     public async Task<Result<Actor>> FindAsync(HttpRequest request)
     {
+        if (OnBehalfOf.FindProblem(request) is { } unreadable)
+            return unreadable;
         var stranger = new Actor("", "", Permissions.None, null)
         {
             Authorization = request.Headers.Authorization.ToString(),
+            Person = OnBehalfOf.Read(request),
+            ResolveSection = site.Value.GetTaxonomy().ResolveSectionPath,
         };
         return (await clients.Create(stranger).Operations.ReadCallerAsync()).Then<Actor>(caller =>
             stranger with
             {
-                Id = "key:" + caller.Id,
+                Id = Actor.KeyPrefix + caller.Id,
                 Name = caller.Name,
+                IsReviewed = caller.IsReviewed,
                 Permissions = GetPermissions(caller.Scopes),
                 Sections = caller.Sections is null ? null : string.Join(' ', caller.Sections),
             }

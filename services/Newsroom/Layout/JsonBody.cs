@@ -45,6 +45,12 @@ internal static class JsonBody
         {
             return new Problem(text["error.json", (exception as JsonException)?.Path ?? "$"]).ToResult();
         }
-        return body is null ? new Problem(text["error.json", "$"]).ToResult() : await handle(body);
+        if (body is null)
+            return new Problem(text["error.json", "$"]).ToResult();
+        UnknownFields.Note<T>(
+            request.HttpContext,
+            JsonSerializer.Deserialize<Dictionary<string, JsonElement>>(bytes.Value, Strict)!
+        );
+        return (IResult)UnknownFields.Report(request.HttpContext, await handle(body))!;
     }
 }

@@ -8,7 +8,11 @@ namespace Broadsheet.Newsroom.People;
 /// <summary>Somebody who may sign in. Its properties have setters because Identity changes a user in place.</summary>
 public sealed record Person : IDocument
 {
-    internal static readonly DocumentSchema<Person> Schema = new("people");
+    internal static readonly DocumentSchema<Person> Schema = new("people")
+    {
+        Holds = HeldData.Person,
+        IsPermanent = true,
+    };
 
     /// <summary>See <see cref="DeriveId"/>.</summary>
     public required string Id { get; init; }
@@ -23,10 +27,16 @@ public sealed record Person : IDocument
     /// <summary>The sections that the person reaches, see <see cref="Site.SectionLimit"/>; null for all.</summary>
     public string? Sections { get; set; }
 
+    /// <summary>Time at which <see cref="Sections"/> was set; null if an earlier release set it.</summary>
+    public DateTimeOffset? SectionsSince { get; set; }
+
     /// <summary>The language of the UI; null for that of the browser.</summary>
     public string? Language { get; set; }
 
     public bool IsDisabled { get; set; }
+
+    /// <summary>Time at which the person was last disabled. Their earlier share links stay closed.</summary>
+    public DateTimeOffset? DisabledAt { get; set; }
 
     /// <summary>Counts the changes, so that a concurrent one is not overwritten.</summary>
     public int Edits { get; set; }

@@ -14,7 +14,10 @@ internal sealed record FrontDocument(string Id) : IDocument
     public const int MaxHistory = 50;
     public const int MaxEarlierDrafts = 20;
 
-    public static readonly DocumentSchema<FrontDocument> Schema = new("fronts");
+    public static readonly DocumentSchema<FrontDocument> Schema = new("fronts")
+    {
+        Holds = HeldData.Article | HeldData.Picture | HeldData.Person,
+    };
 
     public int Version { get; init; } = 1;
 

@@ -18,13 +18,6 @@ internal static class FrontsApi
     public static void MapFronts(this RouteGroupBuilder api)
     {
         var all = api.MapGroup("/site/fronts");
-        all.AddEndpointFilter(
-            (context, next) =>
-            {
-                context.HttpContext.Response.Headers.CacheControl = "no-store";
-                return next(context);
-            }
-        );
         all.MapGet("", (HttpContext context, FrontRequests fronts) => fronts.ListAsync(context))
             .WithSummary("List the fronts: the home page of each edition, and the sections")
             .Produces<FrontList>();

@@ -21,7 +21,8 @@ internal sealed class CatalogBackfill(
     private static readonly TimeSpan FirstDelay = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(15);
 
-    public static DocumentSchema<State> Schema { get; } = new("mediaBackfills") { IsBackedUp = false };
+    public static DocumentSchema<State> Schema { get; } =
+        new("mediaBackfills") { Holds = HeldData.None, IsBackedUp = false };
 
     /// <summary>Asks for a run when a restore has sent nothing for a while.</summary>
     public async Task PostponeAsync(CancellationToken cancellation)

@@ -2,7 +2,6 @@ using Broadsheet.Api;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
-using Broadsheet.Formats.Agency;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Site;
 using Broadsheet.Stores;
@@ -47,6 +46,7 @@ internal static class LibraryApi
             .Produces<MediaItem>()
             .ProducesProblem(404);
         api.MapPatch(FilePath, PatchAsync)
+            .Declare(SectionReach.Handler, EndpointEffect.Private)
             .Accepts<MediaPatch>("application/merge-patch+json", "application/json")
             .WithSummary("Change the words, the focal point or the end of the right of a file (RFC 7396)")
             .WithMetadata(ApiParameter.IfMatch)
@@ -100,7 +100,13 @@ internal static class LibraryApi
             return refusal.ToHttpResult();
 
         // The entry's version guards both writes. A client that goes away must not leave only the first.
-        var edited = await catalog.EditAsync(id, version, patch.ApplyTo, CancellationToken.None);
+        var sections = RequestActor.GetSections(request);
+        var edited = await catalog.EditAsync(
+            id,
+            version,
+            entry => patch.ApplyTo(entry.HideWordsFrom(sections)),
+            CancellationToken.None
+        );
         if (!edited.Ok)
             return edited.Problem.ToHttpResult();
         if (patch.ChangesRule())
@@ -117,14 +123,13 @@ internal static class LibraryApi
     // A rule changes every page with the picture, so the key must be allowed to change all of them.
     private static async Task<Problem?> CheckRuleChangeAsync(MediaItem item, HttpRequest request, MediaLibrary library)
     {
-        if (RequestActor.GetPolicy(request).Policy == SourcePolicy.ReviewAll)
+        if (RequestActor.IsReviewed(request))
             return new Problem("All that this key sends is reviewed, so it cannot change focus or rightsEnd.", 403);
-        if (RequestActor.GetSections(request) is not { } sections)
-            return null;
-        var uses = await library.ListUsesAsync(item.Id, sections, request.HttpContext.RequestAborted);
-        return uses.Value is { HasMore: false, Places: [] }
-            ? null
-            : uses.Problem ?? SectionLimit.DescribeRefusal(sections);
+        return await library.CheckUsesAsync(
+            item.Id,
+            RequestActor.GetSections(request),
+            request.HttpContext.RequestAborted
+        );
     }
 
     private static async Task<IResult> ListUsesAsync(string id, HttpRequest request, MediaLibrary library)

@@ -18,11 +18,13 @@ internal static class MediaApi
     {
         api.MapPost("/media/move", MoveAsync)
             .RequireScope(KeyScope.Operate)
+            .Declare(SectionReach.Site)
             .WithSummary("Move some pictures to S3; repeat the request with after=NEXT until the response has no next")
             .Produces<MediaMoveReport>()
             .ProducesProblem(409)
             .ProducesProblem(503);
         api.MapPost("/media", PostAsync)
+            .Declare(SectionReach.None, EndpointEffect.Private)
             // Other pictures must reach the handler too, which names their format and says what to do.
             .Accepts<byte[]>("image/jpeg", "image/png", "image/webp", "image/avif", "image/gif", "image/*")
             .WithSummary("Upload a picture")

@@ -21,7 +21,11 @@ internal sealed record MediaEntry : IDocument
     private const int MaxMention = 600;
 
     public static DocumentSchema<MediaEntry> Schema { get; } =
-        new("mediaEntries", [nameof(Position)], [nameof(ArticleId)]) { IsJournaled = true };
+        new("mediaEntries", [nameof(Position)], [nameof(ArticleId)])
+        {
+            Holds = HeldData.Article | HeldData.Picture,
+            IsJournaled = true,
+        };
 
     public required string Id { get; init; }
 
@@ -109,7 +113,11 @@ internal sealed record MediaEntry : IDocument
             Alt = use.Picture?.Alt,
             Mentions =
             [
-                new(use.ArticleId, PlainText.ToLine($"{use.Headline} {use.Picture?.Caption}", MaxMention) ?? ""),
+                new(
+                    use.ArticleId,
+                    PlainText.ToLine($"{use.Headline} {use.Picture?.Caption}", MaxMention) ?? "",
+                    use.Section
+                ),
             ],
             ArticleId = use.ArticleId,
             Sections = [use.Section],
@@ -177,6 +185,33 @@ internal sealed record MediaEntry : IDocument
 
     public bool IsVisibleTo(string? sections) => Sections?.Any(path => SectionLimit.Includes(sections, path)) ?? true;
 
-    /// <summary>The headline of an article, and its caption of the picture.</summary>
-    internal sealed record Mention(string ArticleId, string Text);
+    /// <summary>The entry without the caption, credit and alt of an article that a limit does not reach.</summary>
+    public MediaEntry HideWordsFrom(string? sections) =>
+        ArticleId is null || Reaches(sections, Mentions.FirstOrDefault(one => one.ArticleId == ArticleId))
+            ? this
+            : this with
+            {
+                ArticleId = null,
+                Caption = null,
+                Credit = null,
+                Alt = null,
+            };
+
+    /// <summary>The entry as a caller with a limit may read and search it.</summary>
+    public MediaEntry LimitTo(string? sections) =>
+        sections is null
+            ? this
+            : (HideWordsFrom(sections) with { Mentions = [.. Mentions.Where(one => Reaches(sections, one))] }).Index();
+
+    // Without the section of a mention, the words can only be shared if all the file's articles are within the limit.
+    private bool Reaches(string? sections, Mention? mention) =>
+        sections is null
+        || (
+            mention?.Section is { } path
+                ? SectionLimit.Includes(sections, path)
+                : Sections?.All(path => SectionLimit.Includes(sections, path)) == true
+        );
+
+    /// <summary>The headline of an article and its caption of the picture. Release 0.3 stored no section.</summary>
+    internal sealed record Mention(string ArticleId, string Text, string? Section = null);
 }

@@ -36,6 +36,7 @@ internal sealed class MediaLibrary(
     public async Task<MediaListPage> ListAsync(MediaQuery query, string? sections, CancellationToken cancellation)
     {
         var (conditions, found, after) = (ListConditions(query), new List<(string, MediaItem)>(), query.After ?? "~");
+        var words = sections is null ? [] : ListWords(query);
         // Some entries are left out, so a page may take several reads.
         while (found.Count <= query.Limit)
         {
@@ -48,7 +49,11 @@ internal sealed class MediaLibrary(
                 },
                 cancellation
             );
-            var visible = page.Where(entry => entry.IsVisibleTo(sections)).ToList();
+            var visible = page.Where(entry => entry.IsVisibleTo(sections))
+                .Select(entry => entry.LimitTo(sections))
+                // The store has also searched the words of other sections.
+                .Where(entry => words.All(word => entry.SearchText.Contains(word, StringComparison.Ordinal)))
+                .ToList();
             var statuses = await FindStatusesAsync(visible, cancellation);
             foreach (var entry in visible)
                 if (Describe(entry, records.Find<PictureRule>(SiteRecordKinds.Picture, entry.Id), statuses) is { } item)
@@ -69,7 +74,7 @@ internal sealed class MediaLibrary(
         if (await catalog.FindAsync(id, cancellation) is not { } entry || !entry.IsVisibleTo(sections))
             return MediaCatalog.DescribeMissing(id);
         var rule = (await store.FindAsync(SiteRecordKinds.Picture, id, cancellation))?.Read<PictureRule>();
-        return Describe(entry, rule, await FindStatusesAsync([entry], cancellation)) is { } item
+        return Describe(entry.LimitTo(sections), rule, await FindStatusesAsync([entry], cancellation)) is { } item
             ? item
             : MediaCatalog.DescribeMissing(id);
     }
@@ -85,6 +90,17 @@ internal sealed class MediaLibrary(
             .ToList();
         var places = await FindRecordsAsync(id, cancellation);
         return new MediaUseReport(listed, [.. places.Select(row => row.Id)], listed.Count < uses.Value.Length);
+    }
+
+    /// <summary>The refusal of a change that reaches every use of a file, if one is beyond the sections.</summary>
+    public async Task<Problem?> CheckUsesAsync(string id, string? sections, CancellationToken cancellation)
+    {
+        if (sections is null)
+            return null;
+        var uses = await ListUsesAsync(id, sections, cancellation);
+        return uses.Value is { HasMore: false, Places: [] }
+            ? null
+            : uses.Problem ?? SectionLimit.DescribeRefusal(sections);
     }
 
     /// <summary>
@@ -139,15 +155,20 @@ internal sealed class MediaLibrary(
             cancellation
         );
 
+    // A query of punctuation alone finds nothing, as the folded texts have none.
+    private static string[] ListWords(MediaQuery query) =>
+        query.Text.Length == 0 || Rendition.IsMediumId(query.Text)
+            ? []
+            : [.. SearchWords.Fold(query.Text).Split(' ').Distinct().Select(word => word.Length > 0 ? word : "?")];
+
     private List<(string, Comparison, object?)> ListConditions(MediaQuery query)
     {
         List<(string, Comparison, object?)> conditions = [];
         if (Rendition.IsMediumId(query.Text))
             conditions.Add((nameof(MediaEntry.Id), Comparison.Equal, query.Text));
-        else if (query.Text.Length > 0)
-            // A query of punctuation alone finds nothing, as the folded texts have none.
-            foreach (var word in SearchWords.Fold(query.Text).Split(' ').Distinct())
-                conditions.Add((nameof(MediaEntry.SearchText), Comparison.Contains, word.Length > 0 ? word : "?"));
+        conditions.AddRange(
+            ListWords(query).Select(word => (nameof(MediaEntry.SearchText), Comparison.Contains, (object?)word))
+        );
         if (query.Kind is { } kind)
             conditions.Add((nameof(MediaEntry.Kind), Comparison.Equal, kind.ToString()));
         if (query.Filter == MediaQuery.WithoutAlt)

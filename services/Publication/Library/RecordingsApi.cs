@@ -12,6 +12,7 @@ internal static class RecordingsApi
     public static void MapRecordings(this RouteGroupBuilder api)
     {
         api.MapPost("/recordings", PostAsync)
+            .Declare(SectionReach.None, EndpointEffect.Private)
             .WithMetadata(new DisableRequestSizeLimitAttribute())
             .Accepts<byte[]>("video/mp4", "video/webm", "audio/mpeg", "*/*")
             .WithSummary("Upload a video or an audio file")
@@ -64,11 +65,15 @@ internal static class RecordingsApi
 
     private static async Task<Results<NoContent, ProblemHttpResult>> DeleteAsync(
         string id,
+        HttpRequest request,
+        MediaLibrary library,
         MediaClient media,
         MediaCatalog catalog,
         CancellationToken cancellation
     )
     {
+        if (await library.CheckUsesAsync(id, RequestActor.GetSections(request), cancellation) is { } refusal)
+            return refusal.ToHttpResult();
         var problem = await media.DeleteRecordingAsync(id, cancellation);
         // After a crash the entry may have outlived its file.
         if (

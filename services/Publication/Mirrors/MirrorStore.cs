@@ -6,7 +6,11 @@ namespace Broadsheet.Publication.Mirrors;
 internal sealed class MirrorStore(DocumentCollection<MirrorRecord> records)
 {
     // Backups have the states one by one, without the secret.
-    public static readonly DocumentSchema<MirrorRecord> Schema = new("mirrors") { IsBackedUp = false };
+    public static readonly DocumentSchema<MirrorRecord> Schema = new("mirrors")
+    {
+        Holds = HeldData.None,
+        IsBackedUp = false,
+    };
 
     public async Task<MirrorSnapshot> ReadSnapshotAsync(CancellationToken cancellation) =>
         (await records.FindAsync(MirrorRecord.OnlyId, cancellation))?.States()

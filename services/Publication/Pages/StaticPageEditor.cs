@@ -54,6 +54,13 @@ internal sealed class StaticPageEditor(
         var (key, current) = (chosen.Value, old?.Read<StaticPage>());
         if (old is null && request.Order is null)
             request = request with { Order = (await ListStoredAsync(cancellation)).LastOrDefault()?.Order + 1 };
+        if (await CheckFormerUrlsAsync(key, request.FormerUrls, sections, cancellation) is { } held)
+            return held;
+        // A redirect would reveal the new path of an unpublished page.
+        var isHiddenRename =
+            current is { WasPublished: true } && key != old!.Key && (request.IsDraft ?? current.IsDraft);
+        if (isHiddenRename)
+            request = request with { FormerUrls = [StaticPage.GetUrl(old!.Key), .. request.FormerUrls ?? []] };
         var cleaned = await cleaner.ApplyAsync(key, current, request, changes, cancellation);
         if (!cleaned.Ok)
             return cleaned.Problem;
@@ -68,7 +75,11 @@ internal sealed class StaticPageEditor(
         );
         if (!saved.Ok)
             return saved.Problem;
-        if (old is not null && key != old.Key && await RetireAsync(old, key, changes) is { } conflict)
+        if (
+            old is not null
+            && key != old.Key
+            && await RetireAsync(old, isHiddenRename ? null : key, changes) is { } conflict
+        )
         {
             await store.ChangeAsync<StaticPage>(Kind, key, _ => null, saved.Value.Version, CancellationToken.None);
             return conflict;
@@ -126,17 +137,37 @@ internal sealed class StaticPageEditor(
     }
 
     // Not cancellable, because the page is in two places until it ends.
-    private async Task<Problem?> RetireAsync(SiteRecord old, string target, List<string> changes)
+    private async Task<Problem?> RetireAsync(SiteRecord old, string? target, List<string> changes)
     {
-        var (from, to) = (StaticPage.GetUrl(old.Key), StaticPage.GetUrl(target));
-        if (old.Read<StaticPage>()!.WasPublished)
+        if (target is not null && old.Read<StaticPage>()!.WasPublished)
         {
+            var (from, to) = (StaticPage.GetUrl(old.Key), StaticPage.GetUrl(target));
             if (await redirects.MovePageAsync(from, to, CancellationToken.None) is { } removed && removed != from)
                 changes.Add($"The redirect from /{target} to {removed} was deleted.");
         }
         return (
             await store.ChangeAsync<StaticPage>(Kind, old.Key, _ => null, old.Version, CancellationToken.None)
         ).Problem;
+    }
+
+    // A former URL becomes a redirect of the whole site, which would win over those of articles and sections.
+    private async Task<Problem?> CheckFormerUrlsAsync(
+        string key,
+        IReadOnlyList<string>? urls,
+        string? sections,
+        CancellationToken cancellation
+    )
+    {
+        if (sections is null || FormerUrl.Clean([.. urls?.OfType<string>() ?? []]) is not { } wanted)
+            return null;
+        if (await probe.ListTakenAsync(new(wanted, StaticPage.GetUrl(key)), cancellation) is not { } taken)
+            return RenderingProbe.Unanswered;
+        return taken is [var url, ..]
+            ? new Problem(
+                $"formerUrls: {url} belongs to another page. Leave it out, or use a key without sections.",
+                403
+            )
+            : null;
     }
 
     private async Task<Result<string>> ChooseKeyAsync(

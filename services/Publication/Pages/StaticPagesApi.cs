@@ -27,6 +27,7 @@ internal static class StaticPagesApi
             .ProducesProblem(409);
         pages
             .MapPut("/order", OrderAsync)
+            .Declare(SectionReach.Site)
             .WithSummary("Order the static pages in the footer")
             .Accepts<PageOrder>("application/json")
             .Produces(204)
@@ -103,8 +104,6 @@ internal static class StaticPagesApi
 
     private static async Task<IResult> OrderAsync(HttpRequest request, StaticPageEditor editor)
     {
-        if (RequestActor.GetSections(request) is not null)
-            return Respond(new Problem("The footer belongs to the whole site. Use a key without sections.", 403));
         var sent = await RequestBody.ReadJsonAsync<PageOrder>(request);
         return Respond(
             sent.Value?.Ids is { } ids

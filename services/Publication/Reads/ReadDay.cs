@@ -13,7 +13,11 @@ internal sealed record ReadDay : IDocument
     // Each restart of a gateway adds a share. Beyond this number, the smallest shares keep only their totals.
     private const int MaxDetailedShares = 50;
 
-    public static readonly DocumentSchema<ReadDay> Schema = new("reads", [nameof(IsClosed)]) { Merge = Merge };
+    public static readonly DocumentSchema<ReadDay> Schema = new("reads", [nameof(IsClosed)])
+    {
+        Holds = HeldData.None,
+        Merge = Merge,
+    };
 
     /// <summary>The day in the publication's time zone, like <c>2026-05-03</c>.</summary>
     public required string Id { get; init; }

@@ -45,6 +45,7 @@ internal sealed class ReadsApi(ReadStore reads, StorageClient storage, IOptions<
             .MapGet("/articles/{id}/reads", (string id, HttpRequest request, ReadsApi reads) =>
                 reads.GetAsync(request, id)
             )
+            .Declare(SectionReach.Article)
             .WithSummary("Count the reads of an article on each day")
             .ProducesProblem(404);
     }

@@ -7,6 +7,11 @@ namespace Broadsheet.Publication.Redirects;
 /// <summary>Asks Rendering what the site shows. Each answer is null while Rendering is down.</summary>
 internal sealed class RenderingProbe(RenderingServiceClient rendering, TimeProvider time)
 {
+    public static readonly Problem Unanswered = new(
+        "The URLs cannot be checked, because Rendering is not responding. Try again in a few seconds.",
+        StatusCodes.Status503ServiceUnavailable
+    );
+
     private const int Concurrency = 4;
     private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(5);
 
@@ -44,6 +49,10 @@ internal sealed class RenderingProbe(RenderingServiceClient rendering, TimeProvi
                 ? false
                 : (await FindStateAsync(key, cancellation))?.IsLive;
     }
+
+    /// <inheritdoc cref="RenderingServiceClient.ListTakenAsync"/>
+    public Task<List<string>?> ListTakenAsync(UrlClaim claim, CancellationToken cancellation) =>
+        AskAsync(limit => rendering.ListTakenAsync(claim, limit), cancellation);
 
     /// <summary>The static pages that Markdown files make.</summary>
     public Task<List<StaticPageReport>?> ListPageFilesAsync(CancellationToken cancellation) =>

@@ -10,7 +10,11 @@ namespace Broadsheet.Publication.Settings;
 /// <param name="Json">The <see cref="Site.StoredSettings"/> without the pictures' bytes.</param>
 internal sealed record EarlierSettings(string Id, int Version, DateTimeOffset? ChangedAt, string Json) : IDocument
 {
-    public static readonly DocumentSchema<EarlierSettings> Schema = new("settingsVersions");
+    public static readonly DocumentSchema<EarlierSettings> Schema = new("settingsVersions")
+    {
+        Holds = HeldData.Person,
+        IsPermanent = true,
+    };
 
     public static string ToId(int version) => version.ToString("D10", CultureInfo.InvariantCulture);
 }

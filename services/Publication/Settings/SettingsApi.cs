@@ -35,6 +35,7 @@ internal static class SettingsApi
             .WithSummary("Read the site's settings, and which of them the configuration fixes")
             .Produces<SettingsVersion>();
         api.MapPatch("/settings", ChangeAsync)
+            .Audit("settings.changed")
             .Accepts<SiteSettings>("application/json", "application/merge-patch+json")
             .WithSummary("Change settings at once; each field replaces its setting, and null resets it")
             .WithMetadata(ApiParameter.IfMatch)
@@ -60,6 +61,7 @@ internal static class SettingsApi
         api.MapPost("/settings/versions/{version}/restore", (int version, SettingsEditor editor, HttpContext context) =>
                 SaveAsync(context, (by, expected) => editor.RestoreAsync(version, by, expected, context.RequestAborted))
             )
+            .Audit("settings.restored")
             .WithSummary("Make a new version of the settings with the values of an earlier one")
             .WithMetadata(ApiParameter.IfMatch)
             .Produces<SettingsVersion>()
@@ -141,7 +143,6 @@ internal static class SettingsApi
                 "Rendering did not write the page. Repeat the request in a few seconds.",
                 503
             ).ToHttpResult();
-        context.Response.Headers.CacheControl = "no-store";
         return TypedResults.Ok(page);
     }
 

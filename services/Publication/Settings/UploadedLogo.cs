@@ -10,5 +10,8 @@ namespace Broadsheet.Publication.Settings;
 /// <param name="IsUsed">Whether a version of the settings names it. It is then kept, for a restore.</param>
 internal sealed record UploadedLogo(string Id, string Json, DateTimeOffset UploadedAt, bool IsUsed) : IDocument
 {
-    public static readonly DocumentSchema<UploadedLogo> Schema = new("logos", [nameof(UploadedAt)]);
+    public static readonly DocumentSchema<UploadedLogo> Schema = new("logos", [nameof(UploadedAt)])
+    {
+        Holds = HeldData.Picture,
+    };
 }

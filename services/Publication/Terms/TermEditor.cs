@@ -31,6 +31,7 @@ internal sealed class TermEditor(SiteRecordStore store, TermCatalog catalog, Ter
             var term = new Term { Names = names.Value };
             var entry = new TermEntry(key, term, []);
             var created = TermFields.Apply(term, term, change);
+            await mover.NoteReuseAsync(Term.GetRecordKind(kind), key);
             var written = await store.ChangeAsync<Term>(
                 Term.GetRecordKind(kind),
                 key,
@@ -173,11 +174,13 @@ internal sealed class TermEditor(SiteRecordStore store, TermCatalog catalog, Ter
     private static Problem DescribeTooDeep() =>
         new($"Sections have at most {TermFields.MaxLevels} levels. Choose a parent nearer to the top.");
 
-    // A topic or an author reaches into every section, and a place changes those of the siblings.
+    // A topic or an author reaches into every section, and a place changes those of the siblings. A name in another
+    // edition takes over the articles that have it there, published or not.
     private static Problem? CheckReach(TermSet set, string key, TermChange change, string? limit) =>
         limit is null
         || (
             set.Kind == TermKind.Section
+            && !AddsEditionName(set.Find(key)?.Term, change)
             && SectionLimit.Includes(limit, change.Position is null ? key : TermEntry.GetParentKey(key))
         )
             ? null
@@ -186,6 +189,10 @@ internal sealed class TermEditor(SiteRecordStore store, TermCatalog catalog, Ter
                     + "Use a key without a section limit.",
                 StatusCodes.Status403Forbidden
             );
+
+    private static bool AddsEditionName(Term? term, TermChange change) =>
+        change.Names?.Any(name => name.Value is { Length: > 0 } && name.Value != term?.FindEditionName(name.Key))
+        == true;
 
     private async Task<Problem?> CheckFreeAsync(TermSet set, string key, TermEntry? renamed)
     {

@@ -8,7 +8,7 @@ namespace Broadsheet.Publication.Terms;
 /// <summary>The job that gives the articles of a renamed or merged term their new names.</summary>
 internal sealed record TermMove : IDocument
 {
-    public static readonly DocumentSchema<TermMove> Schema = new("term_moves");
+    public static readonly DocumentSchema<TermMove> Schema = new("term_moves") { Holds = HeldData.None };
 
     /// <summary>See <see cref="CreateId"/>.</summary>
     public required string Id { get; init; }

@@ -103,8 +103,28 @@ internal sealed class TermMover(
         return isLoop ? TermMovePlan.DescribeLoop(from, to) : null;
     }
 
-    private Task<Result<SiteRecord>> WriteAsync(string kind, string key, Term? record) =>
-        store.ChangeAsync<Term>(kind, key, _ => record, null, CancellationToken.None);
+    /// <summary>Call it before a term is written, because that may replace the redirect of a former name.</summary>
+    public async Task NoteReuseAsync(string kind, string key)
+    {
+        var known = kind == SiteRecordKinds.Section ? await store.FindAsync(kind, key, CancellationToken.None) : null;
+        if (known?.Read<Term>() is not { MovedTo: { } target, IsMerged: false })
+            return;
+        var reuse = new ReusedSection(key, SectionLimit.ToPath(target), time.Now());
+        await store.ChangeAsync<ReusedSection>(
+            SiteRecordKinds.ReusedSection,
+            $"{key}/{known.Stamp}",
+            earlier => earlier ?? reuse,
+            null,
+            CancellationToken.None
+        );
+    }
+
+    private async Task WriteAsync(string kind, string key, Term? record)
+    {
+        if (record?.MovedTo is null)
+            await NoteReuseAsync(kind, key);
+        await store.ChangeAsync<Term>(kind, key, _ => record, null, CancellationToken.None);
+    }
 
     // This process's replica may lack what another has just written.
     private async Task<Taxonomy> ReadStoredAsync(TermSet set)

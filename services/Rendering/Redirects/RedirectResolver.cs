@@ -36,6 +36,25 @@ internal sealed class RedirectResolver(IReadModel model, SiteRecords records, Si
             ?? (variant is null ? null : await FollowVariantAsync(key, variant, cancellation));
     }
 
+    /// <summary>The URLs of a claim that are live, gone, or redirect to another page.</summary>
+    public async Task<List<string>> ListTakenAsync(UrlClaim claim, CancellationToken cancellation)
+    {
+        var taken = new List<string>();
+        foreach (var url in claim.Urls)
+        {
+            var key = FormerUrl.ToKey(url)!;
+            var found = await ResolveAsync(key, cancellation)
+                ?? (FormerUrl.Split(key) is (var path, []) ? await ProbeAsync(path, cancellation) : null);
+            if (
+                found is { Status: not StatusCodes.Status404NotFound }
+                && found.Location != claim.Path
+                && key != FormerUrl.ToKey(claim.Path)
+            )
+                taken.Add(url);
+        }
+        return taken;
+    }
+
     /// <summary>Follows the first key that is known to the end of its chain; null if none is, or in a loop.</summary>
     public async Task<PageResponse?> FollowAsync(IEnumerable<string> keys, CancellationToken cancellation)
     {

@@ -12,6 +12,9 @@ internal static class RedirectRoutes
     {
         pages.AddEndpointFilter(RedirectAsync);
         pages.MapGet(FormerUrl.LookupPath, LookUpAsync);
+        pages.MapPost(UrlClaim.CheckPath, (UrlClaim claim, RedirectResolver resolver, CancellationToken cancellation) =>
+            resolver.ListTakenAsync(claim, cancellation)
+        );
     }
 
     private static async ValueTask<object?> RedirectAsync(

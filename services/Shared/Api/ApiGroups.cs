@@ -1,11 +1,10 @@
 using System.Runtime.CompilerServices;
-using Broadsheet.Contracts;
 
 namespace Broadsheet.Api;
 
 /// <summary>
-/// The route groups that the modules of Ingestion's program share. There is one of each, so that a filter which one
-/// module adds covers the endpoints of all.
+/// The route groups that the modules of Ingestion's program share. There is one of each, so that its filters cover
+/// the endpoints of all.
 /// </summary>
 public static class ApiGroups
 {
@@ -23,12 +22,23 @@ public static class ApiGroups
         {
             var api = root.MapGroup("/api").RequireAuthorization(KeyPolicy).ProducesProblem(401).ProducesProblem(403);
             api.AcceptUnlabelledJson();
+            api.AddEndpointFilter(
+                async (invocation, next) => UnknownFields.Report(invocation.HttpContext, await next(invocation))
+            );
+            api.AddEndpointFilter(RightsFilter.InvokeAsync);
             return api;
         });
 
+    /// <summary>A group of endpoints below <c>/api</c> with the same <see cref="EndpointRights"/>.</summary>
+    public static RouteGroupBuilder GetApi(
+        this IEndpointRouteBuilder routes,
+        SectionReach reach,
+        EndpointEffect effect = EndpointEffect.Public
+    ) => routes.GetApi().MapGroup("").Declare(reach, effect);
+
     /// <summary>The endpoints below <c>/api</c> that need the scope <c>operate</c>.</summary>
     public static RouteGroupBuilder GetOperatorApi(this IEndpointRouteBuilder routes) =>
-        routes.GetApi().MapGroup("").RequireScope(KeyScope.Operate);
+        routes.GetApi(SectionReach.Site).RequireScope(KeyScope.Operate);
 
     /// <summary>The operators' pages below <c>/ops</c>.</summary>
     public static RouteGroupBuilder GetOpsPages(this IEndpointRouteBuilder routes) =>
@@ -37,17 +47,5 @@ public static class ApiGroups
                 .ExcludeFromDescription()
                 .RequireAuthorization(OperatorPolicy)
                 .RequireScope(KeyScope.Operate)
-        );
-
-    /// <summary>Closes an endpoint to keys with a section limit.</summary>
-    public static RouteHandlerBuilder RequireAllSections(this RouteHandlerBuilder endpoint) =>
-        endpoint.AddEndpointFilter(
-            async (context, next) =>
-                RequestActor.GetSections(context.HttpContext.Request) is null
-                    ? await next(context)
-                    : new Problem(
-                        "This can change articles of every section. Use a key without a section limit.",
-                        StatusCodes.Status403Forbidden
-                    ).ToHttpResult()
         );
 }

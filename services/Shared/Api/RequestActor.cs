@@ -20,7 +20,10 @@ public static class RequestActor
             GetName(request),
             key.Scopes?.Split(' ', StringSplitOptions.RemoveEmptyEntries) ?? KeyScope.All,
             key.Sections?.Split(' ')
-        );
+        )
+        {
+            IsReviewed = IsReviewed(request),
+        };
     }
 
     /// <summary>The sections to which the key is limited, see <see cref="Site.SectionLimit"/>.</summary>
@@ -34,4 +37,11 @@ public static class RequestActor
     /// <summary>Whether the client may be told what is not public.</summary>
     public static bool MayRead(HttpRequest request) =>
         KeyScope.Includes(request.HttpContext.Features.Get<ApiKeyRecord>()?.Scopes, KeyScope.Read);
+
+    /// <summary>Whether all that the key sends is reviewed.</summary>
+    public static bool IsReviewed(HttpRequest request) => GetPolicy(request).Policy == SourcePolicy.ReviewAll;
+
+    /// <summary>Whether Newsroom sends the request for a person who has signed in there.</summary>
+    public static bool IsSignedInPerson(HttpRequest request) =>
+        request.HttpContext.Features.Get<OnBehalfOf>() is not null;
 }

@@ -1,7 +1,9 @@
+using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Formats;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Site;
+using Broadsheet.Web;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
@@ -15,13 +17,28 @@ public static class RequestBody
     public static Task<Result<byte[]>> ReadBytesAsync(HttpRequest request) =>
         LimitedBody.ReadAsync(request, ArticleFile.MaxBytes, "Refer to pictures and videos by their URL.");
 
-    /// <summary>Reads the body as JSON.</summary>
+    /// <summary>
+    /// Reads the body as JSON. The response names unknown fields. One that asks to hide something is rejected where
+    /// the request would publish it.
+    /// </summary>
     public static async Task<Result<T>> ReadJsonAsync<T>(HttpRequest request)
         where T : class
     {
         var bytes = await ReadBytesAsync(request);
         var site = request.HttpContext.RequestServices.GetRequiredService<IOptions<SiteOptions>>().Value;
-        return bytes.Ok ? JsonInput.Parse<T>(bytes.Value, site.FindZone()) : bytes.Problem;
+        var parsed = bytes.Then(json => JsonInput.Parse<T>(json, site.FindZone()));
+        if (!parsed.Ok || JsonInput.Parse<Dictionary<string, JsonElement>>(bytes.Value).Value is not { } fields)
+            return parsed;
+        var hiding = UnknownFields
+            .Note<T>(request.HttpContext, fields)
+            .FirstOrDefault(UnknownFields.SuggestsHiding)
+            .Key;
+        return hiding is not null && EndpointRights.Find(request.HttpContext).Effect == EndpointEffect.Public
+            ? new Problem(
+                $"{hiding}: this endpoint has no such field, so nothing would be hidden. Nothing was changed. "
+                    + "/api/openapi.json lists its fields."
+            )
+            : parsed;
     }
 
     /// <summary>Reads the body as JSON. An empty body counts as an empty object.</summary>

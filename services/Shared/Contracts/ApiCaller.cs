@@ -5,4 +5,8 @@ namespace Broadsheet.Contracts;
 /// <param name="Name">Its name in version histories.</param>
 /// <param name="Scopes">Its scopes.</param>
 /// <param name="Sections">Paths of the sections that it reaches; null for all.</param>
-public sealed record ApiCaller(string Id, string Name, IReadOnlyList<string> Scopes, IReadOnlyList<string>? Sections);
+public sealed record ApiCaller(string Id, string Name, IReadOnlyList<string> Scopes, IReadOnlyList<string>? Sections)
+{
+    /// <summary>Whether all that it sends is reviewed: its key has the policy <c>review-all</c>.</summary>
+    public bool IsReviewed { get; init; }
+}

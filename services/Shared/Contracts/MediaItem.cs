@@ -1,7 +1,7 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>A picture, video or sound file in the media library. All texts are plain.</summary>
-public sealed record MediaItem
+public sealed record MediaItem : IRedactable
 {
     /// <summary>Its id; that of a picture goes in <c>pictures[].mediaId</c> of an article.</summary>
     public required string Id { get; init; }
@@ -59,4 +59,19 @@ public sealed record MediaItem
 
     /// <summary>Length of a video or sound file in seconds.</summary>
     public double? Duration { get; init; }
+
+    object IRedactable.Redact() =>
+        new MediaItem
+        {
+            Id = Id,
+            Version = Version,
+            Kind = Kind,
+            Url = Url,
+            Added = Added,
+            RightsEnd = RightsEnd,
+            Focus = Focus,
+            IsOffline = IsOffline,
+            Width = Width,
+            Height = Height,
+        };
 }

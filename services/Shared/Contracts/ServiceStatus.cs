@@ -17,4 +17,8 @@ public sealed record ServiceStatus(
     IReadOnlyDictionary<string, string> Warnings,
     string? Version,
     double ClockDifference
-);
+)
+{
+    /// <summary>Its <c>bus</c>, and its <c>database</c> if it keeps data that cannot be rebuilt.</summary>
+    public IReadOnlyDictionary<string, string> Backends { get; init; } = new Dictionary<string, string>();
+}

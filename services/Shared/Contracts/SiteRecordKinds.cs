@@ -5,6 +5,10 @@ public static class SiteRecordKinds
 {
     public const string Settings = "settings";
     public const string Section = "section";
+
+    /// <summary>The former name of a renamed section that another section has taken.</summary>
+    public const string ReusedSection = "reusedSection";
+
     public const string Topic = "topic";
     public const string Author = "author";
 
@@ -19,5 +23,6 @@ public static class SiteRecordKinds
     public const string Redirect = "redirect";
 
     /// <summary>The kinds that every process keeps in memory.</summary>
-    public static IReadOnlyList<string> InMemory { get; } = [Settings, Section, Topic, Author, Page, Front, Picture];
+    public static IReadOnlyList<string> InMemory { get; } =
+    [Settings, Section, Topic, Author, Page, Front, Picture, ReusedSection];
 }

@@ -1,7 +1,7 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>A static page, as the API gives it. Lists leave out its body and pictures.</summary>
-public sealed record StaticPageReport
+public sealed record StaticPageReport : IRedactable
 {
     /// <summary>Names it in the API: its path with dots, <c>about.team</c>.</summary>
     public required string Id { get; init; }
@@ -47,4 +47,21 @@ public sealed record StaticPageReport
 
     /// <summary>After a change: what was left out or done besides, one sentence each.</summary>
     public IReadOnlyList<string>? Changes { get; init; }
+
+    object IRedactable.Redact() =>
+        IsDraft
+            ? new StaticPageReport
+            {
+                Id = Id,
+                Path = Path,
+                Url = Url,
+                Title = "",
+                Language = "und",
+                IsDraft = true,
+                IsHidden = IsHidden,
+                Order = Order,
+                Version = Version,
+                Changes = Changes,
+            }
+            : this;
 }

@@ -4,6 +4,7 @@ using Broadsheet.Hosting.Messaging;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
@@ -20,6 +21,7 @@ namespace Broadsheet.Hosting;
 /// without it. A process that is stopping is not ready, but serves the requests that still come.</item>
 /// </list>
 /// A body is <c>{"status":"unhealthy","missing":{"store":"why"},"warnings":{},"bus":"connected","version":"1.0.0"}</c>.
+/// Its field <c>backends</c> lets <c>doctor</c> find a process that lacks the setting for the broker or the database.
 /// A warning does not take a process out of service: status <c>degraded</c> with 200. Anyone may read these answers, so
 /// the errors themselves are only in the log.
 /// </summary>
@@ -162,9 +164,17 @@ public static partial class Health
                 warnings,
                 bus = warnings.ContainsKey(BusCheckName) ? "disconnected" : "connected",
                 version = ProductVersion.Current,
+                backends = ListBackends(context.RequestServices.GetRequiredService<IConfiguration>()),
             }
         );
     }
+
+    private static Dictionary<string, string> ListBackends(IConfiguration configuration) =>
+        new()
+        {
+            ["bus"] = configuration.GetConnectionString("RabbitMQ") is { Length: > 0 } ? "rabbitmq" : "memory",
+            ["database"] = configuration.GetConnectionString("MongoDB") is { Length: > 0 } ? "mongodb" : "sqlite",
+        };
 
     // Descriptions of the libraries' own checks contain addresses and errors.
     private static string DescribeFailure(HealthReportEntry entry) =>

@@ -36,7 +36,7 @@ public sealed class ServiceOptions
         set => field = string.IsNullOrWhiteSpace(value) ? null : value;
     }
 
-    /// <summary>URL of Ingestion.</summary>
+    /// <summary>URL of Ingestion; by default <c>http://ingestion:8080</c>.</summary>
     [Url]
     public string? Ingestion
     {
@@ -44,7 +44,7 @@ public sealed class ServiceOptions
         set => field = string.IsNullOrWhiteSpace(value) ? null : value;
     }
 
-    /// <summary>URL of Storage.</summary>
+    /// <summary>URL of Storage; by default <c>http://storage:8080</c>.</summary>
     [Url]
     public string? Storage
     {
@@ -52,7 +52,7 @@ public sealed class ServiceOptions
         set => field = string.IsNullOrWhiteSpace(value) ? null : value;
     }
 
-    /// <summary>URL of Search.</summary>
+    /// <summary>URL of Search; by default <c>http://search:8080</c>.</summary>
     [Url]
     public string? Search
     {
@@ -68,7 +68,7 @@ public sealed class ServiceOptions
         set => field = string.IsNullOrWhiteSpace(value) ? null : value;
     }
 
-    /// <summary>URL of Rendering.</summary>
+    /// <summary>URL of Rendering; by default <c>http://rendering:8080</c>.</summary>
     [Url]
     public string? Rendering
     {

@@ -17,6 +17,12 @@ public sealed class PictureRules(SiteRecords records, TimeProvider time)
     /// <summary>Whether the right to show the picture has ended.</summary>
     public bool HasEnded(string? mediumId) => Find(mediumId)?.RightsEnd is { } end && end <= time.GetUtcNow();
 
+    /// <summary>Whether a published static page shows the picture, which then outlives its articles.</summary>
+    public bool IsOnPublicPage(string mediumId) =>
+        records
+            .List<StaticPage>(SiteRecordKinds.Page)
+            .Values.Any(page => !page.IsDraft && page.Pictures.Any(picture => picture.MediaId == mediumId));
+
     /// <summary>The picture as readers get it: null if its right has ended, else with the chosen focal point.</summary>
     public Picture? Apply(Picture? picture) =>
         picture is null || HasEnded(picture.MediaId) ? null

@@ -150,13 +150,13 @@ public sealed class Taxonomy
     public bool IsInLoop(TermKind kind, IReadOnlyList<string> names) => FollowMoves(kind, names) is null;
 
     /// <summary>
-    /// A <see cref="SectionLimit"/> with the new paths of its renamed sections. It does not follow a merge, which would
-    /// widen it to the articles of another section.
+    /// A <see cref="SectionLimit"/> with the new paths of its renamed sections, and with their names in other editions.
+    /// It does not follow a merge, which would widen it to the articles of another section.
     /// </summary>
     public string? FollowRenames(string? limit) =>
-        limit is null || readRecords(TermKind.Section).Count == 0
-            ? limit
-            : string.Join(' ', limit.Split(' ').SelectMany(ListRenames).Distinct());
+        limit is null
+            ? null
+            : string.Join(' ', limit.Split(' ').SelectMany(ListRenames).SelectMany(ListEditionPaths).Distinct());
 
     /// <summary>The top-level sections that are listed, or that have a colour or names of their own.</summary>
     internal List<SectionOptions> CreateSectionOptions()
@@ -182,6 +182,17 @@ public sealed class Taxonomy
                     Colour = section.Value.Colour ?? new(),
                 }),
         ];
+    }
+
+    // A name may also be a section of its own in the first edition.
+    private IEnumerable<string> ListEditionPaths(string path)
+    {
+        var top = path.Split('/')[0];
+        var names = Find(TermKind.Section, top)?.EditionNames?.Values.Select(name => Slug.Create(name)) ?? [];
+        return names
+            .Where(slug => slug.Length > 0 && Find(TermKind.Section, slug) is null)
+            .Select(slug => slug + path[top.Length..])
+            .Prepend(path);
     }
 
     // The path itself, then each later one.

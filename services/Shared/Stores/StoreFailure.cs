@@ -58,7 +58,8 @@ internal readonly record struct StoreFailure(int Status, string Detail)
     /// <summary>The store does not answer.</summary>
     public static readonly StoreFailure Unavailable = new(
         StatusCodes.Status503ServiceUnavailable,
-        "The database does not answer, so the request was not stored. Send it again in a few seconds."
+        "The database does not answer, so it is unknown whether the request took effect. "
+            + "Send it again in a few seconds."
     );
 
     /// <summary>Whether the disk is full.</summary>

@@ -16,7 +16,7 @@ namespace Broadsheet.Storage.Articles;
 /// is only a deletion mark; services need its words and posts to remove it and to show it again. Only
 /// services get the tombstones of samples. With <c>cursor</c>, empty at first, the export can be resumed: after
 /// each page comes a line with a JSON string, which is the <c>cursor</c> to go on from. The header <c>Total-Count</c>
-/// then has the number of articles.
+/// then has the number of articles. With <c>asEvents</c>, a service gets each line with all fields of its event.
 /// </summary>
 internal static class ArticleExport
 {
@@ -45,6 +45,7 @@ internal static class ArticleExport
     {
         var cancellation = context.RequestAborted;
         var isRedacted = context.Request.Query.ContainsKey("redact");
+        var isAsEvents = context.Request.Query.ContainsKey("asEvents") && !isRedacted;
         var sections = SectionLimit.ReadHeader(context.Request);
         if (ParseSince(context.Request.Query["since"], site.Value) is not { } storedAfter)
         {
@@ -110,6 +111,8 @@ internal static class ArticleExport
                     Article = isMark ? ToDeletionMark(stored.ToPublic()) : stored.ToPublic(),
                     StoredAt = stored.StoredAt,
                     Posts = livePosts,
+                    FirstPublicVersion = isAsEvents ? stored.FirstPublicVersion : null,
+                    IsRefiled = isAsEvents && stored.RefiledVersion == stored.Article.Version ? true : null,
                 },
                 JsonDefaults.Options,
                 cancellation

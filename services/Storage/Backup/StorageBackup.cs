@@ -6,6 +6,7 @@ using Broadsheet.Storage.Articles;
 using Broadsheet.Storage.Copies;
 using Broadsheet.Storage.LivePosts;
 using Broadsheet.Storage.Media;
+using MassTransit;
 
 namespace Broadsheet.Storage.Backup;
 
@@ -108,9 +109,25 @@ internal static class StorageBackup
             Service,
             BackupPartNames.KilledPictures,
             (provider, cancellation) => provider.GetRequiredService<IMediaStore>().ListKilledAsync(cancellation),
-            (provider, picture, cancellation) =>
-                GetJournal(provider).KillAsync(provider.GetRequiredService<IMediaStore>(), picture, cancellation),
+            RestoreKillAsync,
             changes: (_, provider) => FindEach(provider, provider.GetRequiredService<IMediaStore>().FindKilledAsync)
+        );
+    }
+
+    // A site that continues a restore may have served the picture already.
+    private static async Task RestoreKillAsync(
+        IServiceProvider provider,
+        KilledPicture picture,
+        CancellationToken cancellation
+    )
+    {
+        var media = provider.GetRequiredService<IMediaStore>();
+        await GetJournal(provider).KillAsync(media, picture, cancellation);
+        await PictureKill.PurgeAsync(
+            picture.Id,
+            provider.GetRequiredService<IBus>(),
+            provider.GetRequiredService<TimeProvider>(),
+            cancellation
         );
     }
 

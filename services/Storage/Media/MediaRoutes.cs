@@ -54,7 +54,7 @@ internal static class MediaRoutes
                 $"There is no rendition {name}. Use one of the widths {string.Join(", ", Rendition.Widths)}, "
                     + "for example /media/{id}/640.avif."
             );
-        if (rules.HasEnded(id) || await articles.MediumUses.IsWithdrawnAsync(id, cancellation))
+        if (rules.HasEnded(id) || await IsWithdrawnAsync(id, articles, rules, cancellation))
             return CreateWithdrawnResult(context.Response);
         if (await store.FindRenditionAsync(id, name, cancellation) is { } existing)
         {
@@ -103,11 +103,19 @@ internal static class MediaRoutes
         // The article may be withdrawn, and the CDN purged, while the request waits for its rendition.
         return await renditions.CreateRenditionAsync(medium, quick, client, cancellation) is not { } created
                 ? NotFound("There is no such picture.")
-            : rules.HasEnded(id) || await articles.MediumUses.IsWithdrawnAsync(id, cancellation)
+            : rules.HasEnded(id) || await IsWithdrawnAsync(id, articles, rules, cancellation)
                 ? CreateWithdrawnResult(context.Response)
             : quick == rendition ? CreateContentResult(id, rendition, created, context.Response)
             : CreateTemporaryResult(id, quick, created, context.Response);
     }
+
+    /// <summary>Whether only withdrawn articles use a picture.</summary>
+    public static async Task<bool> IsWithdrawnAsync(
+        string id,
+        IArticleStore articles,
+        PictureRules rules,
+        CancellationToken cancellation
+    ) => await articles.MediumUses.IsWithdrawnAsync(id, cancellation) && !rules.IsOnPublicPage(id);
 
     // Not cached, because the picture returns with its article.
     private static ProblemHttpResult CreateWithdrawnResult(HttpResponse response)

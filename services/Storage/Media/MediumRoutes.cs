@@ -25,6 +25,7 @@ internal static class MediumRoutes
         string[] ids,
         IMediaStore store,
         RecordingStore recordings,
+        PictureRules rules,
         IArticleStore articles,
         CancellationToken cancellation
     ) =>
@@ -34,7 +35,7 @@ internal static class MediumRoutes
                     id,
                     await store.FindAsync(id, cancellation) is not null
                         || await recordings.FindAsync(id, cancellation) is not null,
-                    await articles.MediumUses.IsWithdrawnAsync(id, cancellation)
+                    await MediaRoutes.IsWithdrawnAsync(id, articles, rules, cancellation)
                 ))
         );
 

@@ -25,6 +25,18 @@ internal static class PictureKill
     /// <summary>The tag under which a CDN keeps the renditions of a picture.</summary>
     public static string GetPageTag(string id) => "media:" + id;
 
+    /// <summary>Has gateways and the CDN drop a file, and not serve it stale.</summary>
+    public static Task PurgeAsync(string id, IBus bus, TimeProvider time, CancellationToken cancellation) =>
+        bus.PublishCancellableAsync(
+            new PagesChanged
+            {
+                Tags = [GetPageTag(id)],
+                Gone = [GetPageTag(id)],
+                ChangedAt = time.Now(),
+            },
+            cancellation
+        );
+
     /// <summary><c>POST /articles/media/{id}/kill?by=&amp;reason=</c>. Can be repeated.</summary>
     public static async Task<IResult> KillAsync(
         string id,
@@ -61,15 +73,7 @@ internal static class PictureKill
             () => media.RecordKillAsync(killed, cancellation),
             cancellation
         );
-        await bus.PublishCancellableAsync(
-            new PagesChanged
-            {
-                Tags = [GetPageTag(id)],
-                Gone = [GetPageTag(id)],
-                ChangedAt = time.Now(),
-            },
-            cancellation
-        );
+        await PurgeAsync(id, bus, time, cancellation);
         var changed = new List<string>();
         foreach (var article in await articles.FindByMediumAsync(id, cancellation))
         {

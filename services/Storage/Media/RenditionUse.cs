@@ -11,7 +11,8 @@ namespace Broadsheet.Storage.Media;
 internal sealed record RenditionUse(string Id, DateTimeOffset Oldest, IReadOnlyList<RenditionUse.Entry> Times)
     : IDocument
 {
-    public static DocumentSchema<RenditionUse> Schema { get; } = new("renditionUses", [nameof(Oldest)]);
+    public static DocumentSchema<RenditionUse> Schema { get; } =
+        new("renditionUses", [nameof(Oldest)]) { Holds = HeldData.None };
 
     /// <summary>The last picture that the pass over pictures without a record has done.</summary>
     public string? Position { get; init; }

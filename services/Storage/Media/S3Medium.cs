@@ -10,5 +10,5 @@ namespace Broadsheet.Storage.Media;
 /// <param name="IsComplete">False while a move copies it. Until then the record counts for nothing else.</param>
 internal sealed record S3Medium(string Id, Medium Medium, string Location, bool IsComplete) : IDocument
 {
-    public static DocumentSchema<S3Medium> Schema { get; } = new("s3Media");
+    public static DocumentSchema<S3Medium> Schema { get; } = new("s3Media") { Holds = HeldData.Picture };
 }

@@ -8,5 +8,8 @@ namespace Broadsheet.Storage.Recordings;
 /// <param name="Since">Start of the upload or deletion.</param>
 internal sealed record LooseChunks(string Id, bool IsInS3, DateTimeOffset Since) : IDocument
 {
-    public static readonly DocumentSchema<LooseChunks> Schema = new("looseChunks", [nameof(Since)]);
+    public static readonly DocumentSchema<LooseChunks> Schema = new("looseChunks", [nameof(Since)])
+    {
+        Holds = HeldData.None,
+    };
 }

@@ -1,12 +1,19 @@
 using System.Runtime.CompilerServices;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Backup;
+using Broadsheet.Storage.Media;
 using Broadsheet.Stores.Documents;
+using MassTransit;
 
 namespace Broadsheet.Storage.Recordings;
 
 /// <summary>Backs recordings up as one record for each chunk. A routine backup reads only the new recordings.</summary>
-internal sealed class RecordingBackup(DocumentCollection<StoredRecording> recordings, RecordingStore store)
+internal sealed class RecordingBackup(
+    DocumentCollection<StoredRecording> recordings,
+    RecordingStore store,
+    IBus bus,
+    TimeProvider time
+)
 {
     public static void Add(IServiceCollection services, string service) =>
         services
@@ -16,6 +23,7 @@ internal sealed class RecordingBackup(DocumentCollection<StoredRecording> record
                 StoredRecording.Schema.Name,
                 (backup, cancellation) => backup.ReadAsync(new(), cancellation),
                 (backup, chunk, cancellation) => backup.RestoreAsync(chunk, cancellation),
+                (backup, chunkId, cancellation) => backup.RemoveAsync(chunkId.Split('/')[0], cancellation),
                 changes: (backup, _) => backup.GetChanges()
             );
 
@@ -26,6 +34,12 @@ internal sealed class RecordingBackup(DocumentCollection<StoredRecording> record
 
     private Task RestoreAsync(Chunk chunk, CancellationToken cancellation) =>
         store.RestoreAsync(chunk.Recording, chunk.Index, chunk.Content, cancellation);
+
+    private async Task RemoveAsync(string id, CancellationToken cancellation)
+    {
+        if (await store.DeleteAsync(id, cancellation))
+            await PictureKill.PurgeAsync(id, bus, time, cancellation);
+    }
 
     private async IAsyncEnumerable<Chunk> ReadAsync(
         DocumentQuery query,

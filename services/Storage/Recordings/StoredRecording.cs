@@ -12,6 +12,7 @@ internal sealed record StoredRecording(string Id, Recording Facts, string File, 
 {
     public static readonly DocumentSchema<StoredRecording> Schema = new("recordings", [nameof(File)])
     {
+        Holds = HeldData.Picture,
         IsJournaled = true,
     };
 }

@@ -42,6 +42,9 @@ internal sealed class HostedProgram(
     /// <summary>Stands for the <c>module.json</c> of a test's module.</summary>
     public ModuleManifest? AddedManifest { get; init; }
 
+    /// <summary>The services of the running program.</summary>
+    public IServiceProvider Services => host!.Services;
+
     /// <inheritdoc />
     public override bool IsRunning => !main.IsCompleted;
 

@@ -343,6 +343,15 @@ public sealed class EventFormatTests
                 ],
                 IsStopping = true,
             },
+            new ActPerformed
+            {
+                Id = Guid.Parse("019ded00-0000-7000-8000-000000000001"),
+                Action = "article.killed",
+                SubjectId = "abcdefghijklmnop",
+                KeyId = "0123456789ab",
+                By = "Legal desk",
+                PerformedAt = Noon,
+            },
             new ArticlesRead
             {
                 Gateway = "gateway-1/1",

@@ -52,7 +52,14 @@ internal sealed class PollingServices : IDisposable
         var storage = new StorageClient(
             network,
             null!,
-            new IntakeProgress(new(Acceptances, bus, this.options, time), Acceptances, null!, this.options, null!)
+            new IntakeProgress(
+                new(Acceptances, bus, this.options, time),
+                Acceptances,
+                null!,
+                null!,
+                this.options,
+                null!
+            )
         );
         var intake = new ArticleIntake(
             outbox,

@@ -5,7 +5,11 @@ namespace Broadsheet.Ingestion.Intake.Acceptances;
 /// <summary>Keeps for the receipts what was removed from or changed in the newest copy of an article.</summary>
 internal sealed class ChangeLog(DocumentCollection<ChangeLog.Entry> entries)
 {
-    public static readonly DocumentSchema<Entry> Schema = new("changes") { Merge = (_, restored) => restored };
+    public static readonly DocumentSchema<Entry> Schema = new("changes")
+    {
+        Holds = HeldData.Article,
+        Merge = (_, restored) => restored,
+    };
 
     /// <param name="Id">Id of the article.</param>
     /// <param name="Fingerprint">The copy that was changed. So a later copy without changes needs no write.</param>

@@ -19,16 +19,21 @@ internal static class ArticleOrdersApi
     public static void MapArticleOrders(this RouteGroupBuilder api)
     {
         api.MapDelete("/articles/{id}", DeleteAsync)
+            .Declare(SectionReach.Article, EndpointEffect.Private)
+            .Audit("article.killed")
             .RequireScope(KeyScope.Kill)
             .WithSummary("Take an article off the site; no source can bring it back, only /revive")
             .ProducesProblem(404);
         api.MapPost("/articles/{id}/kill", KillAsync)
+            .Declare(SectionReach.Article, EndpointEffect.Private)
+            .Audit("article.killed")
             .Accepts<KillRequest>(isOptional: true, "application/json")
             .RequireScope(KeyScope.Kill)
             .WithSummary("Kill an article: like DELETE, with a reason for editors and a note for readers")
             .ProducesProblem(400)
             .ProducesProblem(404);
         api.MapPost("/articles/{id}/revive", ReviveAsync)
+            .Audit("article.revived")
             .Accepts<ReasonRequest>(isOptional: true, "application/json")
             .RequireScope(KeyScope.Kill)
             .WithSummary("Revive a killed article unchanged")
@@ -36,7 +41,7 @@ internal static class ArticleOrdersApi
             .ProducesProblem(404);
         api.MapPut("/articles/{id}/pin", PinAsync)
             .Accepts<PinRequest>("application/json")
-            .RequireAllSections()
+            .Declare(SectionReach.Site)
             .WithSummary("Pin an article to a position at the top of the home page, with an optional expiry")
             .ProducesProblem(400)
             .ProducesProblem(404);

@@ -7,6 +7,7 @@ using Broadsheet.Hosting.Backup;
 using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Ingestion.Sources.Agencies;
 using Broadsheet.Site;
+using Broadsheet.Text;
 
 namespace Broadsheet.Ingestion.Intake.Api;
 
@@ -71,7 +72,8 @@ internal static class ArticlePatch
                     ArticleNotes.Clean(sent.Notes, current.Notes, current.Language, now),
                     site,
                     now,
-                    changes
+                    changes,
+                    isPatch: true
                 )
             )
             .Then<ArticleEdit>(edit => edit with { Fields = named });
@@ -113,9 +115,12 @@ internal static class ArticlePatch
         IReadOnlyList<ArticleNote> notes,
         SiteOptions site,
         DateTimeOffset now,
-        List<string>? changes
+        List<string>? changes,
+        bool isPatch = false
     )
     {
+        if (isPatch && fields.Contains("slug") && PlainText.ToLine(sent.Slug) is { } words && Slug.Create(words) is "")
+            return new Problem("slug: give letters or digits, like bridge-closed, or null for the headline's words.");
         var isRedated = fields.Contains("firstPublished");
         if (isRedated && ArticleNormalizer.IsComing(sent.FirstPublished, now) && sent.FirstPublished != sent.Embargo)
             return new Problem("firstPublished: this time has not come yet. To schedule the article, set embargo.");

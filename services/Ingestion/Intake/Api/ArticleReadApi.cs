@@ -16,6 +16,7 @@ internal static class ArticleReadApi
     public static void MapArticleReads(this RouteGroupBuilder api)
     {
         Forward(HttpMethods.Get, "/articles", "/articles/list")
+            .Declare(SectionReach.Handler)
             .AddEndpointFilter(
                 async (context, next) =>
                     ReviewApi.IsQueueRequest(context.HttpContext.Request)
@@ -84,6 +85,7 @@ internal static class ArticleReadApi
             .WithSummary("Read one post of a live blog")
             .Produces<LivePost>();
         Forward(HttpMethods.Get, "/export", "/articles/export")
+            .Declare(SectionReach.Handler)
             .WithSummary("Export all published articles as NDJSON; since limits it to later changes")
             .WithMetadata(ApiParameter.Since)
             .Produces<ArticlePublished>(200, "application/x-ndjson");
@@ -123,7 +125,6 @@ internal static class ArticleReadApi
             .WaitForArticleAsync(id, context.RequestAborted);
         var storage = context.RequestServices.GetRequiredService<StorageClient>();
         var preview = await storage.PreviewChangeAsync(id, kind, change, context.RequestAborted);
-        context.Response.Headers.CacheControl = "no-store";
         return preview.Ok
             ? TypedResults.Ok(
                 new PendingChange(ArticleDocument.FromArticle(preview.Value.Article), preview.Value.Difference!)

@@ -17,6 +17,7 @@ internal static class ArticlesApi
     public static void MapArticles(this RouteGroupBuilder api)
     {
         api.MapPost("/articles", PostAsync)
+            .Declare(SectionReach.Handler, EndpointEffect.Private)
             .Accepts<ArticleRequest>(
                 "application/json",
                 ArticleFile.LinesMediaType,
@@ -54,6 +55,9 @@ internal static class ArticlesApi
         TimeProvider time
     )
     {
+        // With a version, the article is changed at once.
+        if (request.Headers.IfMatch.Count > 0 && RequestActor.IsReviewed(request))
+            return RightsFilter.NeedsReview.ToHttpResult();
         if (ArticleLinesApi.IsLinesRequest(request))
             return await ArticleLinesApi.AcceptLinesAsync(request, intake, store, site, options, time);
         var sent = await ReadAsync(request, site.Value);

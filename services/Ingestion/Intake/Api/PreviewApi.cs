@@ -50,7 +50,6 @@ internal sealed class PreviewApi(
             if (!preview.Ok)
                 return preview.Problem.ToHttpResult();
             var ignored = ArticleStatement.FindIgnored(sent.Value);
-            request.HttpContext.Response.Headers.CacheControl = "no-store";
             return TypedResults.Ok(
                 preview.Value with
                 {

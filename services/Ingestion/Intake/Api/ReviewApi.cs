@@ -1,7 +1,6 @@
 using System.Globalization;
 using Broadsheet.Api;
 using Broadsheet.Contracts;
-using Broadsheet.Formats.Agency;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Site;
@@ -31,29 +30,6 @@ internal static class ReviewApi
                 .ProducesProblem(409)
                 .ProducesProblem(412);
     }
-
-    /// <summary>
-    /// Keeps a key whose articles are all reviewed from changing any article directly. It may still kill.
-    /// </summary>
-    public static void RequireUnreviewedKey(this RouteGroupBuilder api) =>
-        api.AddEndpointFilter(
-            async (context, next) =>
-                context.HttpContext is { Request: var request } http
-                && RequestActor.GetPolicy(request).Policy == SourcePolicy.ReviewAll
-                && request.Path.StartsWithSegments("/api/articles", StringComparison.OrdinalIgnoreCase)
-                && (http.GetRouteValue("id") is not null || request.Headers.IfMatch.Count > 0)
-                && !HttpMethods.IsGet(request.Method)
-                && (
-                    ScopePolicy.GetScope(http) != KeyScope.Kill
-                    || request.Path.Value!.TrimEnd('/').EndsWith("/revive", StringComparison.OrdinalIgnoreCase)
-                )
-                    ? new Problem(
-                        "Everything that this key sends is reviewed, so it cannot change or release an article. "
-                            + "Send the whole article to POST /api/articles, without If-Match.",
-                        StatusCodes.Status403Forbidden
-                    ).ToHttpResult()
-                    : await next(context)
-        );
 
     /// <summary>Tells a client that wants to edit or kill an item in review what it can do instead.</summary>
     public static void ExplainItemsInReview(this RouteGroupBuilder api) =>
@@ -134,7 +110,6 @@ internal static class ReviewApi
                 }.AddDetails(article)
             );
         }
-        request.HttpContext.Response.Headers.CacheControl = "no-store";
         return TypedResults.Ok(
             new ArticleListPage(listed, found.Value.Count > limit ? ReviewDesk.GetCursor(found.Value[limit - 1]) : null)
         );

@@ -1,6 +1,7 @@
 using Broadsheet.Api;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Site;
 
@@ -11,32 +12,23 @@ namespace Broadsheet.Ingestion.Intake.Api;
 /// </summary>
 internal static class SectionFilter
 {
-    /// <summary>Checks every endpoint below <c>/api/articles/{id}</c>, so that a new one cannot forget it.</summary>
-    public static void RequireOwnSection(this RouteGroupBuilder api) =>
-        api.AddEndpointFilter(
-            async (context, next) =>
-            {
-                var http = context.HttpContext;
-                if (
-                    RequestActor.GetSections(http.Request) is not { } sections
-                    || !http.Request.Path.StartsWithSegments("/api/articles", StringComparison.OrdinalIgnoreCase)
-                    || http.GetRouteValue("id") is not string id
-                )
-                    return await next(context);
-                var item = await http
-                    .RequestServices.GetRequiredService<ReviewDesk>()
-                    .FindAsync(id, http.RequestAborted);
-                if (item?.Pending is { } held && !SectionLimit.Includes(sections, held.Article))
-                    return SectionLimit.DescribeRefusal(sections).ToHttpResult();
-                var storage = http.RequestServices.GetRequiredService<StorageClient>();
-                var state = await storage.FindSettledStateAsync(id, http.RequestAborted);
-                var isOnlyInReview =
-                    item?.Pending is not null && state.Problem?.Status == StatusCodes.Status404NotFound;
-                return isOnlyInReview || state.Ok && SectionLimit.Includes(sections, state.Value.Article)
-                    ? await next(context)
-                    : (state.Problem ?? SectionLimit.DescribeRefusal(sections)).ToHttpResult();
-            }
-        );
+    /// <inheritdoc cref="IIntake.CheckSectionAsync"/>
+    public static async Task<Problem?> CheckArticleAsync(
+        IServiceProvider services,
+        string id,
+        string sections,
+        CancellationToken cancellation
+    )
+    {
+        var item = await services.GetRequiredService<ReviewDesk>().FindAsync(id, cancellation);
+        if (item?.Pending is { } held && !SectionLimit.Includes(sections, held.Article))
+            return SectionLimit.DescribeRefusal(sections);
+        var state = await services.GetRequiredService<StorageClient>().FindSettledStateAsync(id, cancellation);
+        var isOnlyInReview = item?.Pending is not null && state.Problem?.Status == StatusCodes.Status404NotFound;
+        return isOnlyInReview || state.Ok && SectionLimit.Includes(sections, state.Value.Article)
+            ? null
+            : state.Problem ?? SectionLimit.DescribeRefusal(sections);
+    }
 
     /// <summary>
     /// The document with the key's limit on its articles. It is refused as a whole, because an item that is left out

@@ -16,7 +16,10 @@ internal sealed record ReviewItem : IDocument
     public static readonly DocumentSchema<ReviewItem> Schema = new(
         "reviews",
         [nameof(State), nameof(Since), nameof(ReleaseAt)]
-    );
+    )
+    {
+        Holds = HeldData.Article | HeldData.Picture,
+    };
 
     /// <summary>Id of the article.</summary>
     public required string Id { get; init; }

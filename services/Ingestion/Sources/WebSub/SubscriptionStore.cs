@@ -5,7 +5,10 @@ namespace Broadsheet.Ingestion.Sources.WebSub;
 /// <summary>The collection of subscriptions, by the id of their source.</summary>
 internal static class SubscriptionStore
 {
-    public static readonly DocumentSchema<Subscription> Schema = new("subscriptions", [Token], [NextRequest]);
+    public static readonly DocumentSchema<Subscription> Schema = new("subscriptions", [Token], [NextRequest])
+    {
+        Holds = HeldData.None,
+    };
 
     private const string Token = nameof(Subscription.Token);
     private const string NextRequest = nameof(Subscription.NextRequest);

@@ -1,10 +1,12 @@
 using System.Security.Cryptography;
 using System.Text;
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Layout;
+using Broadsheet.Newsroom.People;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Newsroom.Drafts.Pages;
@@ -14,12 +16,13 @@ internal sealed class DraftPreview(
     DocumentCollection<Draft> drafts,
     IngestionClientFactory clients,
     RenderingServiceClient rendering,
+    PeopleDirectory people,
     HttpContext context,
     UiText text,
     TimeProvider time
 )
 {
-    private static readonly Actor Reader = new("", "share link", Permissions.Read, null);
+    private const int MaxVersions = 500;
 
     /// <summary>The page of a share link. Links that are wrong, expired or removed get the same response.</summary>
     public async Task<IResult> RenderSharedAsync(string token) =>
@@ -33,20 +36,21 @@ internal sealed class DraftPreview(
 
     public async Task<IResult> RenderAsync(Draft draft, bool isShared = false)
     {
-        var (articles, article) = (clients.Create(Reader).Articles, DraftArticle.Parse(draft.Article));
+        var (articles, article) = (clients.Create(Actor.SiteReader).Articles, DraftArticle.Parse(draft.Article));
         string? storedId = null;
         if (draft.ArticleId is { } id)
         {
             var read = await articles.FindAsync(id);
             if (read.Value is not { Article: { } stored } details)
                 return PageResults.Error(read.Problem ?? Down());
-            // A takedown must reach the people who were sent a link, too.
-            if (isShared && (details.State == ArticleStates.Killed || details.IsWithdrawnBySource))
+            if (isShared && !await IsSharedAsync(draft, details, articles))
                 return Expired();
             storedId = details.Version > 0 ? id : null;
             foreach (var name in (string[])["notes", "liveEnded"])
                 article[name] = stored[name]?.DeepClone();
         }
+        else if (isShared && !await HasMakerAccessAsync(draft.ShareOrigin, draft.SectionPath))
+            return Expired();
         article["headline"] ??= text["draft.untitled"];
         if (article["standfirst"] is null && article["pictures"] is null)
             article["body"] ??= "…";
@@ -59,6 +63,28 @@ internal sealed class DraftPreview(
             context.Response.Headers[name] = values;
         return Results.Bytes(page.Html, "text/html; charset=utf-8");
     }
+
+    private async Task<bool> IsSharedAsync(Draft draft, ArticleDetails article, ArticlesClient articles)
+    {
+        // A takedown must reach the people who were sent a link, too.
+        if (article.State == ArticleStates.Killed || article.IsWithdrawnBySource)
+            return false;
+        if (draft.ShareOrigin is not { } origin)
+            return true;
+        if (origin.HasEnded(article) || !await HasMakerAccessAsync(origin, article.ReadSectionPath()!))
+            return false;
+        // An article under embargo may have been killed and revived since.
+        return article.Version == origin.Version
+            || (await articles.ListVersionsAsync(article.Id, origin.Version, MaxVersions)).Value?.All(version =>
+                version.Status == ArticleStatus.Published
+            ) == true;
+    }
+
+    // Only Ingestion knows whether a key still exists.
+    private async Task<bool> HasMakerAccessAsync(ShareOrigin? origin, string section) =>
+        origin is null
+        || origin.ActorId.StartsWith(Actor.KeyPrefix, StringComparison.Ordinal)
+        || (await people.FindAsync(origin.ActorId, origin.Time, context.RequestAborted))?.Reaches(section) == true;
 
     private Problem Down() => new(text["error.down"], StatusCodes.Status503ServiceUnavailable);
 

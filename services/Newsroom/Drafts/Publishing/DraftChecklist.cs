@@ -1,8 +1,9 @@
 using System.Text.Json.Nodes;
-using AngleSharp.Html.Parser;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Site;
+using Broadsheet.Text;
+using Broadsheet.Text.Html;
 
 namespace Broadsheet.Newsroom.Drafts.Publishing;
 
@@ -10,6 +11,8 @@ namespace Broadsheet.Newsroom.Drafts.Publishing;
 internal static class DraftChecklist
 {
     private const int LongHeadline = 110;
+
+    private static readonly TimeSpan ParsingBudget = TimeSpan.FromSeconds(5);
 
     // The article API rejects or cuts longer values (docs/reference/article-fields.md).
     private static readonly (string Field, int Count, int Length)[] Limits =
@@ -72,7 +75,14 @@ internal static class DraftChecklist
     private static IEnumerable<ChecklistItem> CheckPictures(JsonObject article, UiText text)
     {
         var body = DraftArticle.GetText(article["body"]) ?? "";
-        using var page = new HtmlParser().ParseDocument(body.Length > Limits[2].Length ? "" : body);
+        var parsed = ReadingBudget.Run(ParsingBudget, () =>
+            HtmlCleaner.Parse(body.Length > Limits[2].Length ? "" : body)
+        );
+        if (parsed.Value is not { } page)
+        {
+            yield return new(parsed.Problem!.Detail, "body", true);
+            yield break;
+        }
         var images = page.QuerySelectorAll("img");
         if (
             DraftArticle.GetPictures(article).FirstOrDefault() is { } lead

@@ -131,6 +131,7 @@ internal sealed class DraftPublisher(
                     {
                         ArticleId = articleId,
                         Origin = origin,
+                        SectionPath = after?.ReadSectionPath() ?? now.SectionPath,
                         // The link's holders were shown this text, and not the next correction.
                         ShareSecret = isOut ? null : now.ShareSecret,
                         ShareExpires = isOut ? null : now.ShareExpires,

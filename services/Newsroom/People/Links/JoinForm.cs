@@ -98,6 +98,10 @@ internal sealed class JoinForm(
     private async Task<OneTimeLink?> FindAsync(string token) =>
         await links.FindAsync(token) is { } link
         && (link.Purpose != LinkPurpose.FirstAdministrator || !await directory.HasAdministratorAsync())
+        && (
+            link.StampHash is null
+            || link.StampHash == Tokens.Hash((await people.FindAsync(link.Id, default))?.SecurityStamp ?? "")
+        )
             ? link
             : null;
 }

@@ -20,8 +20,17 @@ public sealed record OneTimeLink(
 {
     internal static readonly DocumentSchema<OneTimeLink> Schema = new("links", [nameof(TokenHash)], [nameof(Expires)])
     {
+        Holds = HeldData.Person,
         IsBackedUp = false,
     };
+
+    /// <summary>Id of the actor that issued it. It ends when a person is no administrator any more.</summary>
+    public string? IssuerId { get; init; }
+
+    public DateTimeOffset? Issued { get; init; }
+
+    /// <summary>Hash of the person's security stamp, for a recovery link. It ends when the password changes.</summary>
+    public string? StampHash { get; init; }
 
     internal Person CreatePerson(string email, string name) =>
         new()
@@ -31,5 +40,6 @@ public sealed record OneTimeLink(
             Name = name,
             Role = Grant.Role,
             Sections = Grant.Sections,
+            SectionsSince = Issued,
         };
 }

@@ -8,13 +8,25 @@ namespace Broadsheet.Newsroom.People.Links;
 /// <summary>Issues and redeems one-time links.</summary>
 internal sealed class OneTimeLinks(DocumentCollection<OneTimeLink> links, IOptions<SiteOptions> site, TimeProvider time)
 {
-    public async Task<IssuedLink> IssueAsync(LinkPurpose purpose, string? email, Grant grant)
+    public async Task<IssuedLink> IssueAsync(
+        LinkPurpose purpose,
+        string? email,
+        Grant grant,
+        string? issuerId = null,
+        string? stamp = null
+    )
     {
         var (token, now) = (Tokens.Create(), time.Now());
         var expires = now.AddDays(purpose == LinkPurpose.Invitation ? 7 : 1);
         var id = email is null ? "first" : Person.DeriveId(email);
         await links.RemoveAsync(new DocumentQuery((nameof(OneTimeLink.Expires), Comparison.Less, now)), default);
-        await links.SetAsync(new(id, Tokens.Hash(token), purpose, email, grant, expires), default);
+        var link = new OneTimeLink(id, Tokens.Hash(token), purpose, email, grant, expires)
+        {
+            IssuerId = issuerId,
+            Issued = now,
+            StampHash = stamp is null ? null : Tokens.Hash(stamp),
+        };
+        await links.SetAsync(link, default);
         // Traces record the path of a request, but not the values of its query.
         return new(site.Value.AddressOf("/newsroom/join?token=" + token), expires);
     }
@@ -37,6 +49,9 @@ internal sealed class OneTimeLinks(DocumentCollection<OneTimeLink> links, IOptio
     }
 
     public Task RevokeAsync(string personId) => links.RemoveAsync(personId, default);
+
+    public Task RevokeIssuedByAsync(string personId) =>
+        links.RemoveAsync(new DocumentQuery((nameof(OneTimeLink.IssuerId), Comparison.Equal, personId)), default);
 
     private Task<IReadOnlyList<OneTimeLink>> ListAsync(params (string, Comparison, object?)[] conditions) =>
         links.ListAsync(new([.. conditions, (nameof(OneTimeLink.Expires), Comparison.Greater, time.Now())]), default);

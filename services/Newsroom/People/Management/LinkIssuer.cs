@@ -34,7 +34,7 @@ internal sealed class LinkIssuer(
             return grant.Problem;
         if (await users.FindByNameAsync(email) is not null)
             return new Problem(text["people.exists"], StatusCodes.Status409Conflict);
-        var link = await links.IssueAsync(LinkPurpose.Invitation, email, grant.Value);
+        var link = await links.IssueAsync(LinkPurpose.Invitation, email, grant.Value, actor.Id);
         await audit.RecordAsync(actor, $"person.invited{grant.Value.Role}", email);
         return link;
     }
@@ -46,7 +46,13 @@ internal sealed class LinkIssuer(
             return new Problem(text["people.unknown"], StatusCodes.Status404NotFound);
         if (person.IsDisabled)
             return new Problem(text["people.isDisabled"], StatusCodes.Status409Conflict);
-        var link = await links.IssueAsync(LinkPurpose.Recovery, person.Email, new(person.Role, person.Sections));
+        var link = await links.IssueAsync(
+            LinkPurpose.Recovery,
+            person.Email,
+            new(person.Role, person.Sections),
+            actor.Id,
+            person.SecurityStamp
+        );
         await audit.RecordAsync(actor, "person.recoveryLink", person.Name, person.PageUrl);
         return link;
     }

@@ -16,7 +16,8 @@ internal sealed class PeopleAdministration(
     OneTimeLinks links,
     Actor actor,
     AuditLog audit,
-    UiText text
+    UiText text,
+    TimeProvider time
 )
 {
     public async Task<Result<Person>> FindAsync(string id) =>
@@ -34,6 +35,7 @@ internal sealed class PeopleAdministration(
             {
                 Role = grant.Value.Role,
                 Sections = grant.Value.Sections,
+                SectionsSince = grant.Value.Sections == known.Sections ? known.SectionsSince : time.Now(),
             }
         );
         if (changed.Value is { } person)
@@ -46,7 +48,13 @@ internal sealed class PeopleAdministration(
 
     public async Task<Result<Person>> SetDisabledAsync(string id, bool isDisabled)
     {
-        var changed = await ChangeAsync(id, known => known with { IsDisabled = isDisabled });
+        var changed = await ChangeAsync(id, known =>
+            known with
+            {
+                IsDisabled = isDisabled,
+                DisabledAt = isDisabled ? time.Now() : known.DisabledAt,
+            }
+        );
         if (changed.Value is not { } person)
             return changed;
         // Neither may work again when the person is enabled.
@@ -78,8 +86,13 @@ internal sealed class PeopleAdministration(
             return last;
         var after = await people.EditAsync(id, change);
         // Without transactions, two administrators can remove each other at once. At least one of them sees it here.
-        if (!removesAdministrator || await HasOtherAdministratorAsync(id))
+        if (!removesAdministrator)
             return after!;
+        if (await HasOtherAdministratorAsync(id))
+        {
+            await links.RevokeIssuedByAsync(id);
+            return after!;
+        }
         await people.EditAsync(id, known =>
             known with
             {

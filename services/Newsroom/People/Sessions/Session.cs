@@ -22,6 +22,7 @@ public sealed record Session(
 {
     internal static readonly DocumentSchema<Session> Schema = new("sessions", [nameof(PersonId)], [nameof(LastSeen)])
     {
+        Holds = HeldData.Person,
         IsBackedUp = false,
     };
 

@@ -1,7 +1,5 @@
 using Broadsheet.Contracts;
-using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
-using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Newsroom.People.Sessions;
 
@@ -12,8 +10,8 @@ namespace Broadsheet.Newsroom.People.Sessions;
 internal sealed class SessionManager(
     DocumentCollection<Session> sessions,
     DocumentCollection<Person> people,
+    PeopleDirectory directory,
     HttpContext context,
-    IOptions<SiteOptions> site,
     TimeProvider time
 )
 {
@@ -49,12 +47,7 @@ internal sealed class SessionManager(
             await sessions.ChangeAsync(session.Id, known => known with { LastSeen = time.Now() }, default);
         context.Features.Set(session);
         context.Features.Set(person);
-        context.Features.Set(
-            person.ToActor() with
-            {
-                Sections = site.Value.GetTaxonomy().FollowRenames(person.Sections),
-            }
-        );
+        context.Features.Set(directory.CreateActor(person));
     }
 
     /// <summary>Signs a person in, in place of the request's session.</summary>

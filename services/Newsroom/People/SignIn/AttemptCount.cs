@@ -11,6 +11,7 @@ public sealed record AttemptCount(string Id, int Count, DateTimeOffset NotBefore
 {
     internal static readonly DocumentSchema<AttemptCount> Schema = new("attempts", [nameof(Expires)])
     {
+        Holds = HeldData.Person,
         IsBackedUp = false,
     };
 }

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Broadsheet.Contracts;
+using Broadsheet.Site;
 
 namespace Broadsheet.Clients.Ingestion;
 
@@ -34,6 +35,9 @@ public sealed record ArticleDetails(string Id, int Version, int Waiting, string?
     public JsonObject? ReviewArticle => Review is null ? null : Review["article"]?.AsObject() ?? Article;
 
     public QueuedArticle? ReadArticle() => Article.Deserialize<QueuedArticle>(JsonDefaults.Options);
+
+    /// <summary>The path of its section; null while Storage is down.</summary>
+    public string? ReadSectionPath() => ReadArticle() is { } article ? SectionLimit.ToPath(article.Section) : null;
 
     public QueuedReview? ReadReview() => Review.Deserialize<QueuedReview>(JsonDefaults.Options);
 }

@@ -79,6 +79,10 @@ public sealed class RenderingServiceClient(IHttpClientFactory clients)
     public Task<Result<UrlState>> FindStateAsync(string path, CancellationToken cancellation) =>
         SendAsync<UrlState>(CreateGet(path, PageHeaderNames.WithoutRedirects), cancellation);
 
+    /// <summary>The URLs of a claim that another page has or had.</summary>
+    public Task<Result<List<string>>> ListTakenAsync(UrlClaim claim, CancellationToken cancellation) =>
+        PostAsync<List<string>>(UrlClaim.CheckPath, claim, cancellation);
+
     /// <summary>The static pages that Markdown files make.</summary>
     public Task<Result<List<StaticPageReport>>> ListPageFilesAsync(CancellationToken cancellation) =>
         SendAsync<List<StaticPageReport>>(

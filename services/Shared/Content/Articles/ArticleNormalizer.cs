@@ -61,7 +61,10 @@ public static class ArticleNormalizer
             ? Slug.Create(words, ArticleAddress.SlugLength)
             : null;
         if (slug is "")
-            return new Problem("slug: give letters or digits, like bridge-closed, or null for the headline's words.");
+        {
+            changes?.Add("slug: ignored. Give a text with letters or digits, like bridge-closed.");
+            slug = null;
+        }
         if (slug is not null && slug != draft.Slug)
             changes?.Add($"slug: written as {slug}.");
 

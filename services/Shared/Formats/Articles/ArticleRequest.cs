@@ -17,6 +17,7 @@ public sealed record ArticleRequest
     public string? Headline { get; init; }
 
     /// <summary>The words of its URL, which then stay when the headline changes; the headline's if left out.</summary>
+    [JsonConverter(typeof(SlugConverter))]
     public string? Slug { get; init; }
 
     /// <summary>
@@ -107,9 +108,15 @@ public sealed record ArticleRequest
     /// <param name="json">The request.</param>
     /// <param name="timeZone">Time zone of the publication (<c>Site:TimeZone</c>), if it is known.</param>
     public static Result<ArticleRequest> Parse(byte[] json, string? timeZone) =>
-        SourcePlace.Assume(SourcePlace.FindByTimeZone(timeZone) ?? SourcePlace.Utc, () =>
-            JsonInput.Parse<ArticleRequest>(json, SourcePlace.Current?.Zone)
-        );
+        SourcePlace
+            .Assume(SourcePlace.FindByTimeZone(timeZone) ?? SourcePlace.Utc, () =>
+                JsonInput.Parse<ArticleRequest>(json, SourcePlace.Current?.Zone)
+            )
+            .Then<ArticleRequest>(sent =>
+                sent.Unknown?.GetValueOrDefault("draft").ValueKind == JsonValueKind.True
+                    ? new Problem("draft: an article has no such field, and would be published. Use POST /api/drafts.")
+                    : sent
+            );
 
     /// <summary>Converts the request for normalising.</summary>
     public ArticleDraft ToDraft() =>

@@ -10,4 +10,7 @@ public sealed record BackupContents(bool Empty, IReadOnlyList<string> Parts, IRe
     /// Whether processes of several releases run. An earlier one may not note its writes for backups.
     /// </summary>
     public bool HasMixedReleases { get; init; }
+
+    /// <summary>The parts that are <see cref="BackupPart.IsPermanent"/>.</summary>
+    public IReadOnlyList<string>? Permanent { get; init; }
 }

@@ -21,6 +21,9 @@ public abstract class BackupPart(string service, string name)
     /// <summary>Removes the record with an id, if it is there. Null if a site never removes such records.</summary>
     public Func<string, CancellationToken, Task>? Remove { get; init; }
 
+    /// <summary>Whether a site never loses such records, unless it loses its data.</summary>
+    public bool IsPermanent { get; init; }
+
     /// <summary>Writes the records as JSON lines.</summary>
     /// <param name="output">Gets the lines.</param>
     /// <param name="cancellation">Ends the writing.</param>

@@ -33,7 +33,10 @@ public static class BackupRoutes
             isEmpty,
             [.. own.Select(part => part.Name)],
             [.. own.Where(part => part.Remove is not null).Select(part => part.Name)]
-        );
+        )
+        {
+            Permanent = [.. own.Where(part => part.IsPermanent).Select(part => part.Name)],
+        };
     }
 
     /// <summary>The part of a service with this name, or null.</summary>

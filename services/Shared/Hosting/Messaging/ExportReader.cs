@@ -2,11 +2,12 @@ using System.Globalization;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Broadsheet.Contracts;
+using Microsoft.AspNetCore.Http;
 
 namespace Broadsheet.Hosting.Messaging;
 
 /// <summary>One response of Storage's export.</summary>
-internal sealed class ExportReader(HttpResponseMessage response) : IDisposable
+public sealed class ExportReader(HttpResponseMessage response) : IDisposable
 {
     private const int BatchSize = 200;
 
@@ -24,18 +25,15 @@ internal sealed class ExportReader(HttpResponseMessage response) : IDisposable
             : null;
 
     public static async Task<ExportReader> OpenAsync(
-        HttpClient storage,
-        string parameter,
-        string value,
+        IHttpClientFactory clients,
+        QueryString query,
         CancellationToken cancellation
     ) =>
         new(
             (
-                await storage.GetAsync(
-                    $"/articles/export?{parameter}={Uri.EscapeDataString(value)}",
-                    HttpCompletionOption.ResponseHeadersRead,
-                    cancellation
-                )
+                await clients
+                    .CreateClient("storage")
+                    .GetAsync("/articles/export" + query.Value, HttpCompletionOption.ResponseHeadersRead, cancellation)
             ).EnsureSuccessStatusCode()
         );
 

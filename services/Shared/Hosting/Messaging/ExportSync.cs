@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Jobs;
+using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
@@ -213,7 +214,7 @@ public abstract partial class ExportSync<T>(
     private async Task ReadChangesAsync(DateTimeOffset since, CancellationToken stopping)
     {
         var from = (since - Overlap).ToString("O", CultureInfo.InvariantCulture);
-        using var export = await ExportReader.OpenAsync(clients.CreateClient("storage"), "since", from, stopping);
+        using var export = await ExportReader.OpenAsync(clients, QueryString.Create("since", from), stopping);
         await foreach (var (lines, _) in export.ReadBatchesAsync<T>(stopping))
             if (lines.Count > 0)
                 await ApplyBatchAsync(lines, rebuilding: false, stopping);
@@ -225,8 +226,11 @@ public abstract partial class ExportSync<T>(
         CancellationToken stopping
     )
     {
-        var storage = clients.CreateClient("storage");
-        using var export = await ExportReader.OpenAsync(storage, "cursor", progress.Cursor ?? "", stopping);
+        using var export = await ExportReader.OpenAsync(
+            clients,
+            QueryString.Create("cursor", progress.Cursor ?? ""),
+            stopping
+        );
         var total = export.Total;
         if (total is null || progress.Cursor is null)
             progress = new(progress.Request, export.AsOf);

@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using MassTransit;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Broadsheet.Hosting.Messaging;
@@ -19,6 +20,8 @@ public sealed record OutageCause(Func<Exception, bool> Matches)
         {
             null => false,
             TimeoutException or OperationCanceledException or SocketException or HttpRequestException => true,
+            // A consumer has run out of time, as under overload.
+            ConsumerCanceledException => true,
             AggregateException many => many.InnerExceptions.Any(IsNetworkOutage),
             _ => IsNetworkOutage(exception.InnerException),
         };

@@ -46,6 +46,18 @@ public static class SiteMetrics
     public static Gauge<long> Articles { get; } =
         Meter.CreateGauge<long>("broadsheet.articles", "{article}", "Articles by how far they have come.");
 
+    /// <summary>Messages that wait for their webhook.</summary>
+    public static Gauge<long> WebhookMessages { get; } =
+        Meter.CreateGauge<long>("broadsheet.webhooks.waiting", "{message}", "Messages that wait for their webhook.");
+
+    /// <summary>Age of the oldest of the <see cref="WebhookMessages"/>; 0 if there is none.</summary>
+    public static Gauge<double> OldestWebhookMessageAge { get; } =
+        Meter.CreateGauge<double>(
+            "broadsheet.webhooks.oldest.age",
+            "s",
+            "Age of the oldest message that waits for its webhook."
+        );
+
     /// <summary>Unix time at which the last run of a job ended, by <c>job.name</c>.</summary>
     public static Gauge<double> JobLastRun { get; } =
         Meter.CreateGauge<double>("broadsheet.job.last_run.time", "s", "End of the last run of a job.");

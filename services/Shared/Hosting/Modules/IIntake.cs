@@ -18,6 +18,9 @@ public interface IIntake
     /// <summary>Waits for the writes of one article. False if some are late, or the broker is down.</summary>
     Task<bool> WaitForArticleAsync(string id, CancellationToken cancellation);
 
+    /// <summary>The problem if an article, or its item in review, is beyond a section limit or unknown.</summary>
+    Task<Problem?> CheckSectionAsync(string id, string sections, CancellationToken cancellation);
+
     /// <summary>The time at which Rendering confirmed this version of an article or a later one; else null.</summary>
     Task<DateTimeOffset?> FindVisibleTimeAsync(string id, int version, CancellationToken cancellation);
 

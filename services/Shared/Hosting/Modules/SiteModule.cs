@@ -32,6 +32,16 @@ public abstract class SiteModule(ModuleManifest manifest)
     public virtual Task<bool> IsEmptyAsync(IServiceProvider services, CancellationToken cancellation) =>
         Task.FromResult(true);
 
+    /// <summary>
+    /// Tells the kill report when a module beside Admin queued a kill for each of its recipients; null for one that
+    /// lacks it yet. Empty if the module tells nobody.
+    /// </summary>
+    public virtual Task<IReadOnlyList<DateTimeOffset?>> ListKillNoticesAsync(
+        IServiceProvider services,
+        ArticleState killed,
+        CancellationToken cancellation
+    ) => Task.FromResult<IReadOnlyList<DateTimeOffset?>>([]);
+
     /// <summary>Tells a module beside Admin that a restore is writing to another service.</summary>
     public virtual Task NoteRestoreAsync(IServiceProvider services, CancellationToken cancellation) =>
         Task.CompletedTask;

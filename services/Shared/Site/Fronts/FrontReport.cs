@@ -1,7 +1,9 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Site.Fronts;
 
 /// <summary>A front with its draft and launches, as the API returns it.</summary>
-public sealed record FrontReport
+public sealed record FrontReport : IRedactable
 {
     /// <summary>See <see cref="FrontId"/>.</summary>
     public required string Id { get; init; }
@@ -38,4 +40,18 @@ public sealed record FrontReport
 
     /// <summary>The first articles that the draft would show now, with backfill; null when the name is.</summary>
     public IReadOnlyList<FrontPlace>? Places { get; init; }
+
+    object IRedactable.Redact() =>
+        new FrontReport
+        {
+            Id = Id,
+            Path = Path,
+            Name = Name,
+            Version = Version,
+            IsDraftLive = IsDraftLive,
+            CanUndoDraft = CanUndoDraft,
+            Draft = [],
+            Planned = [],
+            History = [],
+        };
 }

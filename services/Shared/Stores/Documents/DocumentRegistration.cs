@@ -44,6 +44,7 @@ public static class DocumentRegistration
             )
             {
                 Remove = schema.Merge is null ? records.RemoveAsync : null,
+                IsPermanent = schema.IsPermanent,
                 Changes = schema.IsJournaled ? ReadChanges(records) : null,
             };
         });

@@ -6,6 +6,12 @@ namespace Broadsheet.Stores.Documents;
 public sealed record DocumentSchema<T>(string Name, params string[][] Indexes)
     where T : class, IDocument
 {
+    /// <summary>The data that its records hold. A test fails if a collection of the product does not say.</summary>
+    public HeldData? Holds { get; init; }
+
+    /// <summary>Whether records are never removed, so that a backup with fewer of them shows a loss.</summary>
+    public bool IsPermanent { get; init; }
+
     /// <summary>Whether the records are a part of backups.</summary>
     public bool IsBackedUp { get; init; } = true;
 

@@ -9,7 +9,11 @@ public sealed record SiteRecordRow : IDocument
         "siteRecords",
         [nameof(Stamp)],
         [nameof(Kind), nameof(Stamp)]
-    );
+    )
+    {
+        Holds = HeldData.Article | HeldData.Picture | HeldData.Person,
+        IsPermanent = true,
+    };
 
     public required string Id { get; init; }
 

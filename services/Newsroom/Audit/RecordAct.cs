@@ -1,0 +1,31 @@
+using Broadsheet.Contracts;
+using Broadsheet.Newsroom.Access;
+using Broadsheet.Stores.Documents;
+using MassTransit;
+
+namespace Broadsheet.Newsroom.Audit;
+
+/// <summary>Writes the acts of API keys into the audit log.</summary>
+internal sealed class RecordAct(DocumentCollection<AuditEntry> entries) : IConsumer<ActPerformed>
+{
+    public Task Consume(ConsumeContext<ActPerformed> context)
+    {
+        var act = context.Message;
+        var url = act.Action.Split('.') switch
+        {
+            ["article", not "erased"] => $"/newsroom/articles/{act.SubjectId}",
+            ["settings", _] => "/newsroom/settings/history",
+            _ => null,
+        };
+        var entry = new AuditEntry(
+            act.Id.ToString("N"),
+            act.PerformedAt,
+            Actor.KeyPrefix + act.KeyId,
+            act.By,
+            act.Action,
+            act.SubjectId,
+            url
+        );
+        return entries.UpsertAsync(entry.Id, known => known ?? entry, context.CancellationToken);
+    }
+}

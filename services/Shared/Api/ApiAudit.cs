@@ -1,0 +1,61 @@
+using Broadsheet.Contracts;
+using Broadsheet.Hosting.Messaging;
+using MassTransit;
+
+namespace Broadsheet.Api;
+
+/// <summary>Tells the audit log of acts that do not pass through Newsroom.</summary>
+public static partial class ApiAudit
+{
+    // A kill is accepted while the broker is down, and its response must not wait for it.
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
+
+    /// <summary>Records each accepted request. The route value <c>id</c> is its subject.</summary>
+    public static RouteHandlerBuilder Audit(this RouteHandlerBuilder endpoint, string action) =>
+        endpoint.AddEndpointFilter(
+            async (invocation, next) =>
+            {
+                var (context, result) = (invocation.HttpContext, await next(invocation));
+                var status = ((result as INestedHttpResult)?.Result ?? result) as IStatusCodeHttpResult;
+                if (status?.StatusCode < 300 && !RequestActor.IsSignedInPerson(context.Request))
+                    await PublishAsync(context, action);
+                return result;
+            }
+        );
+
+    private static async Task PublishAsync(HttpContext context, string action)
+    {
+        var (services, caller) = (context.RequestServices, RequestActor.Describe(context.Request));
+        var time = services.GetRequiredService<TimeProvider>();
+        var act = new ActPerformed
+        {
+            Id = Guid.CreateVersion7(time.Now()),
+            Action = action,
+            SubjectId = context.GetRouteValue("id") as string,
+            KeyId = caller.Id,
+            By = caller.Name,
+            PerformedAt = time.Now(),
+        };
+        using var timeout = new CancellationTokenSource(Timeout, time);
+        try
+        {
+            await services.GetRequiredService<IBus>().PublishCancellableAsync(act, timeout.Token);
+        }
+        catch (Exception exception)
+        {
+            Log.NotRecorded(
+                services.GetRequiredService<ILogger<ActPerformed>>(),
+                action,
+                act.SubjectId,
+                act.By,
+                exception.Message
+            );
+        }
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(Level = LogLevel.Warning, Message = "The audit log lacks {Action} of {Id} by {By}: {Reason}")]
+        public static partial void NotRecorded(ILogger logger, string action, string? id, string by, string reason);
+    }
+}

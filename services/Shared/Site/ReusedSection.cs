@@ -1,0 +1,29 @@
+using Broadsheet.Contracts;
+using Broadsheet.Hosting.Messaging;
+
+namespace Broadsheet.Site;
+
+/// <summary>
+/// The former path of a renamed section has been given to another. The redirect is gone then, so this record keeps the
+/// limits that were set before with the section that they meant.
+/// </summary>
+/// <param name="Path">The path that was reused.</param>
+/// <param name="MovedTo">The path of the section that had it before.</param>
+/// <param name="Time">Time of the reuse.</param>
+public sealed record ReusedSection(string Path, string MovedTo, DateTimeOffset Time)
+{
+    /// <summary>Today's paths of the sections that a <see cref="SectionLimit"/> meant when it was set.</summary>
+    public static string? FollowLimit(string? limit, DateTimeOffset since, SiteOptions site, SiteRecords records)
+    {
+        if (limit is null)
+            return null;
+        var reuses = records
+            .List<ReusedSection>(SiteRecordKinds.ReusedSection)
+            .Values.Where(reuse => reuse.Time >= since)
+            .OrderBy(reuse => reuse.Time);
+        var paths = limit.Split(' ').Select(path => reuses.Aggregate(path, (now, reuse) => reuse.Move(now)));
+        return site.GetTaxonomy().FollowRenames(string.Join(' ', paths));
+    }
+
+    private string Move(string path) => SectionLimit.Includes(Path, path) ? MovedTo + path[Path.Length..] : path;
+}

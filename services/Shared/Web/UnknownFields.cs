@@ -1,0 +1,91 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.Json.Serialization.Metadata;
+using Broadsheet.Contracts;
+using Microsoft.AspNetCore.Http;
+
+namespace Broadsheet.Web;
+
+/// <summary>
+/// Names the fields of a request that its endpoint does not know: in the header <c>Ignored-Fields</c>, and in the field
+/// <c>ignored</c> of a JSON object.
+/// </summary>
+public static class UnknownFields
+{
+    public const string Header = "Ignored-Fields";
+
+    private const int MaxNames = 20;
+    private const int MaxLength = 40;
+
+    /// <summary>Finds the fields that a type lacks, and notes them for <see cref="Report"/>.</summary>
+    public static IReadOnlyList<KeyValuePair<string, JsonElement>> Note<T>(
+        HttpContext context,
+        Dictionary<string, JsonElement> fields
+    )
+    {
+        var type = JsonSerializerOptions.Web.GetTypeInfo(typeof(T));
+        if (type.Kind != JsonTypeInfoKind.Object || type.Properties.Any(property => property.IsExtensionData))
+            return [];
+        var unknown = fields
+            .ExceptBy(
+                type.Properties.Select(property => property.Name),
+                field => field.Key,
+                StringComparer.OrdinalIgnoreCase
+            )
+            .ToList();
+        if (unknown.Count > 0)
+            context.Features.Set(
+                new IgnoredNames([
+                    .. unknown
+                        .Take(MaxNames)
+                        .Select(field => string.Concat(field.Key.EnumerateRunes().Take(MaxLength))),
+                ])
+            );
+        return unknown;
+    }
+
+    /// <summary>Whether the sender of a field expects it to keep something from readers.</summary>
+    public static bool SuggestsHiding(KeyValuePair<string, JsonElement> field) =>
+        field.Value.ValueKind is not (JsonValueKind.Null or JsonValueKind.False)
+        && (field.Key.ToLowerInvariant(), field.Value.ToString().ToLowerInvariant())
+            is
+                ("draft" or "embargo", not ("" or "0" or "false"))
+                or
+                ("status", not ("" or "published" or "publish" or "public"));
+
+    /// <summary>The result of an endpoint, with the names that were noted.</summary>
+    public static object? Report(HttpContext context, object? result) =>
+        context.Features.Get<IgnoredNames>() is { } ignored && result is IResult inner
+            ? new NamingResult(inner, ignored.Names)
+            : result;
+
+    private sealed record IgnoredNames(string[] Names);
+
+    private sealed class NamingResult(IResult inner, string[] names) : IResult
+    {
+        public async Task ExecuteAsync(HttpContext httpContext)
+        {
+            var (response, body) = (httpContext.Response, httpContext.Response.Body);
+            response.Headers[Header] = string.Join(", ", names.Select(Uri.EscapeDataString));
+            using var written = new MemoryStream();
+            response.Body = written;
+            try
+            {
+                await inner.ExecuteAsync(httpContext);
+            }
+            finally
+            {
+                response.Body = body;
+            }
+            var content = written.ToArray();
+            if (content is [(byte)'{', ..] && JsonNode.Parse(content) is JsonObject json)
+            {
+                json.TryAdd("ignored", JsonSerializer.SerializeToNode(names));
+                content = JsonSerializer.SerializeToUtf8Bytes(json, JsonDefaults.Options);
+                response.ContentLength = content.Length;
+            }
+            if (content.Length > 0)
+                await body.WriteAsync(content, httpContext.RequestAborted);
+        }
+    }
+}

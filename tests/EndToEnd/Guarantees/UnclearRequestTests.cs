@@ -1,0 +1,71 @@
+using System.Text.Json.Nodes;
+using Broadsheet.Tests.EndToEnd.Shapes;
+using Xunit;
+using static Broadsheet.Tests.EndToEnd.Guarantees.ApiCall;
+
+namespace Broadsheet.Tests.EndToEnd.Guarantees;
+
+/// <summary>No request is silently half understood.</summary>
+public sealed class UnclearRequestTests(OneProcessSite site) : IClassFixture<OneProcessSite>
+{
+    private readonly TestStory story = new(site);
+
+    [Theory]
+    [InlineData("pages", """{"title":"Secret","draft":true}""")]
+    [InlineData("pages", """{"title":"Secret","status":"draft"}""")]
+    [InlineData("pages", """{"title":"Secret","embargo":"2040-01-01T00:00:00Z"}""")]
+    [InlineData("articles", """{"headline":"Secret","body":"<p>Not yet.</p>","draft":true}""")]
+    public async Task An_unknown_field_that_asks_to_hide_something_is_rejected(string kind, string json) =>
+        Assert.Equal(
+            400,
+            (await story.SendAsync(kind == "pages" ? "POST /api/site/pages" : "POST /api/articles", json)).Status
+        );
+
+    [Theory]
+    [InlineData("site/pages", """{"title":"One","draft":false}""", "draft")]
+    [InlineData("site/pages", """{"title":"Two","status":"published"}""", "status")]
+    [InlineData("site/pages", """{"Title":"Three","embargo":null}""", "embargo")]
+    [InlineData("site/sections", """{"name":"Archive","hidden":true}""", "hidden")]
+    [InlineData("site/redirects", """{"from":"/old","to":"/new","code":302}""", "code")]
+    public async Task Any_other_unknown_field_is_accepted_and_named(string path, string json, string field)
+    {
+        var reply = await story.SendAsync("POST /api/" + path, json);
+        Assert.Equal((201, field, null), (reply.Status, reply["ignored.0"], reply["ignored.1"]));
+        Assert.Contains("Ignored-Fields: " + field, reply.Headers);
+    }
+
+    [Theory]
+    [InlineData("\"!!!\"")]
+    [InlineData("7")]
+    [InlineData("""{"current":"bridge"}""")]
+    public async Task An_unusable_slug_is_ignored_with_a_notice(string slug)
+    {
+        var reply = await story.PostAsync(new { slug = JsonNode.Parse(slug) });
+        Assert.Equal(202, reply.Status);
+        Assert.StartsWith("slug: ignored", reply["changes.0"]);
+    }
+
+    [Fact]
+    public async Task A_misspelt_field_of_a_share_link_is_named()
+    {
+        var draft = await SendAsync(site, "POST /api/drafts", new { });
+        Assert.Equal(
+            "hour",
+            (await SendAsync(site, $"POST /api/drafts/{draft["id"]}/share", new { hour = 1 }))["ignored.0"]
+        );
+    }
+
+    [Fact]
+    public async Task A_draft_that_is_nested_too_deeply_fails_its_checklist_before_it_is_parsed()
+    {
+        var article = new
+        {
+            headline = "Deep",
+            body = string.Concat(Enumerable.Repeat("<div>", 2_000)) + "<img src=a>",
+        };
+        var draft = await SendAsync(site, "POST /api/drafts", new { article });
+        var check = await SendAsync(site, $"GET /api/drafts/{draft["id"]}/check");
+        // The parser would have found the picture without alt text.
+        Assert.Equal(("body", "true"), (check["checklist.0.target"], check["checklist.0.isRequired"]));
+    }
+}
