@@ -16,7 +16,7 @@ namespace Broadsheet.Webhooks;
 /// </summary>
 internal sealed class DeliverySender(IHttpClientFactory clients, IOptions<SiteOptions> site, TimeProvider time)
 {
-    private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(15);
+    public static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(15);
 
     /// <summary>Sends a page of a feed (WebSub, section 7).</summary>
     public Task<DeliveryAttempt> SendFeedAsync(Subscriber subscriber, FeedSnapshot feed, CancellationToken cancellation)

@@ -25,9 +25,14 @@ internal sealed partial class DeliveryWorker(
 
     /// <summary>Time between two rounds of deliveries.</summary>
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan AttemptLimit = TimeSpan.FromMinutes(5);
+
+    /// <summary>Age at which a message that needs no further attempt is deleted.</summary>
+    public static readonly TimeSpan MaxMessageAge = TimeSpan.FromDays(7);
+
+    // After a crash, the deliveries that the process had taken wait this long.
+    private static readonly TimeSpan ClaimTime = 2 * DeliverySender.TimeLimit;
+
     private static readonly TimeSpan CleaningInterval = TimeSpan.FromHours(1);
-    private static readonly TimeSpan MaxMessageAge = TimeSpan.FromDays(7);
 
     private readonly ConcurrentDictionary<string, int> changedTags = [];
     private readonly WebhookOrder order = new(store, time);
@@ -145,7 +150,7 @@ internal sealed partial class DeliveryWorker(
         IReadOnlyList<Delivery> due;
         do
         {
-            var until = claims[isSlow ? 1 : 0] = time.Now() + AttemptLimit;
+            var until = claims[isSlow ? 1 : 0] = time.Now() + ClaimTime;
             due = await store.TakeDueAsync(isSlow, time.Now(), until, MaxDue, cancellation);
             // Subscribers of one feed share its pages.
             var pages = new ConcurrentDictionary<(string, int), Lazy<Task<FeedSnapshot?>>>();
@@ -156,7 +161,9 @@ internal sealed partial class DeliveryWorker(
                 {
                     var end = time.Now() + Interval;
                     foreach (var delivery in versions.OrderBy(MessageSubject.GetVersion))
-                        if (time.Now() <= end)
+                        if (!await KeepClaimAsync(delivery, until, stopping))
+                            continue;
+                        else if (time.Now() <= end)
                             await DeliverAsync(delivery, pages, stopping);
                         else
                             // Many versions to a slow webhook would hold up the others.
@@ -168,6 +175,20 @@ internal sealed partial class DeliveryWorker(
                 }
             );
         } while (due.Count == MaxDue);
+    }
+
+    // False if the delivery has waited so long in this round that another process has taken it.
+    private async Task<bool> KeepClaimAsync(Delivery delivery, DateTimeOffset until, CancellationToken cancellation)
+    {
+        if (time.Now() + DeliverySender.TimeLimit < until)
+            return true;
+        var renewed = time.Now() + ClaimTime;
+        var stored = await store.Deliveries.ChangeAsync(
+            delivery.Id,
+            known => known.Due == until ? known with { Due = renewed } : known,
+            cancellation
+        );
+        return stored?.Due == renewed;
     }
 
     private Task AddFeedDeliveriesAsync(
@@ -281,8 +302,12 @@ internal sealed partial class DeliveryWorker(
     private async Task CleanAsync(CancellationToken cancellation)
     {
         nextCleaning = time.Now() + CleaningInterval;
-        await store.RemoveOldDeliveriesAsync(time.Now() - MaxMessageAge, cancellation);
-        foreach (var subscriber in await store.Subscribers.ListAsync(cancellation))
+        var subscribers = await store.Subscribers.ListAsync(cancellation);
+        // After a long stop, the catch-up needs the last messages before it, or it would send them again.
+        var needed = subscribers.Min(subscriber => subscriber.CaughtUp) - CleaningInterval;
+        var old = time.Now() - MaxMessageAge;
+        await store.RemoveOldDeliveriesAsync(needed < old ? needed.Value : old, cancellation);
+        foreach (var subscriber in subscribers)
             if (subscriber.LeaseEnds < time.Now())
                 await store.RemoveAsync(subscriber.Id, cancellation);
     }

@@ -31,32 +31,27 @@ internal sealed class QueueDeliveries(SubscriberStore store, IOptions<SiteOption
     internal Task QueueAsync(
         IEnumerable<(Article Article, int? FirstPublicVersion)> versions,
         CancellationToken cancellation
+    ) => AddAsync(webhook => CreateMessages(webhook, versions), cancellation);
+
+    internal IEnumerable<Delivery> CreateMessages(
+        Subscriber webhook,
+        IEnumerable<(Article Article, int? FirstPublicVersion)> versions
     ) =>
-        AddAsync(
-            webhook =>
-                versions
-                    .Where(version => !version.Article.IsAsImported())
-                    .Select(version =>
-                        WebhookMessage.Create(
-                            webhook,
-                            version.Article,
-                            site.Value,
-                            time.Now(),
-                            version.FirstPublicVersion
-                        )
-                    )
-                    // Markers of withdrawals cancel earlier messages. Posts also need the marker of a revival.
-                    .Where(message =>
-                        message.Body is not null || WebhookMessage.IsWithdrawal(message.Type) || TakesPosts(webhook)
-                    ),
-            cancellation
-        );
+        versions
+            .Where(version => !version.Article.IsAsImported())
+            .Select(version =>
+                WebhookMessage.Create(webhook, version.Article, site.Value, time.Now(), version.FirstPublicVersion)
+            )
+            // Markers of withdrawals cancel earlier messages. Posts also need the marker of a revival.
+            .Where(message =>
+                message.Body is not null || WebhookMessage.IsWithdrawal(message.Type) || TakesPosts(webhook)
+            );
 
     internal Task QueueAsync(LivePost post, CancellationToken cancellation) =>
-        AddAsync(
-            webhook => TakesPosts(webhook) ? [WebhookMessage.Create(webhook, post, site.Value, time.Now())] : [],
-            cancellation
-        );
+        AddAsync(webhook => CreateMessages(webhook, post), cancellation);
+
+    internal IEnumerable<Delivery> CreateMessages(Subscriber webhook, LivePost post) =>
+        TakesPosts(webhook) ? [WebhookMessage.Create(webhook, post, site.Value, time.Now())] : [];
 
     private static IEnumerable<(Article, int?)> SelectNews(IEnumerable<ArticlePublished> messages) =>
         messages
@@ -65,7 +60,7 @@ internal sealed class QueueDeliveries(SubscriberStore store, IOptions<SiteOption
 
     private static bool TakesPosts(Subscriber webhook) => webhook.Types?.Any(WebhookMessage.PostTypes.Contains) == true;
 
-    private async Task AddAsync(Func<Subscriber, IEnumerable<Delivery>> create, CancellationToken cancellation)
+    internal async Task AddAsync(Func<Subscriber, IEnumerable<Delivery>> create, CancellationToken cancellation)
     {
         var messages = (await store.ListByTagAsync([Subscriber.WebhookTag], cancellation)).SelectMany(create).ToList();
         if (messages.Count == 0)

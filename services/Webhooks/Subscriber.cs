@@ -44,6 +44,9 @@ internal sealed record Subscriber : IDocument
     /// <summary>Types of messages that a webhook gets; null for those of articles.</summary>
     public IReadOnlyList<string>? Types { get; init; }
 
+    /// <summary>Time up to which a webhook is known to have all its messages; null before the first catch-up.</summary>
+    public DateTimeOffset? CaughtUp { get; init; }
+
     /// <summary>Whether a webhook answered 410, so that it gets nothing until an operator resumes it.</summary>
     public bool IsPaused { get; init; }
 

@@ -11,10 +11,14 @@ internal sealed class SubscriberStore(
     DocumentCollection<Delivery> deliveries
 )
 {
-    public static readonly DocumentSchema<Subscriber> SubscriberSchema = new("subscribers", [nameof(Subscriber.Tag)]);
+    public static readonly DocumentSchema<Subscriber> SubscriberSchema = new("subscribers", [nameof(Subscriber.Tag)])
+    {
+        Holds = HeldData.None,
+    };
 
     public static readonly DocumentSchema<Delivery> DeliverySchema = new("deliveries", [SubscriberId, Created], [Due])
     {
+        Holds = HeldData.Article,
         // A webhook's message that this site has delivered or cancelled meanwhile is not sent again.
         Merge = (known, restored) =>
             restored is { MessageId: not null, Due: not null }

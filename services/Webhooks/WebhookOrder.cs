@@ -11,8 +11,7 @@ internal sealed class WebhookOrder(SubscriberStore store, TimeProvider time)
 {
     private const int MaxReplayed = 10_000;
 
-    // Well above the time limit of a request.
-    private static readonly TimeSpan SendingLimit = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan SendingLimit = 2 * DeliverySender.TimeLimit;
 
     private enum Turn
     {

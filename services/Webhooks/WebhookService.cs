@@ -1,4 +1,7 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Metrics;
+using Broadsheet.Hosting.Modules;
+using Broadsheet.Stores.Documents;
 using Broadsheet.Text;
 
 namespace Broadsheet.Webhooks;
@@ -36,6 +39,7 @@ internal sealed class WebhookService(SubscriberStore store, TimeProvider time)
             Address = address.AbsoluteUri,
             Secret = WebhookSecret.Create(),
             Created = time.Now(),
+            CaughtUp = time.Now(),
             Tag = Subscriber.WebhookTag,
             Label = PlainText.ToLine(settings.Label, MaxLabel),
             Types = settings.Types is { Count: > 0 } types ? types : null,
@@ -68,5 +72,48 @@ internal sealed class WebhookService(SubscriberStore store, TimeProvider time)
             return problem;
         await store.Subscribers.ChangeAsync(id, webhook => webhook with { IsPaused = false }, cancellation);
         return new ReplayReport(await new WebhookOrder(store, time).ReplayAsync(id, replay, cancellation));
+    }
+
+    /// <inheritdoc cref="SiteModule.ListKillNoticesAsync"/>
+    public async Task<IReadOnlyList<DateTimeOffset?>> ListKillNoticesAsync(
+        ArticleState killed,
+        CancellationToken cancellation
+    )
+    {
+        var (times, subject) = (
+            new List<DateTimeOffset?>(),
+            new MessageSubject(killed.Article.Id, null, killed.Article.Version)
+        );
+        // The message of an old kill has been deleted.
+        var otherwise =
+            time.Now() - killed.Stored > DeliveryWorker.MaxMessageAge ? killed.Stored : (DateTimeOffset?)null;
+        foreach (var webhook in await store.ListByTagAsync([Subscriber.WebhookTag], cancellation))
+            if (webhook.Created <= killed.Stored)
+                times.Add(
+                    (await store.Deliveries.FindAsync($"{webhook.Id}/{subject.MessageId}", cancellation))?.Created
+                        ?? otherwise
+                );
+        return times;
+    }
+
+    /// <summary>Records the number of the messages that are not delivered yet, and the age of the oldest.</summary>
+    public async Task RecordBacklogAsync(CancellationToken cancellation)
+    {
+        var waiting = new DocumentQuery(
+            (nameof(Delivery.Due), Comparison.AtLeast, DateTimeOffset.UnixEpoch),
+            (nameof(Delivery.MessageId), Comparison.NotEqual, null)
+        );
+        var oldest = await store.Deliveries.ListAsync(
+            waiting with
+            {
+                OrderBy = nameof(Delivery.Created),
+                Limit = 1,
+            },
+            cancellation
+        );
+        SiteMetrics.WebhookMessages.Record(await store.Deliveries.CountAsync(waiting, cancellation));
+        SiteMetrics.OldestWebhookMessageAge.Record(
+            oldest is [var first] ? (time.Now() - first.Created).TotalSeconds : 0
+        );
     }
 }

@@ -39,7 +39,6 @@ internal static class WebhooksApi
         var added = settings.Ok
             ? await webhooks.AddAsync(settings.Value, request.HttpContext.RequestAborted)
             : settings.Problem;
-        request.HttpContext.Response.Headers.CacheControl = "no-store";
         return added.Ok
             ? TypedResults.Created($"/api/webhooks/{added.Value.Id}", added.Value)
             : added.Problem.ToHttpResult();

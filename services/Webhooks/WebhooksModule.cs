@@ -1,5 +1,7 @@
 using Broadsheet.Api;
 using Broadsheet.Clients;
+using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Modules;
@@ -24,6 +26,11 @@ public sealed class WebhooksModule() : SiteModule(ModuleManifest.Find("webhooks"
         builder.Services.AddSingleton<OutsideHub>();
         builder.Services.AddSingleton<FeedHub>();
         builder.Services.AddHostedService(services => services.GetRequiredService<FeedHub>());
+        builder.AddServiceClient("storage");
+        builder.Services.AddJob<WebhookCatchUp>();
+        builder.AddMeasurement("webhooks", (services, cancellation) =>
+            services.GetRequiredService<WebhookService>().RecordBacklogAsync(cancellation)
+        );
         foreach (var isSlow in new[] { false, true })
             builder.Services.AddJob<DeliveryWorker>(
                 new(isSlow ? "slow-deliveries" : "deliveries", DeliveryWorker.Interval) { IsPolling = true },
@@ -59,4 +66,10 @@ public sealed class WebhooksModule() : SiteModule(ModuleManifest.Find("webhooks"
 
     public override ModuleEraser CreateEraser(IServiceProvider services) =>
         ActivatorUtilities.CreateInstance<DeliveryEraser>(services);
+
+    public override Task<IReadOnlyList<DateTimeOffset?>> ListKillNoticesAsync(
+        IServiceProvider services,
+        ArticleState killed,
+        CancellationToken cancellation
+    ) => services.GetRequiredService<WebhookService>().ListKillNoticesAsync(killed, cancellation);
 }

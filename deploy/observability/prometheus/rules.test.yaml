@@ -145,6 +145,25 @@ tests:
     alert_rule_test:
       - alertname: MessagesFailed
         eval_time: 3m
+  - name: "WebhooksBehind fires: a receiver is down for half an hour"
+    interval: 1m
+    input_series:
+      - { series: broadsheet_webhooks_oldest_age_seconds, values: '0+60x30' }
+    alert_rule_test:
+      - alertname: WebhooksBehind
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: { severity: ticket }
+            exp_annotations:
+              runbook: docs/runbooks/news-flow.md#webhooksbehind
+              summary: "A webhook's message has waited for 30m 0s"
+  - name: "WebhooksBehind stays quiet: a receiver is back after ten minutes"
+    interval: 1m
+    input_series:
+      - { series: broadsheet_webhooks_oldest_age_seconds, values: '0+60x10 0x20' }
+    alert_rule_test:
+      - alertname: WebhooksBehind
+        eval_time: 30m
   - name: "SourcesBroken fires: three of ten sources fail"
     interval: 1m
     input_series:

@@ -132,6 +132,13 @@ groups:
         annotations:
           summary: "{{ $labels.consumer }} has given up {{ $value }} messages; they wait for you"
           runbook: docs/runbooks/news-flow.md#messagesfailed
+      - alert: WebhooksBehind
+        expr: max(broadsheet_webhooks_oldest_age_seconds) > 900
+        for: 1m
+        labels: { severity: ticket }
+        annotations:
+          summary: "A webhook's message has waited for {{ $value | humanizeDuration }}"
+          runbook: docs/runbooks/news-flow.md#webhooksbehind
       - alert: SourcesBroken
         expr: |-
           sum(max by (state) (broadsheet_sources{state=~"failing|given_up"})) / sum(max by (state) (broadsheet_sources{state!="paused"})) > 0.2
