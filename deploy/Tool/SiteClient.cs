@@ -15,7 +15,8 @@ internal sealed class SiteClient : IDisposable
     /// <summary>The advice after status 421.</summary>
     public const string MisdirectedRemedy =
         "Give its public URL with --to URL. On its machine, leave out --to and give --Data FOLDER. "
-        + "In one of its containers, check Services__Token.";
+        + "In one of its containers, check Services__Token. "
+        + "If the public URL still leads to an old site, run the command on the new site's machine.";
 
     // ServiceToken.HeaderName of the services.
     private const string TokenHeader = "Broadsheet-Token";

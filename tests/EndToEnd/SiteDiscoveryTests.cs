@@ -42,6 +42,8 @@ public sealed class SiteDiscoveryTests
         await Poll.UntilAsync("doctor to name what it has not checked", async () =>
             (await RunAsync(null, [], "doctor")).Contains("add --to https://news.invalid", StringComparison.Ordinal)
         );
+        Assert.Contains("is inside the data folder", await RunAsync(0, [], "backup", "data/backup"));
+        Assert.DoesNotContain("is inside the data folder", await RunAsync(0, [], "backup", "data-backup"));
         // As in a container.
         var secrets = Directory.CreateDirectory(Path.Combine(folder, "secrets", "site"));
         await File.WriteAllTextAsync(Path.Combine(secrets.FullName, "Services__Token"), token);

@@ -11,6 +11,9 @@ internal sealed record AvailableParts(bool Empty, IReadOnlyList<string> Parts, I
     /// <summary>Whether the site is in the middle of an upgrade, and may not know all its changes.</summary>
     public bool HasMixedReleases { get; init; }
 
+    /// <summary>The parts whose records the site never removes; null if its release does not say.</summary>
+    public IReadOnlyList<string>? Permanent { get; init; }
+
     /// <summary>Whether a backup has people or drafts, and the site has no newsroom for them.</summary>
     public bool LacksNewsroomOf(BackupManifest manifest) =>
         !Parts.Any(BackupPartNames.IsNewsroom)

@@ -101,6 +101,10 @@ internal static class BackupCommand
     {
         if (keep < 1)
             throw new CommandException("--keep must be at least 1.");
+        if (site.Access is { IsVerified: true, DataFolder: { } data } && IsInside(path, data))
+            await Console.Error.WriteLineAsync(
+                $"{path} is inside the data folder, so the backup would be lost with the site. Keep it on another disk."
+            );
         var started = Stopwatch.GetTimestamp();
         var progress = new ProgressLine();
         var run = new BackupRun(site, path, progress.Show, warning =>
@@ -134,6 +138,13 @@ internal static class BackupCommand
         );
         return 0;
     }
+
+    private static bool IsInside(string target, string folder) =>
+        !target.StartsWith("s3://", StringComparison.Ordinal)
+        && (Path.GetFullPath(target) + Path.DirectorySeparatorChar).StartsWith(
+            Path.TrimEndingDirectorySeparator(folder) + Path.DirectorySeparatorChar,
+            StringComparison.Ordinal
+        );
 
     /// <summary>The site's records of a part, as lines. With a mark, a header may come first.</summary>
     public static async IAsyncEnumerable<byte[]> ReadLinesAsync(

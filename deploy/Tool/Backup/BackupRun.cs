@@ -58,6 +58,8 @@ internal sealed class BackupRun(
                 cancellation
             ) ?? (await CopyPartAsync(name, previous, null, contents, cancellation))!;
         await CompletePartsAsync(parts, previous, cancellation);
+        if (previous is not null)
+            await RequireNoLossAsync(parts, previous, contents, cancellation);
         var manifest = new BackupManifest
         {
             Format = parts.Values.Any(part =>
@@ -230,6 +232,33 @@ internal sealed class BackupRun(
                 + "it is another site, or it has lost data. The backup is unchanged. "
                 + "Restore it, or back up this site into a new folder."
         );
+    }
+
+    private async Task RequireNoLossAsync(
+        OrderedDictionary<string, PartManifest> parts,
+        BackupManifest previous,
+        AvailableParts contents,
+        CancellationToken cancellation
+    )
+    {
+        foreach (var earlier in previous.Parts.Where(part => contents.Permanent?.Contains(part.Name) == true))
+        {
+            var count = parts[earlier.Name].Count;
+            if (count >= earlier.Count)
+                continue;
+            // The count of an incremental part includes the records that later ones have replaced.
+            var ids = new HashSet<string>();
+            await foreach (var line in folder.ReadLinesAsync(earlier.Segments, [], cancellation))
+                ids.Add((string)JsonNode.Parse(line)!["id"]!);
+            if (count >= ids.Count)
+                continue;
+            await folder.PruneAsync(int.MaxValue, listsFiles: true, showProgress, cancellation);
+            throw new CommandException(
+                $"The site has {Output.Count(count, "record")} in the part {earlier.Name}, but the backup of "
+                    + $"{Output.FormatTime(previous.CreatedAt)} has {ids.Count}: it has lost data. "
+                    + "The backup is unchanged. Restore it with --continue, or back up this site into a new folder."
+            );
+        }
     }
 
     private async Task ReportAsync(CancellationToken cancellation)

@@ -20,6 +20,7 @@ internal static class TroubleFinder
             .. FindCertificateTroubles(facts),
             .. ProcessTroubleFinder.FindTroubles(facts),
             .. facts.Status is { } status ? FindSiteTroubles(facts, status) : [],
+            .. facts.Status is { } whole ? SplitSiteFinder.FindTroubles(whole, facts.Gateway) : [],
             .. facts.Status is { } site ? JobReport.FindTroubles(site) : [],
             .. FindBackupTroubles(facts),
             .. FindKeyTroubles(facts),

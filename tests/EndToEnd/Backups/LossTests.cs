@@ -1,0 +1,63 @@
+using Broadsheet.Tests.EndToEnd.Guarantees;
+using Broadsheet.Tests.EndToEnd.Library;
+using Broadsheet.Tests.EndToEnd.Shapes;
+using Xunit;
+
+namespace Broadsheet.Tests.EndToEnd.Backups;
+
+/// <summary>A backup notices lost data, and a continued restore carries every removal.</summary>
+public sealed class LossTests
+{
+    [Fact]
+    public async Task A_backup_is_refused_after_the_newsroom_has_lost_its_people()
+    {
+        await using var origin = await StoreSite.StartAsync("sqlite");
+        var (site, folder) = (origin.Site, Path.Combine(origin.Site.Folder, "backup"));
+        using var editor = await NewsroomClient.CreateAsync(site);
+        var draft = await origin.SendAsync("POST", "/api/drafts", new { article = new { headline = "Soon gone" } });
+        await origin.RunAsync(0, "backup", folder);
+        // Fewer drafts are no loss.
+        await origin.SendAsync("PATCH", draft, new { state = "Binned" });
+        await origin.SendAsync("DELETE", draft);
+        await origin.RunAsync(0, "backup", folder, "--full");
+        var manifest = await File.ReadAllTextAsync(Path.Combine(folder, "backup.json"));
+
+        await site.Server.StopAsync();
+        foreach (var file in Directory.GetFiles(site.Data, "newsroom.db*"))
+            File.Delete(file);
+        await site.RestartAsync();
+
+        Assert.Contains("it has lost data", await origin.RunAsync(2, "backup", folder));
+        Assert.Equal(manifest, await File.ReadAllTextAsync(Path.Combine(folder, "backup.json")));
+        await origin.RunAsync(0, "restore", folder, "--continue");
+        await origin.RunAsync(0, "backup", folder);
+    }
+
+    [Fact]
+    public async Task A_continued_restore_takes_a_deleted_recording_and_a_killed_picture_off_the_site()
+    {
+        await using StoreSite origin = await StoreSite.StartAsync("sqlite"),
+            copy = await StoreSite.StartAsync("sqlite");
+        var folder = Path.Combine(origin.Site.Folder, "backup");
+        await origin.PublishAsync("moved");
+        var (recording, picture) = (
+            await ApiCall.UploadRecordingAsync(origin.Site),
+            await TestPicture.UploadAsync(origin.Site)
+        );
+        string[] paths = [recording["url"]!, $"/media/{picture.Id}/320.jpg"];
+        await origin.RunAsync(0, "backup", folder);
+        await copy.RunAsync(0, "restore", folder);
+        foreach (var path in paths)
+            Assert.Equal(200, await ApiCall.GetStatusAsync(copy.Site, path));
+
+        await origin.SendAsync("DELETE", "/api/recordings/" + recording["id"]);
+        await origin.SendAsync("POST", $"/api/media/{picture.Id}/kill");
+        await origin.RunAsync(0, "backup", folder);
+        await copy.RunAsync(0, "restore", folder, "--continue");
+
+        Assert.Equal(
+            (404, 410),
+            (await ApiCall.GetStatusAsync(copy.Site, paths[0]), await ApiCall.GetStatusAsync(copy.Site, paths[1]))
+        );
+    }
+}

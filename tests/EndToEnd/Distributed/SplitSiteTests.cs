@@ -1,0 +1,28 @@
+using Broadsheet.Tests.EndToEnd.Shapes;
+using Xunit;
+
+namespace Broadsheet.Tests.EndToEnd.Distributed;
+
+/// <summary>A process that lacks one setting is healthy by itself, and <c>doctor</c> names it all the same.</summary>
+[Trait("level", "all")]
+public sealed class SplitSiteTests
+{
+    [Fact]
+    public async Task Doctor_names_a_service_without_the_broker_and_one_without_the_database()
+    {
+        await using var site = new DistributedSite { NewsroomProcesses = 1 };
+        await site.InitializeAsync();
+        Assert.DoesNotContain("split", (await CommandLine.RunAsync(site, "doctor")).Output);
+
+        await Task.WhenAll(site["search"].StopAsync(), site["newsroom"].StopAsync());
+        await Task.WhenAll(
+            site.AddInstance("search", "ConnectionStrings__RabbitMQ", "").StartAsync(),
+            site.AddInstance("newsroom", "ConnectionStrings__MongoDB", "").StartAsync()
+        );
+
+        var (exitCode, output) = await CommandLine.RunAsync(site, "doctor");
+        Assert.Equal(1, exitCode);
+        Assert.Contains("search uses the bus memory", output);
+        Assert.Contains("newsroom uses the database sqlite", output);
+    }
+}
