@@ -6,7 +6,7 @@ using Broadsheet.Formats.Archives;
 namespace Broadsheet.Tool;
 
 /// <summary>Uploads an export of WordPress or Ghost and its media, follows the job and prints the report.</summary>
-internal sealed class ExportSender(SiteClient site, ExportOptions.Choices choices)
+internal sealed class ExportSender(SiteClient site, ExportOptions.Choices choices, ImportOutput output)
 {
     private const int FilesAtOnce = 2;
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
@@ -50,6 +50,7 @@ internal sealed class ExportSender(SiteClient site, ExportOptions.Choices choice
                     cancellation
                 );
         }
+        output.Exports.Add(job);
         if (job.State == ArchiveImport.Failed)
         {
             await Console.Error.WriteLineAsync($"{path}: {job.Error}");
@@ -59,11 +60,11 @@ internal sealed class ExportSender(SiteClient site, ExportOptions.Choices choice
         {
             (var notes, after) = await site.GetAsync<ImportNotePage>($"{url}/report?after={after}", cancellation);
             foreach (var note in notes)
-                Console.WriteLine(note.ToLine());
+                output.Text.WriteLine(note.ToLine());
         }
-        Console.WriteLine(job.Summarize());
+        output.Text.WriteLine(job.Summarize());
         if (choices.IsDryRun)
-            Console.WriteLine("This was a dry run. Nothing was changed.");
+            output.Text.WriteLine("This was a dry run. Nothing was changed.");
         return job.State != ArchiveImport.Cancelled;
     }
 
@@ -86,7 +87,7 @@ internal sealed class ExportSender(SiteClient site, ExportOptions.Choices choice
             cancellation
         );
         while (await Task.WhenAny(sending, Task.Delay(PollInterval, CancellationToken.None)) != sending)
-            progress.Show($"Uploading: {(file.CanSeek ? file.Position : length) / 1e6:N0} of {length / 1e6:N0} MB");
+            progress.Show($"Uploading: {(file.CanSeek ? file.Position : length) * 100 / length} %");
         return (await sending).Deserialize<ArchiveImport>(JsonDefaults.Options)!;
     }
 
@@ -126,7 +127,7 @@ internal sealed class ExportSender(SiteClient site, ExportOptions.Choices choice
             {
                 var path = folder.Find(file);
                 if (choices.IsDryRun && path is null)
-                    Console.WriteLine($"{ImportNote.Missing}: {file.Url} is not in {choices.Media}.");
+                    output.Text.WriteLine($"{ImportNote.Missing}: {file.Url} is not in {choices.Media}.");
                 else if (!choices.IsDryRun && path is not null)
                     await SendFileAsync($"{url}/{file.Id}", path, stopping);
                 progress.Show($"Media: {Interlocked.Increment(ref done):N0} of {job.Counts.Media:N0}");

@@ -51,6 +51,7 @@ internal static class ImportCommand
                     site,
                     new Arguments(parsed.GetValue(paths)!, parsed.GetValue(failed)!, parsed.GetValue(journal)!),
                     export.Read(parsed),
+                    new ImportOutput(parsed.GetValue(GlobalOptions.Json)),
                     cancellation
                 )
         );
@@ -60,6 +61,7 @@ internal static class ImportCommand
         SiteClient site,
         Arguments arguments,
         ExportOptions.Choices choices,
+        ImportOutput output,
         CancellationToken cancellation
     )
     {
@@ -76,10 +78,13 @@ internal static class ImportCommand
         // Exports need no journal: the site remembers what it has imported.
         var isComplete = true;
         foreach (var path in exports)
-            isComplete &= await new ExportSender(site, choices).SendAsync(path, cancellation);
+            isComplete &= await new ExportSender(site, choices, output).SendAsync(path, cancellation);
         files.RemoveAll(file => exports.Contains(file.Path));
         var code =
-            exports.Count > 0 && files.Count == 0 ? 0 : await ImportFilesAsync(site, arguments, files, cancellation);
+            exports.Count > 0 && files.Count == 0
+                ? 0
+                : await ImportFilesAsync(site, arguments, files, output, cancellation);
+        output.WriteResult();
         return isComplete ? code : 1;
     }
 
@@ -87,12 +92,13 @@ internal static class ImportCommand
         SiteClient site,
         Arguments arguments,
         List<(string Path, string Name)> files,
+        ImportOutput output,
         CancellationToken cancellation
     )
     {
         // A notice is printed at once, because a later run skips its file. It starts below the progress bar.
         var sender = new ImportSender(site.Http, TimeProvider.System, notice =>
-            Console.WriteLine(Console.IsOutputRedirected ? notice : Environment.NewLine + notice)
+            output.Text.WriteLine(output.IsTerminal ? Environment.NewLine + notice : notice)
         );
 
         var done = File.Exists(arguments.Journal)
@@ -100,8 +106,8 @@ internal static class ImportCommand
             : [];
         var left = files.Where(file => !done.Contains(GetJournalEntry(file.Path))).ToList();
         if (left.Count < files.Count)
-            Console.WriteLine($"{files.Count - left.Count:N0} of {files.Count:N0} files were done before.");
-        var progress = new ImportProgress(left.Count, TimeProvider.System);
+            output.Text.WriteLine($"{files.Count - left.Count:N0} of {files.Count:N0} files were done before.");
+        var progress = new ImportProgress(left.Count, output, TimeProvider.System);
         using var turn = new SemaphoreSlim(1);
         await using var journal = new StreamWriter(arguments.Journal, append: true) { AutoFlush = false };
         await Parallel.ForEachAsync(
@@ -128,14 +134,15 @@ internal static class ImportCommand
             }
         );
         progress.End();
-        Console.WriteLine(
+        output.Files = new(left.Count - progress.Refused, progress.Refused, files.Count - left.Count);
+        output.Text.WriteLine(
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"{left.Count - progress.Refused:N0} files imported, {progress.Refused:N0} rejected"
+                $"{output.Files.Imported:N0} files imported, {progress.Refused:N0} rejected"
             ) + (progress.Refused > 0 ? $": see {arguments.Failed}." : ".")
         );
         foreach (var line in sender.DescribeUnpublished())
-            Console.WriteLine(line);
+            output.Text.WriteLine(line);
         return progress.Refused > 0 ? 1 : 0;
     }
 

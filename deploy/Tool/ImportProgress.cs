@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Broadsheet.Tool;
 
 /// <summary>Shows the progress of an import: a bar on a terminal, a line every two seconds in a log.</summary>
-internal sealed class ImportProgress(int total, TimeProvider time)
+internal sealed class ImportProgress(int total, ImportOutput output, TimeProvider time)
 {
     private const int Width = 30;
     private static readonly TimeSpan LineInterval = TimeSpan.FromSeconds(2);
@@ -20,7 +20,7 @@ internal sealed class ImportProgress(int total, TimeProvider time)
     {
         done += files;
         Refused += refused;
-        if (!Console.IsOutputRedirected || lastShown == 0 || time.GetElapsedTime(lastShown) >= LineInterval)
+        if (output.IsTerminal || lastShown == 0 || time.GetElapsedTime(lastShown) >= LineInterval)
             Show();
     }
 
@@ -28,8 +28,8 @@ internal sealed class ImportProgress(int total, TimeProvider time)
     public void End()
     {
         Show();
-        if (!Console.IsOutputRedirected)
-            Console.WriteLine();
+        if (output.IsTerminal)
+            output.Text.WriteLine();
     }
 
     /// <summary>The bar and its figures.</summary>
@@ -49,9 +49,9 @@ internal sealed class ImportProgress(int total, TimeProvider time)
     {
         lastShown = time.GetTimestamp();
         var line = FormatLine(done, total, Refused, time.GetElapsedTime(started));
-        if (Console.IsOutputRedirected)
-            Console.WriteLine(line);
+        if (output.IsTerminal)
+            output.Text.Write($"\r{line}   ");
         else
-            Console.Write($"\r{line}   ");
+            output.Text.WriteLine(line);
     }
 }

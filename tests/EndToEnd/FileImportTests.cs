@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using System.Text.Json.Nodes;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Xunit;
 
@@ -60,6 +61,8 @@ public abstract class FileImportTests(TestSite site)
         var again = await ImportAsync(folder, made);
         Assert.Equal(0, again.Code);
         Assert.Contains($"{FileCount} of {FileCount} files were done before", again.Output);
+        var json = JsonNode.Parse((await ImportAsync(folder, made, "--json")).Output)!;
+        Assert.Equal((0, FileCount), ((int)json["files"]!["imported"]!, (int)json["files"]!["skipped"]!));
         await WaitForEachOnceAsync("import");
     }
 
@@ -93,7 +96,7 @@ public abstract class FileImportTests(TestSite site)
         return folder;
     }
 
-    private async Task<(int Code, string Output)> ImportAsync(string folder, string files)
+    private async Task<(int Code, string Output)> ImportAsync(string folder, string files, params string[] options)
     {
         using var process = Process.Start(
             new ProcessStartInfo(
@@ -106,6 +109,7 @@ public abstract class FileImportTests(TestSite site)
                     site.Address.ToString(),
                     "--key",
                     site.Key,
+                    .. options,
                 ]
             )
             {
