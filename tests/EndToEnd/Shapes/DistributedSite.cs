@@ -51,10 +51,7 @@ public class DistributedSite : TestSite, IScalableSite
     /// </summary>
     public IReadOnlyList<ServerProcess> Newsrooms => [.. instances.Where(server => server.Name == "newsroom")];
 
-    /// <summary>
-    /// The folder with the programs of an earlier release, which has no Newsroom. Processes start from it while it is
-    /// set.
-    /// </summary>
+    /// <summary>The folder with the programs of an earlier release. Processes start from it while it is set.</summary>
     public string? Release { get; set; }
 
     /// <summary>Settings of a test, for all processes.</summary>
@@ -131,12 +128,7 @@ public class DistributedSite : TestSite, IScalableSite
                 balancers[program] = new LoadBalancer(ports[program]);
         }
         var furtherNewsrooms = Enumerable.Repeat("newsroom", Math.Max(0, NewsroomProcesses - 1));
-        await Task.WhenAll(
-            programs
-                .Concat(furtherNewsrooms)
-                .Where(program => Release is null || program != "newsroom")
-                .Select(StartInstanceAsync)
-        );
+        await Task.WhenAll(programs.Concat(furtherNewsrooms).Select(StartInstanceAsync));
     }
 
     /// <summary>
@@ -279,8 +271,7 @@ public class DistributedSite : TestSite, IScalableSite
         };
         foreach (var (setting, value) in different)
             environment[setting] = value;
-        if (Release is not null)
-            environment.Remove("Services__newsroom");
+
         var name = char.ToUpperInvariant(program[0]) + program[1..];
         var server = ServerProcess.CreateProgram(
             Release is not null ? Path.Combine(Release, $"Broadsheet.{name}.dll")

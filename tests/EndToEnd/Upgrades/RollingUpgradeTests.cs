@@ -23,7 +23,7 @@ public sealed partial class RollingUpgradeTests(ITestOutputHelper output) : WebS
     private static readonly string[] ReadersSide = ["gateway", "rendering", "search"];
     private static readonly string[] WritersSide = ["storage", "ingestion"];
 
-    // Each entry replaces one process, or adds Newsroom.
+    // Each entry replaces one process.
     private static readonly string[] ReadersFirst =
     [
         .. ReadersSide,
@@ -96,9 +96,9 @@ public sealed partial class RollingUpgradeTests(ITestOutputHelper output) : WebS
         {
             site.Release = Path.GetFullPath(release);
             await ReplaceAsync(rollback);
-            // docs/upgrading.md has the operator delete this one.
+            // The release sends nothing to this one, so it does not grow.
             var unused = await BrokerQueues.ListUnusedAsync(site);
-            Assert.Equal(["queue-purges"], unused.Where(queue => !queue.Expires).Select(queue => queue.Name));
+            Assert.Equal(["record-act"], unused.Where(queue => !queue.Expires).Select(queue => queue.Name));
         }
 
         await load.FinishAsync();
@@ -120,10 +120,9 @@ public sealed partial class RollingUpgradeTests(ITestOutputHelper output) : WebS
             foreach (var program in order)
             {
                 var started = Stopwatch.GetTimestamp();
-                var old = site.GetRunning(program).FirstOrDefault();
-                if (site.Release is null || program != "newsroom")
-                    await site.StartInstanceAsync(program);
-                await Task.WhenAll(old?.StopAsync() ?? Task.CompletedTask, desk.WriteAsync());
+                var old = site.GetRunning(program).First();
+                await site.StartInstanceAsync(program);
+                await Task.WhenAll(old.StopAsync(), desk.WriteAsync());
                 await desk.CheckAsync();
                 output.WriteLine($"{program} in {Stopwatch.GetElapsedTime(started).TotalSeconds:0} s; {load.Summary}");
             }
