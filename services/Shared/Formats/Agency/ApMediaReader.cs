@@ -88,6 +88,7 @@ internal static class ApMediaReader
             .AddEmbargo("embargoed", embargoed)
             .AddStatus("pubstatus", status, "usable", "embargoed")
             .AddTypes(editorialTypes)
+            .AddApRestrictions(item)
             .AddEditorNotes(item.Text("ednote"));
         var type = item.Text("type");
         if (type is "picture" or "graphic" or "video" or "audio")
