@@ -1,3 +1,5 @@
+using System.Net;
+using System.Text;
 using Microsoft.Playwright;
 using Xunit;
 using static Microsoft.Playwright.Assertions;
@@ -13,6 +15,16 @@ public sealed class MediaPageTests(BrowserFixture browser) : IClassFixture<Brows
           for (const [name, content] of files)
             dataTransfer.items.add(new File([Uint8Array.from(atob(content), sign => sign.charCodeAt(0))], name));
           document.body.dispatchEvent(new DragEvent('drop', { bubbles: true, cancelable: true, dataTransfer }));
+        }
+        """;
+
+    private const string PasteFile = """
+        content => {
+          const clipboardData = new DataTransfer();
+          const bytes = Uint8Array.from(atob(content), sign => sign.charCodeAt(0));
+          clipboardData.items.add(new File([bytes], 'agency.jpg', { type: 'image/jpeg' }));
+          const paste = new ClipboardEvent('paste', { bubbles: true, cancelable: true, clipboardData });
+          document.activeElement.dispatchEvent(paste);
         }
         """;
 
@@ -70,5 +82,58 @@ public sealed class MediaPageTests(BrowserFixture browser) : IClassFixture<Brows
         await Expect(article.Locator(".leading figcaption")).ToContainTextAsync("Quayside <portrait>");
         await Expect(article.Locator(".leading .credit")).ToContainTextAsync("Eick");
         Assert.EndsWith("-16x9-40x2.jpg", await article.Locator("[property='og:image']").GetAttributeAsync("content"));
+    }
+
+    [Fact]
+    public async Task A_photos_instructions_are_shown_before_it_is_used()
+    {
+        const string Instructions = "EMBARGO until Monday 6 am. No online use outside Europe; no <archive>.";
+        await using var editor = await TextEditorPage.OpenAsync(browser, "<p>Text</p>", "Text");
+        var page = editor.Page;
+        await page.GetByRole(AriaRole.Button, new() { Name = "From the library" }).ClickAsync();
+        await page.Locator(".library-picker [type=file]").SetInputFilesAsync(CreatePhoto(Instructions, 640));
+        await Expect(page.Locator(".library-picker .notice")).ToContainTextAsync("Read its terms");
+        await Expect(page.Locator(".library-picker [data-item]")).ToContainTextAsync(Instructions);
+        await page.Locator(".library-picker [name=q]").PressAsync("Enter");
+        await Expect(page.Locator(".library-picker .notice")).ToBeHiddenAsync();
+        await editor.Tab.CheckAsync("media-picker-terms");
+        await page.SetViewportSizeAsync(390, 800);
+        await editor.Tab.CheckAsync("media-picker-terms");
+        await page.Locator("[data-item]", new() { HasText = Instructions }).ClickAsync();
+        await Expect(page.Locator(".text-photo img")).ToBeVisibleAsync();
+
+        await using var library = await NewsroomPage.OpenAsync(browser, path: "/newsroom/media?q=embargo");
+        await Expect(library.Page.Locator(".library-tile")).ToContainTextAsync(Instructions);
+        await library.Page.GotoAsync("/newsroom/media");
+        await library.CheckAsync("media-terms");
+    }
+
+    [Fact]
+    public async Task The_instructions_of_a_photo_that_is_pasted_into_the_text_are_shown()
+    {
+        await using var editor = await TextEditorPage.OpenAsync(browser, "<p>Text</p>", "Text");
+        var photo = CreatePhoto("Print only", 660);
+        await editor.Page.GetByText("Text", new() { Exact = true }).Last.ClickAsync();
+        await editor.Page.EvaluateAsync(PasteFile, Convert.ToBase64String(photo.Buffer));
+        await Expect(editor.Page.GetByText("Terms of agency.jpg: Print only")).ToBeVisibleAsync();
+    }
+
+    private static FilePayload CreatePhoto(string instructions, int width)
+    {
+        var xmp = $"""
+            <x:xmpmeta xmlns:x="adobe:ns:meta/"><rdf:RDF xmlns:rdf="http://www.w3.org/1999/02/22-rdf-syntax-ns#">
+            <rdf:Description xmlns:photoshop="http://ns.adobe.com/photoshop/1.0/"
+              photoshop:Instructions="{WebUtility.HtmlEncode(instructions)}"/></rdf:RDF></x:xmpmeta>
+            """;
+        using var black = NetVips.Image.Black(width, 480, bands: 3);
+        using var tagged = black.Mutate(image =>
+            image.Set(NetVips.GValue.BlobType, "xmp-data", Encoding.UTF8.GetBytes(xmp))
+        );
+        return new()
+        {
+            Name = "agency.jpg",
+            MimeType = "image/jpeg",
+            Buffer = tagged.JpegsaveBuffer(),
+        };
     }
 }

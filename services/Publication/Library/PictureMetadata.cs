@@ -31,7 +31,14 @@ internal static class PictureMetadata
         var (xmp, iim, exif) = (ReadXmp(Get("xmp-data")), ReadIim(Get("iptc-data")), ReadExif(Get("exif-data")));
         var creator = Find(DublinCore + "creator", 80, 0x013B);
         var credit = Find(Photoshop + "Credit", 110);
-        var rights = new[] { Find(DublinCore + "rights", 116, 0x8298), Find(XmpRights + "UsageTerms") };
+        // Agencies put embargoes and restrictions into the instructions. They come first, where no limit cuts them.
+        var instructions = Find(Photoshop + "Instructions", 40);
+        string?[] rights =
+        [
+            IsTrackingCode(instructions) ? null : instructions,
+            Find(DublinCore + "rights", 116, 0x8298),
+            Find(XmpRights + "UsageTerms"),
+        ];
         return new()
         {
             Caption = Find(DublinCore + "description", 120, 0x010E) ?? Find(Photoshop + "Headline", 105),
@@ -50,6 +57,10 @@ internal static class PictureMetadata
         string? Find(XName property, int dataset = -1, int tag = -1) =>
             Join(ListValues(xmp, property), ", ") ?? Join(iim[dataset], ", ") ?? Join(exif[tag], ", ");
     }
+
+    // Facebook and Instagram write one into the instructions of the pictures that they serve.
+    private static bool IsTrackingCode(string? text) =>
+        text is ['F', 'B', 'M', 'D', .. var digits] && digits.All(char.IsAsciiHexDigit);
 
     private static string? Join(IEnumerable<string?> values, string separator) =>
         string.Join(separator, values.Where(value => !string.IsNullOrWhiteSpace(value)).Distinct())

@@ -65,6 +65,21 @@ public sealed class PictureMetadataTests
     }
 
     [Fact]
+    public void Instructions_come_first_in_the_rights()
+    {
+        var iim = Iim(Encoding.UTF8, (40, "Embargo until Monday"), (116, "© Courier"));
+        Assert.Equal("Embargo until Monday · © Courier", PictureMetadata.Read(Create(iim: iim)).Rights);
+        var xmp = Xmp("", "photoshop:Instructions='No online use'");
+        Assert.Equal("No online use · © Courier", PictureMetadata.Read(Create(xmp, iim)).Rights);
+    }
+
+    [Theory]
+    [InlineData("FBMD01000a9c0d0000f21f0000", null)]
+    [InlineData("FBMD members only", "FBMD members only")]
+    public void Facebooks_tracking_code_is_no_instruction(string text, string? rights) =>
+        Assert.Equal(rights, PictureMetadata.Read(Create(iim: Iim(Encoding.UTF8, (40, text)))).Rights);
+
+    [Fact]
     public void Damaged_metadata_gives_way_to_the_next_kind()
     {
         var cut = Iim(Encoding.UTF8, (120, new string('x', 100)))[..60];

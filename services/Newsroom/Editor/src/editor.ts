@@ -15,6 +15,7 @@ import { Saver } from './draft/saver';
 import { attempt, notify, Session, setText, type Start } from './draft/session';
 import { searchArticles, suggestSections } from './draft/site';
 import { pickMedia } from './library/picker';
+import { uploadPicture } from './library/picture-upload';
 import { find } from './page/dom';
 import { request } from './page/request';
 import { t } from './page/text';
@@ -37,7 +38,7 @@ async function openEditor(): Promise<void> {
     host: {
       t,
       notify,
-      upload: file => request('POST', `/media?name=${encodeURIComponent(file.name)}`, file),
+      upload: uploadPicture,
       pickPicture: () => pickMedia('picture'),
       cleanHtml: html => request('POST', '/clean', { html }),
       searchArticles: words => searchArticles(start.siteUrl, words),

@@ -1,6 +1,7 @@
 // Puts the articles' editor on the form of a static page. The form is sent as it would be without this script.
 import { searchArticles } from './draft/site';
 import { pickMedia } from './library/picker';
+import { uploadPicture } from './library/picture-upload';
 import { find, h } from './page/dom';
 import { request } from './page/request';
 import { t } from './page/text';
@@ -39,7 +40,7 @@ const view = createTextEditor(place, {
   host: {
     t: (key, ...values) => t(ownTexts[key] ?? key, ...values),
     notify,
-    upload: file => request('POST', `/media?name=${encodeURIComponent(file.name)}`, file),
+    upload: uploadPicture,
     pickPicture: () => pickMedia('picture'),
     cleanHtml: html => request('POST', '/clean', { html }),
     searchArticles: words => searchArticles(place.dataset['site'] ?? '', words),

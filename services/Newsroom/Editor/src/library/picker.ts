@@ -11,6 +11,8 @@ export interface PickedMedia {
   credit?: string;
   /** Empty if the picture is decorative; absent until somebody has said. */
   alt?: string;
+  /** Instructions, such as an embargo, and the copyright notice. */
+  rights?: string;
   width?: number;
   height?: number;
   type?: string;
@@ -45,6 +47,11 @@ export async function pickMedia(kind: 'picture' | 'video' | 'audio'): Promise<Pi
   };
   const findWords = (words: string) => load(`?show=${kind}&q=${encodeURIComponent(words)}`);
   const focusFirst = () => dialog.querySelector<HTMLElement>('[data-item]:enabled')?.focus();
+  const chooseUploaded = () => {
+    if (!dialog.querySelector('.library-terms')) return dialog.querySelector<HTMLElement>('[data-item]')?.click();
+    say(dialog.dataset['hasTerms'] ?? '');
+    focusFirst();
+  };
 
   search.addEventListener('input', () => {
     clearTimeout(timer);
@@ -61,7 +68,7 @@ export async function pickMedia(kind: 'picture' | 'video' | 'audio'): Promise<Pi
     say(dialog.dataset['uploading'] ?? '');
     request<{ id: string }>('POST', `/media?name=${encodeURIComponent(file.name)}`, file)
       .then(({ id }) => findWords(id))
-      .then(() => dialog.querySelector<HTMLElement>('[data-item]')?.click(), report);
+      .then(chooseUploaded, report);
     files.value = '';
   });
   dialog.addEventListener('click', event => {

@@ -6,6 +6,8 @@ export interface StoredPicture {
   caption?: string;
   credit?: string;
   alt?: string;
+  /** Instructions, such as an embargo, and the copyright notice. */
+  rights?: string;
 }
 
 /** The services that the editor needs from the page around it. A rejection's `message` is shown to the user. */

@@ -109,7 +109,7 @@ function upload(
   place: (uploads: StoredPicture[], pos: number) => number,
 ): void {
   if (files.length === 0 || !view.editable) return;
-  const failures: string[] = [];
+  const notices: string[] = [];
   // One at a time, because the server converts each while the request waits.
   const uploadAll = async () => {
     const uploads: StoredPicture[] = [];
@@ -119,9 +119,11 @@ function upload(
         continue;
       }
       try {
-        uploads.push(await host.upload(file));
+        const stored = await host.upload(file);
+        uploads.push(stored);
+        if (stored.rights) notices.push(host.t('text.pictureTerms', file.name, stored.rights));
       } catch (error) {
-        failures.push(host.t('text.uploadFailed', file.name, error instanceof Error ? error.message : ''));
+        notices.push(host.t('text.uploadFailed', file.name, error instanceof Error ? error.message : ''));
       }
     }
     return uploads;
@@ -132,7 +134,7 @@ function upload(
   const label = host.t('text.uploading', files.map(file => (file instanceof File ? file.name : '')).join(', '));
   void awaitAt(view, pos, label, uploadAll(), (uploads, at) => {
     typing.abort();
-    if (failures.length > 0) host.notify(failures.join(' '));
+    if (notices.length > 0) host.notify(notices.join(' '));
     if (uploads.length === 0) return;
     const first = place(uploads, at);
     // The rest of a sentence must not end up in the alt text.
