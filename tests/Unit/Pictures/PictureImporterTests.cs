@@ -277,9 +277,9 @@ public sealed class PictureImporterTests : IDisposable
     [Fact]
     public async Task Pictures_beyond_the_limit_of_an_article_are_listed_as_missing()
     {
-        var addresses = Enumerable.Range(0, 65).Select(number => $"https://source.example/{number}.jpg").ToArray();
+        var addresses = Enumerable.Range(0, 125).Select(number => $"https://source.example/{number}.jpg").ToArray();
         var changes = (await attacher.AttachPicturesAsync(CreateArticle(addresses), CancellationToken.None)).Changes;
-        Assert.Contains("/40.jpg was left out. An article may have 40 pictures", changes[40]);
+        Assert.Contains("/100.jpg was left out. An article may have 100 pictures", changes[100]);
         Assert.StartsWith("5 more pictures were left out.", changes[^1]);
     }
 

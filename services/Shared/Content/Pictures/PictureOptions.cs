@@ -18,7 +18,7 @@ public sealed class PictureOptions
 
     /// <summary>Most pictures of an article that are imported, including those in its text and of its videos.</summary>
     [Range(0, 10_000)]
-    public int MostPerArticle { get; set; } = 40;
+    public int MostPerArticle { get; set; } = 100;
 
     /// <summary>Most pictures that are fetched at the same time.</summary>
     [Range(1, 1_000)]
