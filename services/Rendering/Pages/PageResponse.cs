@@ -115,6 +115,9 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
                 return;
             }
         }
+        // Kestrel rejects even an empty body here (RFC 9110, section 15.3.5).
+        if (Status == StatusCodes.Status204NoContent)
+            return;
         response.ContentType = MediaType;
         response.ContentLength = Content.Length;
         // Without the request's token: an outage of the database cancels it, and the page is ready.
