@@ -149,6 +149,7 @@ internal sealed record IndexedArticle
         Add(text, 1);
         IEnumerable<string?> otherTexts =
         [
+            .. article.KeyPoints ?? [],
             article.Dateline,
             .. article.Bylines.Select(byline => byline.Name),
             .. article.Topics,

@@ -158,6 +158,7 @@ public abstract class QueryRunnerTests(Engine engine) : IDisposable
             TestIndex.Article("a", "Headlineword", "<p>Bodyword</p>") with
             {
                 Standfirst = "Standfirstword",
+                KeyPoints = ["The first point.", "A pointword."],
                 Dateline = "DATELINEWORD, 3 May",
                 Topics = ["topicword"],
                 Section = ["News", "Sectionword"],
@@ -181,6 +182,7 @@ public abstract class QueryRunnerTests(Engine engine) : IDisposable
                 "headlineword",
                 "bodyword",
                 "standfirstword",
+                "pointword",
                 "datelineword",
                 "topicword",
                 "sectionword",
