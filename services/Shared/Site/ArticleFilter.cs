@@ -9,8 +9,8 @@ public sealed class ArticleFilter
     private readonly string? section;
     private readonly string? source;
     private readonly string? text;
-    private readonly string? author;
-    private readonly string? topic;
+    private readonly string[] authors;
+    private readonly string[] topics;
     private readonly string? language;
     private readonly string? maker;
     private readonly string[] sectionNames;
@@ -19,7 +19,7 @@ public sealed class ArticleFilter
     private ArticleFilter(IQueryCollection query)
     {
         (section, source, text) = (Read(query, "section")?.Trim('/'), Read(query, "source"), Read(query, "text"));
-        (author, topic) = (Read(query, "author"), Read(query, "topic"));
+        (authors, topics) = (ListSpellings(Read(query, "author")), ListSpellings(Read(query, "topic")));
         (language, maker) = (Read(query, "language"), Read(query, "by"));
         sectionNames = section?.Split('/', StringSplitOptions.TrimEntries) ?? [];
         sectionSlugs = SectionLimit.ToPath(sectionNames);
@@ -55,8 +55,8 @@ public sealed class ArticleFilter
         (Kind is null || article.Kind == Kind)
         && (maker is null || IsSame(by, maker))
         && (source is null || IsSame(article.Source.Name, source))
-        && (author is null || article.Bylines.Any(byline => IsSame(byline.Name, author)))
-        && (topic is null || article.Topics.Any(name => IsSame(name, topic)))
+        && (authors is [] || article.Bylines.Any(byline => authors.Any(author => IsSame(byline.Name, author))))
+        && (topics is [] || article.Topics.Any(name => topics.Any(topic => IsSame(name, topic))))
         && (language is null || IsWithin(article.Language, language, '-'))
         && (section is null || IsInSection(article, section))
         && (
@@ -87,8 +87,8 @@ public sealed class ArticleFilter
     /// </summary>
     /// <param name="sections">A <see cref="SectionLimit"/> that applies too.</param>
     public IReadOnlyList<string> ChooseTerms(string? sections) =>
-        author is not null ? ["author:" + author]
-        : topic is not null ? ["topic:" + topic]
+        authors is not [] ? [.. authors.Select(author => "author:" + author)]
+        : topics is not [] ? [.. topics.Select(topic => "topic:" + topic)]
         : maker is not null ? ["by:" + maker]
         : Kind is not null ? [$"kind:{Kind}"]
         : section is not null ? ["section:" + section, "section:" + sectionSlugs]
@@ -96,6 +96,19 @@ public sealed class ArticleFilter
         : sections is not null ? [.. sections.Split(' ').Select(path => "section:" + path)]
         : language is not null ? ["language:" + language]
         : [];
+
+    // Turkish pairs I with ı and İ with i, which the stored terms keep apart. So a name is also looked for as Turkish
+    // writes it in capitals, in small letters, and with a capital at the start of each word.
+    private static string[] ListSpellings(string? name)
+    {
+        if (name is null)
+            return [];
+        var (upper, lower) = (name.Replace('i', 'İ').Replace('ı', 'I'), name.Replace('I', 'ı').Replace('İ', 'i'));
+        var title = string.Concat(
+            name.Select((_, at) => at > 0 && char.IsLetter(name[at - 1]) ? lower[at] : upper[at])
+        );
+        return [.. new[] { name, upper, lower, title }.Distinct(StringComparer.OrdinalIgnoreCase)];
+    }
 
     private static IEnumerable<string> GetLevels(string name, char separator)
     {
