@@ -8,7 +8,8 @@ ARG DOTNET_SDK_IMAGE=mcr.microsoft.com/dotnet/sdk:10.0
 ARG DOTNET_RUNTIME_IMAGE=mcr.microsoft.com/dotnet/aspnet:10.0-noble-chiseled-extra
 
 FROM --platform=$BUILDPLATFORM $DOTNET_SDK_IMAGE AS build
-ARG TARGETARCH=amd64
+# No default: it would replace the value that the builder sets for the platform.
+ARG TARGETARCH
 ARG VERSION=0.1.0
 ARG COMMIT=
 WORKDIR /source

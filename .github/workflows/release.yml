@@ -46,9 +46,20 @@ jobs:
           path: ${{ runner.temp }}/release
           if-no-files-found: error
 
+  # Operators on arm64 build the image themselves, so a release shows that it starts there.
+  arm64:
+    runs-on: ubuntu-24.04-arm
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - run: docker build -f deploy/Dockerfile -t broadsheet .
+      - run: docker run --rm broadsheet Broadsheet.AllInOne.dll --version
+
   # The only job that may write. It runs none of the repository's code.
   draft:
-    needs: [test, build]
+    needs: [test, build, arm64]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:

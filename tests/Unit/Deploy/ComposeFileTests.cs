@@ -28,6 +28,14 @@ public sealed partial class ComposeFileTests
             Assert.Contains("max-size", ((Dictionary<object, object>)logging["options"]).Keys);
         });
 
+    // BuildKit prefers a default to the value of the platform, and would put x64 code into the image for arm64.
+    [Fact]
+    public void The_image_takes_its_architecture_from_the_builder() =>
+        Assert.Equal(
+            ["ARG TARGETARCH"],
+            Read("deploy/Dockerfile").Split('\n').Where(line => line.StartsWith("ARG TARGET", StringComparison.Ordinal))
+        );
+
     [Fact]
     public void No_service_keeps_another_from_starting() => Assert.DoesNotContain("service_healthy", Text);
 
