@@ -20,6 +20,11 @@ public sealed class OidcProvider : IAsyncDisposable
 
     public (string Subject, string Email, bool IsVerified) User { get; set; }
 
+    /// <summary>
+    /// The claim <c>xms_edov</c> of the ID token. With it the provider sends no <c>email_verified</c>, like Entra ID.
+    /// </summary>
+    public object? DomainOwnerClaim { get; set; }
+
     private string Issuer => $"http://localhost:{server.Port}";
 
     /// <summary>Starts the provider, and adds the settings for it to those of a site.</summary>
@@ -60,6 +65,7 @@ public sealed class OidcProvider : IAsyncDisposable
             "/keys" => ListKeys(key.ExportParameters(includePrivateParameters: false)),
             "/authorize" => Authorize(request.Query),
             "/token" => IssueToken(await request.ReadFormAsync()),
+            "/user" when DomainOwnerClaim is not null => Results.Json(new { sub = User.Subject, email = User.Email }),
             "/user" => Results.Json(
                 new
                 {
@@ -109,15 +115,17 @@ public sealed class OidcProvider : IAsyncDisposable
         )
             return Results.BadRequest(new { error = "invalid_grant" });
         var now = DateTimeOffset.UtcNow.ToUnixTimeSeconds();
-        var claims = new
+        var claims = new Dictionary<string, object>
         {
-            iss = Issuer,
-            aud = ClientId,
-            sub = User.Subject,
-            nonce = asked.Nonce,
-            iat = now,
-            exp = now + 600,
+            ["iss"] = Issuer,
+            ["aud"] = ClientId,
+            ["sub"] = User.Subject,
+            ["nonce"] = asked.Nonce,
+            ["iat"] = now,
+            ["exp"] = now + 600,
         };
+        if (DomainOwnerClaim is not null)
+            (claims["email"], claims["xms_edov"]) = (User.Email, DomainOwnerClaim);
         var content = $"{Encode(new { alg = "RS256", kid = "1" })}.{Encode(claims)}";
         var signature = key.SignData(
             Encoding.ASCII.GetBytes(content),

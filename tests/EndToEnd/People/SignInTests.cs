@@ -196,6 +196,25 @@ public abstract class SignInTests(PeopleSite fixture)
         Assert.Null(await SignInByProviderAsync("existing", person.Email, true));
     }
 
+    [Theory]
+    [InlineData(true, true)]
+    [InlineData("1", true)]
+    [InlineData(false, false)]
+    [InlineData("0", false)]
+    public async Task Entra_ID_verifies_an_address_by_the_owner_of_its_domain(object claim, bool isLetIn)
+    {
+        using var person = await NewsroomClient.CreateAsync(Site);
+        fixture.Provider.DomainOwnerClaim = claim;
+        try
+        {
+            Assert.Equal(isLetIn, await SignInByProviderAsync(person.Id, person.Email, false) is not null);
+        }
+        finally
+        {
+            fixture.Provider.DomainOwnerClaim = null;
+        }
+    }
+
     [Fact]
     public async Task A_response_of_the_provider_counts_only_in_the_browser_that_asked_for_it()
     {

@@ -31,6 +31,7 @@ internal sealed partial class OidcSignIn(
         var person = known is [var linked, ..] ? linked : await LinkAsync(identity, subject);
         if (person is not { IsDisabled: false } || person.OidcSubject != subject)
         {
+            LogRejection(logger, ExplainRejection(identity, person));
             await outcomes.RejectAsync(person, "oidc");
             return PageResults.Render<SignInPage>(new { Error = text["signIn.oidcUnknown"] }, 403);
         }
@@ -46,11 +47,26 @@ internal sealed partial class OidcSignIn(
         return PageResults.Render<SignInPage>(new { Error = text["signIn.oidcFailed"] }, status);
     }
 
+    // Entra ID has no email_verified. Its optional claim xms_edov says that the user's organisation owns the domain.
+    private static bool HasVerifiedEmail(ClaimsPrincipal identity) =>
+        (identity.FindFirstValue("email_verified") ?? identity.FindFirstValue("xms_edov"))?.ToLowerInvariant()
+            is "true"
+                or "1";
+
+    private static string ExplainRejection(ClaimsPrincipal identity, Person? person) =>
+        person switch
+        {
+            { IsDisabled: true } => "the person is disabled.",
+            not null => "the person with this e-mail address is linked to another account at a provider.",
+            _ when identity.FindFirst("email") is null => "the provider sent no claim email.",
+            _ when !HasVerifiedEmail(identity) => "the provider sent neither email_verified nor xms_edov as true.",
+            _ => "no person or invitation has this e-mail address.",
+        };
+
     private async Task<Person?> LinkAsync(ClaimsPrincipal identity, string subject)
     {
         var email = identity.FindFirstValue("email") ?? "";
-        var isVerified = bool.TryParse(identity.FindFirstValue("email_verified"), out var verified) && verified;
-        if (!isVerified || fields.CheckEmail(email) is not null)
+        if (!HasVerifiedEmail(identity) || fields.CheckEmail(email) is not null)
             return null;
         var id = Person.DeriveId(email);
         if (await links.FindInvitationAsync(id) is { } link && await links.TryRedeemAsync(link))
@@ -66,4 +82,7 @@ internal sealed partial class OidcSignIn(
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "A sign-in by OpenID Connect failed: {Reason}")]
     private static partial void LogFailure(ILogger logger, string? reason);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Rejected a sign-in by OpenID Connect: {Reason}")]
+    private static partial void LogRejection(ILogger logger, string reason);
 }
