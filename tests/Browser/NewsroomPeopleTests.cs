@@ -14,11 +14,25 @@ public sealed class NewsroomPeopleTests(NewsroomPeopleTests.Fixture fixture)
 {
     private const string Markup = "<img src=x onerror=alert(1)>\"{0}";
 
-    [Fact]
-    public async Task A_passkey_is_added_signs_in_once_for_each_challenge_and_is_removed()
+    // Extensions return an imitation of a credential, on which the browser's own methods throw.
+    private const string PasswordManager =
+        "PublicKeyCredential.prototype.toJSON = () => { throw new TypeError('Illegal invocation'); };";
+
+    private const string OlderSafari = """
+        delete PublicKeyCredential.prototype.toJSON;
+        delete PublicKeyCredential.parseCreationOptionsFromJSON;
+        delete PublicKeyCredential.parseRequestOptionsFromJSON;
+        """;
+
+    [Theory]
+    [InlineData("Pia Key", "")]
+    [InlineData("Max Key", PasswordManager)]
+    [InlineData("Sam Key", OlderSafari)]
+    public async Task A_passkey_is_added_signs_in_once_for_each_challenge_and_is_removed(string name, string script)
     {
-        await using var tab = await JoinAsync("writer", "Pia Key");
+        await using var tab = await JoinAsync("writer", name);
         var page = tab.Page;
+        await page.AddInitScriptAsync($"if (window.PublicKeyCredential) {{ {script} }}");
         var devTools = await page.Context.NewCDPSessionAsync(page);
         await devTools.SendAsync("WebAuthn.enable");
         var options = new

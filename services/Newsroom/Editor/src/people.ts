@@ -1,5 +1,6 @@
 // Passkeys on the sign-in and account pages, and the button that copies a one-time link.
 import { find } from "./page/dom";
+import { parseCreationOptions, parseRequestOptions, serializeCredential } from "./page/passkey-json";
 import { request, RequestError } from "./page/request";
 import { t } from "./page/text";
 
@@ -9,16 +10,12 @@ interface Challenge {
 }
 
 // WebAuthn needs HTTPS or localhost, and a host name.
-const hasPasskeys =
-  "PublicKeyCredential" in window &&
-  "parseRequestOptionsFromJSON" in PublicKeyCredential &&
-  !/^[\d.]+$|:/.test(location.hostname);
+const hasPasskeys = "PublicKeyCredential" in window && !/^[\d.]+$|:/.test(location.hostname);
 
 async function signIn(): Promise<void> {
   const { options, ticket } = await request<Challenge>("POST", "/sign-in/passkey/options");
-  const json = JSON.parse(options) as PublicKeyCredentialRequestOptionsJSON;
-  const passkey = await navigator.credentials.get({ publicKey: PublicKeyCredential.parseRequestOptionsFromJSON(json) });
-  await request("POST", "/sign-in/passkey", { ticket, credential: JSON.stringify(passkey) });
+  const passkey = await navigator.credentials.get({ publicKey: parseRequestOptions(options) });
+  await request("POST", "/sign-in/passkey", { ticket, credential: serializeCredential(passkey) });
   location.assign(find<HTMLInputElement>("[name=return]").value);
 }
 
@@ -26,10 +23,8 @@ async function addPasskey(form: HTMLElement): Promise<void> {
   const name = find<HTMLInputElement>("[name=name]", form).value;
   const password = find<HTMLInputElement>("[name=current]", form).value;
   const { options, ticket } = await request<Challenge>("POST", "/account/passkeys/options", { name, password });
-  const json = JSON.parse(options) as PublicKeyCredentialCreationOptionsJSON;
-  const publicKey = PublicKeyCredential.parseCreationOptionsFromJSON(json);
-  const passkey = await navigator.credentials.create({ publicKey });
-  await request("POST", "/account/passkeys", { name, ticket, credential: JSON.stringify(passkey) });
+  const passkey = await navigator.credentials.create({ publicKey: parseCreationOptions(options) });
+  await request("POST", "/account/passkeys", { name, ticket, credential: serializeCredential(passkey) });
   location.assign("/newsroom/account?done=passkeyAdded");
 }
 
