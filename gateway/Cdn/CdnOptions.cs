@@ -27,7 +27,9 @@ public sealed class CdnOptions : IValidatableObject
     /// </summary>
     public string? PurgeAddress { get; set; }
 
-    /// <summary>Headers of purge requests, such as the CDN's API key.</summary>
+    /// <summary>
+    /// Headers of purge requests, such as the CDN's API key. Write a hyphen in a name as <c>_</c>.
+    /// </summary>
     public Dictionary<string, string> PurgeHeaders { get; set; } = [];
 
     /// <summary>Maximum number of tags per purge request.</summary>

@@ -137,7 +137,12 @@ internal sealed partial class CdnPurger(
         };
         request.Headers.TryAddWithoutValidation("Surrogate-Key", string.Join(' ', tags));
         foreach (var (name, value) in options.PurgeHeaders)
+        {
             request.Headers.TryAddWithoutValidation(name, value);
+            // Shells and systemd allow no hyphen in the name of a variable. An endpoint may want the underscore, too.
+            if (name.Replace('_', '-') is var hyphenated && !options.PurgeHeaders.ContainsKey(hyphenated))
+                request.Headers.TryAddWithoutValidation(hyphenated, value);
+        }
         try
         {
             using var response = await clients.CreateClient(HttpClientName).SendAsync(request, stopping);

@@ -133,6 +133,19 @@ public sealed class CdnPurgerTests : IHttpClientFactory, IAsyncDisposable
         Directory.Delete(folder, recursive: true);
     }
 
+    // systemd drops a variable whose name has a hyphen.
+    [Theory]
+    [InlineData("Fastly_Key")]
+    [InlineData("Fastly_Key", "Fastly-Key")]
+    public async Task An_underscore_in_the_name_of_a_header_stands_for_a_hyphen(params string[] names)
+    {
+        await StartAsync(isFastly: true);
+        options.PurgeHeaders = names.ToDictionary(name => name, _ => cdn.Token);
+        await ChangeAsync(["home"]);
+        await RunAsync(5);
+        Assert.Equal(["home"], cdn.PurgedTags);
+    }
+
     private static string[] CreateTags(int count) =>
         [.. Enumerable.Range(0, count).Select(number => $"article:{number}")];
 
