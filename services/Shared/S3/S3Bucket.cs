@@ -65,8 +65,25 @@ public sealed class S3Bucket(S3Settings settings, TimeSpan answerLimit, int slow
     /// disagree.
     /// </summary>
     public Task DeleteAsync(string name, CancellationToken cancellation) =>
-        SendAsync(
-            limit => client.DeleteObjectAsync(settings.Bucket, settings.Prefix + name, limit.Token),
+        // Google Cloud Storage reports a missing object here, unlike Amazon.
+        TrySendAsync(limit => client.DeleteObjectAsync(settings.Bucket, settings.Prefix + name, limit), cancellation);
+
+    /// <summary>
+    /// Whether an object exists, which must not be empty. It reads one byte: a listing costs over ten times as much,
+    /// and the response to HEAD has no body that could name an error.
+    /// </summary>
+    public Task<bool> ExistsAsync(string name, CancellationToken cancellation) =>
+        TrySendAsync(
+            async limit =>
+            {
+                var request = new GetObjectRequest
+                {
+                    BucketName = settings.Bucket,
+                    Key = settings.Prefix + name,
+                    ByteRange = new(0, 0),
+                };
+                using var response = await client.GetObjectAsync(request, limit);
+            },
             cancellation
         );
 
@@ -91,6 +108,24 @@ public sealed class S3Bucket(S3Settings settings, TimeSpan answerLimit, int slow
     }
 
     private TimeSpan GetTimeout(long bytes) => answerLimit + TimeSpan.FromSeconds(bytes / slowestBytesPerSecond);
+
+    // False if there is no such object.
+    private Task<bool> TrySendAsync(Func<CancellationToken, Task> send, CancellationToken cancellation) =>
+        SendAsync(
+            async limit =>
+            {
+                try
+                {
+                    await send(limit.Token);
+                    return true;
+                }
+                catch (AmazonS3Exception exception) when (exception.ErrorCode == "NoSuchKey")
+                {
+                    return false;
+                }
+            },
+            cancellation
+        );
 
     private async Task<T> SendAsync<T>(Func<CancellationTokenSource, Task<T>> send, CancellationToken cancellation)
     {

@@ -140,7 +140,7 @@ internal sealed partial class S3MediaStore(
         if (sample.Count > 0)
             await RequireAnyAsync(sample, cancellation);
         else if (bucket is not null)
-            await bucket.ListAsync(GetMasterName("none"), cancellation);
+            await bucket.ExistsAsync(GetMasterName("none"), cancellation);
     }
 
     /// <summary>
@@ -197,7 +197,7 @@ internal sealed partial class S3MediaStore(
     private async Task RequireAnyAsync(IReadOnlyList<S3Medium> sample, CancellationToken cancellation)
     {
         foreach (var remote in sample)
-            if (await RequireBucket(remote).ListAsync(GetMasterName(remote.Id), cancellation) is not [])
+            if (await RequireBucket(remote).ExistsAsync(GetMasterName(remote.Id), cancellation))
                 return;
         throw DescribeMissing(sample[0]);
     }
