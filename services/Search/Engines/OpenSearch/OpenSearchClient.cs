@@ -20,6 +20,9 @@ internal sealed class OpenSearchClient(OpenSearchAddress address, IOptions<Searc
 
     private const string Incomplete = "The index in OpenSearch, or a shard of it, is unavailable.";
 
+    // The error of cluster.routing.allocation.awareness.balance has no type of its own.
+    private const string ZoneRule = "multiple of total awareness attributes";
+
     private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(25);
     private static readonly TimeSpan LastPause = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(10);
@@ -187,6 +190,9 @@ internal sealed class OpenSearchClient(OpenSearchAddress address, IOptions<Searc
                     "OpenSearch rejects the user and password of ConnectionStrings__OpenSearch.",
                 HttpStatusCode.Forbidden => "OpenSearch forbids the request. Check the user's role and index blocks.",
                 HttpStatusCode.TooManyRequests => Overloaded,
+                HttpStatusCode.BadRequest when Describe(error).Contains(ZoneRule, StringComparison.Ordinal) =>
+                    "OpenSearch needs a copy of the index in each zone. "
+                        + "Set Search__OpenSearchReplicas to the number of zones minus one.",
                 HttpStatusCode.NotFound or >= HttpStatusCode.InternalServerError when type is not null => Incomplete,
                 _ => $"OpenSearch answers with status {(int)status} ({type ?? "not a response of OpenSearch"}).",
             },
