@@ -11,7 +11,7 @@ namespace Broadsheet.Rendering.Syndication;
 
 /// <summary>
 /// The articles with audio as a podcast: RSS 2.0 with the <c>itunes</c> elements that podcast directories require. Each
-/// article is one episode, with its first audio file.
+/// article is one episode, with its first MP3 or M4A file.
 /// </summary>
 internal sealed class PodcastFeed(
     IReadModel model,
@@ -62,19 +62,39 @@ internal sealed class PodcastFeed(
         xml.WriteText("author", site.Name, Itunes);
         xml.WriteEmptyElement("image", Itunes, ("href", cover));
         xml.WriteEmptyElement("category", Itunes, ("text", "News"));
-        xml.WriteText("explicit", "false", Itunes);
+        xml.WriteText("explicit", XmlConvert.ToString(syndication.Value.PodcastExplicit), Itunes);
+        if (syndication.Value.PodcastEmail is { } email)
+        {
+            xml.WriteStartElement("owner", Itunes);
+            xml.WriteText("name", site.Name, Itunes);
+            xml.WriteText("email", email, Itunes);
+            xml.WriteEndElement();
+        }
         foreach (var article in articles)
             WriteEpisode(xml, site, article);
     }
 
+    // Feeds state many types for one format, so the extension decides where the stated type does not.
+    private static string? FindType(AudioFile audio) =>
+        ToDirectoryType(audio.Type) ?? ToDirectoryType(MediaTypes.FindForFile(audio.Address));
+
+    // The audio types of Apple's “A Podcaster's Guide to RSS”.
+    private static string? ToDirectoryType(string? type) =>
+        type?.ToLowerInvariant() switch
+        {
+            "audio/mpeg" or "audio/mp3" or "audio/x-mp3" or "audio/x-mpeg" => "audio/mpeg",
+            "audio/mp4" or "audio/m4a" or "audio/x-m4a" => "audio/x-m4a",
+            _ => null,
+        };
+
     private static void WriteEpisode(XmlWriter xml, SiteOptions site, Article article)
     {
         if (
-            article.Audio is not [var audio, ..]
+            article.Audio.FirstOrDefault(file => FindType(file) is not null) is not { } audio
             || SafeUrl.RequireHttp(audio.Address) is not { } address
-            || MediaTypes.FindForAudio(audio) is not { } type
         )
             return;
+        var type = FindType(audio)!;
         xml.WriteStartElement("item");
         xml.WriteTitle(article.Headline);
         xml.WriteText("link", site.AddressOf(article.Path!));

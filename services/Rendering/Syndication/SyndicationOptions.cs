@@ -45,6 +45,19 @@ public sealed class SyndicationOptions
     }
 
     /// <summary>
+    /// E-mail address of the podcast's owner, to which Spotify sends its verification code. It is public in the feed.
+    /// </summary>
+    [EmailAddress(ErrorMessage = "it must be an e-mail address.")]
+    public string? PodcastEmail
+    {
+        get;
+        set => field = string.IsNullOrWhiteSpace(value) ? null : value;
+    }
+
+    /// <summary>Tells directories that the podcast has explicit content.</summary>
+    public bool PodcastExplicit { get; set; }
+
+    /// <summary>
     /// Contact for reports of security problems, a mail address or a web address. Without it there is no
     /// <c>security.txt</c>.
     /// </summary>

@@ -39,6 +39,9 @@ public abstract class RenderingServiceTestBase : IAsyncLifetime
 
     private protected FakeSearch Search { get; } = new();
 
+    /// <summary>Further settings, which a constructor may add.</summary>
+    private protected Dictionary<string, string> Settings { get; } = [];
+
     private protected IServiceProvider Services => app.Services;
 
     /// <inheritdoc />
@@ -58,6 +61,8 @@ public abstract class RenderingServiceTestBase : IAsyncLifetime
         builder.Configuration["Data"] = Folder;
         builder.Configuration["Site:Address"] = "https://site.example";
         builder.Configuration["Site:AiTraining"] = "false";
+        foreach (var (name, value) in Settings)
+            builder.Configuration[name] = value;
         builder.AddDefaults("test").AddSite();
         builder.AddModule(new RenderingService());
         builder.AddBus();

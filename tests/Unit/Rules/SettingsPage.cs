@@ -130,6 +130,7 @@ internal static partial class SettingsPage
                         MinLengthAttribute length => $"at least {length.Length} characters",
                         AllowedValuesAttribute allowed => string.Join(", ", allowed.Values),
                         UrlAttribute => "a URL",
+                        EmailAddressAttribute => "an e-mail address",
                         NetworksAttribute => "a network such as `10.20.0.0/16`",
                         RegularExpressionAttribute pattern => $"matches `{pattern.Pattern.Replace("|", "\\|")}`",
                         RequiredAttribute { AllowEmptyStrings: true } => "may be empty",
