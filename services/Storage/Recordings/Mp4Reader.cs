@@ -62,7 +62,7 @@ internal static class Mp4Reader
         {
             Id = id,
             Type = video.IsEmpty ? "audio/mp4" : "video/mp4",
-            Duration = ReadDuration(FindBoxes(movie, "mvhd").FirstOrDefault().Span),
+            Duration = ReadDuration(movie),
             Width = width,
             Height = height,
         };
@@ -73,20 +73,29 @@ internal static class Mp4Reader
             .SelectMany(media => FindBoxes(media, "hdlr"))
             .Any(box => box.Length >= 12 && Encoding.ASCII.GetString(box.Span[8..12]) == handler);
 
-    // Version 1 has times of 64 bits. A fragmented file states 0, and all bits set mean unknown.
-    private static double? ReadDuration(ReadOnlySpan<byte> header)
+    // The movie header of a fragmented file counts only the samples before the first fragment. The whole length is in
+    // the optional box mehd (section 8.8.2).
+    private static double? ReadDuration(Memory<byte> movie)
     {
+        var header = FindBoxes(movie, "mvhd").FirstOrDefault().Span;
         if (header.Length < 32)
             return null;
-        var (scale, units) =
-            header[0] == 1
-                ? (BinaryPrimitives.ReadInt32BigEndian(header[20..]), BinaryPrimitives.ReadInt64BigEndian(header[24..]))
-                : (
-                    BinaryPrimitives.ReadInt32BigEndian(header[12..]),
-                    BinaryPrimitives.ReadInt32BigEndian(header[16..])
-                );
+        var scaleAt = header[0] == 1 ? 20 : 12;
+        var scale = BinaryPrimitives.ReadInt32BigEndian(header[scaleAt..]);
+        var units = FindBoxes(movie, "mvex").ToList() is [var extension, ..]
+            ? ReadUnits(FindBoxes(extension, "mehd").FirstOrDefault().Span, 4)
+            : ReadUnits(header, scaleAt + 4);
         return scale > 0 && units > 0 ? (double)units / scale : null;
     }
+
+    // Version 1 of a box has times of 64 bits. All bits set mean unknown, and are read as -1.
+    private static long ReadUnits(ReadOnlySpan<byte> box, int at) =>
+        box switch
+        {
+            [1, ..] when box.Length >= at + 8 => BinaryPrimitives.ReadInt64BigEndian(box[at..]),
+            [not 1, ..] when box.Length >= at + 4 => BinaryPrimitives.ReadInt32BigEndian(box[at..]),
+            _ => 0,
+        };
 
     // The header ends with a matrix of nine numbers and the size. An upright phone video is stored on its side, and
     // the matrix turns it.
