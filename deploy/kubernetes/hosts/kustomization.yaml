@@ -13,6 +13,7 @@ patches:
         annotations:
           cert-manager.io/cluster-issuer: letsencrypt
           nginx.ingress.kubernetes.io/proxy-body-size: "0"
+          nginx.ingress.kubernetes.io/proxy-request-buffering: "off"
 replacements:
   - path: names.yaml
 transformers:

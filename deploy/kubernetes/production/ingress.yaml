@@ -8,6 +8,8 @@ metadata:
     cert-manager.io/cluster-issuer: letsencrypt
     # Traefik has no limit on request bodies. The default of ingress-nginx, 1 MB, would reject pictures and restores.
     nginx.ingress.kubernetes.io/proxy-body-size: "0"
+    # With buffering, it would write a body of any size to its disk before the gateway could reject it.
+    nginx.ingress.kubernetes.io/proxy-request-buffering: "off"
 spec:
   tls:
     - secretName: gateway-certificate

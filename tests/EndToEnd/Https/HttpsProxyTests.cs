@@ -125,6 +125,14 @@ public sealed class HttpsProxyTests(ProxiedSite fixture) : IClassFixture<Proxied
         Assert.InRange(picture.Headers.ContentLength!.Value, 14_000_000, 16_000_000);
         using var upload = await desk.PostAsync("/api/media", picture, Cancellation);
         Assert.True(upload.IsSuccessStatusCode, await upload.Content.ReadAsStringAsync(Cancellation));
+
+        // 72 MB of silent MP3 frames: more than the largest body that the gateway takes on other paths.
+        var frames = new byte[417 * 180_000];
+        for (var at = 0; at < frames.Length; at += 417)
+            (frames[at], frames[at + 1], frames[at + 2]) = (0xFF, 0xFB, 0x90);
+        using var episode = new ByteArrayContent(frames);
+        using var recording = await desk.PostAsync("/api/recordings", episode, Cancellation);
+        Assert.Equal(HttpStatusCode.Created, recording.StatusCode);
     }
 
     // The gateway may still count the streams of the test before.
