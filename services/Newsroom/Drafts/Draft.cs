@@ -51,7 +51,7 @@ public sealed record Draft : IDocument
     /// <summary>Names of the section, like <c>News / Local</c>.</summary>
     public string? Section { get; init; }
 
-    /// <summary>Path of the section, which decides who reaches the draft. With an article, it is the article's.</summary>
+    /// <summary>Path of the section that decides who reaches the draft: its article's, if it has one.</summary>
     public string SectionPath { get; init; } = DraftArticle.DefaultSectionPath;
 
     /// <summary>Media id of the first picture.</summary>
