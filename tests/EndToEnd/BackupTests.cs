@@ -40,7 +40,10 @@ public sealed partial class BackupTests(ITestOutputHelper output)
         await using (cluster)
         {
             await cluster.InitializeAsync();
-            await RunAsync(cluster, "restore", first);
+            // This site has no newsroom to take the audit entry of the kill.
+            var restored = await CommandLine.RunAsync(cluster, "restore", first);
+            Assert.Equal(1, restored.ExitCode);
+            Assert.Contains("the audit log were not restored", restored.Output);
             await AssertSamePagesAsync(expected, cluster, paths);
             await RunAsync(cluster, "backup", second);
         }
