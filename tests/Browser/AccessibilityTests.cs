@@ -169,16 +169,16 @@ public sealed class AccessibilityTests(BrowserFixture browser) : IClassFixture<B
         );
         var page = await browser.OpenAsync("/timetables", 390, javaScript: false);
         Assert.Equal(26, await page.Locator("main article").CountAsync());
-        await page.Locator("a[rel=next]").ClickAsync();
+        await FollowAsync(page.Locator("a[rel=next]"));
         Assert.EndsWith("/timetables?page=1", page.Url);
         Assert.Equal(24, await page.Locator("main article").CountAsync());
-        await page.Locator("a[rel=prev]").ClickAsync();
+        await FollowAsync(page.Locator("a[rel=prev]"));
         Assert.EndsWith("/timetables", page.Url);
 
         await page.GotoAsync("/search?q=timetable");
         await page.Locator("input[name=to]").FillAsync("2026-03-02");
         await page.Locator("select[name=sort]").SelectOptionAsync("oldest");
-        await page.Locator(".filters button").ClickAsync();
+        await FollowAsync(page.Locator(".filters button"));
         Assert.Contains("to=2026-03-02", page.Url);
         var dates = await page.Locator("main article time")
             .EvaluateAllAsync<string[]>("all => all.map(time => time.dateTime.slice(0, 10))");
@@ -187,9 +187,16 @@ public sealed class AccessibilityTests(BrowserFixture browser) : IClassFixture<B
 
         await page.GotoAsync("/search?q=timetabel");
         Assert.True(await page.Locator("main article").CountAsync() > 0);
-        await page.Locator("main a", new() { HasTextString = "timetabel" }).ClickAsync();
+        await FollowAsync(page.Locator("main a", new() { HasTextString = "timetabel" }));
         Assert.Equal(0, await page.Locator("main article").CountAsync());
-        await page.Locator("main a", new() { HasTextString = "timetable" }).ClickAsync();
+        await FollowAsync(page.Locator("main a", new() { HasTextString = "timetable" }));
         Assert.True(await page.Locator("main article").CountAsync() > 0);
+
+        // A click returns before the next page is parsed.
+        async Task FollowAsync(ILocator control)
+        {
+            await control.ClickAsync();
+            await page.WaitForLoadStateAsync();
+        }
     }
 }

@@ -149,6 +149,8 @@ public sealed class NewsroomInboxTests(BrowserFixture browser) : IClassFixture<B
         await ScheduleAsync(page, "2099-05-17T11:59");
         await ExpectTextAsync(page, "#schedule", "Its embargo lasts until 17 May 2099, 12:00 (UTC).");
         await page.Keyboard.PressAsync("Escape");
+        // The closed dialog's field keeps the focus until the next frame, and would take the key.
+        await Assertions.Expect(page.Locator("#schedule input")).Not.ToBeFocusedAsync();
         await PressAsync(page, "Budget", "p");
         await ExpectTextAsync(page, "#status", "waits for its embargo until 17 May 2099, 12:00 (UTC).");
         Assert.Equal("embargoed", (await held.ReadAsync())["state"]);
