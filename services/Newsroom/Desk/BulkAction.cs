@@ -29,11 +29,9 @@ public sealed record BulkAction(string Name, Permissions Needs, bool AsksFirst)
         {
             ("assign" or "bin" or "restore" or "delete", _) => "bulk.onlyDrafts",
             _ when !actor.May(Permissions.Publish) => "error.needsPublish",
-
-            (_, ArticleStates.Killed)
-            or
-            ("publish", ArticleStates.Published)
-            or ("unpublish", ArticleStates.Withdrawn) => "history.already." + row.State,
+            (_, ArticleStates.Killed) => "history.already." + row.State,
+            ("publish", ArticleStates.Published) => "history.already." + row.State,
+            ("unpublish", ArticleStates.Withdrawn) => "history.already." + row.State,
             _ => null,
         };
 
