@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Archives;
 using Broadsheet.Hosting;
+using Broadsheet.Publication.Redirects;
 using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Options;
@@ -14,6 +15,7 @@ namespace Broadsheet.Ingestion.Imports;
 internal sealed class ExportSpooler(
     ImportStore store,
     ExposureFinder exposures,
+    RenderingProbe rendering,
     IOptions<SiteOptions> site,
     IConfiguration configuration,
     TimeProvider time
@@ -63,6 +65,9 @@ internal sealed class ExportSpooler(
             var batch = Collect(entries, map, ids, order);
             if (batch.Posts.Exists(post => !SectionLimit.Includes(order.Sections, post.Article)))
                 return SectionLimit.DescribeRefusal(order.Sections!);
+            var urls = batch.Posts.SelectMany(post => post.Article.FormerUrls ?? []);
+            if (await rendering.CheckFormerUrlsAsync(urls, order.Sections, lease.Token) is { } taken)
+                return taken;
             if (places[0] == 0 && !order.IsArticlesOnly && map.HomePath != "/")
                 batch.HomeUrls.Add(map.HomePath);
             if (places[0] == 0 && !order.IsArticlesOnly)

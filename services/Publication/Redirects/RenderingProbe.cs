@@ -54,6 +54,23 @@ internal sealed class RenderingProbe(RenderingServiceClient rendering, TimeProvi
     public Task<List<string>?> ListTakenAsync(UrlClaim claim, CancellationToken cancellation) =>
         AskAsync(limit => rendering.ListTakenAsync(claim, limit), cancellation);
 
+    /// <summary>Refuses former URLs that lead to an article beyond a caller's section limit.</summary>
+    public async Task<Problem?> CheckFormerUrlsAsync(
+        IEnumerable<string>? urls,
+        string? sections,
+        CancellationToken cancellation
+    )
+    {
+        if (sections is null || urls?.ToList() is not [_, ..] wanted)
+            return null;
+        return await ListTakenAsync(new(wanted, "/") { Sections = sections }, cancellation) switch
+        {
+            null => Unanswered,
+            [var url, ..] => new($"formerUrls: {url} belongs to an article of another section. Leave it out.", 403),
+            _ => null,
+        };
+    }
+
     /// <summary>The static pages that Markdown files make.</summary>
     public Task<List<StaticPageReport>?> ListPageFilesAsync(CancellationToken cancellation) =>
         AskAsync(rendering.ListPageFilesAsync, cancellation);

@@ -45,11 +45,12 @@ internal sealed class RedirectResolver(IReadModel model, SiteRecords records, Si
             var key = FormerUrl.ToKey(url)!;
             var found = await ResolveAsync(key, cancellation)
                 ?? (FormerUrl.Split(key) is (var path, []) ? await ProbeAsync(path, cancellation) : null);
-            if (
-                found is { Status: not StatusCodes.Status404NotFound }
-                && found.Location != claim.Path
-                && key != FormerUrl.ToKey(claim.Path)
-            )
+            var isTaken = claim.Sections is { } sections
+                ? found?.Article is { } holder && !SectionLimit.Includes(sections, holder)
+                : found is { Status: not StatusCodes.Status404NotFound }
+                    && found.Location != claim.Path
+                    && key != FormerUrl.ToKey(claim.Path);
+            if (isTaken)
                 taken.Add(url);
         }
         return taken;

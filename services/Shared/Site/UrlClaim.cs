@@ -7,4 +7,10 @@ public sealed record UrlClaim(IReadOnlyList<string> Urls, string Path)
 {
     /// <summary>Rendering's endpoint. The gateway does not forward it.</summary>
     public const string CheckPath = "/api/inner/taken-urls";
+
+    /// <summary>
+    /// The <see cref="SectionLimit"/> of a caller who claims them for an article. Then only the articles of other
+    /// sections count, because pages and the redirect table win over an article's claim.
+    /// </summary>
+    public string? Sections { get; init; }
 }

@@ -147,6 +147,35 @@ public sealed class SectionLimitTests(OneProcessSite site) : IClassFixture<OnePr
     }
 
     [Fact]
+    public async Task An_article_takes_no_URL_of_an_article_in_another_section()
+    {
+        var (key, own, next) = (await CreateKeyForAsync("Sport"), new TestStory(site), new TestStory(site));
+        await story.PostAsync(new { section = "Politics", formerUrls = "/2022/vote".Split() });
+        await own.PostAsync(new { section = "Sport", formerUrls = "/2022/race".Split() });
+        await next.PostAsync(new { section = "Sport" });
+        var path = await site.WaitForPathAsync(story.Id);
+        await story.SendAsync("POST /kill");
+        await site.SettleAsync();
+        foreach (var url in new[] { "/2022/vote", path })
+        {
+            var article = new
+            {
+                headline = "Taken",
+                body = "<p>Over.</p>",
+                section = "Sport",
+                formerUrls = new[] { url },
+            };
+            Assert.Equal(403, (await SendAsync(site, "POST /api/articles", article, key)).Status);
+            Assert.Equal(403, (await next.SendAsync("PATCH", new { article.formerUrls }, key)).Status);
+            Assert.Equal(410, await GetStatusAsync(site, url));
+        }
+        Assert.Equal(
+            200,
+            (await next.SendAsync("PATCH", new { formerUrls = "/2022/race /free /sport".Split() }, key)).Status
+        );
+    }
+
+    [Fact]
     public async Task The_library_shows_and_finds_the_words_of_an_article_only_within_its_section()
     {
         var id = (await SendAsync(site, "POST /api/media", TestPicture.CreateFile("")))["id"];

@@ -5,6 +5,7 @@ using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Publication.Redirects;
 using Broadsheet.Site;
 using Broadsheet.Text;
 using Microsoft.Extensions.Options;
@@ -15,6 +16,7 @@ namespace Broadsheet.Ingestion.Intake.Api;
 internal sealed class ArticleEditSender(
     StorageClient storage,
     PictureAttacher pictures,
+    RenderingProbe rendering,
     IOptions<SiteOptions> site,
     IOptions<IngestionOptions> options,
     TimeProvider time
@@ -120,6 +122,9 @@ internal sealed class ArticleEditSender(
     )
     {
         var next = edit.Article;
+        var added = next.FormerUrls?.Except(current.FormerUrls ?? []);
+        if (await rendering.CheckFormerUrlsAsync(added, edit.Sections, cancellation) is { } taken)
+            return taken;
         // Pictures that are sent again unchanged get another chance to arrive.
         if (next.Body == current.Body && edit.Fields?.Any(field => field is "pictures" or "videos") != true)
             return await storage.EditAsync(current.Id, edit, cancellation);

@@ -3,6 +3,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Review;
+using Broadsheet.Publication.Redirects;
 using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
 
@@ -16,6 +17,7 @@ internal sealed class ArticlePreviewer(
     StorageClient storage,
     PendingWrites pending,
     DocumentCollection<ReviewItem> reviews,
+    RenderingProbe rendering,
     TimeProvider time
 )
 {
@@ -55,7 +57,12 @@ internal sealed class ArticlePreviewer(
                         {
                             Refusal = report.Refusal
                                 ?? pictures.Refusal
-                                ?? await CheckReviewAsync(article, cancellation),
+                                ?? await CheckReviewAsync(article, cancellation)
+                                ?? await rendering.CheckFormerUrlsAsync(
+                                    article.Article.FormerUrls,
+                                    article.Origin?.Sections,
+                                    cancellation
+                                ),
                             Notice = ChangeReport.JoinNotices(isLate ? Unchecked : report.Notice, pictures.Notice),
                         };
                     }));
