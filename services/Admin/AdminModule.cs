@@ -11,10 +11,12 @@ using Broadsheet.Api;
 using Broadsheet.Api.Ops;
 using Broadsheet.Clients;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Modules;
+using Broadsheet.Stores.Documents;
 using MassTransit;
 
 namespace Broadsheet.Admin;
@@ -41,7 +43,10 @@ public sealed class AdminModule() : SiteModule(ModuleManifest.Find("admin"))
         );
         builder.Services.AddSingleton<PurgeQueue>();
         builder.Services.AddSingleton<KillReportReader>().AddSingleton<KilledArticleEraser>();
-        builder.Services.AddSingleton<PictureRemovals>();
+        builder.Services.AddSingleton<PictureRemovals>().AddSingleton<PictureKiller>();
+        builder.Services.AddDocuments(Manifest.Service, UnfinishedRemoval.Schema);
+        builder.Services.AddJob<UnfinishedRemovals>();
+        builder.AddWarning("removals", services => services.GetRequiredService<UnfinishedRemovals>().Warning);
         builder.Services.AddSingleton<ErasureCleanup>().AddSingleton<SamplePublication>().AddSingleton<SampleRemover>();
         builder.Services.AddJob<FailedMessageService>();
         builder.Services.AddSingleton<SiteStatusReader>();

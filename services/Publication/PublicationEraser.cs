@@ -14,6 +14,16 @@ internal sealed class PublicationEraser(FrontStore fronts, MediaLibrary library)
             .. await library.PrepareErasureAsync(erasure.ArticleIds, erasure.Media, cancellation),
         ];
 
+    public override async Task<IEnumerable<string>> ListMediaAsync(
+        IReadOnlyList<string> articleIds,
+        CancellationToken cancellation
+    ) =>
+        (await fronts.ListAsync(cancellation))
+            .SelectMany(front => front.ListSlots())
+            .Where(slot => articleIds.Contains(slot.ArticleId))
+            .Select(slot => slot.Picture?.MediaId)
+            .OfType<string>();
+
     public override async Task RemovePictureAsync(string id, bool isDeleted, CancellationToken cancellation)
     {
         await fronts.RemovePictureAsync(id, null, cancellation);

@@ -119,6 +119,7 @@ internal static class ProcessTroubleFinder
         {
             "disk" => "Make room or enlarge the disk. When it is full, the site accepts no articles.",
             "cdn" => "Check Cdn__PurgeAddress and its token. The gateways' logs have the CDN's response.",
+            "removals" => "Check that Storage and its bucket answer. Until then, the bucket may still have the files.",
             "queue" => $"Look at the log of {name}. If it has no errors, start another process of it.",
             "opensearch" => "Check ConnectionStrings__OpenSearch, the nodes and their disks. "
                 + $"The log of {name} has the details. Pages are served meanwhile, and the index catches up.",

@@ -26,6 +26,10 @@ internal sealed class ErasureCleanup(
             eraser => eraser.FindEditedAsync(ids, cancellation)
         );
 
+    /// <inheritdoc cref="ModuleEraser.ListMediaAsync"/>
+    public async Task<string[]> ListMediaAsync(IReadOnlyList<string> ids, CancellationToken cancellation) =>
+        [.. await ModuleHost.AskErasersAsync(services, Own, eraser => eraser.ListMediaAsync(ids, cancellation))];
+
     /// <summary>Deletes the records. Returns those of the media that other unpublished texts use.</summary>
     public Task<Result<string[]>> DeleteRecordsAsync(
         IReadOnlyList<string> ids,

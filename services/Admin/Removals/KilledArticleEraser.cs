@@ -12,6 +12,7 @@ internal sealed partial class KilledArticleEraser(
     ErasureCleanup cleanup,
     IIntake intake,
     KillReportReader receipts,
+    UnfinishedRemovals unfinished,
     TimeProvider time,
     ILogger<KilledArticleEraser> logger,
     [FromKeyedServices(ServiceOptions.IngestionName)] SqliteDatabase? sqlite = null
@@ -29,21 +30,28 @@ internal sealed partial class KilledArticleEraser(
         if (found.Value is not { } scope)
             return found.Problem!;
         string[] ids = [scope.Id, .. scope.Copies];
-        var kept = await cleanup.DeleteRecordsAsync(ids, scope.Media, cancellation);
+        string[] media = [.. scope.Media.Union(await cleanup.ListMediaAsync(ids, cancellation))];
+        var kept = await cleanup.DeleteRecordsAsync(ids, media, cancellation);
         if (!kept.Ok)
             return kept.Problem;
         // From here on, a sender that goes away must not leave half an erasure.
-        var order = new ErasureOrder(scope.Version, kept.Value) { KeepsKill = true, By = by };
+        var order = new ErasureOrder(scope.Version, kept.Value)
+        {
+            KeepsKill = true,
+            By = by,
+            OtherMedia = media,
+        };
         var erased = await storage.EraseAsync(scope.Id, order, CancellationToken.None);
         if (erased.Value is not { } tombstone)
-            return erased.Problem!;
+            return await unfinished.RecordAsync(new(scope.Id, IsPicture: false, by), erased.Problem!);
         Log.Erased(logger, scope.Id, by);
         await intake.RecordErasureAsync(tombstone);
         var late = await WaitForProcessesAsync(tombstone);
         // Events that were under way may have left new records.
         var again = await cleanup.DeleteRecordsAsync(ids, [], CancellationToken.None);
-        if (await cleanup.RemoveDeletedAsync(scope.Media, CancellationToken.None) is { } unfinished)
-            return unfinished;
+        if (await cleanup.RemoveDeletedAsync(media, CancellationToken.None) is { } problem)
+            return await unfinished.RecordAsync(new(scope.Id, IsPicture: false, by), problem);
+        await unfinished.RemoveAsync(scope.Id);
         sqlite?.EmptyLog();
         return again.Then<ErasureReport>(_ => new ErasureReport(scope.Id, late));
     }

@@ -1,5 +1,4 @@
 using Broadsheet.Api;
-using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Text;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -29,36 +28,34 @@ internal static class PictureKillApi
     private static async Task<Results<Ok<PictureRemovalReport>, ProblemHttpResult>> GetPictureAsync(
         string id,
         PictureRemovals removals,
+        UnfinishedRemovals unfinished,
         CancellationToken cancellation
-    ) =>
-        await removals.ReadAsync(id, cancellation) is { } report
+    )
+    {
+        if (await unfinished.ContainsAsync(id, cancellation))
+            return new Problem(
+                $"An outage has interrupted the kill. {UnfinishedRemovals.Promise}",
+                StatusCodes.Status503ServiceUnavailable
+            ).ToHttpResult();
+        return await removals.ReadAsync(id, cancellation) is { } report
             ? TypedResults.Ok(report)
             : new Problem(
                 "No kill of this picture is on record. If it was killed, repeat the kill to get new receipts.",
                 StatusCodes.Status404NotFound
             ).ToHttpResult();
+    }
 
-    private static async Task<IResult> KillAsync(
-        string id,
-        HttpRequest request,
-        StorageClient storage,
-        ErasureCleanup cleanup,
-        PictureRemovals removals
-    )
+    private static async Task<IResult> KillAsync(string id, HttpRequest request, PictureKiller killer)
     {
         var order = await RequestBody.ReadOptionalJsonAsync<ReasonRequest>(request);
         if (!order.Ok)
             return order.Problem.ToHttpResult();
         var reason = PlainText.ToLine(order.Value.Reason, MaxReason) ?? "";
         var cancellation = request.HttpContext.RequestAborted;
-        var killed = await storage.KillPictureAsync(id, RequestActor.GetName(request), reason, cancellation);
-        // Status 503 may mean that the kill took effect, but did not finish.
-        if (killed.Ok || killed.Problem.Status == StatusCodes.Status503ServiceUnavailable)
-            await cleanup.RemovePictureAsync(killed.Value?.Id ?? id, isDeleted: killed.Ok, CancellationToken.None);
-        if (!killed.Ok)
-            return killed.Problem.ToHttpResult();
-
-        await removals.ConfirmKillAsync(killed.Value.Id, cancellation);
-        return TypedResults.Ok(killed.Value);
+        var killed = await killer.KillAsync(
+            new(id, IsPicture: true, RequestActor.GetName(request), reason),
+            cancellation
+        );
+        return killed.Ok ? TypedResults.Ok(killed.Value) : killed.Problem.ToHttpResult();
     }
 }

@@ -41,7 +41,7 @@ internal sealed class ArticleEraser(
         CancellationToken cancellation
     ) =>
         await EraseAsync(
-            new(id, await ListMediaAsync(id, cancellation))
+            new(id, [.. (await ListMediaAsync(id, cancellation)).Union(order.OtherMedia ?? [])])
             {
                 ExpectedVersion = order.Version,
                 KeepsKill = order.KeepsKill,

@@ -12,6 +12,8 @@ namespace Broadsheet.Storage.Media;
 internal sealed partial class MediaStoreMonitor(S3MediaStore store, ILogger<MediaStoreMonitor> logger)
     : IExceptionHandler
 {
+    private const string ForReaders = "This file cannot be loaded just now. Please try again later.";
+
     private volatile string? problem;
 
     /// <summary>The reason why pictures cannot be read, or null. Anyone may see it.</summary>
@@ -30,9 +32,8 @@ internal sealed partial class MediaStoreMonitor(S3MediaStore store, ILogger<Medi
             Log.RequestFailed(logger, failure.Message);
         context.Response.Headers.RetryAfter = "5";
         context.Response.Headers.CacheControl = "no-store";
-        await TypedResults
-            .Problem(failure.Summary, statusCode: StatusCodes.Status503ServiceUnavailable)
-            .ExecuteAsync(context);
+        var detail = context.Request.Path.StartsWithSegments("/media") ? ForReaders : failure.Summary;
+        await TypedResults.Problem(detail, statusCode: StatusCodes.Status503ServiceUnavailable).ExecuteAsync(context);
         return true;
     }
 

@@ -99,8 +99,7 @@ internal static class PictureKill
         catch (S3Exception exception)
         {
             return TypedResults.Problem(
-                "The picture is off the site, but S3 may still have its files. Repeat the request. "
-                    + exception.Summary,
+                "The picture is off the site, but S3 may still have its files. " + exception.Summary,
                 statusCode: StatusCodes.Status503ServiceUnavailable
             );
         }

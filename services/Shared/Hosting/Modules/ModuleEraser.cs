@@ -8,6 +8,12 @@ public abstract class ModuleEraser
     /// <summary>Deletes the records of articles. Returns those of their media that the module still uses.</summary>
     public abstract Task<IEnumerable<string>> EraseAsync(DraftErasure erasure, CancellationToken cancellation);
 
+    /// <summary>Lists pictures that a module beside Admin shows for articles, which are erased with them.</summary>
+    public virtual Task<IEnumerable<string>> ListMediaAsync(
+        IReadOnlyList<string> articleIds,
+        CancellationToken cancellation
+    ) => Task.FromResult<IEnumerable<string>>([]);
+
     /// <summary>Finds those of some articles for which the module has unpublished edits.</summary>
     public virtual Task<IEnumerable<string>> FindEditedAsync(
         IReadOnlyList<string> articleIds,

@@ -1,0 +1,17 @@
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Admin.Removals;
+
+/// <summary>An erasure or a picture's kill that an outage has interrupted.</summary>
+/// <param name="Id">Id of the article or the picture.</param>
+/// <param name="IsPicture">Whether it is a picture's kill.</param>
+/// <param name="By">The key or person that has ordered it.</param>
+/// <param name="Reason">The reason for a kill.</param>
+internal sealed record UnfinishedRemoval(string Id, bool IsPicture, string? By, string Reason = "") : IDocument
+{
+    public static readonly DocumentSchema<UnfinishedRemoval> Schema = new("unfinished_removals")
+    {
+        Holds = HeldData.Person,
+        IsBackedUp = false,
+    };
+}
