@@ -45,7 +45,10 @@ internal sealed partial class ApiKeyService(
             null,
             KeyScope.All,
             Policy: SourcePolicy.ReviewDoubtful
-        );
+        )
+        {
+            CallerId = keys.ConfiguredId,
+        };
         return keys.HasConfiguredKey ? [configured, .. stored] : [.. stored];
     }
 

@@ -18,6 +18,10 @@ internal sealed class ApiKeyVerifier(IApiKeyStore store, AccessOptions options, 
     /// <summary>Whether the settings have a key, so that none must be created.</summary>
     public bool HasConfiguredKey => configured is not null;
 
+    /// <summary>The id of that key as a caller, or null.</summary>
+    public string? ConfiguredId =>
+        configured is null ? null : new ApiKeyRecord { Hash = configured, MadeAt = DateTimeOffset.UnixEpoch }.ShortId();
+
     /// <summary>The key in the value of an <c>Authorization</c> header, or null if it is not valid.</summary>
     public async Task<ApiKeyRecord?> FindAsync(string? authorization, CancellationToken cancellation)
     {

@@ -21,4 +21,8 @@ internal sealed record KeyReport(
     IReadOnlyList<string>? Sections = null,
     string? Policy = null,
     string? Profile = null
-);
+)
+{
+    /// <summary>For the key from the settings: the id that <c>GET /api/me</c> and the audit log give it.</summary>
+    public string? CallerId { get; init; }
+}

@@ -1,4 +1,5 @@
 using Broadsheet.Hosting;
+using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.People.Account;
 using Broadsheet.Newsroom.People.Links;
 using Broadsheet.Newsroom.People.Management;
@@ -30,7 +31,7 @@ internal static class PeopleRegistration
         services.AddScoped<SignInThrottle>().AddScoped<SignInOutcomes>().AddScoped<SecondFactor>();
         services.AddScoped<JoinForm>().AddScoped<PasswordSignIn>().AddScoped<PasskeyCeremonies>();
         services.AddScoped<PasswordConfirmation>().AddScoped<AccountForms>();
-        services.AddScoped<LinkIssuer>().AddScoped<PeopleAdministration>();
+        services.AddScoped<RemovedKeys>().AddScoped<LinkIssuer>().AddScoped<PeopleAdministration>();
     }
 
     public static void MapPeople(this IEndpointRouteBuilder routes, IEndpointRouteBuilder pages)

@@ -75,6 +75,22 @@ public sealed class EndingCopyTests(OneProcessSite site) : IClassFixture<OneProc
     }
 
     [Fact]
+    public async Task The_links_of_a_key_end_when_it_is_removed()
+    {
+        var created = await SendAsync(site, "POST /api/keys", new { label = "Leaving" });
+        var key = "Authorization: Bearer " + created["key"];
+        var draft = await SendAsync(site, "POST /api/drafts", new { article = new { headline = "Ferry" } }, key);
+        var share = (await SendAsync(site, $"POST /api/drafts/{draft["id"]}/share", new { }, key))["shareUrl"]!;
+        var invitation = new { email = "guest@example.org", role = "administrator" };
+        var join = (await SendAsync(site, "POST /api/people/invitations", invitation, key))["url"]!;
+        Assert.Equal((200, 200), (await GetStatusAsync(site, share), await GetStatusAsync(site, join)));
+
+        await SendAsync(site, "DELETE /api/keys/" + created["id"]);
+
+        Assert.Equal((404, 410), (await GetStatusAsync(site, share), await GetStatusAsync(site, join)));
+    }
+
+    [Fact]
     public async Task A_recovery_link_ends_when_the_person_changes_the_password()
     {
         using var person = await NewsroomClient.CreateAsync(site);
@@ -112,6 +128,34 @@ public sealed class EndingCopyTests(OneProcessSite site) : IClassFixture<OneProc
             ["settings.changed", "article.erased", "article.killed"],
             Enumerable.Range(0, 3).Select(index => log[$"entries.{index}.action"])
         );
+    }
+
+    [Fact]
+    public async Task An_erasure_deletes_the_picture_of_its_slot_unless_another_slot_has_it()
+    {
+        var (own, shared) = (await TestPicture.UploadAsync(site), await TestPicture.UploadAsync(site));
+        var other = new TestStory(site);
+        await story.PostAsync(new { section = "Courts" });
+        await other.PostAsync(new { section = "Courts" });
+        await site.SettleAsync();
+        await SaveAsync("home", CreateSlot(story, own));
+        await SaveAsync("section.courts", CreateSlot(story, shared), CreateSlot(other, shared));
+
+        await story.SendAsync("POST /kill");
+        await site.SettleAsync();
+        Assert.Equal(200, (await story.SendAsync("POST /erase")).Status);
+
+        Assert.Equal((404, 200), (await own.GetStatusAsync(), await shared.GetStatusAsync()));
+        Assert.Empty(await own.SearchAsync("q=" + own.Word));
+
+        static object CreateSlot(TestStory article, TestPicture picture) =>
+            new { articleId = article.Id, picture = new { mediaId = picture.Id } };
+
+        async Task SaveAsync(string front, params object[] slots)
+        {
+            var saved = await SendAsync(site, $"PUT /api/site/fronts/{front}/draft", new { slots }, "If-Match: 1");
+            Assert.True(saved.Status == 200, saved.Text);
+        }
     }
 
     [Fact]

@@ -17,6 +17,7 @@ internal sealed class DraftPreview(
     IngestionClientFactory clients,
     RenderingServiceClient rendering,
     PeopleDirectory people,
+    RemovedKeys removedKeys,
     HttpContext context,
     UiText text,
     TimeProvider time
@@ -37,6 +38,8 @@ internal sealed class DraftPreview(
     public async Task<IResult> RenderAsync(Draft draft, bool isShared = false)
     {
         var (articles, article) = (clients.Create(Actor.SiteReader).Articles, DraftArticle.Parse(draft.Article));
+        if (isShared && await removedKeys.ContainsAsync(draft.ShareOrigin?.ActorId) is not false and var isRemoved)
+            return isRemoved is null ? PageResults.Error(Down()) : Expired();
         string? storedId = null;
         if (draft.ArticleId is { } id)
         {
@@ -80,7 +83,6 @@ internal sealed class DraftPreview(
             ) == true;
     }
 
-    // Only Ingestion knows whether a key still exists.
     private async Task<bool> HasMakerAccessAsync(ShareOrigin? origin, string section) =>
         origin is null
         || origin.ActorId.StartsWith(Actor.KeyPrefix, StringComparison.Ordinal)

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.People.SignIn;
@@ -10,6 +11,7 @@ namespace Broadsheet.Newsroom.People.Links;
 /// <summary>The form behind a one-time link. It ends with the person signed in.</summary>
 internal sealed class JoinForm(
     OneTimeLinks links,
+    RemovedKeys removedKeys,
     PeopleDirectory directory,
     DocumentCollection<Person> people,
     UserManager<Person> users,
@@ -20,7 +22,7 @@ internal sealed class JoinForm(
     UiText text
 )
 {
-    private IResult Gone => PageResults.Error(new(text["join.gone"], StatusCodes.Status410Gone));
+    private Problem Gone => new(text["join.gone"], StatusCodes.Status410Gone);
 
     public static void Map(IEndpointRouteBuilder pages)
     {
@@ -29,13 +31,16 @@ internal sealed class JoinForm(
     }
 
     private async Task<IResult> ShowAsync(string token) =>
-        await FindAsync(token) is { } link ? PageResults.Render<JoinPage>(new { link, token }) : Gone;
+        await FindAsync(token) is var found && found.Ok
+            ? PageResults.Render<JoinPage>(new { link = found.Value, token })
+            : PageResults.Error(found.Problem!);
 
     private async Task<IResult> SubmitAsync(IFormCollection form)
     {
         var (token, name, password) = (form.GetText("token"), form.GetText("name"), form["password"].ToString());
-        if (await FindAsync(token) is not { } link)
-            return Gone;
+        var found = await FindAsync(token);
+        if (found.Value is not { } link)
+            return PageResults.Error(found.Problem!);
         var (email, isRecovery) = (link.Email ?? form.GetText("email"), link.Purpose == LinkPurpose.Recovery);
         if (((isRecovery ? null : await CheckNewAsync(name, email)) ?? fields.CheckPassword(password)) is { } problem)
             return PageResults.Render<JoinPage>(
@@ -50,13 +55,13 @@ internal sealed class JoinForm(
                 problem.Status
             );
         if (!await links.TryRedeemAsync(link))
-            return Gone;
+            return PageResults.Error(Gone);
         var person = isRecovery ? await RecoverAsync(link.Id, password) : link.CreatePerson(email, name);
         if (
             person is not { IsDisabled: false }
             || !(isRecovery || (await users.CreateAsync(person, password)).Succeeded)
         )
-            return Gone;
+            return PageResults.Error(Gone);
         await throttle.ForgiveAsync(AttemptLimit.ForPassword(person.Id), AttemptLimit.ForCode(person.Id));
         await audit.RecordAsync(
             person.ToActor(),
@@ -95,7 +100,19 @@ internal sealed class JoinForm(
         );
     }
 
-    private async Task<OneTimeLink?> FindAsync(string token) =>
+    private async Task<Result<OneTimeLink>> FindAsync(string token)
+    {
+        if (await FindStoredAsync(token) is not { } link)
+            return Gone;
+        return await removedKeys.ContainsAsync(link.IssuerId) switch
+        {
+            null => new Problem(text["error.down"], StatusCodes.Status503ServiceUnavailable),
+            true => Gone,
+            false => link,
+        };
+    }
+
+    private async Task<OneTimeLink?> FindStoredAsync(string token) =>
         await links.FindAsync(token) is { } link
         && (link.Purpose != LinkPurpose.FirstAdministrator || !await directory.HasAdministratorAsync())
         && (

@@ -1,4 +1,5 @@
 using System.Security.Claims;
+using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.People.Links;
@@ -16,6 +17,7 @@ internal sealed partial class OidcSignIn(
     DocumentCollection<Person> people,
     UserManager<Person> users,
     OneTimeLinks links,
+    RemovedKeys removedKeys,
     PersonFields fields,
     SignInOutcomes outcomes,
     AuditLog audit,
@@ -69,7 +71,11 @@ internal sealed partial class OidcSignIn(
         if (!HasVerifiedEmail(identity) || fields.CheckEmail(email) is not null)
             return null;
         var id = Person.DeriveId(email);
-        if (await links.FindInvitationAsync(id) is { } link && await links.TryRedeemAsync(link))
+        if (
+            await links.FindInvitationAsync(id) is { } link
+            && await removedKeys.ContainsAsync(link.IssuerId) == false
+            && await links.TryRedeemAsync(link)
+        )
         {
             var name = identity.FindFirstValue("name")?.Trim() ?? "";
             var fallback = string.Concat(email.Split('@')[0].Take(PersonFields.MaxName));

@@ -8,6 +8,10 @@ public sealed class OperationsClient(IngestionClient api)
     /// <summary>The name and the rights of the client's own key.</summary>
     public Task<Result<ApiCaller>> ReadCallerAsync() => api.GetAsync<ApiCaller>($"/api/me");
 
+    /// <summary>Whether a key has not been removed; null if the API does not answer.</summary>
+    public async Task<bool?> HasKeyAsync(string id) =>
+        (await api.GetAsync<KeyName[]>($"/api/keys")).Value?.Any(key => (key.CallerId ?? key.Id) == id);
+
     public Task<Result<SiteStatus>> ReadStatusAsync() => api.GetAsync<SiteStatus>($"/api/status");
 
     /// <summary>Null if the API does not answer.</summary>
@@ -25,6 +29,8 @@ public sealed class OperationsClient(IngestionClient api)
         api.SendAsync<SampleReport>(HttpMethod.Delete, $"/api/samples{includesEdited:includeEdited}");
 
     public sealed record SourceName(string? Name);
+
+    private sealed record KeyName(string Id, string? CallerId);
 
     private sealed record FailedGroupSize(int Count);
 }
