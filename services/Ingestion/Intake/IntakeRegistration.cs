@@ -11,6 +11,8 @@ using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Ingestion.Intake.Files;
 using Broadsheet.Ingestion.Intake.LivePosts;
 using Broadsheet.Ingestion.Intake.Review;
+using Broadsheet.Site;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace Broadsheet.Ingestion.Intake;
 
@@ -54,6 +56,7 @@ internal static class IntakeRegistration
         builder.Services.AddSingleton<KilledArticleFinder>();
         builder.Services.AddSingleton<DeliveryNotices>();
         builder.Services.AddSingleton<PendingWrites>();
+        builder.Services.TryAddSingleton<PictureRules>();
         builder.Services.AddSingleton<IIntake, IntakeProgress>();
         builder.Services.AddSingleton<ArticlePreviewer>().AddSingleton<PreviewApi>();
         builder.Services.AddSingleton<ArticleEditSender>();

@@ -96,7 +96,13 @@ internal sealed record IndexedArticle
         if (article.Status == ArticleStatus.Withdrawn)
             return document;
 
-        var (text, posts) = JoinTexts(article, liveBlog);
+        var (whole, wholePosts) = JoinTexts(article, liveBlog);
+        // Extracts quote no captions, because the right to a picture can end without a new version of its article.
+        var body = article.Pictures.Aggregate(article.Body, (rest, picture) =>
+            BodyPictures.Remove(rest, picture.Address)
+        );
+        var (text, posts) =
+            body == article.Body ? (whole, wholePosts) : JoinTexts(article with { Body = body }, liveBlog);
         var indexed = new IndexedArticle
         {
             Id = article.Id,
@@ -146,7 +152,7 @@ internal sealed record IndexedArticle
         Add(indexed.Headline, HeadlineWeight);
         if (indexed.Standfirst is { } summary)
             Add(summary, 1);
-        Add(text, 1);
+        Add(whole, 1);
         IEnumerable<string?> otherTexts =
         [
             .. article.KeyPoints ?? [],

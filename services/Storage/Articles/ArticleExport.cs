@@ -45,6 +45,8 @@ internal static class ArticleExport
     {
         var cancellation = context.RequestAborted;
         var isRedacted = context.Request.Query.ContainsKey("redact");
+        // Clients of the API get what readers get. Services apply the rules themselves, as rights end or return.
+        var rules = isRedacted ? context.RequestServices.GetRequiredService<PictureRules>() : null;
         var isAsEvents = context.Request.Query.ContainsKey("asEvents") && !isRedacted;
         var sections = SectionLimit.ReadHeader(context.Request);
         if (ParseSince(context.Request.Query["since"], site.Value) is not { } storedAfter)
@@ -104,13 +106,14 @@ internal static class ArticleExport
                 || !SectionLimit.Includes(sections, stored.Article)
             )
                 return;
+            var article = rules?.Apply(stored.ToPublic()) ?? stored.ToPublic();
             await JsonSerializer.SerializeAsync(
                 context.Response.Body,
                 new ArticlePublished
                 {
-                    Article = isMark ? ToDeletionMark(stored.ToPublic()) : stored.ToPublic(),
+                    Article = isMark ? ToDeletionMark(article) : article,
                     StoredAt = stored.StoredAt,
-                    Posts = livePosts,
+                    Posts = rules is null ? livePosts : livePosts?.Select(post => Apply(rules, post)).ToList(),
                     FirstPublicVersion = isAsEvents ? stored.FirstPublicVersion : null,
                     IsRefiled = isAsEvents && stored.RefiledVersion == stored.Article.Version ? true : null,
                 },
@@ -119,6 +122,12 @@ internal static class ArticleExport
             );
             await context.Response.Body.WriteAsync(LineEnd, cancellation);
         }
+    }
+
+    private static LivePost Apply(PictureRules rules, LivePost post)
+    {
+        var (body, pictures) = rules.Apply(post.Body, post.Pictures);
+        return post with { Body = body, Pictures = pictures };
     }
 
     private static Article ToDeletionMark(Article article) =>

@@ -103,6 +103,13 @@ public abstract class MediaLibraryTests(TestSite site)
             && !page.Contains(picture.Word, StringComparison.Ordinal)
         );
         Assert.Equal([picture.Id], await picture.SearchAsync("filter=rights-ended&q=" + picture.Word));
+        var stored = await picture.Story.ReadAsync();
+        Assert.Equal((picture.Id, picture.Id), (stored["endedMedia.0"], stored["article.pictures.0.mediaId"]));
+        var export = await site.Operator.GetStringAsync("/api/export");
+        Assert.Equal((true, false), (export.Contains(picture.Story.Id), export.Contains(picture.Word)));
+        var hits = await picture.Story.SendAsync("GET /api/search?q=" + picture.Word);
+        Assert.Equal(picture.Story.Id, hits["hits.0.id"]);
+        Assert.DoesNotContain(picture.Word, hits["hits.0.extractHtml"]);
         Assert.NotEmpty(await site.Operator.GetByteArrayAsync($"/api/media/{picture.Id}/preview"));
 
         await picture.SendAsync("PATCH", new { rightsEnd = end.AddYears(1) });

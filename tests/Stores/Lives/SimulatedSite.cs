@@ -233,7 +233,15 @@ internal sealed class SimulatedSite : IAsyncDisposable
     private async Task<string[]> ExportAsync(QueryString query)
     {
         using var body = new MemoryStream();
-        var context = new DefaultHttpContext { Request = { QueryString = query }, Response = { Body = body } };
+        await using var services = new ServiceCollection()
+            .AddSingleton(new PictureRules(new(), Time))
+            .BuildServiceProvider();
+        var context = new DefaultHttpContext
+        {
+            RequestServices = services,
+            Request = { QueryString = query },
+            Response = { Body = body },
+        };
         await ArticleExport.StreamArticlesAsync(context, store, posts.Posts, Editor, SiteOptions, Time);
         return Encoding.UTF8.GetString(body.ToArray()).Split('\n', StringSplitOptions.RemoveEmptyEntries);
     }

@@ -46,6 +46,9 @@ internal sealed record ArticleReceipts(
     /// <summary>Number of newer texts of sources that wait for the desk.</summary>
     public int? Proposals { get; init; }
 
+    /// <summary>Ids of the article's files whose right has ended. It keeps them, but they must not be shown.</summary>
+    public IReadOnlyList<string>? EndedMedia { get; init; }
+
     /// <summary>Number of planned changes.</summary>
     public int? Plans { get; init; }
 

@@ -98,6 +98,7 @@ internal static class ArticlesApi
         PendingWrites pending,
         ReviewDesk desk,
         ChangeLog changes,
+        PictureRules rules,
         IOptions<SiteOptions> site,
         CancellationToken cancellation
     )
@@ -145,6 +146,12 @@ internal static class ArticlesApi
                 Note = state?.Note,
                 IsKeptByDesk = state?.IsKeptByDesk,
                 Proposals = state?.Proposals,
+                EndedMedia =
+                    state is not null
+                    && ArticlePictures.ListMediaIds(state.Article).Distinct().Where(rules.HasEnded).ToList()
+                        is [_, ..] ended
+                        ? ended
+                        : null,
                 Plans = state?.Plans,
                 StoppedPlans = state?.StoppedPlans,
                 IsWithdrawnBySource = state?.IsWithdrawnBySource,
