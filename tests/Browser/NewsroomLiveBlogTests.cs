@@ -189,15 +189,9 @@ public sealed class NewsroomLiveBlogTests(BrowserFixture browser) : IClassFixtur
         await ExpectTextAsync("#composer [role=alert]", "500");
 
         await title.FillAsync(Markup);
-        await page.Locator("#composer [type=file]")
-            .SetInputFilesAsync(
-                new FilePayload
-                {
-                    Name = "a.png",
-                    MimeType = "image/png",
-                    Buffer = await page.ScreenshotAsync(),
-                }
-            );
+        await page.Locator("#composer [type=file]").SetInputFilesAsync(MediaPageTests.CreatePhoto("Print only", 670));
+        await ExpectTextAsync(".live-picture .notice", "Print only");
+        await editor.CheckAsync("live-terms");
         await page.Locator(".live-picture .field input").First.FillAsync(Markup);
         await page.Locator(".live-picture .field input").Last.FillAsync(Markup);
         await send.TapAsync();

@@ -82,7 +82,9 @@ internal sealed class DraftChecker(IngestionClient api, Actor actor, UiText text
                     by,
                     string.Join(", ", fields)
                 ],
-            check.Conflicts.Contains("status") ? text["publish.offSite", by] : null
+            check.Conflicts.Contains("status")
+                ? text[check.Current.IsWithdrawnBySource ? "publish.withdrawnBySource" : "publish.offSite", by]
+                : null
         )!;
     }
 

@@ -1,5 +1,6 @@
+import { uploadPicture } from '../library/picture-upload';
 import { find, h } from '../page/dom';
-import { request, RequestError } from '../page/request';
+import { RequestError } from '../page/request';
 import { t } from '../page/text';
 import { BodyField } from './body';
 import { createPictureFields } from './picture';
@@ -92,10 +93,11 @@ export class Composer {
     find('[data-pictures]', this.form).append(progress);
     this.uploads++;
     try {
-      const { id } = await request<{ id: string }>('POST', '/media', file);
+      const { id, rights } = await uploadPicture(file);
       // The form may hold another post by now.
       if (!progress.isConnected) return;
       const fields = this.addPicture({ mediaId: id });
+      if (rights) fields.append(h('p', { className: 'notice warn', role: 'status' }, t('live.terms', rights)));
       if (document.activeElement?.matches('body, [data-add-picture]')) find('input', fields).focus();
       this.showError('');
       this.onChange();
