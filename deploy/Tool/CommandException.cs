@@ -1,4 +1,8 @@
 namespace Broadsheet.Tool;
 
 /// <summary>A command cannot go on. The message is a sentence for the operator.</summary>
-internal sealed class CommandException(string message) : Exception(message);
+internal sealed class CommandException(string message) : Exception(message)
+{
+    /// <summary>The status with which the site rejected a request; null for other failures.</summary>
+    public int? Status { get; init; }
+}

@@ -79,11 +79,14 @@ internal sealed class ExportSender(SiteClient site, ExportOptions.Choices choice
                 $"{path} has {length:N0} bytes, and the site takes {limit:N0}. Nothing was imported. "
                     + "Export it in parts, or raise the setting Ingestion:LargestExport."
             );
+        var upload =
+            length > Upload.PartBytes ? await new PartSender(site, progress).SendAsync(file, cancellation) : null;
         var sending = site.PostAsync(
             $"/api/imports?dryRun=true&name={Uri.EscapeDataString(Path.GetFileName(path))}"
                 + $"&siteUrl={Uri.EscapeDataString(choices.OldSite ?? "")}"
-                + $"&harmless={Uri.EscapeDataString(choices.Harmless ?? "")}",
-            new StreamContent(file),
+                + $"&harmless={Uri.EscapeDataString(choices.Harmless ?? "")}"
+                + (upload is null ? "" : $"&upload={upload}"),
+            upload is null ? new StreamContent(file) : null,
             cancellation
         );
         while (await Task.WhenAny(sending, Task.Delay(PollInterval, CancellationToken.None)) != sending)
@@ -139,11 +142,15 @@ internal sealed class ExportSender(SiteClient site, ExportOptions.Choices choice
     private async Task SendFileAsync(string url, string path, CancellationToken cancellation)
     {
         using var content = new StreamContent(File.OpenRead(path));
-        using var response = await site.Http.PutAsync(url, content, cancellation);
-        // The report names a file that is no picture.
-        if (!response.IsSuccessStatusCode && response.StatusCode != HttpStatusCode.UnprocessableEntity)
-            throw new CommandException(
-                $"The site answers {(int)response.StatusCode} to {path}. Run the command again."
-            );
+        try
+        {
+            using var _ = await site.SendAsync(HttpMethod.Put, url, content, cancellation);
+        }
+        catch (CommandException exception) when (exception.Status is { } status)
+        {
+            // The report names a file that is no picture.
+            if (status != (int)HttpStatusCode.UnprocessableEntity)
+                throw new CommandException($"{path} was not stored. {exception.Message} Run the command again.");
+        }
     }
 }

@@ -70,6 +70,9 @@ internal sealed class SiteClient : IDisposable
     public async Task<JsonNode> PostAsync(string path, HttpContent? content, CancellationToken cancellation) =>
         await ReadAsync(await SendAsync(HttpMethod.Post, path, content, cancellation), cancellation);
 
+    public async Task<JsonNode> PatchAsync(string path, HttpContent content, CancellationToken cancellation) =>
+        await ReadAsync(await SendAsync(HttpMethod.Patch, path, content, cancellation), cancellation);
+
     public async Task<JsonNode> DeleteAsync(string path, CancellationToken cancellation) =>
         await ReadAsync(await SendAsync(HttpMethod.Delete, path, null, cancellation), cancellation);
 
@@ -99,7 +102,10 @@ internal sealed class SiteClient : IDisposable
         if (response.IsSuccessStatusCode)
             return response;
         using (response)
-            throw new CommandException(await DescribeAsync(response, cancellation));
+            throw new CommandException(await DescribeAsync(response, cancellation))
+            {
+                Status = (int)response.StatusCode,
+            };
     }
 
     public void Dispose() => Http.Dispose();

@@ -24,7 +24,9 @@ internal sealed class BodyLimitMiddleware(RequestDelegate next, IOptions<Gateway
     [
         "/api/imports",
         "/api/recordings",
+        "/api/uploads",
         "/newsroom/api/imports",
+        "/newsroom/api/uploads",
         "/newsroom/imports",
         "/newsroom/recordings",
     ];

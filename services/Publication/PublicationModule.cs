@@ -1,5 +1,6 @@
 using Broadsheet.Api;
 using Broadsheet.Clients;
+using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Jobs;
@@ -28,6 +29,7 @@ public sealed class PublicationModule() : SiteModule(ModuleManifest.Find("public
         var services = builder.Services;
         builder.AddStorageClient();
         builder.AddRenderingClient();
+        services.AddSingleton<UploadClient>();
         builder.AddLibrary(Manifest.Service);
         builder.AddTerms();
         builder.AddFronts(Manifest.Service);
@@ -75,6 +77,7 @@ public sealed class PublicationModule() : SiteModule(ModuleManifest.Find("public
         api.MapMedia();
         api.MapLibrary();
         api.MapRecordings();
+        api.MapUploads();
         operators.MapMirrors();
         operators.MapSiteSettings();
         operators.MapRedirects();

@@ -1,5 +1,7 @@
 using System.Net;
 using System.Text;
+using Broadsheet.Tests.EndToEnd.Recordings;
+using Broadsheet.Tests.EndToEnd.Shapes;
 using Microsoft.Playwright;
 using Xunit;
 using static Microsoft.Playwright.Assertions;
@@ -118,7 +120,26 @@ public sealed class MediaPageTests(BrowserFixture browser) : IClassFixture<Brows
         await Expect(editor.Page.GetByText("Terms of agency.jpg: Print only")).ToBeVisibleAsync();
     }
 
-    private static FilePayload CreatePhoto(string instructions, int width)
+    [Fact]
+    public async Task A_large_recording_is_sent_in_parts_and_goes_on_after_a_broken_connection()
+    {
+        await using var tab = await NewsroomPage.OpenAsync(browser, "writer", "/newsroom/media");
+        var (page, offsets) = (tab.Page, new List<string>());
+        await page.RouteAsync("**/api/uploads/*?offset=*", route =>
+        {
+            offsets.Add(route.Request.Url.Split('=')[^1]);
+            return offsets.Count == 2 ? route.AbortAsync() : route.ContinueAsync();
+        });
+        var path = Path.Combine(TestEnvironment.CreateFolder("uploads"), "council.mp3");
+        await File.WriteAllBytesAsync(path, UploadTests.CreateMp3(21_000));
+
+        await page.Locator("[type=file]").First.SetInputFilesAsync(path);
+
+        await Expect(page.Locator(".library-grid")).ToContainTextAsync("council.mp3");
+        Assert.Equal(["0", "8388608", "8388608"], offsets);
+    }
+
+    internal static FilePayload CreatePhoto(string instructions, int width)
     {
         var xmp = $"""
             <x:xmpmeta xmlns:x="adobe:ns:meta/"><rdf:RDF xmlns:rdf="http://www.w3.org/1999/02/22-rdf-syntax-ns#">

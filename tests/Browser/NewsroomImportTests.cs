@@ -33,7 +33,8 @@ public sealed class NewsroomImportTests
         await UploadAsync(page, "Not an export");
         await Expect(page.GetByRole(AriaRole.Alert)).ToContainTextAsync("no export of WordPress");
         await tab.CheckAsync("import-upload");
-        await UploadAsync(page, file);
+        // Large enough to be sent in parts.
+        await UploadAsync(page, file + new string(' ', 9 << 20));
         await Expect(page.GetByText("The dry run has ended")).ToBeVisibleAsync();
         await Expect(page.Locator(".import-notes").Filter(new() { HasText = "Not public" }))
             .ToContainTextAsync("Members");

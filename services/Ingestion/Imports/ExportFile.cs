@@ -1,3 +1,4 @@
+using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Archives;
 using Broadsheet.Hosting.Disk;
@@ -47,6 +48,51 @@ internal static class ExportFile
         {
             file?.Dispose();
         }
+    }
+
+    /// <summary>The start of an upload in a file without a name, which is enough for <see cref="Detect"/>.</summary>
+    public static async Task<Result<Stream>> ReceiveStartAsync(
+        UploadClient uploads,
+        string id,
+        string folder,
+        long limit,
+        CancellationToken cancellation
+    )
+    {
+        var found = await uploads.FindAsync(id, cancellation);
+        if (found.Value is not { } upload)
+            return found.Problem!;
+        if (upload.Size > limit)
+            return DescribeExcess(limit);
+        var file = Create(folder);
+        try
+        {
+            if (await uploads.CopyAsync(id, Archive.DetectionBytes, file, cancellation) is { } problem)
+                return problem;
+            (var start, file) = (file, null);
+            return start;
+        }
+        finally
+        {
+            file?.Dispose();
+        }
+    }
+
+    /// <summary>Moves a whole upload into its file. That takes longer than a proxy waits for a response.</summary>
+    public static async Task<Problem?> CompleteAsync(
+        UploadClient uploads,
+        string id,
+        Stream file,
+        CancellationToken cancellation
+    )
+    {
+        file.Position = 0;
+        if (await uploads.CopyAsync(id, Recording.MaxBytes, file, cancellation) is not null)
+            return new("The upload could not be read. Nothing was imported. Send the request again.", 503);
+        file.Position = 0;
+        // If this fails, the upload expires.
+        await uploads.DeleteAsync(id, cancellation);
+        return null;
     }
 
     public static Problem DescribeExcess(long limit) =>

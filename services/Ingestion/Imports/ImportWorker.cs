@@ -49,11 +49,13 @@ internal sealed partial class ImportWorker(
     /// <param name="file">The export. It is closed once it is read.</param>
     /// <param name="format">The system that wrote it.</param>
     /// <param name="order">The sender's choices.</param>
+    /// <param name="complete">Fetches the rest of the export, if the file has only its start.</param>
     /// <returns>The job, and a task that ends with the reading and has its problem.</returns>
     public async Task<(ImportJob Job, Task<Problem?> Reading)> AddAsync(
         Stream file,
         ArchiveFormat format,
-        ImportOrder order
+        ImportOrder order,
+        Func<CancellationToken, Task<Problem?>>? complete = null
     )
     {
         var (id, now) = (Guid.CreateVersion7(time.Now()).ToString("N"), time.Now());
@@ -73,7 +75,7 @@ internal sealed partial class ImportWorker(
         try
         {
             await jobs.SetAsync(job, lifetime.ApplicationStopping);
-            var reading = Task.Run(() => ReadAsync(job, file));
+            var reading = Task.Run(() => ReadAsync(job, file, complete));
             work[id] = reading;
             return (job, reading);
         }
@@ -91,7 +93,11 @@ internal sealed partial class ImportWorker(
 
     public void Dispose() => readingSlots.Dispose();
 
-    private async Task<Problem?> ReadAsync(ImportJob job, Stream file)
+    private async Task<Problem?> ReadAsync(
+        ImportJob job,
+        Stream file,
+        Func<CancellationToken, Task<Problem?>>? complete
+    )
     {
         Problem? problem = new(Interrupted, StatusCodes.Status503ServiceUnavailable);
         await GuardAsync(job.Id, async () =>
@@ -104,7 +110,7 @@ internal sealed partial class ImportWorker(
                 time,
                 lifetime.ApplicationStopping
             );
-            var outcome = await SpoolAsync(file, lease);
+            var outcome = (complete is null ? null : await complete(lease.Token)) ?? await SpoolAsync(file, lease);
             await file.DisposeAsync();
             await lease.ChangeAsync(read =>
                 outcome is not null ? read.End(ArchiveImport.Failed, time.Now(), outcome.Detail)

@@ -28,15 +28,18 @@ internal static class ImportsApi
             .WithSummary("List the latest imports from WordPress and Ghost");
         api.MapPost("/imports", PostAsync)
             .WithMetadata(new DisableRequestSizeLimitAttribute())
-            .Accepts<byte[]>("application/xml", "application/json", "*/*")
+            .Accepts<byte[]>(isOptional: true, "application/xml", "application/json", "*/*")
             .WithSummary("Import an export of WordPress (WXR) or Ghost (JSON)")
             .WithDescription(
                 "Send the file as the body. It is read in the background: follow the Location. With dryRun=true "
                     + "nothing changes until the import is started. siteUrl is the old site's URL, which Ghost does "
                     + "not export. download=false fetches no media. harmless names unknown shortcodes and blocks "
-                    + "that guard no text, with commas between them. name is the file's name, for lists."
+                    + "that guard no text, with commas between them. name is the file's name, for lists. "
+                    + "upload takes a file from /api/uploads instead of the body."
             )
             .ProducesProblem(400)
+            .ProducesProblem(404)
+            .ProducesProblem(409)
             .ProducesProblem(413);
         var one = api.MapGroup("/imports/{id}").ProducesProblem(404);
         one.MapGet("", (string id, ImportControl imports, CancellationToken cancellation) =>
@@ -77,12 +80,19 @@ internal static class ImportsApi
         bool? download,
         string? harmless,
         string? name,
+        string? upload,
+        UploadClient uploads,
         ImportWorker worker,
         DataFolder data,
         IOptions<IngestionOptions> options
     )
     {
-        var file = await ExportFile.ReceiveAsync(request, data.Root, options.Value.LargestExport);
+        var (limit, cancellation) = (options.Value.LargestExport, request.HttpContext.RequestAborted);
+        var file = await (
+            upload is null
+                ? ExportFile.ReceiveAsync(request, data.Root, limit)
+                : ExportFile.ReceiveStartAsync(uploads, upload, data.Root, limit, cancellation)
+        );
         if (!file.Ok)
             return file.Problem.ToHttpResult();
         // Checked after the upload, because its sender reads no response before.
@@ -108,7 +118,12 @@ internal static class ImportsApi
             ReviewsAll = reviewsAll,
             IsArticlesOnly = reviewsAll,
         };
-        var (job, _) = await worker.AddAsync(file.Value, format.Value, order);
+        var (job, _) = await worker.AddAsync(
+            file.Value,
+            format.Value,
+            order,
+            upload is null ? null : stopping => ExportFile.CompleteAsync(uploads, upload, file.Value, stopping)
+        );
         return TypedResults.Accepted($"/api/imports/{job.Id}", job.Status);
     }
 

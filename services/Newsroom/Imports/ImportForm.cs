@@ -18,6 +18,9 @@ public sealed record ImportForm
     public string? Harmless { get; init; }
     public string? FileName { get; init; }
 
+    /// <summary>Id of a file that the page's script has sent in parts. The form's own file is then empty.</summary>
+    public string? Upload { get; init; }
+
     /// <summary>The file's content as it arrives; null if none was chosen.</summary>
     public Stream? File { get; init; }
 
@@ -45,6 +48,7 @@ public sealed record ImportForm
                 {
                     "siteUrl" => form with { SiteUrl = value },
                     "harmless" => form with { Harmless = value },
+                    "upload" => form with { Upload = value },
                     _ => form,
                 };
             }

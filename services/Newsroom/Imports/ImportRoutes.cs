@@ -73,7 +73,7 @@ internal static class ImportRoutes
         var form = await ImportForm.ReadAsync(request);
         if (form?.File is null)
             return await ShowListAsync(api, new(text["import.error.noFile"]), form);
-        var job = await api.Imports.UploadAsync(form.File, form.FileName, form.SiteUrl, form.Harmless);
+        var job = await api.Imports.UploadAsync(form.File, form.FileName, form.SiteUrl, form.Harmless, form.Upload);
         if (!job.Ok)
             return await ShowListAsync(api, job.Problem, form);
         await audit.RecordAsync(actor, "import.uploaded", job.Value.Name, $"/newsroom/imports/{job.Value.Id}");

@@ -29,8 +29,12 @@ internal sealed class LibraryEditor(
     private const int MostDrafts = 50;
 
     // The API has one scope for the library and for publishing, and writers may only use the library.
-    private LibraryClient Librarian =>
-        clients.Create(actor with { Permissions = Permissions.Read | Permissions.Publish }).Library;
+    private IngestionClient Uploader =>
+        clients.Create(actor with { Permissions = Permissions.Read | Permissions.Publish });
+
+    private LibraryClient Librarian => Uploader.Library;
+
+    public UploadsClient Uploads => Uploader.Uploads;
 
     public Task<Result<MediaListPage>> ListAsync(MediaFilter filter)
     {
@@ -84,11 +88,11 @@ internal sealed class LibraryEditor(
     }
 
     /// <summary>Streams a video or an audio file on, however long that takes. The gateway ends a stalled one.</summary>
-    public async Task<Result<Recording>> UploadRecordingAsync(HttpRequest request, string? name)
+    public async Task<Result<Recording>> UploadRecordingAsync(HttpRequest request, string? name, string? upload)
     {
         if (request.ContentLength > Recording.MaxBytes)
             return Recording.TooLarge;
-        var uploaded = await Librarian.UploadRecordingAsync(request.Body, name);
+        var uploaded = await Librarian.UploadRecordingAsync(request.Body, name, upload);
         if (uploaded.Ok)
             await RecordAsync("uploaded", uploaded.Value.Id);
         return uploaded;

@@ -2,6 +2,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Web;
+using Microsoft.AspNetCore.Mvc;
 
 namespace Broadsheet.Newsroom.Library;
 
@@ -29,11 +30,23 @@ internal static class LibraryRoutes
         reading.MapGet("/api/media/picker", ShowPartAsync<MediaPicker>);
         pages.MapPost("/media", UploadFormAsync).Require(Permissions.Write);
         pages
-            .MapPost("/recordings", async (HttpRequest request, string? name, LibraryEditor editor) =>
-                (await editor.UploadRecordingAsync(request, name)).ToResult()
+            .MapPost("/recordings", async (HttpRequest request, string? name, string? upload, LibraryEditor editor) =>
+                (await editor.UploadRecordingAsync(request, name, upload)).ToResult()
             )
-            .WithMetadata(new Microsoft.AspNetCore.Mvc.DisableRequestSizeLimitAttribute())
+            .WithMetadata(new DisableRequestSizeLimitAttribute())
             .Require(Permissions.Write);
+        var uploads = pages.MapGroup("/api/uploads").Require(Permissions.Write);
+        uploads.MapPost("", async (long? size, LibraryEditor editor) =>
+            (await editor.Uploads.BeginAsync(size ?? 0)).ToResult()
+        );
+        uploads.MapGet("/{id}", async (string id, LibraryEditor editor) =>
+            (await editor.Uploads.FindAsync(id)).ToResult()
+        );
+        uploads
+            .MapPatch("/{id}", async (string id, long? offset, HttpRequest request, LibraryEditor editor) =>
+                (await editor.Uploads.AppendAsync(id, offset ?? 0, request.Body)).ToResult()
+            )
+            .WithMetadata(new DisableRequestSizeLimitAttribute());
         pages.MapPost(FilePath, SaveAsync).Require(Permissions.Write);
         pages.MapPost(FilePath + "/kill", KillAsync).Require(Permissions.Kill);
         pages.MapPost(FilePath + "/delete", DeleteAsync).Require(Permissions.Publish);

@@ -14,13 +14,16 @@ internal static class RecordingsApi
         api.MapPost("/recordings", PostAsync)
             .Declare(SectionReach.None, EndpointEffect.Private)
             .WithMetadata(new DisableRequestSizeLimitAttribute())
-            .Accepts<byte[]>("video/mp4", "video/webm", "audio/mpeg", "*/*")
+            .Accepts<byte[]>(isOptional: true, "video/mp4", "video/webm", "audio/mpeg", "*/*")
             .WithSummary("Upload a video or an audio file")
             .WithDescription(
                 "Send an MP4, WebM or MP3 file of at most 8 GB as the body; its type is detected. It is not "
                     + "transcoded. The response's url goes in videos[].address or audio[].address, beside its type, "
-                    + "size and duration. The parameter name is the file's name in the media library."
+                    + "size and duration. The parameter name is the file's name in the media library. "
+                    + "upload takes a file from /api/uploads instead of the body."
             )
+            .ProducesProblem(404)
+            .ProducesProblem(409)
             .ProducesProblem(413)
             .ProducesProblem(415)
             .ProducesProblem(422)
@@ -34,13 +37,19 @@ internal static class RecordingsApi
     private static async Task<Results<Created<Recording>, ProblemHttpResult>> PostAsync(
         HttpRequest request,
         string? name,
+        string? upload,
         MediaClient media,
+        UploadClient uploads,
         MediaCatalog catalog
     )
     {
         if (request.ContentLength > Recording.MaxBytes)
             return Recording.TooLarge.ToHttpResult();
-        var stored = await media.UploadRecordingAsync(request.Body, request.HttpContext.RequestAborted);
+        var stored = await (
+            upload is null
+                ? media.UploadRecordingAsync(request.Body, request.HttpContext.RequestAborted)
+                : uploads.SaveRecordingAsync(upload, request.HttpContext.RequestAborted)
+        );
         if (stored.Value is not { } recording)
             return stored.Problem!.ToHttpResult();
         await catalog.AddAsync(

@@ -2,14 +2,23 @@ using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Storage.Recordings;
 
-/// <summary>Chunks that are being uploaded or deleted. The record lets a later upload clean up after a crash.</summary>
+/// <summary>Chunks that are being uploaded or deleted. The record lets a job clean up after a crash.</summary>
 /// <param name="Id">Name of the chunks.</param>
 /// <param name="IsInS3">Whether they are in S3.</param>
-/// <param name="Since">Start of the upload or deletion.</param>
+/// <param name="Since">Start of the upload or deletion, or arrival of the latest part.</param>
 internal sealed record LooseChunks(string Id, bool IsInS3, DateTimeOffset Since) : IDocument
 {
     public static readonly DocumentSchema<LooseChunks> Schema = new("looseChunks", [nameof(Since)])
     {
         Holds = HeldData.None,
     };
+
+    /// <summary>Size of a file that is sent in parts; null for other chunks.</summary>
+    public long? Size { get; init; }
+
+    /// <summary>Bytes of that file that are stored.</summary>
+    public long Received { get; init; }
+
+    /// <summary>SHA-256 of the previous digest and the last chunk. A running hash could not be stored.</summary>
+    public byte[] Digest { get; init; } = [];
 }

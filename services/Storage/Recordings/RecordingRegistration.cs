@@ -1,4 +1,5 @@
 using Broadsheet.Hosting.Disk;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Storage.Media;
 using Broadsheet.Stores;
 using MongoDB.Driver;
@@ -21,7 +22,11 @@ internal static class RecordingRegistration
             services.AddSingleton<IChunkStore>(provider => new MongoChunkStore(
                 provider.GetRequiredService<Lazy<IMongoDatabase>>().Value
             ));
-        services.AddSingleton<RecordingStore>();
+        services.AddSingleton<RecordingStore>().AddSingleton<UploadStore>();
+        services.AddJob<ChunkedFiles>(
+            new("upload-expiry", TimeSpan.FromHours(1)) { FirstPause = TimeSpan.FromMinutes(1) },
+            (files, stopping) => files.DeleteAbandonedAsync(stopping)
+        );
         RecordingBackup.Add(services, "storage");
     }
 }

@@ -21,6 +21,7 @@ internal static class RecordingRoutes
         );
         routes.MapPost("/articles/recordings", SaveAsync).WithMetadata(new DisableRequestSizeLimitAttribute());
         routes.MapDelete("/articles/recordings/{id}", DeleteAsync);
+        routes.MapUploads();
     }
 
     private static async Task<IResult> ServeAsync(

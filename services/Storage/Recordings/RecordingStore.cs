@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using Broadsheet.Contracts;
-using Broadsheet.S3;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Storage.Recordings;
@@ -9,48 +8,57 @@ namespace Broadsheet.Storage.Recordings;
 internal sealed class RecordingStore(
     DocumentCollection<StoredRecording> recordings,
     DocumentCollection<LooseChunks> loose,
-    IChunkStore local,
-    TimeProvider time,
-    S3Bucket? bucket = null
+    ChunkedFiles files,
+    UploadStore uploads,
+    TimeProvider time
 )
 {
-    // Longer than any upload.
-    private static readonly TimeSpan AbandonedAfter = TimeSpan.FromDays(1);
+    private static readonly Problem Unsupported = new(
+        "The file is not MP4, WebM or MP3. Export it in one of these formats; the site does not convert it.",
+        StatusCodes.Status415UnsupportedMediaType
+    );
 
     public Task<StoredRecording?> FindAsync(string id, CancellationToken cancellation) =>
         recordings.FindAsync(id, cancellation);
 
-    public ChunkStream Open(StoredRecording stored) => new(GetChunks(stored.IsInS3), stored.File, stored.Facts.Size);
+    public ChunkStream Open(StoredRecording stored) =>
+        new(files.GetStore(stored.IsInS3), stored.File, stored.Facts.Size);
 
     /// <summary>Stores a file while it arrives. The same file again changes nothing.</summary>
     public async Task<Result<Recording>> SaveAsync(Stream content, CancellationToken cancellation)
     {
-        var first = await ReadChunkAsync(content, cancellation);
-        if (!Mp4Reader.Detect(first) && !WebmReader.Detect(first) && !Mp3Reader.Detect(first))
-            return new Problem(
-                "The file is not MP4, WebM or MP3. Export it in one of these formats; the site does not convert it.",
-                StatusCodes.Status415UnsupportedMediaType
-            );
-        DocumentQuery abandoned = new((nameof(LooseChunks.Since), Comparison.Less, time.Now() - AbandonedAfter));
-        foreach (var old in await loose.ListAsync(abandoned, cancellation))
-            await ReleaseAsync(old);
-        var upload = new LooseChunks(Guid.NewGuid().ToString("N"), bucket is not null, time.Now());
-        await loose.SetAsync(upload, cancellation);
+        var first = await ChunkedFiles.ReadChunkAsync(content, cancellation);
+        if (!IsSupported(first))
+            return Unsupported;
+        var upload = await files.BeginAsync(null, cancellation);
         try
         {
-            var read = await WriteAsync(upload, first, content, cancellation);
-            if (read.Ok)
-                await recordings.UpsertAsync(
-                    read.Value.Id,
-                    known => known ?? new(read.Value.Id, read.Value, upload.Id, upload.IsInS3),
-                    cancellation
-                );
-            return read;
+            return await KeepAsync(upload, await WriteAsync(upload, first, content, cancellation), cancellation);
         }
         finally
         {
-            await ReleaseAsync(upload);
+            await files.ReleaseAsync(upload);
         }
+    }
+
+    /// <summary>Makes a recording of a file that was sent in parts. Its chunks stay where they are.</summary>
+    public async Task<Result<Recording>> SaveUploadAsync(string uploadId, CancellationToken cancellation)
+    {
+        // The response to an earlier request may have been lost.
+        if (await files.FindOwnerAsync(uploadId, cancellation) is { } saved)
+            return saved.Facts;
+        var found = await uploads.FindCompleteAsync(uploadId, cancellation);
+        if (found.Value is not { } upload)
+            return found.Problem!;
+        var id = Convert.ToHexStringLower(upload.Digest, 0, 16);
+        var first = (await files.GetStore(upload.IsInS3).ReadAsync(upload.Id, 0, cancellation))!;
+        var read = IsSupported(first)
+            ? await ReadFactsAsync(id, upload, first, upload.Received, cancellation)
+            : Unsupported;
+        await KeepAsync(upload, read, cancellation);
+        // Not after an exception, so that an outage costs no second upload.
+        await files.ReleaseAsync(upload);
+        return read;
     }
 
     /// <summary>Deletes a recording. Returns whether it was stored.</summary>
@@ -61,7 +69,7 @@ internal sealed class RecordingStore(
         var chunks = new LooseChunks(stored.File, stored.IsInS3, time.Now());
         await loose.SetAsync(chunks, cancellation);
         await recordings.RemoveAsync(id, cancellation);
-        await ReleaseAsync(chunks);
+        await files.ReleaseAsync(chunks);
         return true;
     }
 
@@ -70,10 +78,10 @@ internal sealed class RecordingStore(
     {
         var stored = await recordings.UpsertAsync(
             facts.Id,
-            known => known ?? new(facts.Id, facts, Guid.NewGuid().ToString("N"), bucket is not null),
+            known => known ?? new(facts.Id, facts, Guid.NewGuid().ToString("N"), files.UsesS3),
             cancellation
         );
-        await GetChunks(stored!.IsInS3).WriteAsync(stored.File, index, content, cancellation);
+        await files.GetStore(stored!.IsInS3).WriteAsync(stored.File, index, content, cancellation);
     }
 
     private async Task<Result<Recording>> WriteAsync(
@@ -83,9 +91,13 @@ internal sealed class RecordingStore(
         CancellationToken cancellation
     )
     {
-        var (chunks, size) = (GetChunks(upload.IsInS3), 0L);
+        var (chunks, size) = (files.GetStore(upload.IsInS3), 0L);
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        for (var (chunk, index) = (first, 0); chunk.Length > 0; chunk = await ReadChunkAsync(rest, cancellation))
+        for (
+            var (chunk, index) = (first, 0);
+            chunk.Length > 0;
+            chunk = await ChunkedFiles.ReadChunkAsync(rest, cancellation)
+        )
         {
             if ((size += chunk.Length) > Recording.MaxBytes)
                 return Recording.TooLarge;
@@ -93,31 +105,38 @@ internal sealed class RecordingStore(
             await chunks.WriteAsync(upload.Id, index++, chunk, cancellation);
         }
         var id = Convert.ToHexStringLower(hash.GetHashAndReset(), 0, 16);
-        await using var file = new ChunkStream(chunks, upload.Id, size);
+        return await ReadFactsAsync(id, upload, first, size, cancellation);
+    }
+
+    private async Task<Result<Recording>> ReadFactsAsync(
+        string id,
+        LooseChunks upload,
+        byte[] first,
+        long size,
+        CancellationToken cancellation
+    )
+    {
+        await using var file = new ChunkStream(files.GetStore(upload.IsInS3), upload.Id, size);
         return Mp4Reader.Detect(first) ? await Mp4Reader.ReadAsync(id, file, cancellation)
             : WebmReader.Detect(first) ? WebmReader.Read(id, first, size)
             : await Mp3Reader.ReadAsync(id, file, cancellation);
     }
 
-    // Deletes the chunks unless a recording has them. Not cancelled with the request, whose end is often the reason.
-    private async Task ReleaseAsync(LooseChunks chunks)
+    private async Task<Result<Recording>> KeepAsync(
+        LooseChunks upload,
+        Result<Recording> read,
+        CancellationToken cancellation
+    )
     {
-        DocumentQuery owner = new((nameof(StoredRecording.File), Comparison.Equal, chunks.Id));
-        if (await recordings.CountAsync(owner, CancellationToken.None) == 0)
-            await GetChunks(chunks.IsInS3).DeleteAsync(chunks.Id, CancellationToken.None);
-        await loose.RemoveAsync(chunks.Id, CancellationToken.None);
+        if (read.Ok)
+            await recordings.UpsertAsync(
+                read.Value.Id,
+                known => known ?? new(read.Value.Id, read.Value, upload.Id, upload.IsInS3),
+                cancellation
+            );
+        return read;
     }
 
-    private IChunkStore GetChunks(bool isInS3)
-    {
-        const string Unset = "This site has recordings in S3, but ConnectionStrings__S3 is not set. Set it again.";
-        return isInS3 ? new S3ChunkStore(bucket ?? throw new S3Exception(Unset, Unset)) : local;
-    }
-
-    private static async Task<byte[]> ReadChunkAsync(Stream content, CancellationToken cancellation)
-    {
-        var chunk = new byte[IChunkStore.ChunkBytes];
-        var read = await content.ReadAtLeastAsync(chunk, chunk.Length, throwOnEndOfStream: false, cancellation);
-        return read == chunk.Length ? chunk : chunk[..read];
-    }
+    private static bool IsSupported(byte[] first) =>
+        Mp4Reader.Detect(first) || WebmReader.Detect(first) || Mp3Reader.Detect(first);
 }

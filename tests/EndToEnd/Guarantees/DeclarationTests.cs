@@ -27,6 +27,9 @@ public sealed class DeclarationTests(OneProcessSite site) : IClassFixture<OnePro
         "POST /api/media/{id}/kill",
         "POST /api/preview",
         "POST /api/recordings",
+        "POST /api/uploads",
+        "PATCH /api/uploads/{id}",
+        "DELETE /api/uploads/{id}",
     ];
 
     // Changes that name nothing of another section, or whose section only a valid body can tell.
@@ -37,6 +40,9 @@ public sealed class DeclarationTests(OneProcessSite site) : IClassFixture<OnePro
         "POST /api/media",
         "POST /api/preview",
         "POST /api/recordings",
+        "POST /api/uploads",
+        "PATCH /api/uploads/{id}",
+        "DELETE /api/uploads/{id}",
         // Uploads belong to all sections. SectionLimitTests covers the words of articles.
         "PATCH /api/media/{id}",
     ];

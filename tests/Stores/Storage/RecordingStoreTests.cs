@@ -72,16 +72,46 @@ public sealed class RecordingStoreTests : IAsyncLifetime
         foreach (var file in new[] { "crashed", (await store.FindAsync(id, default))!.File })
             await loose.SetAsync(new(file, true, time.GetUtcNow()), default);
 
-        await store.SaveAsync(new MemoryStream(CreateMp3(11)), default);
+        await OpenFiles(s3.Bucket).DeleteAbandonedAsync(default);
         Assert.Contains("recordings/crashed/00000", await s3.ListAsync());
         time.Advance(TimeSpan.FromHours(25));
-        await store.SaveAsync(new MemoryStream(CreateMp3(12)), default);
+        await OpenFiles(s3.Bucket).DeleteAbandonedAsync(default);
 
         Assert.DoesNotContain("recordings/crashed/00000", await s3.ListAsync());
         Assert.Equal(CreateMp3(10), await ReadAsync(store, id));
     }
 
+    [Fact]
+    public async Task A_broken_part_keeps_its_whole_chunks_and_the_upload_goes_on_there()
+    {
+        var (file, uploads) = (CreateMp3(6_000), new UploadStore(loose, OpenFiles(s3.Bucket), time));
+        var id = (await uploads.BeginAsync(file.Length, default)).Value!.Id;
+        var pipe = new System.IO.Pipelines.Pipe();
+        var appending = uploads.AppendAsync(id, 0, pipe.Reader.AsStream(), default);
+        await pipe.Writer.WriteAsync(file.AsMemory(0, IChunkStore.ChunkBytes + 500_000));
+        await pipe.Writer.CompleteAsync(new IOException("The client went away."));
+        await Assert.ThrowsAsync<IOException>(() => appending);
+
+        var offset = (int)(await uploads.FindAsync(id, default)).Value!.Received;
+        await uploads.AppendAsync(id, offset, new MemoryStream(file[offset..]), default);
+        var recording = (await Open(s3.Bucket).SaveUploadAsync(id, default)).Value!;
+
+        Assert.Equal(IChunkStore.ChunkBytes, offset);
+        Assert.Equal(file, await ReadAsync(Open(s3.Bucket), recording.Id));
+        Assert.Equal(3, (await s3.ListAsync()).Count);
+        Assert.Empty(await loose.ListAsync(default));
+    }
+
     private RecordingStore Open(S3Bucket? bucket) =>
+        new(
+            new SqliteDocumentCollection<StoredRecording>(sqlite, StoredRecording.Schema),
+            loose,
+            OpenFiles(bucket),
+            new(loose, OpenFiles(bucket), time),
+            time
+        );
+
+    private ChunkedFiles OpenFiles(S3Bucket? bucket) =>
         new(
             new SqliteDocumentCollection<StoredRecording>(sqlite, StoredRecording.Schema),
             loose,

@@ -1,6 +1,7 @@
 import { offerMedia } from "./imports/media";
 import { showProblem, showProgress } from "./imports/progress";
 import { find } from "./page/dom";
+import { partBytes, sendInParts } from "./page/parts";
 import { request, RequestError } from "./page/request";
 import { t } from "./page/text";
 
@@ -14,8 +15,8 @@ interface Status {
   error?: string;
 }
 
-/** Sends the form as the browser would, but with progress. */
-function upload(form: HTMLFormElement): void {
+/** Sends the form as the browser would, but with progress, and a large file in parts. */
+async function upload(form: HTMLFormElement): Promise<void> {
   const [problem, button] = [find("#problem"), find<HTMLButtonElement>("button", form)];
   const limit = Number(form.dataset["limit"]);
   const fail = (message: string) => {
@@ -23,16 +24,34 @@ function upload(form: HTMLFormElement): void {
     find(".import-progress", form).hidden = true;
     button.disabled = false;
   };
-  if ((find<HTMLInputElement>("[type=file]", form).files?.[0]?.size ?? 0) > limit) {
+  const [file, fields] = [find<HTMLInputElement>("[type=file]", form).files?.[0], new FormData(form)];
+  if (!file) return;
+  if (file.size > limit) {
     fail(t("import.script.tooLarge", megabytes(limit)));
     return;
   }
+  const showSent = (bytes: number) => {
+    showProgress(form, t("import.script.uploading", megabytes(bytes), megabytes(file.size)), bytes, file.size);
+  };
+  [problem.hidden, button.disabled] = [true, true];
   const sending = new XMLHttpRequest();
+  if (file.size > partBytes) {
+    try {
+      fields.delete("file");
+      fields.append("upload", await sendInParts(file, showSent));
+      fields.append("file", new Blob(), file.name);
+    } catch (error) {
+      if (!(error instanceof RequestError)) throw error;
+      fail(error.message);
+      return;
+    }
+  } else {
+    sending.upload.onprogress = ({ loaded }) => {
+      showSent(Math.min(loaded, file.size));
+    };
+  }
   sending.open("POST", form.action);
   sending.responseType = "document";
-  sending.upload.onprogress = ({ loaded, total }) => {
-    showProgress(form, t("import.script.uploading", megabytes(loaded), megabytes(total)), loaded, total);
-  };
   sending.onerror = () => {
     fail(t("error.offline"));
   };
@@ -40,8 +59,7 @@ function upload(form: HTMLFormElement): void {
     if (sending.status === 200) location.assign(sending.responseURL);
     else fail(sending.responseXML?.querySelector("#problem")?.textContent || t("error.down"));
   };
-  [problem.hidden, button.disabled] = [true, true];
-  sending.send(new FormData(form));
+  sending.send(fields);
 }
 
 /** Shows the progress of a job, and loads the page anew when its state changes. */
@@ -65,7 +83,7 @@ async function follow(id: string, state: string, form: HTMLElement): Promise<voi
 const uploadForm = document.querySelector<HTMLFormElement>("#import-upload");
 uploadForm?.addEventListener("submit", (event) => {
   event.preventDefault();
-  upload(uploadForm);
+  void upload(uploadForm);
 });
 
 const { id = "", state = "" } = document.querySelector<HTMLElement>("#import")?.dataset ?? {};

@@ -12,11 +12,17 @@ public sealed class ImportsClient(IngestionClient api)
 
     public Task<Result<ArchiveImport>> FindAsync(string id) => api.GetAsync<ArchiveImport>($"/api/imports/{id}");
 
-    /// <summary>Uploads an export for a dry run.</summary>
-    public Task<Result<ArchiveImport>> UploadAsync(Stream file, string? name, string? siteUrl, string? harmless) =>
+    /// <summary>Uploads an export for a dry run, or names one that was uploaded in parts.</summary>
+    public Task<Result<ArchiveImport>> UploadAsync(
+        Stream file,
+        string? name,
+        string? siteUrl,
+        string? harmless,
+        string? upload
+    ) =>
         api.Within(UploadTimeout)
             .PostAsync<ArchiveImport>(
-                $"/api/imports?dryRun=true{name:name}{siteUrl:siteUrl}{harmless:harmless}",
+                $"/api/imports?dryRun=true{name:name}{siteUrl:siteUrl}{harmless:harmless}{upload:upload}",
                 new StreamContent(file)
             );
 

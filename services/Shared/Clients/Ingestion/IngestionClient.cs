@@ -45,6 +45,8 @@ public sealed class IngestionClient(
 
     public ImportsClient Imports => new(this);
 
+    public UploadsClient Uploads => new(this);
+
     public OperationsClient Operations => new(this);
 
     public TermsClient Terms(TermKind kind) => new(this, kind);

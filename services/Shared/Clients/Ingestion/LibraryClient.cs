@@ -21,9 +21,12 @@ public sealed class LibraryClient(IngestionClient api)
         return api.PostAsync<UploadedPicture>($"/api/media{name:name}", file);
     }
 
-    public Task<Result<Recording>> UploadRecordingAsync(Stream file, string? name) =>
+    public Task<Result<Recording>> UploadRecordingAsync(Stream file, string? name, string? upload) =>
         api.Within(Recording.UploadTimeout)
-            .PostAsync<Recording>($"/api/recordings{name:name}", IngestionClient.CreateContent(file, "video/mp4"));
+            .PostAsync<Recording>(
+                $"/api/recordings{name:name}{upload:upload}",
+                IngestionClient.CreateContent(file, "video/mp4")
+            );
 
     public Task<Problem?> ChangeAsync(string id, MediaChange change, int version) =>
         api.ExecuteAsync(HttpMethod.Patch, $"/api/media/{id}", change.ToPatch(), version);

@@ -1,3 +1,4 @@
+import { partBytes, sendInParts } from '../page/parts';
 import { t } from '../page/text';
 
 /** The server's answer to an upload. Only a video or sound file has a URL and a type. */
@@ -15,8 +16,14 @@ const silenceMs = 120_000;
  * Uploads a file, which the browser streams from the disk. `fetch` would not report the progress, which goes from 0
  * to 1. A rejection's message is for the person.
  */
-export function transfer(file: File, signal: AbortSignal, onProgress: (share: number) => void): Promise<Stored> {
+export async function transfer(file: File, signal: AbortSignal, onProgress: (share: number) => void): Promise<Stored> {
   const isRecording = /^(video|audio)\//.test(file.type) || /\.(mp4|m4v|webm|mp3)$/i.test(file.name);
+  const upload = isRecording && file.size > partBytes
+    ? await sendInParts(file, bytes => onProgress(bytes / file.size), signal).catch((error: unknown) => {
+      throw signal.aborted ? new Error(t('media.upload.cancelled')) : error;
+    })
+    : undefined;
+  const query = new URLSearchParams({ name: file.name, ...upload && { upload } });
   return new Promise((resolve, reject) => {
     const fail = (message: string) => reject(new Error(message));
     if (signal.aborted) return fail(t('media.upload.cancelled'));
@@ -28,7 +35,7 @@ export function transfer(file: File, signal: AbortSignal, onProgress: (share: nu
       clearTimeout(timer);
       timer = setTimeout(() => request.abort(), silenceMs);
     };
-    request.open('POST', `/newsroom/${isRecording ? 'recordings' : 'api/media'}?name=${encodeURIComponent(file.name)}`);
+    request.open('POST', `/newsroom/${isRecording ? 'recordings' : 'api/media'}?${query.toString()}`);
     request.responseType = 'json';
     request.upload.addEventListener('progress', event => {
       watch();
@@ -44,6 +51,6 @@ export function transfer(file: File, signal: AbortSignal, onProgress: (share: nu
     });
     signal.addEventListener('abort', () => request.abort());
     watch();
-    request.send(file);
+    request.send(upload ? null : file);
   });
 }
