@@ -66,6 +66,8 @@ internal static class ImportCommand
     )
     {
         var files = arguments.Paths.SelectMany(path => FindFiles(path, arguments.Failed)).ToList();
+        foreach (var (path, _) in files)
+            await OwnExportGuard.CheckAsync(site, path, cancellation);
         var exports = files.Select(file => file.Path).Where(ExportSender.IsExport).ToList();
         // A key without the scope operate can still send a small export as a document.
         if (exports.Count > 0 && !choices.IsAnyGiven && !await ExportSender.MayImportAsync(site, cancellation))

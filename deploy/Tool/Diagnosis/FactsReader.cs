@@ -71,7 +71,13 @@ internal static class FactsReader
             return facts;
         try
         {
-            return await ReadStatusAsync(site, facts, limit.Token);
+            facts = await ReadStatusAsync(site, facts, limit.Token);
+            return facts.Status is null || ProcessTroubleFinder.FindTroubles(facts).Any()
+                ? facts
+                : facts with
+                {
+                    StrayHits = await StrayHitReader.ReadAsync(site, limit.Token),
+                };
         }
         catch (Exception exception)
             when (exception is HttpRequestException or OperationCanceledException

@@ -48,6 +48,9 @@ internal sealed record SiteFacts
     /// <summary>The state of all services; null if the API did not answer.</summary>
     public SiteState? Status { get; init; }
 
+    /// <summary>Ids of some articles that search finds, but Storage does not have.</summary>
+    public IReadOnlyList<string> StrayHits { get; init; } = [];
+
     /// <summary>End of the site's certificate, for an https address.</summary>
     public DateTimeOffset? CertificateEnds { get; init; }
 

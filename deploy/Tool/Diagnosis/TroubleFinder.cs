@@ -169,6 +169,12 @@ internal static class TroubleFinder
                 $"{Output.Count(unannounced, "stored article")} could not be announced to search and pages.",
                 "Check the message broker. The articles follow when it answers."
             );
+        if (facts.StrayHits.Count > 0)
+            yield return new(
+                $"Search finds articles that the service storage does not have: {JoinNames(facts.StrayHits)}.",
+                "If the database was lost, restore a backup. If two sites share an OpenSearch index, give each its own "
+                    + "name in ConnectionStrings__OpenSearch."
+            );
         if (status.FailedMessages is > 0 and var failed)
             yield return new(
                 $"{Output.Count(failed, "message")} could not be handled.",

@@ -212,7 +212,9 @@ public static partial class Health
                         exception.Message
                     );
                 last.IsFailing = true;
-                return HealthCheckResult.Unhealthy(exception: exception);
+                return services.GetService<OutageSignal>()?.GetReason() is { } cause
+                    ? HealthCheckResult.Unhealthy(cause)
+                    : HealthCheckResult.Unhealthy(exception: exception);
             }
         }
     }

@@ -39,6 +39,9 @@ internal sealed partial class MongoMonitor(
     /// <summary>Whether the database does not answer.</summary>
     public bool IsAway => outage.IsCancellationRequested;
 
+    /// <summary>Whether it is away because it rejects the site's credentials.</summary>
+    public bool IsRefusing { get; private set; }
+
     /// <summary>Cancelled when the next outage begins; already cancelled during an outage.</summary>
     public CancellationToken OutageToken => outage.Token;
 
@@ -82,6 +85,7 @@ internal sealed partial class MongoMonitor(
             await database
                 .RunCommandAsync<BsonDocument>(new BsonDocument("ping", 1), cancellationToken: either.Token)
                 .WaitAsync(either.Token);
+            IsRefusing = false;
             return null;
         }
         catch (OperationCanceledException) when (!stopping.IsCancellationRequested)
@@ -91,6 +95,8 @@ internal sealed partial class MongoMonitor(
         catch (Exception exception)
             when (exception is MongoException || StoreFailure.FromException(exception) is not null)
         {
+            // After a refusal, the driver pauses its connections and reports only that.
+            IsRefusing |= exception is MongoAuthenticationException;
             return exception.GetBaseException().Message;
         }
     }

@@ -62,6 +62,12 @@ internal readonly record struct StoreFailure(int Status, string Detail)
             + "Send it again in a few seconds."
     );
 
+    /// <summary>The store answers, but rejects the site's credentials.</summary>
+    public static readonly StoreFailure Refused = new(
+        StatusCodes.Status503ServiceUnavailable,
+        "The database rejects the user name or the password in ConnectionStrings__MongoDB."
+    );
+
     /// <summary>Whether the disk is full.</summary>
     public bool IsFull => Status == StatusCodes.Status507InsufficientStorage;
 
@@ -89,6 +95,7 @@ internal readonly record struct StoreFailure(int Status, string Detail)
             MongoException mongo when ListCodes(mongo).Contains(MongoOutOfDiskSpace) => Full,
             MongoException
                 when exception.Message.Contains("No space left on device", StringComparison.OrdinalIgnoreCase) => Full,
+            MongoAuthenticationException => Refused,
             MongoConnectionException
             or MongoConnectionPoolPausedException
             or MongoNotPrimaryException

@@ -57,6 +57,6 @@ internal sealed class StoreOutageFilter(MongoMonitor monitor) : IStartupFilter
             return;
         }
         context.Response.Clear();
-        await StoreFailure.Unavailable.WriteAsync(context);
+        await (monitor.IsRefusing ? StoreFailure.Refused : StoreFailure.Unavailable).WriteAsync(context);
     }
 }

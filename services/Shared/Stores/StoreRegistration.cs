@@ -98,6 +98,9 @@ public static class StoreRegistration
                 ActivatorUtilities.CreateInstance<MongoMonitor>(provider, MongoDatabase.Open(connection, "monitor"))
             )
             .AddHostedService(provider => provider.GetRequiredService<MongoMonitor>())
-            .AddSingleton(provider => new OutageSignal(() => provider.GetRequiredService<MongoMonitor>().OutageToken))
+            .AddSingleton(provider => new OutageSignal(
+                () => provider.GetRequiredService<MongoMonitor>().OutageToken,
+                () => provider.GetRequiredService<MongoMonitor>().IsRefusing ? StoreFailure.Refused.Detail : null
+            ))
             .AddSingleton<IStartupFilter, StoreOutageFilter>();
 }

@@ -34,6 +34,36 @@ public sealed class LossTests
     }
 
     [Fact]
+    [Trait("level", "all")]
+    public async Task Doctor_names_an_emptied_database_beside_a_full_index()
+    {
+        await using var origin = await StoreSite.StartAsync("mongodb");
+        var (site, id) = (origin.Site, await origin.PublishAsync("lost"));
+        await site.SettleAsync();
+        Assert.DoesNotContain("Search finds", (await CommandLine.RunAsync(site, "doctor")).Output);
+
+        await SharedServers.DropDatabasesAsync(site.Settings["ConnectionStrings__MongoDB"]);
+        await site.Server.StopAsync();
+        await site.RestartAsync();
+
+        await Doctor.AssertSaysAsync(site, $"storage does not have: {id}", "restore a backup");
+    }
+
+    [Fact]
+    public async Task An_export_is_not_imported_into_its_own_site_but_into_another()
+    {
+        await using StoreSite origin = await StoreSite.StartAsync("sqlite"),
+            other = await StoreSite.StartAsync("sqlite");
+        var file = Path.Combine(origin.Site.Folder, "all.ndjson");
+        await origin.PublishAsync("once");
+        await origin.RunAsync(0, "export", file);
+
+        string[] import = ["import", file, "--journal", file + ".journal"];
+        Assert.Contains("would be doubled", await origin.RunAsync(2, import));
+        Assert.Contains("1 files imported", await other.RunAsync(0, import));
+    }
+
+    [Fact]
     public async Task A_continued_restore_takes_a_deleted_recording_and_a_killed_picture_off_the_site()
     {
         await using StoreSite origin = await StoreSite.StartAsync("sqlite"),

@@ -1,0 +1,42 @@
+using Broadsheet.Hosting.Logging;
+using Broadsheet.Stores;
+using Microsoft.Extensions.Logging.Abstractions;
+using MongoDB.Driver;
+using Xunit;
+
+namespace Broadsheet.Tests.Stores;
+
+/// <summary>The monitor against a real MongoDB.</summary>
+[Trait("level", "all")]
+public sealed class MongoMonitorTests
+{
+    [Fact]
+    public async Task A_wrong_password_is_told_from_an_outage()
+    {
+        var address = Environment.GetEnvironmentVariable("BROADSHEET_TEST_MONGODB");
+        Assert.SkipWhen(address is null, "No MongoDB: use tests/run --all, or set BROADSHEET_TEST_MONGODB.");
+        var wrong = new MongoUrlBuilder(address) { Username = "nobody", Password = "wrong" }.ToMongoUrl();
+
+        Assert.True(await IsRefusingAsync(wrong));
+        Assert.False(await IsRefusingAsync(new("mongodb://127.0.0.1:1")));
+    }
+
+    // The first ping of a busy machine may time out before the server has refused it.
+    private static async Task<bool> IsRefusingAsync(MongoUrl url)
+    {
+        using var client = new MongoClient(url);
+        var time = TimeProvider.System;
+        using var monitor = new MongoMonitor(
+            client.GetDatabase("none"),
+            new OutageLog(time),
+            time,
+            NullLogger<MongoMonitor>.Instance
+        );
+        await monitor.StartAsync(default);
+        using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(1));
+        while (!monitor.IsAway || (url.Username is not null && !monitor.IsRefusing))
+            await Task.Delay(20, limit.Token);
+        await monitor.StopAsync(default);
+        return monitor.IsRefusing;
+    }
+}
