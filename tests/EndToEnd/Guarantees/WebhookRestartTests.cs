@@ -33,6 +33,14 @@ public sealed class WebhookRestartTests
         await RunAsync(site, site.Instances);
     }
 
+    // Status 503 asks a sender to repeat its request, as a process may do just after its start.
+    private static async Task SendAsync(Func<Task<TestStory.Reply>> send)
+    {
+        var status = 0;
+        await Poll.UntilAsync("an answer other than 503", async () => (status = (await send()).Status) != 503);
+        Assert.Equal(202, status);
+    }
+
     private async Task RunAsync(TestSite site, IReadOnlyList<ServerProcess> processes)
     {
         await using var fast = await WebhookReceiver.AddAsync(site);
@@ -51,11 +59,13 @@ public sealed class WebhookRestartTests
             live.RemoveAll(doomed.Contains);
             killed.AddRange(doomed);
             await Task.WhenAll(
-                live.Select(story => story.PostAsync(new { headline = $"Corrected {killed.Count} {story.Marker}" }))
+                live.Select(story =>
+                    SendAsync(() => story.PostAsync(new { headline = $"Corrected {killed.Count} {story.Marker}" }))
+                )
             );
             await Task.WhenAll(
                 PublishAsync(),
-                Task.WhenAll(doomed.Select(async story => Assert.Equal(202, (await story.SendAsync("DELETE")).Status)))
+                Task.WhenAll(doomed.Select(story => SendAsync(() => story.SendAsync("DELETE"))))
             );
             await Task.Delay(random.Next(100));
             await (isKill ? process.KillAsync() : process.StopAsync());
@@ -87,7 +97,7 @@ public sealed class WebhookRestartTests
         async Task PublishAsync()
         {
             var added = Enumerable.Range(0, ArticlesPerRound).Select(_ => new TestStory(site)).ToList();
-            await Task.WhenAll(added.Select(async story => Assert.Equal(202, (await story.PostAsync()).Status)));
+            await Task.WhenAll(added.Select(story => SendAsync(() => story.PostAsync())));
             live.AddRange(added);
         }
     }
