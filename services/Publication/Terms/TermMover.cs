@@ -107,9 +107,10 @@ internal sealed class TermMover(
     public async Task NoteReuseAsync(string kind, string key)
     {
         var known = kind == SiteRecordKinds.Section ? await store.FindAsync(kind, key, CancellationToken.None) : null;
-        if (known?.Read<Term>() is not { MovedTo: { } target, IsMerged: false })
+        if (known?.Read<Term>() is not { MovedTo: { } target } former)
             return;
-        var reuse = new ReusedSection(key, SectionLimit.ToPath(target), time.Now());
+        // A limit does not follow a merge, so it gets a path that no section can have.
+        var reuse = new ReusedSection(key, former.IsMerged ? key + "~merged" : SectionLimit.ToPath(target), time.Now());
         await store.ChangeAsync<ReusedSection>(
             SiteRecordKinds.ReusedSection,
             $"{key}/{known.Stamp}",

@@ -4,8 +4,8 @@ using Broadsheet.Hosting.Messaging;
 namespace Broadsheet.Site;
 
 /// <summary>
-/// The former path of a renamed section has been given to another. The redirect is gone then, so this record keeps the
-/// limits that were set before with the section that they meant.
+/// The former path of a renamed or merged section has been given to another. The redirect is gone then, so this record
+/// keeps the limits that were set before with the section that they meant.
 /// </summary>
 /// <param name="Path">The path that was reused.</param>
 /// <param name="MovedTo">The path of the section that had it before.</param>

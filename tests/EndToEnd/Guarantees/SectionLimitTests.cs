@@ -46,6 +46,24 @@ public sealed class SectionLimitTests(OneProcessSite site) : IClassFixture<OnePr
     }
 
     [Fact]
+    public async Task The_limit_of_a_merged_section_does_not_reach_the_next_one_with_its_name()
+    {
+        await new TestStory(site).PostAsync(new { section = "Dunes" });
+        await new TestStory(site).PostAsync(new { section = "Coast" });
+        await story.PostAsync(new { section = "Trials" });
+        var key = await CreateKeyForAsync("Dunes");
+        await site.SettleAsync();
+        var merged = await SendAsync(site, "POST /api/site/sections/dunes/merge", new { into = "coast" });
+        Assert.True(merged.Status == 200, merged.Text);
+        await site.AdvanceAsync(TimeSpan.FromSeconds(1));
+
+        await RenameAsync("trials", "Dunes");
+
+        Assert.Equal(403, (await story.SendAsync("GET", null, key)).Status);
+        Assert.Equal(200, (await story.SendAsync("GET", null, await CreateKeyForAsync("Dunes"))).Status);
+    }
+
+    [Fact]
     public async Task A_limit_reaches_the_name_of_its_section_in_another_edition_but_cannot_choose_it()
     {
         await SendAsync(

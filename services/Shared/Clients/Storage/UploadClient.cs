@@ -38,7 +38,7 @@ public sealed class UploadClient(IHttpClientFactory clients) : ServiceClient(cli
             cancellation
         );
 
-    /// <summary>Makes a recording of a complete upload, as <see cref="MediaClient.UploadRecordingAsync"/> does.</summary>
+    /// <summary>Makes a recording of a complete upload. It is rejected as a whole file would be.</summary>
     public Task<Result<Recording>> SaveRecordingAsync(string id, CancellationToken cancellation) =>
         SendAsync<Recording>(
             Create(HttpMethod.Post, $"/articles/uploads/{id}/recording") with
