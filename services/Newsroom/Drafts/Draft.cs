@@ -54,6 +54,9 @@ public sealed record Draft : IDocument
     /// <summary>Path of the section that decides who reaches the draft: its article's, if it has one.</summary>
     public string SectionPath { get; init; } = DraftArticle.DefaultSectionPath;
 
+    /// <summary>Time at which it last followed its section away from a reused name; null if it never did.</summary>
+    public DateTimeOffset? SectionFollowed { get; init; }
+
     /// <summary>Media id of the first picture.</summary>
     public string? Picture { get; init; }
 

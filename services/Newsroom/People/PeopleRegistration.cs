@@ -1,5 +1,5 @@
 using Broadsheet.Hosting;
-using Broadsheet.Newsroom.Access;
+using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.People.Account;
 using Broadsheet.Newsroom.People.Links;
 using Broadsheet.Newsroom.People.Management;

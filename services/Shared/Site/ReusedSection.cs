@@ -17,13 +17,17 @@ public sealed record ReusedSection(string Path, string MovedTo, DateTimeOffset T
     {
         if (limit is null)
             return null;
-        var reuses = records
-            .List<ReusedSection>(SiteRecordKinds.ReusedSection)
-            .Values.Where(reuse => reuse.Time >= since)
-            .OrderBy(reuse => reuse.Time);
-        var paths = limit.Split(' ').Select(path => reuses.Aggregate(path, (now, reuse) => reuse.Move(now)));
+        var paths = limit.Split(' ').Select(path => Follow(path, since, records));
         return site.GetTaxonomy().FollowRenames(string.Join(' ', paths));
     }
+
+    /// <summary>The path to which a section had moved when its former one was reused; else the same path.</summary>
+    public static string Follow(string path, DateTimeOffset since, SiteRecords records) =>
+        records
+            .List<ReusedSection>(SiteRecordKinds.ReusedSection)
+            .Values.Where(reuse => reuse.Time >= since)
+            .OrderBy(reuse => reuse.Time)
+            .Aggregate(path, (now, reuse) => reuse.Move(now));
 
     private string Move(string path) => SectionLimit.Includes(Path, path) ? MovedTo + path[Path.Length..] : path;
 }

@@ -32,6 +32,8 @@ public sealed class SectionLimitTests(OneProcessSite site) : IClassFixture<OnePr
         await inquiry.PostAsync(new { section = "Inquiries" });
         var key = await CreateKeyForAsync("Marshes");
         using var editor = await NewsroomClient.CreateAsync(site, "editor", "marshes");
+        var article = new { headline = "Reeds", section = "Marshes" };
+        var draft = "GET /api/drafts/" + (await SendAsync(site, "POST /api/drafts", new { article }, key))["id"];
         await RenameAsync("marshes", "Wetlands");
         await RenameAsync("inquiries", "Marshes");
 
@@ -42,7 +44,10 @@ public sealed class SectionLimitTests(OneProcessSite site) : IClassFixture<OnePr
             (await editor.Http.GetAsync("/newsroom/articles/" + inquiry.Id)).StatusCode
         );
         Assert.Contains(story.Marker, await editor.GetPageAsync("/newsroom/articles/" + story.Id));
-        Assert.Equal(200, (await inquiry.SendAsync("GET", null, await CreateKeyForAsync("Marshes"))).Status);
+        var later = await CreateKeyForAsync("Marshes");
+        Assert.Equal(200, (await inquiry.SendAsync("GET", null, later)).Status);
+        Assert.Equal(403, (await SendAsync(site, draft, null, later)).Status);
+        Assert.Equal("Wetlands", (await SendAsync(site, draft, null, key))["article.section"]);
     }
 
     [Fact]

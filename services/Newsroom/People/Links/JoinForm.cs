@@ -1,5 +1,5 @@
 using Broadsheet.Contracts;
-using Broadsheet.Newsroom.Access;
+using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.People.SignIn;

@@ -1,6 +1,6 @@
-using Broadsheet.Newsroom.Articles;
+using Broadsheet.Newsroom.Access;
 
-namespace Broadsheet.Newsroom.Access;
+namespace Broadsheet.Newsroom.Articles;
 
 /// <summary>Asks Ingestion, which stores the API keys, whether the maker of a link was a key that is gone.</summary>
 internal sealed class RemovedKeys(IngestionClientFactory clients)
