@@ -29,10 +29,7 @@ public static class RequestBody
         var parsed = bytes.Then(json => JsonInput.Parse<T>(json, site.FindZone()));
         if (!parsed.Ok || JsonInput.Parse<Dictionary<string, JsonElement>>(bytes.Value).Value is not { } fields)
             return parsed;
-        var hiding = UnknownFields
-            .Note<T>(request.HttpContext, fields)
-            .FirstOrDefault(UnknownFields.SuggestsHiding)
-            .Key;
+        var hiding = UnknownFields.Note<T>(request.HttpContext, fields).FirstOrDefault(HidingField.Matches).Key;
         return hiding is not null && EndpointRights.Find(request.HttpContext).Effect == EndpointEffect.Public
             ? new Problem(
                 $"{hiding}: this endpoint has no such field, so nothing would be hidden. Nothing was changed. "

@@ -44,15 +44,6 @@ public static class UnknownFields
         return unknown;
     }
 
-    /// <summary>Whether the sender of a field expects it to keep something from readers.</summary>
-    public static bool SuggestsHiding(KeyValuePair<string, JsonElement> field) =>
-        field.Value.ValueKind is not (JsonValueKind.Null or JsonValueKind.False)
-        && (field.Key.ToLowerInvariant(), field.Value.ToString().ToLowerInvariant())
-            is
-                ("draft" or "embargo", not ("" or "0" or "false"))
-                or
-                ("status", not ("" or "published" or "publish" or "public"));
-
     /// <summary>The result of an endpoint, with the names that were noted.</summary>
     public static object? Report(HttpContext context, object? result) =>
         context.Features.Get<IgnoredNames>() is { } ignored && result is IResult inner

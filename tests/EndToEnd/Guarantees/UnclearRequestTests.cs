@@ -15,6 +15,8 @@ public sealed class UnclearRequestTests(OneProcessSite site) : IClassFixture<One
     [InlineData("pages", """{"title":"Secret","status":"draft"}""")]
     [InlineData("pages", """{"title":"Secret","embargo":"2040-01-01T00:00:00Z"}""")]
     [InlineData("articles", """{"headline":"Secret","body":"<p>Not yet.</p>","draft":true}""")]
+    [InlineData("articles", """{"headline":"Secret","body":"<p>Not yet.</p>","Draft":"yes"}""")]
+    [InlineData("articles", """{"headline":"Secret","body":"<p>Not yet.</p>","isDraft":1}""")]
     public async Task An_unknown_field_that_asks_to_hide_something_is_rejected(string kind, string json) =>
         Assert.Equal(
             400,
@@ -44,6 +46,22 @@ public sealed class UnclearRequestTests(OneProcessSite site) : IClassFixture<One
         Assert.Equal(202, reply.Status);
         Assert.StartsWith("slug: ignored", reply["changes.0"]);
     }
+
+    [Fact]
+    public async Task An_article_that_says_it_is_no_draft_is_accepted() =>
+        Assert.Equal(
+            202,
+            (
+                await story.PostAsync(
+                    new
+                    {
+                        draft = 0,
+                        isDraft = "false",
+                        drafted = true,
+                    }
+                )
+            ).Status
+        );
 
     [Fact]
     public async Task A_misspelt_field_of_a_share_link_is_named()

@@ -113,8 +113,10 @@ public sealed record ArticleRequest
                 JsonInput.Parse<ArticleRequest>(json, SourcePlace.Current?.Zone)
             )
             .Then<ArticleRequest>(sent =>
-                sent.Unknown?.GetValueOrDefault("draft").ValueKind == JsonValueKind.True
-                    ? new Problem("draft: an article has no such field, and would be published. Use POST /api/drafts.")
+                sent.Unknown?.FirstOrDefault(HidingField.Matches).Key is { } name
+                    ? new Problem(
+                        $"{name}: an article has no such field, and would be published. Use POST /api/drafts."
+                    )
                     : sent
             );
 
