@@ -1,3 +1,5 @@
+using System.Net;
+using System.Net.Sockets;
 using Broadsheet.Hosting.Logging;
 using Broadsheet.Stores;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -18,7 +20,9 @@ public sealed class MongoMonitorTests
         var wrong = new MongoUrlBuilder(address) { Username = "nobody", Password = "wrong" }.ToMongoUrl();
 
         Assert.True(await IsRefusingAsync(wrong));
-        Assert.False(await IsRefusingAsync(new("mongodb://127.0.0.1:1")));
+        using var silent = new TcpListener(IPAddress.Loopback, 0);
+        silent.Start();
+        Assert.False(await IsRefusingAsync(new($"mongodb://{silent.LocalEndpoint}")));
     }
 
     // The first ping of a busy machine may time out before the server has refused it.

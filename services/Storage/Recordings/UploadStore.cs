@@ -12,6 +12,11 @@ internal sealed class UploadStore(DocumentCollection<LooseChunks> loose, Chunked
         StatusCodes.Status404NotFound
     );
 
+    private static readonly Problem Mixed = new(
+        "Two requests have sent parts at the same time, so the upload is discarded. Start a new one.",
+        StatusCodes.Status409Conflict
+    );
+
     public static Upload Describe(LooseChunks file) =>
         new(file.Id, file.Size!.Value, file.Received, file.Since + ChunkedFiles.Lifetime);
 
@@ -62,9 +67,12 @@ internal sealed class UploadStore(DocumentCollection<LooseChunks> loose, Chunked
                 known => known.Received == file.Received ? next : known,
                 CancellationToken.None
             );
-            // It was cancelled during the write.
-            if (stored is null)
+            // It was cancelled during the write, or this chunk may have replaced another one that was counted.
+            if (stored is null || !stored.Digest.SequenceEqual(next.Digest))
+            {
                 await files.ReleaseAsync(file);
+                return stored is null ? NotFound : Mixed;
+            }
             offset = next.Received;
         }
     }

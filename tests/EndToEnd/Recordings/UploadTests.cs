@@ -84,7 +84,7 @@ public sealed class UploadTests(OneProcessSite site) : IClassFixture<OneProcessS
     [Fact]
     public async Task The_command_sends_a_large_export_in_parts_through_a_proxy_that_limits_and_loses_requests()
     {
-        var export = new TestExport("http://127.0.0.1:1");
+        var export = new TestExport("https://old.example");
         var path = Path.Combine(site.Folder, "large.xml");
         await File.WriteAllTextAsync(
             path,

@@ -102,6 +102,22 @@ public sealed class RecordingStoreTests : IAsyncLifetime
         Assert.Empty(await loose.ListAsync(default));
     }
 
+    [Theory]
+    [InlineData(1, true)]
+    [InlineData(2, false)]
+    public async Task A_part_that_another_overtakes_keeps_the_upload_only_if_both_are_equal(byte other, bool isKept)
+    {
+        var chunks = new InterruptedChunks(new FileChunkStore(folder.GetFilePath("recordings")));
+        var recordings = new SqliteDocumentCollection<StoredRecording>(sqlite, StoredRecording.Schema);
+        var uploads = new UploadStore(loose, new(recordings, loose, chunks, time), time);
+        var id = (await uploads.BeginAsync(1, default)).Value!.Id;
+        chunks.BeforeWrite = () => uploads.AppendAsync(id, 0, new MemoryStream([other]), default);
+
+        var appended = await uploads.AppendAsync(id, 0, new MemoryStream([1]), default);
+
+        Assert.Equal((isKept, isKept), (appended.Ok, (await uploads.FindAsync(id, default)).Ok));
+    }
+
     private RecordingStore Open(S3Bucket? bucket) =>
         new(
             new SqliteDocumentCollection<StoredRecording>(sqlite, StoredRecording.Schema),
@@ -135,4 +151,21 @@ public sealed class RecordingStoreTests : IAsyncLifetime
                 .Range(0, frames)
                 .SelectMany(frame => new byte[] { 0xFF, 0xFB, 0x90, 0 }.Concat(Enumerable.Repeat((byte)frame, 413))),
         ];
+
+    private sealed class InterruptedChunks(IChunkStore inner) : IChunkStore
+    {
+        public Func<Task>? BeforeWrite { get; set; }
+
+        public async Task WriteAsync(string file, int index, byte[] content, CancellationToken cancellation)
+        {
+            (var once, BeforeWrite) = (BeforeWrite, null);
+            await (once?.Invoke() ?? Task.CompletedTask);
+            await inner.WriteAsync(file, index, content, cancellation);
+        }
+
+        public Task<byte[]?> ReadAsync(string file, int index, CancellationToken cancellation) =>
+            inner.ReadAsync(file, index, cancellation);
+
+        public Task DeleteAsync(string file, CancellationToken cancellation) => inner.DeleteAsync(file, cancellation);
+    }
 }
