@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Part of tests/run: the formatter and the linters. Each counts as one test.
+# Part of tests/run: the formatter, the linters and the check of the logs. Each counts as one test.
 
 # run_check REMEDY COMMAND …
 run_check() {
@@ -22,6 +22,12 @@ run_lint() {
 }
 
 check_format() { dotnet tool restore >/dev/null && dotnet csharpier check .; }
+
+# A request can get the right response and still leave a stack trace for the operator.
+check_logs() {
+  ! grep -rE -m 2 --include='*.log' --exclude-dir=servers 'An unhandled exception|^Unhandled exception' tests/out \
+    | cut -c 1-300 | grep .
+}
 
 run_checks() {
   local eslint=''
