@@ -33,6 +33,9 @@ internal sealed partial class BackupScheduler(
         );
     }
 
+    // A stop can also come while the claim is written, or before the result is.
+    public override Task ReleaseAsync(CancellationToken cancellation) => backups.ReleaseAsync(cancellation);
+
     private async Task BackUpAsync(CancellationToken stopping)
     {
         var target = options.Value.Target!;
@@ -54,8 +57,6 @@ internal sealed partial class BackupScheduler(
         }
         catch (Exception) when (stopping.IsCancellationRequested)
         {
-            using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(2), time);
-            await backups.ReleaseAsync(limit.Token);
             return;
         }
         catch (Exception exception)
