@@ -32,6 +32,6 @@ internal static partial class OwnExportGuard
         );
     }
 
-    [GeneratedRegex("""^\{"id":"([0-9a-z]{16})","version":""")]
+    [GeneratedRegex("""^\{"id":"([0-9a-z]{16})","version":""", RegexOptions.None, matchTimeoutMilliseconds: 1_000)]
     private static partial Regex StoredArticle();
 }
