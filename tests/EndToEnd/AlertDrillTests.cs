@@ -134,6 +134,7 @@ public sealed class AlertDrillTests(ITestOutputHelper output)
     // Makes every change of the stored article fail.
     private static async Task DamageArticleAsync(DistributedSite site, string id)
     {
+        TestEnvironment.MarkDamaged(site.Folder);
         using var client = new MongoClient(site.MongoConnection);
         await client
             .GetDatabase("broadsheet-storage")

@@ -24,9 +24,14 @@ run_lint() {
 check_format() { dotnet tool restore >/dev/null && dotnet csharpier check .; }
 
 # A request can get the right response and still leave a stack trace for the operator.
+# Sites whose data a test has damaged have a marker file.
 check_logs() {
-  ! grep -rE -m 2 --include='*.log' --exclude-dir=servers 'An unhandled exception|^Unhandled exception' tests/out \
-    | cut -c 1-300 | grep .
+  local log found=0
+  for log in tests/out/*/*.log; do
+    [[ $log != tests/out/servers/* && -f $log && ! -e ${log%/*}/damaged-on-purpose ]] || continue
+    ! grep -HE -m 2 'An unhandled exception|^Unhandled exception' "$log" | cut -c 1-300 | grep . || found=1
+  done
+  return $found
 }
 
 run_checks() {

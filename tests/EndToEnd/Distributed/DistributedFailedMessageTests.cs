@@ -16,6 +16,7 @@ public sealed class DistributedFailedMessageTests(SiteWithOwnServers site, ITest
     /// <inheritdoc />
     protected override async Task DamageArticleAsync(string id)
     {
+        TestEnvironment.MarkDamaged(site.Folder);
         using var client = new MongoClient(site.MongoConnection);
         storedAt = (await GetArticles(client).Find(new BsonDocument("_id", id)).SingleAsync())["storedAt"];
         await SetAsync(client, id, "never");

@@ -11,13 +11,16 @@ public sealed class OneProcessFailedMessageTests(AllInOneProcess site, ITestOutp
     : FailedMessageTests(site, output)
 {
     /// <inheritdoc />
-    protected override Task DamageArticleAsync(string id) =>
-        ExecuteAsync(
+    protected override Task DamageArticleAsync(string id)
+    {
+        TestEnvironment.MarkDamaged(site.Folder);
+        return ExecuteAsync(
             $"""
             CREATE TRIGGER refuse_{id} BEFORE UPDATE ON articles WHEN NEW.id = '{id}' AND NEW.version > OLD.version
             BEGIN SELECT RAISE(ABORT, 'This version cannot be stored.'); END
             """
         );
+    }
 
     /// <inheritdoc />
     protected override Task RepairArticleAsync(string id)

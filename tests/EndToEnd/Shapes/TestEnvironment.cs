@@ -60,4 +60,7 @@ public static class TestEnvironment
                 return folder.FullName;
         throw new DirectoryNotFoundException("The tests must run from within the repository.");
     }
+
+    /// <summary>Tells <c>tests/run</c> that the logs in a site's folder may have unhandled exceptions.</summary>
+    public static void MarkDamaged(string folder) => File.WriteAllText(Path.Combine(folder, "damaged-on-purpose"), "");
 }
