@@ -8,7 +8,7 @@ const string ServeHelp = """
       --Data FOLDER   data folder, by default ./data
       --samples       load the sample articles at the first start
       --no-samples    do not load them; without a command the site runs too, and loads them by default
-      --Site:Address=URL   the public URL, if readers use another than the one above
+      --Site:Address=URL   the public URL, if it differs from the one above
     """;
 
 var word = CommandHelp.FindUnknown(args.Where(argument => argument != "--samples"));

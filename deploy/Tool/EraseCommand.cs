@@ -16,7 +16,7 @@ internal static class EraseCommand
         var yes = new Option<bool>("--yes") { Description = "Confirm the erasure, which cannot be undone" };
         return new Command(
             "erase",
-            "Erase a killed article's text and history for good; exit code 1 if a service is late"
+            "Erase a killed article's text and history permanently; exit code 1 if a service has not confirmed it"
         )
         {
             id,

@@ -29,7 +29,7 @@ internal sealed class ExportOptions
 
     private readonly Option<string?> harmless = new("--harmless")
     {
-        Description = "Unknown shortcodes and blocks that guard no text, with commas between them",
+        Description = "Unknown shortcodes and blocks that hide no text, separated by commas",
         HelpName = "NAMES",
     };
 

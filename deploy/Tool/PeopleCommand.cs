@@ -21,7 +21,7 @@ internal static class PeopleCommand
             Arity = ArgumentArity.OneOrMore,
             AllowMultipleArgumentsPerToken = true,
         };
-        return new Command("people", "List and invite the people of the newsroom, and let them back in")
+        return new Command("people", "List and invite the people of the newsroom, and recover their accounts")
         {
             new Command("list", "List people and open invitations").WithAction(ListAsync),
             new Command("first-link", "Print the link that creates the first administrator").PrintingLink(

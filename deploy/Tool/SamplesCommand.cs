@@ -20,7 +20,7 @@ internal static class SamplesCommand
         };
         return new Command("samples", "Remove the samples")
         {
-            new Command("remove", "Remove the sample articles and unchanged sample files for good; your own stay")
+            new Command("remove", "Permanently remove the sample articles and unchanged sample files; keep yours")
             {
                 includeEdited,
             }.WithAction(
