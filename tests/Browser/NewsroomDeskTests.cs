@@ -33,9 +33,9 @@ public sealed class NewsroomDeskTests(BrowserFixture browser) : IClassFixture<Br
 
         await PressAsync(page, "j x Escape");
         await Expect(page.Locator("[name=item]:checked")).ToHaveCountAsync(0);
-        await page.GetByLabel("Letter keys").UncheckAsync();
+        await page.GetByLabel("Single-key shortcuts").UncheckAsync();
         await PressAsync(page, "j");
-        await Expect(page.GetByLabel("Letter keys")).ToBeFocusedAsync();
+        await Expect(page.GetByLabel("Single-key shortcuts")).ToBeFocusedAsync();
         await PressAsync(page, "Space j j Shift+Tab Enter");
         await page.WaitForURLAsync("**/newsroom/drafts/" + ids[3]);
     }

@@ -48,7 +48,7 @@ public sealed class NewsroomSamplesTests
         await Expect(page.Locator("main li")).ToHaveTextAsync("Our <b>choir");
         await tab.CheckAsync("samples");
         await page.GetByLabel("Remove these too").CheckAsync();
-        await page.GetByText("Remove samples for good").ClickAsync();
+        await page.GetByText("Remove samples permanently").ClickAsync();
         // A busy machine needs more than one request.
         for (var attempt = 0; attempt < 5 && await page.GetByText("Continue the removal").IsVisibleAsync(); attempt++)
             await page.GetByText("Continue the removal").ClickAsync();

@@ -45,7 +45,7 @@ public sealed class NewsroomUrlTests(BrowserFixture browser) : IClassFixture<Bro
         await CheckAsync(editor, "pages");
         await page.GetByRole(AriaRole.Link, new() { Name = "Jobs" }).ClickAsync();
         await page.GetByText("Merge into another page").ClickAsync();
-        await page.GetByLabel("Page that stays").SelectOptionAsync("staff");
+        await page.GetByLabel("Page to keep").SelectOptionAsync("staff");
         await ClickAsync("Merge pages");
         await ExpectNoticeAsync("The pages are merged.");
     }

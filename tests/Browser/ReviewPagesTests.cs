@@ -44,7 +44,7 @@ public sealed class ReviewPagesTests(BrowserFixture browser) : IClassFixture<Bro
         var day = DateTime.UtcNow.AddDays(3).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
         await page.GetByLabel("Or at a time").FillAsync(day + "T12:00");
         await PressAsync("Schedule");
-        Assert.Contains("at its time", await page.GetByRole(AriaRole.Status).InnerTextAsync());
+        Assert.Contains("scheduled time", await page.GetByRole(AriaRole.Status).InnerTextAsync());
         var state = await scheduled.ReadAsync();
         Assert.Equal("embargoed", state["state"]);
         Assert.StartsWith(day, state["article.embargo"]);

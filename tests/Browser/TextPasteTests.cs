@@ -56,7 +56,7 @@ public sealed class TextPasteTests(BrowserFixture browser) : IClassFixture<Brows
         await editor.TypeAsync("Next");
 
         Assert.Equal(CleanGoogleDocs + "<p>Next</p>", await editor.ReadBodyAsync());
-        await Expect(editor.Page.Locator("#toast")).ToContainTextAsync("without the server’s cleaning");
+        await Expect(editor.Page.Locator("#toast")).ToContainTextAsync("could not clean up the text");
     }
 
     [Fact]

@@ -72,7 +72,7 @@ public sealed class ArticleHistoryPageTests(DeskSite desk)
     {
         var story = await desk.PostAsync(new { embargo = "2099-01-01T06:00:00Z" });
         var page = await Editor.GetPageAsync($"/newsroom/articles/{story.Id}");
-        Assert.Contains("It comes out on 1 Jan 2099, 09:30.", page);
+        Assert.Contains("It will be published on 1 Jan 2099, 09:30.", page);
         Assert.Contains("value=\"2099-01-01T09:30\"", page);
         Assert.Contains("time zone, Asia/Tehran", page);
 

@@ -156,7 +156,7 @@ public sealed class DeskListTests(DeskSite desk)
         Assert.All(marks, mark => Assert.Contains(mark, after));
         var page = await desk.Editor.GetPageAsync($"/newsroom/articles/{story.Id}");
         Assert.Contains($"href=\"/newsroom/drafts/{draft["id"]}\"", page);
-        Assert.Contains("Newer texts from its source wait for a decision: 1.", page);
+        Assert.Contains("Updates from its source that need approval: 1.", page);
     }
 
     [Fact]

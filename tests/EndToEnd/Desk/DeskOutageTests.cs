@@ -43,7 +43,7 @@ public sealed class DeskOutageTests
         await site["ingestion"].KillAsync();
         var page = await editor.GetPageAsync("/newsroom");
         Assert.Equal([draft], DeskForms.ReadRowIds(page));
-        Assert.Contains("Stored articles cannot be read right now", page);
+        Assert.Contains("Articles cannot be loaded right now", page);
         Assert.DoesNotContain("Nothing is published", await editor.GetPageAsync("/newsroom?view=published"));
         var overview = await editor.GetPageAsync("/newsroom/overview");
         foreach (var part in (string[])["The reads cannot be shown", "The schedule cannot be read", "<b>0</b>"])
