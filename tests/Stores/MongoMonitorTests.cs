@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using Broadsheet.Hosting.Logging;
 using Broadsheet.Stores;
 using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
 using MongoDB.Driver;
 using Xunit;
 
@@ -23,6 +24,32 @@ public sealed class MongoMonitorTests
         using var silent = new TcpListener(IPAddress.Loopback, 0);
         silent.Start();
         Assert.False(await IsRefusingAsync(new($"mongodb://{silent.LocalEndpoint}")));
+    }
+
+    [Fact]
+    public async Task A_pause_of_the_process_itself_is_no_outage()
+    {
+        using var silent = new TcpListener(IPAddress.Loopback, 0);
+        silent.Start();
+        using var client = new MongoClient($"mongodb://{silent.LocalEndpoint}");
+        var time = new FakeTimeProvider();
+        using var monitor = new MongoMonitor(
+            client.GetDatabase("none"),
+            new OutageLog(time),
+            time,
+            NullLogger<MongoMonitor>.Instance
+        );
+        await monitor.StartAsync(default);
+
+        var pauses = 0;
+        for (; !monitor.IsAway && pauses < 1_000; pauses++)
+        {
+            time.Advance(TimeSpan.FromMinutes(1));
+            await Task.Delay(50);
+        }
+
+        await monitor.StopAsync(default);
+        Assert.InRange(pauses, 7, 999);
     }
 
     // The first ping of a busy machine may time out before the server has refused it.

@@ -22,6 +22,7 @@ internal sealed partial class MongoMonitor(
     private const string Outage = "database";
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan Timeout = TimeSpan.FromMilliseconds(1_400);
+    private const int TimeoutSteps = 7;
 
     // Beginnings of the driver's messages. Loops log them without the exception.
     private static readonly string[] DriverMessages =
@@ -76,15 +77,17 @@ internal sealed partial class MongoMonitor(
     // Null if the database answers, else the reason.
     private async Task<string?> PingAsync(CancellationToken stopping)
     {
-        using var timeout = new CancellationTokenSource(Timeout, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, stopping);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(stopping);
         try
         {
             // A ping is no step of any trace.
             Activity.Current = null;
-            await database
+            var ping = database
                 .RunCommandAsync<BsonDocument>(new BsonDocument("ping", 1), cancellationToken: either.Token)
                 .WaitAsync(either.Token);
+            if (!await EndsInTimeAsync(ping))
+                await either.CancelAsync();
+            await ping;
             IsRefusing = false;
             return null;
         }
@@ -99,6 +102,18 @@ internal sealed partial class MongoMonitor(
             IsRefusing |= exception is MongoAuthenticationException;
             return exception.GetBaseException().Message;
         }
+    }
+
+    // Waits in steps, so that a pause of this process costs only one. With a single timer, a long garbage collection or
+    // a busy processor would look like an outage, and cancel the requests that are under way.
+    private async Task<bool> EndsInTimeAsync(Task ping)
+    {
+        for (var step = 0; step < TimeoutSteps && !ping.IsCompleted; step++)
+        {
+            using var timeout = new CancellationTokenSource(Timeout / TimeoutSteps, time);
+            await ping.WaitAsync(timeout.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+        return ping.IsCompleted;
     }
 
     private static bool ConcernsOutage(string text, Exception? exception) =>
