@@ -21,7 +21,12 @@ internal sealed class BoundPort : IDisposable
         services.PostConfigure<SocketTransportOptions>(options =>
         {
             var (own, bind) = (socket.LocalEndPoint, options.CreateBoundListenSocket);
-            options.CreateBoundListenSocket = endpoint => endpoint.Equals(own) ? socket : bind(endpoint);
+            options.CreateBoundListenSocket = endpoint =>
+            {
+                // The public port opens first. Its first requests must wait for this one instead of being refused.
+                socket.Listen(options.Backlog);
+                return endpoint.Equals(own) ? socket : bind(endpoint);
+            };
         });
 
     public void Dispose() => socket.Dispose();
