@@ -107,14 +107,23 @@ describe_progress() {
   ' "tests/out/$1$suffix.txt"
 }
 
-# Two programs run at a time, the longest first, because tests often wait for a disk, a server or a page.
+# Real processes have deadlines of seconds, and timing has limits of its own. A neighbour makes both miss.
+needs_whole_machine() { [ "$1" = timing ] || { [ "$1" = endtoend ] && [ "$level" != quick ]; }; }
+
+# can_start NAME: otherwise two programs run at a time, because tests often wait for a disk, a server or a page.
+can_start() {
+  [ ${#running[@]} -gt 0 ] || return 0
+  [ ${#running[@]} = 1 ] && ! needs_whole_machine "$1" && ! needs_whole_machine "${!running[*]}"
+}
+
+# The longest programs start first.
 run_programs() {
   local name waiting=() shown=$SECONDS progress
   for name in endtoend unit browser stores; do ! wants "$name" || waiting+=("$name"); done
   if wants unit && [ "$level" != quick ]; then waiting+=(timing); fi
   [ ${#waiting[@]} = 0 ] || announce "running ${waiting[*]}"
   while [ $((${#waiting[@]} + ${#running[@]})) -gt 0 ]; do
-    while [ ${#running[@]} -lt 2 ] && [ ${#waiting[@]} -gt 0 ]; do
+    while [ ${#waiting[@]} -gt 0 ] && can_start "${waiting[0]}"; do
       start_program "${waiting[0]}"
       waiting=("${waiting[@]:1}")
     done
