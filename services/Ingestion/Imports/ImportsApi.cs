@@ -87,6 +87,8 @@ internal static class ImportsApi
         IOptions<IngestionOptions> options
     )
     {
+        if (upload is not null && request.ContentLength > 0)
+            return Upload.WithBody.ToHttpResult();
         var (limit, cancellation) = (options.Value.LargestExport, request.HttpContext.RequestAborted);
         var file = await (
             upload is null

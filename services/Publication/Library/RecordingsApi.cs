@@ -43,6 +43,8 @@ internal static class RecordingsApi
         MediaCatalog catalog
     )
     {
+        if (upload is not null && request.ContentLength > 0)
+            return Upload.WithBody.ToHttpResult();
         if (request.ContentLength > Recording.MaxBytes)
             return Recording.TooLarge.ToHttpResult();
         var stored = await (

@@ -10,6 +10,9 @@ public sealed record Upload(string Id, long Size, long Offset, DateTimeOffset Ex
     /// <summary>A size of parts that common proxies and CDNs accept.</summary>
     public const int PartBytes = 8 << 20;
 
+    /// <summary>The answer to a request that names an upload and has a file too.</summary>
+    public static readonly Problem WithBody = new("Send a file as the body, or name an upload, but not both.");
+
     /// <summary>The answer to the use of a file that lacks parts; null if it has all.</summary>
     public Problem? CheckComplete() =>
         Offset < Size ? new($"The upload has {Offset} of {Size} bytes. Send the rest first.", 409) : null;

@@ -17,7 +17,7 @@ public static class UnknownFields
     private const int MaxNames = 20;
     private const int MaxLength = 40;
 
-    /// <summary>Finds the fields that a type lacks, and notes them for <see cref="Report"/>.</summary>
+    /// <summary>Notes the fields that a type lacks for <see cref="Report"/>. Returns those at the top level.</summary>
     public static IReadOnlyList<KeyValuePair<string, JsonElement>> Note<T>(
         HttpContext context,
         Dictionary<string, JsonElement> fields
@@ -33,14 +33,16 @@ public static class UnknownFields
                 StringComparer.OrdinalIgnoreCase
             )
             .ToList();
-        if (unknown.Count > 0)
-            context.Features.Set(
-                new IgnoredNames([
-                    .. unknown
-                        .Take(MaxNames)
-                        .Select(field => string.Concat(field.Key.EnumerateRunes().Take(MaxLength))),
-                ])
-            );
+        string[] names =
+        [
+            .. unknown
+                .Select(field => field.Key)
+                .Concat(NestedFields.ListUnknown<T>(fields))
+                .Take(MaxNames)
+                .Select(name => string.Concat(name.EnumerateRunes().Take(MaxLength))),
+        ];
+        if (names.Length > 0)
+            context.Features.Set(new IgnoredNames(names));
         return unknown;
     }
 

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Broadsheet.Tests.EndToEnd.Library;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Xunit;
 using static Broadsheet.Tests.EndToEnd.Guarantees.ApiCall;
@@ -34,6 +35,33 @@ public sealed class UnclearRequestTests(OneProcessSite site) : IClassFixture<One
         var reply = await story.SendAsync("POST /api/" + path, json);
         Assert.Equal((201, field, null), (reply.Status, reply["ignored.0"], reply["ignored.1"]));
         Assert.Contains("Ignored-Fields: " + field, reply.Headers);
+    }
+
+    [Theory]
+    [InlineData(
+        "articles",
+        """{"headline":"4","body":"Text","source":{"Name":"Wire","adress":"x"}}""",
+        "source.adress"
+    )]
+    [InlineData("articles", """{"headline":"5","body":"Text","notes":[{"text":"A","knd":1}]}""", "notes[0].knd")]
+    [InlineData("site/pages", """{"title":"Six","pictures":[{"mediaId":"ID","captoin":""}]}""", "pictures[0].captoin")]
+    public async Task An_unknown_field_inside_a_known_one_is_named_with_its_path(string path, string json, string field)
+    {
+        var picture = await TestPicture.UploadAsync(site);
+        var reply = await story.SendAsync("POST /api/" + path, json.Replace("ID", picture.Id));
+        Assert.True(reply.Status < 300, reply.Text);
+        Assert.Equal((field, null), (reply["ignored.0"], reply["ignored.1"]));
+    }
+
+    [Theory]
+    [InlineData("recordings")]
+    [InlineData("imports")]
+    public async Task A_file_beside_the_id_of_an_upload_is_rejected(string path)
+    {
+        var id = (await SendAsync(site, "POST /api/uploads?size=3"))["id"];
+        await SendAsync(site, $"PATCH /api/uploads/{id}?offset=0", "one"u8.ToArray());
+        var reply = await SendAsync(site, $"POST /api/{path}?upload={id}", "two"u8.ToArray());
+        Assert.Equal((400, true), (reply.Status, reply.Text.Contains("not both")));
     }
 
     [Theory]

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Broadsheet.Api;
 using Broadsheet.Content.Articles;
 using Broadsheet.Contracts;
@@ -5,6 +6,7 @@ using Broadsheet.Formats.Articles;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Site;
 using Broadsheet.Text;
+using Broadsheet.Web;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Ingestion.Intake.Api;
@@ -54,6 +56,21 @@ internal static class ArticleStatement
             $"/api/articles/{article.Id}",
             accepted.AddOutcome(pending, reviews.GetValueOrDefault(article.Id))
         );
+    }
+
+    /// <summary>Reads an article whose response will name its unknown fields, the nested ones too.</summary>
+    internal static Result<ArticleRequest> Parse(byte[] json, string? timeZone)
+    {
+        var parsed = ArticleRequest.Parse(json, timeZone);
+        if (
+            parsed.Value is not { } sent
+            || JsonInput.Parse<Dictionary<string, JsonElement>>(json).Value is not { } fields
+        )
+            return parsed;
+        var unknown = new Dictionary<string, JsonElement>(sent.Unknown ?? []);
+        foreach (var path in NestedFields.ListUnknown<ArticleRequest>(fields))
+            unknown.TryAdd(path, default);
+        return sent with { Unknown = unknown };
     }
 
     /// <summary>Names of members that were not read; null if there are none.</summary>

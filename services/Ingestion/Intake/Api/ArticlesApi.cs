@@ -88,7 +88,7 @@ internal static class ArticlesApi
     }
 
     private static async Task<Result<ArticleRequest>> ReadAsync(HttpRequest request, SiteOptions site) =>
-        (await RequestBody.ReadBytesAsync(request)).Then(body => ArticleRequest.Parse(body, site.TimeZone));
+        (await RequestBody.ReadBytesAsync(request)).Then(body => ArticleStatement.Parse(body, site.TimeZone));
 
     private static async Task<Results<Ok<ArticleReceipts>, ProblemHttpResult>> GetAsync(
         string id,

@@ -38,7 +38,7 @@ internal sealed class PreviewApi(
     {
         var cancellation = request.HttpContext.RequestAborted;
         var sent = (await RequestBody.ReadBytesAsync(request)).Then(body =>
-            ArticleRequest.Parse(body, site.Value.TimeZone)
+            ArticleStatement.Parse(body, site.Value.TimeZone)
         );
         if (!sent.Ok)
             return sent.Problem.ToHttpResult();

@@ -1,0 +1,51 @@
+using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
+
+namespace Broadsheet.Web;
+
+/// <summary>Finds the unknown fields below the top level of a request, which reading it drops without a word.</summary>
+public static class NestedFields
+{
+    private const int MaxCount = 20;
+
+    /// <summary>The paths of the first of them, such as <c>pictures[0].captoin</c>.</summary>
+    public static IReadOnlyList<string> ListUnknown<T>(Dictionary<string, JsonElement> fields)
+    {
+        var type = JsonSerializerOptions.Web.GetTypeInfo(typeof(T));
+        return
+        [
+            .. fields
+                .SelectMany(field =>
+                    FindProperty(type, field.Key) is { } known ? List(known, field.Value, field.Key) : []
+                )
+                .Take(MaxCount),
+        ];
+    }
+
+    private static JsonPropertyInfo? FindProperty(JsonTypeInfo type, string name) =>
+        type.Properties.FirstOrDefault(property => property.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
+
+    // A converter reads fields that its type does not show.
+    private static IEnumerable<string> List(JsonPropertyInfo property, JsonElement value, string path) =>
+        property.CustomConverter is null ? List(property.PropertyType, value, path) : [];
+
+    private static IEnumerable<string> List(Type declared, JsonElement value, string path)
+    {
+        var type = JsonSerializerOptions.Web.GetTypeInfo(Nullable.GetUnderlyingType(declared) ?? declared);
+        return (type.Kind, value.ValueKind) switch
+        {
+            (JsonTypeInfoKind.Enumerable, JsonValueKind.Array) => value
+                .EnumerateArray()
+                .SelectMany((item, index) => List(type.ElementType!, item, $"{path}[{index}]")),
+            (JsonTypeInfoKind.Object, JsonValueKind.Object) when !type.Properties.Any(one => one.IsExtensionData) =>
+                value
+                    .EnumerateObject()
+                    .SelectMany(field =>
+                        FindProperty(type, field.Name) is { } known
+                            ? List(known, field.Value, $"{path}.{field.Name}")
+                            : [$"{path}.{field.Name}"]
+                    ),
+            _ => [],
+        };
+    }
+}
