@@ -18,10 +18,15 @@ public sealed class PictureRules(SiteRecords records, TimeProvider time)
     public bool HasEnded(string? mediumId) => Find(mediumId)?.RightsEnd is { } end && end <= time.GetUtcNow();
 
     /// <summary>Whether a published static page shows the picture, which then outlives its articles.</summary>
-    public bool IsOnPublicPage(string mediumId) =>
+    public bool IsOnPublicPage(string mediumId) => ListOnPublicPages().Contains(mediumId);
+
+    /// <summary>Ids of the pictures that published static pages show.</summary>
+    public IEnumerable<string> ListOnPublicPages() =>
         records
             .List<StaticPage>(SiteRecordKinds.Page)
-            .Values.Any(page => !page.IsDraft && page.Pictures.Any(picture => picture.MediaId == mediumId));
+            .Values.Where(page => !page.IsDraft)
+            .SelectMany(page => page.Pictures, (_, picture) => picture.MediaId)
+            .OfType<string>();
 
     /// <summary>The picture as readers get it: null if its right has ended, else with the chosen focal point.</summary>
     public Picture? Apply(Picture? picture) =>

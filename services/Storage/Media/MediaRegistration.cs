@@ -52,6 +52,7 @@ internal static class MediaRegistration
 
         services.TryAddSingleton<PictureRules>();
         services.AddSingleton<ISiteRecordListener, PictureRightsListener>();
+        services.AddSingleton<ISiteRecordListener, PagePictureListener>();
         services.AddSingleton<RenditionService>();
         services.AddSingleton<RenditionQueue>();
         services.AddHostedService(provider => provider.GetRequiredService<RenditionQueue>());

@@ -158,18 +158,23 @@ public sealed class EndingCopyTests(OneProcessSite site) : IClassFixture<OneProc
         }
     }
 
-    [Fact]
-    public async Task A_picture_of_a_public_page_stays_when_its_article_is_unpublished()
+    [Theory]
+    [InlineData("DELETE", null)]
+    [InlineData("PATCH", """{"isDraft":true}""")]
+    public async Task A_picture_of_an_unpublished_article_stays_as_long_as_its_public_page(string method, string? body)
     {
         var picture = await TestPicture.UploadAsync(site);
         await picture.PublishAsync();
-        await SendAsync(
+        var page = await SendAsync(
             site,
             "POST /api/site/pages",
-            new { title = "Fleet", pictures = new[] { new { mediaId = picture.Id } } }
+            new { title = "Fleet " + method, pictures = new[] { new { mediaId = picture.Id } } }
         );
         await picture.Story.SendAsync("PATCH", new { status = "Withdrawn" });
         Assert.Equal(200, await GetStatusAsync(site, $"/media/{picture.Id}/320.jpg"));
+
+        await story.SendAsync($"{method} /api/site/pages/{page["id"]}", body);
+        Assert.Equal(410, await GetStatusAsync(site, $"/media/{picture.Id}/320.jpg"));
     }
 
     [Fact]

@@ -1,0 +1,27 @@
+using System.Collections.Concurrent;
+using Broadsheet.Contracts;
+using Broadsheet.Hosting.Messaging;
+using Broadsheet.Site;
+using Broadsheet.Storage.Articles;
+using MassTransit;
+
+namespace Broadsheet.Storage.Media;
+
+/// <summary>Purges a picture of a withdrawn article when it leaves the last public page that kept it on the site.</summary>
+internal sealed class PagePictureListener(PictureRules rules, IArticleStore articles, IBus bus, TimeProvider time)
+    : ISiteRecordListener
+{
+    // A changed record does not say which pictures it had before.
+    private readonly ConcurrentDictionary<string, bool> shown = new();
+
+    public async Task OnChangedAsync(IReadOnlyList<SiteRecord> changed, CancellationToken cancellation)
+    {
+        if (!changed.Any(record => record.Kind == SiteRecordKinds.Page))
+            return;
+        var current = rules.ListOnPublicPages().ToList();
+        current.ForEach(id => shown.TryAdd(id, true));
+        var gone = shown.Keys.Except(current).ToList();
+        await PicturePurge.PurgeAsync(articles.MediumUses, bus, gone, time.Now(), cancellation);
+        gone.ForEach(id => shown.TryRemove(id, out _));
+    }
+}
