@@ -1,3 +1,4 @@
+using Broadsheet.Api;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Stores.Documents;
@@ -6,9 +7,11 @@ namespace Broadsheet.Admin.Removals;
 
 /// <summary>Repeats erasures and picture kills until the outage that has interrupted them is over.</summary>
 internal sealed class UnfinishedRemovals(DocumentCollection<UnfinishedRemoval> records, IServiceProvider services)
-    : Job(new("unfinished-removals", TimeSpan.FromMinutes(1)) { FirstPause = TimeSpan.FromSeconds(10) })
+    : Job(new(Name, TimeSpan.FromMinutes(1)) { FirstPause = TimeSpan.FromSeconds(10) })
 {
     public const string Promise = "The site repeats it every minute until it is done.";
+
+    private const string Name = "unfinished-removals";
 
     private volatile bool hasAny;
 
@@ -41,9 +44,21 @@ internal sealed class UnfinishedRemovals(DocumentCollection<UnfinishedRemoval> r
         var unfinished = await records.ListAsync(stopping);
         hasAny = unfinished.Count > 0;
         foreach (var removal in unfinished)
+        {
+            var problem = await RepeatAsync(removal, stopping);
+            // The request that ordered it has failed, and so left no entry.
+            if (problem is null)
+                await ApiAudit.RecordAsync(
+                    services,
+                    removal.IsPicture ? "media.killed" : "article.erased",
+                    removal.Id,
+                    Name,
+                    removal.By ?? Name
+                );
             // Another status means that nothing is left to do, as for an article that was revived meanwhile.
-            if (await RepeatAsync(removal, stopping) is not { Status: StatusCodes.Status503ServiceUnavailable })
+            if (problem?.Status != StatusCodes.Status503ServiceUnavailable)
                 await RemoveAsync(removal.Id);
+        }
     }
 
     // Resolved late, because both record their failures here.

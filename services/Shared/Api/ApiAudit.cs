@@ -18,22 +18,37 @@ public static partial class ApiAudit
                 var (context, result) = (invocation.HttpContext, await next(invocation));
                 var status = ((result as INestedHttpResult)?.Result ?? result) as IStatusCodeHttpResult;
                 if (status?.StatusCode < 300 && !RequestActor.IsSignedInPerson(context.Request))
-                    await PublishAsync(context, action);
+                {
+                    var caller = RequestActor.Describe(context.Request);
+                    await RecordAsync(
+                        context.RequestServices,
+                        action,
+                        context.GetRouteValue("id") as string,
+                        caller.Id,
+                        caller.Name
+                    );
+                }
                 return result;
             }
         );
 
-    private static async Task PublishAsync(HttpContext context, string action)
+    /// <summary>Records one act. A failure is only logged.</summary>
+    public static async Task RecordAsync(
+        IServiceProvider services,
+        string action,
+        string? subjectId,
+        string keyId,
+        string by
+    )
     {
-        var (services, caller) = (context.RequestServices, RequestActor.Describe(context.Request));
         var time = services.GetRequiredService<TimeProvider>();
         var act = new ActPerformed
         {
             Id = Guid.CreateVersion7(time.Now()),
             Action = action,
-            SubjectId = context.GetRouteValue("id") as string,
-            KeyId = caller.Id,
-            By = caller.Name,
+            SubjectId = subjectId,
+            KeyId = keyId,
+            By = by,
             PerformedAt = time.Now(),
         };
         using var timeout = new CancellationTokenSource(Timeout, time);

@@ -45,6 +45,11 @@ public sealed class UnfinishedRemovalTests
         Assert.DoesNotContain(names, name => name.Contains(killed.Id) || name.Contains(erased.Id));
         Assert.Equal(200, (await ApiCall.SendAsync(site, "GET " + kill)).Status);
         Assert.Empty(await erased.SearchAsync("q=" + erased.Id));
+        var log = await ApiCall.SendAsync(site, "GET /api/audit");
+        Assert.Equal(
+            ["article.erased", "media.killed"],
+            new[] { log["entries.0.action"], log["entries.1.action"] }.Order()
+        );
         await Poll.UntilAsync("the end of the warning", async () =>
             !(await site.Reader.GetStringAsync("/health/ready")).Contains("not finished")
         );
