@@ -72,6 +72,30 @@ internal sealed class DeliverySender(IHttpClientFactory clients, IOptions<SiteOp
             },
         };
 
+    // A subscriber may close an idle connection just as it is used again. HttpClient then repeats only requests without
+    // a body, and a kill would wait for its next attempt.
+    private async Task<HttpResponseMessage> PostAsync(HttpRequestMessage request, CancellationToken cancellation)
+    {
+        var client = clients.CreateClient(nameof(Fetcher));
+        try
+        {
+            return await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellation);
+        }
+        catch (HttpRequestException exception)
+            when (exception
+                    is {
+                        InnerException: IOException,
+                        HttpRequestError: HttpRequestError.ResponseEnded or HttpRequestError.Unknown
+                    }
+            )
+        {
+            using var again = new HttpRequestMessage(request.Method, request.RequestUri) { Content = request.Content };
+            foreach (var (name, values) in request.Headers.NonValidated)
+                again.Headers.TryAddWithoutValidation(name, values);
+            return await client.SendAsync(again, HttpCompletionOption.ResponseHeadersRead, cancellation);
+        }
+    }
+
     private async Task<DeliveryAttempt> SendAsync(HttpRequestMessage request, CancellationToken cancellation)
     {
         using var sent = request;
@@ -80,9 +104,7 @@ internal sealed class DeliverySender(IHttpClientFactory clients, IOptions<SiteOp
         using var either = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellation);
         try
         {
-            using var response = await clients
-                .CreateClient(nameof(Fetcher))
-                .SendAsync(request, HttpCompletionOption.ResponseHeadersRead, either.Token);
+            using var response = await PostAsync(request, either.Token);
             var status = (int)response.StatusCode;
             return new DeliveryAttempt(
                 start,

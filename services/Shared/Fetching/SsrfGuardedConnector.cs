@@ -124,7 +124,7 @@ public sealed class SsrfGuardedConnector
         if (reachable.Length == 0)
             throw new RefusedAddressException(
                 $"{target.Host} is in a private network, which is not fetched from. "
-                    + "If it must be, allow its network in Ingestion:Fetch:AllowedNetworks."
+                    + "If it must be, allow its network in Ingestion:Fetch:AllowedNetworks:0."
             );
         return new NetworkStream(await Open(reachable, target.Port, cancellation), ownsSocket: true);
     }

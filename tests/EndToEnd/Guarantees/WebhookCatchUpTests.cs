@@ -41,6 +41,31 @@ public sealed class WebhookCatchUpTests
         Assert.Equal("true", (await killed.SendAsync("GET /kill"))["isComplete"]);
     }
 
+    [Fact]
+    public async Task A_message_whose_connection_is_closed_without_a_response_is_repeated_at_once()
+    {
+        await using var site = new OneProcessSite();
+        await site.InitializeAsync();
+        var requests = 0;
+        await using var receiver = await LocalWebServer.StartAsync(async context =>
+        {
+            await context.Request.Body.CopyToAsync(Stream.Null);
+            if (Interlocked.Increment(ref requests) == 1)
+                context.Abort();
+        });
+        var address = $"http://127.0.0.1:{receiver.Port}/";
+        var id = (await ApiCall.SendAsync(site, "POST /api/webhooks", new { address }))["id"];
+
+        await new TestStory(site).PostAsync();
+        await site.SettleAsync();
+
+        Assert.Equal(2, requests);
+        Assert.DoesNotContain(
+            "could not be reached",
+            (await ApiCall.SendAsync(site, $"GET /api/webhooks/{id}/messages")).Text
+        );
+    }
+
     // The effect of a lost event: the consumer succeeds, and nothing is queued.
     private static void DropDeliveries(OneProcessSite site, bool isOn)
     {
