@@ -44,6 +44,10 @@ public sealed class SiteDiscoveryTests
         );
         Assert.Contains("is inside the data folder", await RunAsync(0, [], "backup", "data/backup"));
         Assert.DoesNotContain("is inside the data folder", await RunAsync(0, [], "backup", "data-backup"));
+        Assert.Contains(
+            "is inside the data folder",
+            await RunAsync(null, [], "backup", "data/other", "--to", (string)access["url"]!)
+        );
         // As in a container.
         var secrets = Directory.CreateDirectory(Path.Combine(folder, "secrets", "site"));
         await File.WriteAllTextAsync(Path.Combine(secrets.FullName, "Services__Token"), token);

@@ -4,6 +4,7 @@ using System.Globalization;
 using System.Runtime.CompilerServices;
 using System.Text;
 using System.Text.Json.Nodes;
+using Broadsheet.Tool.Discovery;
 
 namespace Broadsheet.Tool.Backup;
 
@@ -101,7 +102,7 @@ internal static class BackupCommand
     {
         if (keep < 1)
             throw new CommandException("--keep must be at least 1.");
-        if (site.Access is { IsVerified: true, DataFolder: { } data } && IsInside(path, data))
+        if (site.Access.DataFolder is { } data && new LocalSite(data).Exists && IsInside(path, data))
             await Console.Error.WriteLineAsync(
                 $"{path} is inside the data folder, so the backup would be lost with the site. Keep it on another disk."
             );
