@@ -1,0 +1,19 @@
+using Microsoft.Playwright;
+
+namespace Broadsheet.Tests.Browser.Manual;
+
+/// <summary>Takes the screenshots that <c>docs/screenshots</c> copies into the manual.</summary>
+internal static class ManualScreenshots
+{
+    public static async Task SaveForManualAsync(this BrowserFixture browser, IPage page, string name)
+    {
+        foreach (var frame in page.Frames)
+            await frame.WaitForFunctionAsync(
+                """
+                () => [...document.images].every(image =>
+                  image.complete || !image.checkVisibility() || image.getBoundingClientRect().top > innerHeight)
+                """
+            );
+        await page.ScreenshotAsync(new() { Path = Path.Combine(browser.ScreenshotFolder, "manual", name + ".png") });
+    }
+}
