@@ -14,7 +14,8 @@ internal sealed class StorageOptions
     public TimeSpan AnnounceWithin { get; set; } = TimeSpan.FromSeconds(10);
 
     /// <summary>
-    /// Time after its last change in which an article still takes in copies. Later copies become articles of their own.
+    /// Time after its last change in which an article still absorbs duplicates. Later copies become articles of their
+    /// own.
     /// </summary>
     [Range(typeof(TimeSpan), "00:00:00", "3650.00:00:00")]
     public TimeSpan CopiesWithin { get; set; } = TimeSpan.FromDays(14);

@@ -318,7 +318,7 @@ internal static class RestoreCommand
             );
             if (response.StatusCode is not (HttpStatusCode.NotFound or >= HttpStatusCode.InternalServerError))
                 return;
-            progress.Show("The site is making its pages");
+            progress.Show("The site is building its pages");
             await Task.Delay(TimeSpan.FromMilliseconds(250), cancellation);
         }
         throw new CommandException(

@@ -10,7 +10,7 @@ public sealed class BackupOptions : IValidatableObject
     private const string DefaultSchedule = "0 3 * * *";
 
     /// <summary>
-    /// Folder or <c>s3://bucket/prefix</c> to which the site backs itself up. Null for no scheduled backups.
+    /// Folder or <c>s3://bucket/prefix</c> to which the site backs itself up. Without it, none are scheduled.
     /// </summary>
     public string? Target
     {

@@ -56,7 +56,7 @@ internal sealed class IngestionOptions : IValidatableObject
 
     /// <summary>
     /// Processor time for reading one document: an article that was sent, or an item of a feed. A document that takes
-    /// longer is refused.
+    /// longer is rejected.
     /// </summary>
     [Range(typeof(TimeSpan), "00:00:00.1", "00:01:00")]
     public TimeSpan ReadingBudget { get; set; } = TimeSpan.FromSeconds(1);
@@ -99,7 +99,7 @@ internal sealed class IngestionOptions : IValidatableObject
     public TimeSpan ReviewRetention { get; set; } = TimeSpan.FromDays(30);
 
     /// <summary>
-    /// Time after an article's last change at which its receipt is cut down to what recognises a repeated copy.
+    /// Time after an article's last change at which its receipt is reduced to what detects duplicates.
     /// </summary>
     [Range(typeof(TimeSpan), "01:00:00", "3650.00:00:00")]
     public TimeSpan ReceiptRetention { get; set; } = TimeSpan.FromDays(90);

@@ -58,7 +58,7 @@ public sealed class SyndicationOptions
     public bool PodcastExplicit { get; set; }
 
     /// <summary>
-    /// Contact for reports of security problems, a mail address or a web address. Without it there is no
+    /// Contact for reports of security problems, an e-mail address or a URL. Without it there is no
     /// <c>security.txt</c>.
     /// </summary>
     public string? SecurityContact { get; set; }

@@ -11,7 +11,7 @@ public sealed class TelemetryOptions : IValidatableObject
 
     /// <summary>
     /// Folder with backups. The time of the newest file or folder in it becomes a metric, so that an alert can tell
-    /// when backups stop. Null for no such metric.
+    /// when backups stop. Without it, there is none.
     /// </summary>
     public string? BackupFolder
     {
@@ -22,7 +22,7 @@ public sealed class TelemetryOptions : IValidatableObject
     /// <summary>
     /// URL at which Prometheus reads <c>/metrics</c>, such as <c>http://localhost:9464</c>, or
     /// <c>http://*:9464</c> for every network of the machine. It needs a port of its own that readers cannot reach.
-    /// Null for no such address.
+    /// Off by default.
     /// </summary>
     public string? MetricsAddress
     {

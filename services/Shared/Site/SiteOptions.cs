@@ -96,7 +96,7 @@ public sealed partial class SiteOptions : IValidatableObject
     public bool AiTraining { get; set; } = true;
 
     /// <summary>
-    /// Folder with the pages of the house as Markdown files; by default <c>pages</c> beside the publication's file.
+    /// Folder with the static pages as Markdown files; by default <c>pages</c> beside the publication's file.
     /// </summary>
     public string? Pages { get; set; }
 
