@@ -9,6 +9,7 @@ namespace Broadsheet.Tests.EndToEnd;
 /// A constant load for <c>BROADSHEET_TEST_SOAK</c> seconds: memory, handles and queues do not grow. The disk grows with
 /// the articles.
 /// </summary>
+[Collection("whole machine")]
 [Trait("duration", "long")]
 public sealed class SoakTests(ITestOutputHelper output)
 {

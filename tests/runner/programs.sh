@@ -73,7 +73,7 @@ start_program() {
   [ "$part" != timing ] || part=unit
   set_program "$part"
   # A real process of a distributed site takes the processor time of several hosted sites.
-  [ "$part" != endtoend ] || [ "$level" = quick ] || program+=(-maxThreads 3)
+    [ "$part" != endtoend ] || [ "$level" = quick ] || program+=(-maxThreads $((3 - long)))
   case "$1" in
     unit) program+=(-trait- measures=time) ;;
     timing) program+=(-trait measures=time) ;;

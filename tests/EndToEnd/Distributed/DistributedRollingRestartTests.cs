@@ -4,6 +4,7 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
+[Collection("whole machine")]
 [Trait("duration", "long")]
 [Trait("level", "all")]
 public sealed class DistributedRollingRestartTests(ITestOutputHelper output)

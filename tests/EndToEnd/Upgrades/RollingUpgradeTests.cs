@@ -14,6 +14,7 @@ namespace Broadsheet.Tests.EndToEnd.Upgrades;
 /// The last release and this build side by side on one broker and database. Two processes of each program are replaced
 /// one at a time while readers read and senders write. Kubernetes and Compose keep no order, so no order may matter.
 /// </summary>
+[Collection("whole machine")]
 [Trait("duration", "long")]
 public sealed partial class RollingUpgradeTests(ITestOutputHelper output) : WebServerTestBase("127.0.0.1")
 {
