@@ -133,6 +133,11 @@ public sealed class HtmlCleanerTests
         "<p><a href='mailto:a@b.example'>a</a> <a href='#x'>b</a> <a name=y>c</a></p>",
         "<p><a href=\"mailto:a@b.example\">a</a> b c</p>"
     )]
+    [InlineData(
+        "<p><a href='tel:+44 20 7946-0000'>a</a> <a href='tel:alert(1)'>b</a></p>",
+        "<p><a href=\"tel:+44207946-0000\">a</a> b</p>"
+    )]
+    [InlineData("<p><a href='#n'>1</a> <a name=n></a>b</p>", "<p><a href=\"#note-1\">1</a> <a id=\"note-1\"></a>b</p>")]
     [InlineData("<a href='https://x.example/'><p>block</p></a>", "<p>block</p>")]
     [InlineData("<p dir=rtl lang=FA>متن</p>", "<p dir=\"rtl\" lang=\"fa\">متن</p>")]
     [InlineData(

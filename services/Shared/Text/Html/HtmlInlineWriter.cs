@@ -63,7 +63,7 @@ internal sealed partial class HtmlInlineWriter(Uri? page, HtmlStructure structur
                 ReadingBudget.CountStep();
                 if (element.LocalName == "a" && GetNoteName(element) is { } target)
                     targets.Add(target);
-                if ((element.Id ?? element.GetAttribute("name")) is { Length: > 0 } name)
+                if (GetTargetName(element) is { Length: > 0 } name)
                     names.Add(name);
                 Collect(element);
             }
@@ -77,9 +77,15 @@ internal sealed partial class HtmlInlineWriter(Uri? page, HtmlStructure structur
             pendingAnchors.Append(CultureInfo.InvariantCulture, $"<a id=\"{id}\"></a>");
     }
 
+    // Word names its footnotes in the old way. The text behind an article's id must not change, so it leaves them out.
+    private string? GetTargetName(IElement element) =>
+        element.Id is { Length: > 0 } id ? id
+        : isForId || element.LocalName != "a" ? null
+        : element.GetAttribute("name");
+
     private string? TakeNoteId(IElement element) =>
         noteIds.Count > 0
-        && (element.Id ?? element.GetAttribute("name")) is { Length: > 0 } name
+        && GetTargetName(element) is { Length: > 0 } name
         && noteIds.TryGetValue(name, out var id)
         && writtenNotes.Add(id)
             ? id
@@ -392,6 +398,8 @@ internal sealed partial class HtmlInlineWriter(Uri? page, HtmlStructure structur
         var value = element.GetAttribute(name)?.Trim();
         if (name == "href" && value is not null && MailAddress().IsMatch(value))
             return FormatAttribute(name, value);
+        if (name == "href" && value is not null && PhoneNumber().IsMatch(value))
+            return FormatAttribute(name, value.Replace(" ", "", StringComparison.Ordinal));
         // The target of other links within the source's page is missing here.
         return value is null or "" || value[0] == '#' || ProtectedMail.IsLink(value)
             ? ""
@@ -433,6 +441,9 @@ internal sealed partial class HtmlInlineWriter(Uri? page, HtmlStructure structur
 
     [GeneratedRegex(@"^mailto:[\w.+%-]+@[\w.-]+$", RegexOptions.IgnoreCase, RegexTimeout.Milliseconds)]
     private static partial Regex MailAddress();
+
+    [GeneratedRegex(@"^tel:\+?[0-9 ().-]{3,30}$", RegexOptions.IgnoreCase, RegexTimeout.Milliseconds)]
+    private static partial Regex PhoneNumber();
 
     [GeneratedRegex(@"^[0-9TtZzWwPp:.+ -]+$", RegexOptions.None, RegexTimeout.Milliseconds)]
     private static partial Regex Time();
