@@ -42,6 +42,9 @@ public sealed record Draft : IDocument
     /// <summary>The save that made this version. Earlier ones have a collection of their own.</summary>
     public DraftSave? LastSave { get; init; }
 
+    /// <summary>The latest edits of its content; null if it has the text of its stored article.</summary>
+    public EditingPeriod? Editing { get; init; }
+
     /// <summary>The stored article that the edits build on; null for a new article.</summary>
     public DraftOrigin? Origin { get; init; }
 

@@ -36,6 +36,19 @@ internal static class DraftArticle
         "source",
     ];
 
+    private const int MaxBlankLength = 2_000;
+
+    private static readonly string[] ContentFields =
+    [
+        "headline",
+        "standfirst",
+        "body",
+        "pictures",
+        "videos",
+        "audio",
+        "keyPoints",
+    ];
+
     public static JsonObject Parse(string json) => JsonNode.Parse(json)!.AsObject();
 
     /// <summary>The <see cref="Fields"/> of an article as JSON, in a fixed order and without empty ones.</summary>
@@ -45,6 +58,10 @@ internal static class DraftArticle
                 .Where(name => !IsEmpty(article[name]))
                 .Select(name => KeyValuePair.Create(name, (JsonNode?)article[name]!.DeepClone()))
         ).ToJsonString(JsonDefaults.Options);
+
+    /// <summary>Whether a content has no words and no media, as that of a new article.</summary>
+    public static bool IsBlank(string json) =>
+        json.Length < MaxBlankLength && !ContentFields.Any(Parse(json).ContainsKey);
 
     /// <summary>The value of a node if it is a string, otherwise null.</summary>
     public static string? GetText(JsonNode? node) =>

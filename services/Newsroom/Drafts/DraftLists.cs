@@ -100,6 +100,7 @@ internal sealed class DraftLists(DocumentCollection<Draft> drafts, DraftSections
 
     private bool Matches(Draft draft, DraftFilter filter) =>
         actor.Reaches(draft.SectionPath)
+        && (filter.View == "mine" || actor.Authorization is not null || !IsUntouched(draft))
         && (filter.State is null || draft.State == filter.State)
         && (
             string.IsNullOrWhiteSpace(filter.Section)
@@ -107,6 +108,11 @@ internal sealed class DraftLists(DocumentCollection<Draft> drafts, DraftSections
         )
         && (draft.OwnerName ?? "").Contains(filter.Owner ?? "", StringComparison.OrdinalIgnoreCase)
         && (string.IsNullOrWhiteSpace(filter.Text) || ContainsWords(draft, filter.Text));
+
+    // It stays among its owner's drafts, because their device may have words for it that were typed offline.
+    private static bool IsUntouched(Draft draft) =>
+        draft is { Version: 0, State: DraftState.Draft, ArticleId: null, AssigneeId: null, Comments: [] }
+        && DraftArticle.IsBlank(draft.Article);
 
     private static bool ContainsWords(Draft draft, string words)
     {

@@ -210,6 +210,7 @@ internal sealed class DraftOpener(
             State = DraftState.Published,
             SectionPath = details.ReadSectionPath()!,
             WaitsFor = null,
+            Editing = json == draft.Article ? draft.Editing : null,
         };
         return tag is null
             ? draft

@@ -4,7 +4,9 @@ using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Drafts.Api;
 using Broadsheet.Newsroom.Drafts.Pages;
 using Broadsheet.Newsroom.Drafts.Publishing;
+using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace Broadsheet.Newsroom.Drafts;
 
@@ -16,10 +18,13 @@ internal static class DraftRegistration
         var services = builder.Services;
         services.AddDocuments(NewsroomService.Name, Draft.Schema);
         services.AddDocuments(NewsroomService.Name, DraftSave.Schema);
+        services.AddDocuments(NewsroomService.Name, DraftVersion.Schema);
         services.AddDocuments(NewsroomService.Name, DraftPresence.Schema);
         services.AddScoped<DraftStore>().AddScoped<DraftLists>().AddScoped<DraftWorkflow>().AddScoped<DraftComments>();
         services.AddScoped<DraftOpener>().AddScoped<DraftSync>().AddScoped<DraftChecker>().AddScoped<DraftPublisher>();
         services.AddScoped<DraftPreview>().AddScoped<DraftSections>().AddJob<DraftUpkeep>();
+        services.AddScoped<DraftHistory>().AddScoped<DraftSchedule>().AddScoped<SiteChecklist>();
+        services.TryAddSingleton<PictureRules>();
         builder.AddMeasurement("drafts", async (provider, cancellation) =>
         {
             var drafts = provider.GetRequiredService<DocumentCollection<Draft>>();

@@ -7,7 +7,7 @@ namespace Broadsheet.Newsroom.Drafts;
 /// <summary>Decides, without reading or writing, how a draft changes.</summary>
 internal static class DraftRules
 {
-    private const int MaxListedText = 300;
+    public const int MaxListedText = 300;
 
     /// <summary>The states of drafts with text that is not published.</summary>
     public static readonly IReadOnlyList<DraftState> OpenStates =
@@ -53,7 +53,8 @@ internal static class DraftRules
         // The edits of a published article belong to the person who begins them.
         if (draft.State == DraftState.Published)
             draft = draft with { OwnerId = actor.Id, OwnerName = actor.Name };
-        return Touch(SetArticle(draft, json, actor) with { State = state }, actor, now);
+        var editing = draft.Editing?.Add(actor.Name, now) ?? EditingPeriod.Begin(actor.Name, now);
+        return Touch(SetArticle(draft, json, actor) with { State = state, Editing = editing }, actor, now);
     }
 
     /// <summary>The key of the reason why an actor may not give a draft a state; null if it may.</summary>

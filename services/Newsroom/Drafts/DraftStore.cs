@@ -12,6 +12,7 @@ namespace Broadsheet.Newsroom.Drafts;
 internal sealed class DraftStore(
     DocumentCollection<Draft> drafts,
     DocumentCollection<DraftSave> saves,
+    DocumentCollection<DraftVersion> versions,
     DraftSections sections,
     Actor actor,
     UiText text,
@@ -57,6 +58,7 @@ internal sealed class DraftStore(
         // Copied before it is overwritten, so that a crash between the two writes leaves no gap.
         if (read.LastSave is { } last)
             await saves.SetAsync(last, cancellation);
+        await KeepVersionAsync(read, change(read).Article, isReplaced: steps is null, cancellation);
         return await ChangeAsync(
             read.Id,
             draft =>
@@ -108,6 +110,7 @@ internal sealed class DraftStore(
             cancellation
         );
         await saves.RemoveAsync(SelectSaves(id, 0, int.MaxValue), cancellation);
+        await versions.RemoveAsync(SelectVersions(id), cancellation);
     }
 
     public static DocumentQuery SelectSaves(string id, int after, int last) =>
@@ -115,6 +118,33 @@ internal sealed class DraftStore(
             (nameof(DraftSave.Id), Comparison.Greater, DraftSave.GetId(id, after)),
             (nameof(DraftSave.Id), Comparison.AtMost, DraftSave.GetId(id, last))
         );
+
+    /// <summary>The earlier texts of a draft, up to a version.</summary>
+    public static DocumentQuery SelectVersions(string id, int last = int.MaxValue) =>
+        new(
+            (nameof(DraftVersion.Id), Comparison.Greater, id + ":"),
+            (nameof(DraftVersion.Id), Comparison.AtMost, DraftSave.GetId(id, last))
+        );
+
+    private async Task KeepVersionAsync(Draft draft, string next, bool isReplaced, CancellationToken cancellation)
+    {
+        var now = time.Now();
+        if (next == draft.Article || DraftArticle.IsBlank(draft.Article))
+            return;
+        if (!isReplaced && draft.Editing?.NeedsVersion(actor.Name, now, draft.Article, next) == false)
+            return;
+        var version = new DraftVersion(
+            DraftSave.GetId(draft.Id, draft.Version),
+            draft.Version,
+            draft.Editing?.Until ?? draft.Changed,
+            draft.Editing?.Authors ?? [],
+            draft.Article
+        )
+        {
+            Kept = now,
+        };
+        await versions.SetAsync(version, cancellation);
+    }
 
     private Result<Draft> Check(Draft? draft) =>
         draft is null ? new Problem(text["error.notFound"], StatusCodes.Status404NotFound)

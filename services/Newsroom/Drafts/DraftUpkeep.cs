@@ -4,7 +4,7 @@ using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Newsroom.Drafts;
 
-/// <summary>Removes old saves and presence once an hour.</summary>
+/// <summary>Removes old saves, versions and presence once an hour.</summary>
 internal sealed class DraftUpkeep(IServiceProvider services, TimeProvider time)
     : Job(new("draft-upkeep", Interval) { FirstPause = Interval, ExclusiveIn = NewsroomService.Name })
 {
@@ -15,6 +15,7 @@ internal sealed class DraftUpkeep(IServiceProvider services, TimeProvider time)
     public override async Task RunAsync(CancellationToken stopping)
     {
         await RemoveAsync<DraftSave>(nameof(DraftSave.Time), SaveRetention, stopping);
+        await RemoveAsync<DraftVersion>(nameof(DraftVersion.Kept), DraftHistory.Retention, stopping);
         await RemoveAsync<DraftPresence>(nameof(DraftPresence.Seen), Interval, stopping);
     }
 

@@ -11,6 +11,7 @@ namespace Broadsheet.Newsroom.Drafts;
 /// <summary>Creates drafts and moves them through review and bin. Each act goes into the audit log.</summary>
 internal sealed class DraftWorkflow(
     DraftStore store,
+    DraftSchedule schedule,
     IngestionClient api,
     Actor actor,
     AuditLog audit,
@@ -27,12 +28,25 @@ internal sealed class DraftWorkflow(
             OwnerName = actor.Name,
             SectionPath = actor.Sections?.Split(' ')[0] ?? DraftArticle.DefaultSectionPath,
         };
+        empty = empty with { Editing = EditingPeriod.Begin(actor.Name, time.Now()) };
         var draft = DraftRules.Touch(
             DraftRules.SetArticle(empty, DraftArticle.Serialize(article), actor),
             actor,
             time.Now()
         );
         return await RecordAsync(await store.AddAsync(draft, cancellation), "draft.created");
+    }
+
+    /// <summary>Creates a draft with the content of another, but without its URL, story and source.</summary>
+    public async Task<Result<Draft>> CopyAsync(string id, CancellationToken cancellation)
+    {
+        var original = await store.FindAsync(id, cancellation);
+        if (!original.Ok)
+            return original;
+        var article = DraftArticle.Parse(original.Value.Article);
+        foreach (var name in (string[])["slug", "story", "source", "urgency"])
+            article.Remove(name);
+        return await CreateAsync(article, cancellation);
     }
 
     /// <summary>Replaces the content. Open editors follow. With a version, 412 if the draft has another.</summary>
@@ -59,8 +73,20 @@ internal sealed class DraftWorkflow(
     }
 
     /// <summary>Sets the state. <see cref="DraftState.Draft"/> also takes a draft out of the bin.</summary>
-    public async Task<Result<Draft>> MoveAsync(string id, DraftState state, CancellationToken cancellation) =>
-        await RecordAsync(
+    public async Task<Result<Draft>> MoveAsync(
+        string id,
+        DraftState state,
+        CancellationToken cancellation,
+        bool? stopsSchedule = null
+    )
+    {
+        if (state is DraftState.Binned or DraftState.Returned)
+        {
+            var allowed = (await store.FindAsync(id, cancellation)).Then(draft => Check(draft, state));
+            if ((allowed.Problem ?? await schedule.ApplyChoiceAsync(allowed.Value!, stopsSchedule)) is { } problem)
+                return problem;
+        }
+        return await RecordAsync(
             await store.ChangeAsync(
                 id,
                 draft => Check(draft, state).Then<Draft>(_ => DraftRules.Move(draft, state, actor, time.Now())),
@@ -68,6 +94,7 @@ internal sealed class DraftWorkflow(
             ),
             $"draft.{state}"
         );
+    }
 
     /// <summary>Sets the person whose turn it is; null for nobody.</summary>
     public async Task<Result<Draft>> AssignAsync(string id, Actor? assignee, CancellationToken cancellation) =>

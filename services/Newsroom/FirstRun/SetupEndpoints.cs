@@ -15,6 +15,7 @@ internal static class SetupEndpoints
     {
         pages.MapGet("/setup", (string? done) => PageResults.Render<SetupPage>(new { done }));
         pages.MapPost("/setup/source", AddSourceAsync);
+        pages.MapPost("/setup/zone", SetZoneAsync);
         pages.MapGet("/setup/samples", (IngestionClient api) => ShowSamplesAsync(api));
         pages.MapPost("/setup/samples", RemoveSamplesAsync);
         pages.MapPost("/setup/dismiss", async (Actor actor, DocumentCollection<Person> people) =>
@@ -22,6 +23,23 @@ internal static class SetupEndpoints
             await people.EditAsync(actor.Id, person => person with { IsChecklistHidden = true });
             return Results.Redirect("/newsroom");
         });
+    }
+
+    private static async Task<IResult> SetZoneAsync(
+        IFormCollection form,
+        IngestionClient api,
+        Actor actor,
+        AuditLog audit
+    )
+    {
+        var current = await api.Settings.ReadAsync();
+        var changed = current.Ok
+            ? await api.Settings.ChangeAsync(new() { ["timeZone"] = form.GetText("zone") }, current.Value.Version)
+            : current;
+        if (!changed.Ok)
+            return PageResults.Error(changed.Problem);
+        await audit.RecordAsync(actor, "settings.changed", null, "/newsroom/settings/history");
+        return Results.Redirect("/newsroom");
     }
 
     private static async Task<IResult> AddSourceAsync(

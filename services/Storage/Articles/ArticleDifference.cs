@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
+using Broadsheet.Text;
 
 namespace Broadsheet.Storage.Articles;
 
@@ -120,23 +121,8 @@ internal sealed partial record ArticleDifference(
                 .Select(parts => WebUtility.HtmlDecode(parts[1])),
         ];
 
-    // A line for each block, as readers see it.
     private static string ToText(Article article) =>
-        string.Join(
-            '\n',
-            new[] { article.Headline, article.Standfirst }
-                .OfType<string>()
-                .Concat(BlockEnd().Split(article.Body).Select(block => WebUtility.HtmlDecode(Tag().Replace(block, ""))))
-                .Select(line => line.ReplaceLineEndings(" ").Trim())
-                .Where(line => line.Length > 0)
-        );
-
-    [GeneratedRegex(
-        "</(?:p|h[2-4]|li|blockquote|(?:fig)?caption|d[td]|summary|pre|tr)>|<(?:br|hr)>",
-        RegexOptions.None,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex BlockEnd();
+        TextComparer.ToLines(article.Headline, article.Standfirst, article.Body);
 
     [GeneratedRegex("<[^<>]*>", RegexOptions.None, RegexTimeout.Milliseconds)]
     private static partial Regex Tag();

@@ -7,7 +7,7 @@ using MassTransit;
 
 namespace Broadsheet.Storage.Media;
 
-/// <summary>Purges a picture of a withdrawn article when it leaves the last public page that kept it on the site.</summary>
+/// <summary>Purges a withdrawn article's picture when it leaves the last public page that showed it.</summary>
 internal sealed class PagePictureListener(PictureRules rules, IArticleStore articles, IBus bus, TimeProvider time)
     : ISiteRecordListener
 {

@@ -16,7 +16,7 @@ public sealed class ProjectReferenceTests
     private static readonly Dictionary<string, (string Projects, string Packages)> Allowed = new()
     {
         ["services/Shared/Contracts"] = ("", ""),
-        ["services/Shared/Text"] = ("Contracts", "AngleSharp HtmlSanitizer"),
+        ["services/Shared/Text"] = ("Contracts", "AngleSharp DiffPlex HtmlSanitizer"),
         ["services/Shared/Formats"] = ("Contracts Text", "AngleSharp MimeKit UTF.Unknown"),
         ["services/Shared/Imaging"] = ("", "$(NativeVips) NetVips"),
         ["services/Shared/S3"] = ("Contracts", "AWSSDK.S3 AWSSDK.SecurityToken"),
@@ -45,12 +45,12 @@ public sealed class ProjectReferenceTests
                 + "Site Stores Text Tool Web Webhooks",
             "Microsoft.AspNetCore.OpenApi"
         ),
-        ["services/Storage"] = ("Contracts Hosting Imaging S3 Site Stores", "DiffPlex"),
+        ["services/Storage"] = ("Contracts Hosting Imaging S3 Site Stores Text", ""),
         ["services/Search"] = ("Contracts Hosting Site", "Lucene.Net Lucene.Net.Analysis.Common"),
         ["services/Rendering"] = ("Clients Contracts Hosting Imaging Site Stores Web", "Markdig System.IO.Hashing"),
         ["services/Newsroom"] = (
             "Clients Contracts Hosting Site Stores Text Web",
-            "DiffPlex Microsoft.AspNetCore.Authentication.OpenIdConnect QRCoder"
+            "DiffPlex Markdig Microsoft.AspNetCore.Authentication.OpenIdConnect QRCoder"
         ),
         ["gateway"] = ("Contracts Hosting Site", "Yarp.ReverseProxy"),
         ["deploy/Tool"] = ("Contracts Formats S3", "System.CommandLine"),

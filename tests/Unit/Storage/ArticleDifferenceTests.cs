@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Broadsheet.Contracts;
 using Broadsheet.Storage.Articles;
+using Broadsheet.Text;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Storage;

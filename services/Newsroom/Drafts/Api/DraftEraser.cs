@@ -11,6 +11,7 @@ namespace Broadsheet.Newsroom.Drafts.Api;
 internal sealed class DraftEraser(
     DocumentCollection<Draft> drafts,
     DocumentCollection<DraftSave> saves,
+    DocumentCollection<DraftVersion> versions,
     AuditLog audit,
     [FromKeyedServices(NewsroomService.Name)] SqliteDatabase? sqlite = null
 ) : ModuleEraser
@@ -41,6 +42,7 @@ internal sealed class DraftEraser(
         foreach (var draft in erased)
         {
             await saves.RemoveAsync(DraftStore.SelectSaves(draft.Id, 0, int.MaxValue), cancellation);
+            await versions.RemoveAsync(DraftStore.SelectVersions(draft.Id), cancellation);
             await drafts.RemoveAsync(draft.Id, cancellation);
         }
         sqlite?.EmptyLog();

@@ -40,8 +40,14 @@ internal static class DraftsApi
         );
         reads.MapGet("/{id}/check", CheckAsync);
 
+        drafts.MapDraftHistoryApi();
         var writes = drafts.MapGroup("").Require(Permissions.Write);
         writes.MapPost("", CreateAsync);
+        writes.MapPost("/{id}/copy", async (string id, DraftWorkflow workflow, CancellationToken cancellation) =>
+            await workflow.CopyAsync(id, cancellation) is var copy && copy.Ok
+                ? Results.Created($"/api/drafts/{copy.Value.Id}", DraftReport.Create(copy.Value))
+                : ToResponse(copy)
+        );
         writes.MapPut("/{id}/article", ReplaceAsync);
         writes.MapPatch("/{id}", ChangeAsync);
         writes.MapDelete("/{id}", async (string id, DraftWorkflow workflow, CancellationToken cancellation) =>
@@ -135,7 +141,7 @@ internal static class DraftsApi
                 return new Problem(text["draft.error.assignee"]).ToResult();
             if (draft.Ok && change.State is { } state)
                 draft = Enum.IsDefined(state)
-                    ? await workflow.MoveAsync(id, state, cancellation)
+                    ? await workflow.MoveAsync(id, state, cancellation, change.StopsSchedule)
                     : new Problem(text["draft.error.state"]);
             if (draft.Ok && change.AssigneeId is not null)
                 draft = await workflow.AssignAsync(id, assignee, cancellation);
@@ -178,7 +184,7 @@ internal static class DraftsApi
     )
     {
         var draft = await store.FindAsync(id, cancellation);
-        return draft.Ok ? (await checker.CheckAsync(draft.Value)).ToResult() : draft.Problem.ToResult();
+        return draft.Ok ? (await checker.DescribeAsync(draft.Value)).ToResult() : draft.Problem.ToResult();
     }
 
     private static Task<IResult> PublishAsync(string id, HttpRequest request, DraftPublisher publisher) =>
@@ -219,7 +225,7 @@ internal static class DraftsApi
     internal sealed record NewDraft(JsonObject? Article, string? ArticleId);
 
     [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-    internal sealed record DraftChange(DraftState? State, string? AssigneeId);
+    internal sealed record DraftChange(DraftState? State, string? AssigneeId, bool? StopsSchedule);
 
     internal sealed record NewComment(string? Id, string? Text, string? Quote, string? Parent);
 

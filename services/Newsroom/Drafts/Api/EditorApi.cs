@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.Library;
 using Broadsheet.Newsroom.People;
@@ -14,6 +15,8 @@ namespace Broadsheet.Newsroom.Drafts.Api;
 /// <summary>The endpoints that only the editor's script needs. Programs have the same in the article API.</summary>
 internal static class EditorApi
 {
+    private const int MaxNames = 20;
+
     private static readonly TimeSpan CleaningBudget = TimeSpan.FromSeconds(5);
 
     public static void MapEditorApi(this RouteGroupBuilder api)
@@ -25,9 +28,29 @@ internal static class EditorApi
             )
         );
         api.MapGet("/drafts/{id}/assignees", ListAssigneesAsync);
+        api.MapGet(
+            "/drafts/{id}/schedule",
+            async (string id, DraftStore store, DraftSchedule schedule, CancellationToken cancellation) =>
+                await store.FindAsync(id, cancellation) is var draft && draft.Ok
+                    ? (await schedule.FindAsync(draft.Value)).ToResult()
+                    : draft.Problem!.ToResult()
+        );
+        api.MapPost(
+                "/drafts/{id}/unschedule",
+                (string id, DraftStore store, DraftOpener opener, DraftSchedule schedule) =>
+                    TakeBackAsync(id, store, opener, schedule.StopAsync)
+            )
+            .Require(Permissions.Publish);
+        api.MapPost(
+                "/drafts/{id}/unpublish",
+                (string id, DraftStore store, DraftOpener opener, DraftSchedule schedule) =>
+                    TakeBackAsync(id, store, opener, schedule.UnpublishAsync)
+            )
+            .Require(Permissions.Publish);
+        api.MapGet("/names", ListNamesAsync);
         api.MapPost("/media", UploadAsync);
         api.MapPost("/clean", (HttpRequest request, IOptions<SiteOptions> site) =>
-            JsonBody.HandleAsync<Paste>(request, paste => Task.FromResult(Clean(paste.Html, site.Value)))
+            JsonBody.HandleAsync<Paste>(request, paste => Task.FromResult(Clean(paste, site.Value)))
         );
         api.MapGet("/latest", async (IngestionClient ingestion) =>
             (await ingestion.Articles.ListAsync(new(100, ArticleStates.Published))).ToResult()
@@ -42,6 +65,27 @@ internal static class EditorApi
     private static async Task<IResult> ReadDocumentAsync(string id, DraftStore store, CancellationToken cancellation) =>
         (await store.FindAsync(id, cancellation))
             .Then<object>(draft => new { Draft = DraftReport.Create(draft), draft.Document })
+            .ToResult();
+
+    private static async Task<IResult> TakeBackAsync(
+        string id,
+        DraftStore store,
+        DraftOpener opener,
+        Func<Draft, Task<Problem?>> change
+    )
+    {
+        var draft = await store.FindAsync(id, CancellationToken.None);
+        if ((draft.Problem ?? await change(draft.Value!)) is { } problem)
+            return problem.ToResult();
+        return (await opener.RefreshAsync(draft.Value!, CancellationToken.None))
+            .Then<DraftReport>(refreshed => DraftReport.Describe(refreshed))
+            .ToResult();
+    }
+
+    // The site's topics or authors that contain a text.
+    private static async Task<IResult> ListNamesAsync(string? field, string? text, IngestionClient ingestion) =>
+        (await ingestion.Terms(field == "bylines" ? TermKind.Author : TermKind.Topic).ListAsync(MaxNames, text))
+            .Then<object>(page => page.Items.Select(term => term.Name).ToList())
             .ToResult();
 
     private static async Task<IResult> ListAssigneesAsync(
@@ -83,11 +127,13 @@ internal static class EditorApi
         return (await library.UploadAsync(content, name)).ToResult();
     }
 
-    private static IResult Clean(string? html, SiteOptions site) =>
-        ReadingBudget
-            .Run(CleaningBudget, () => HtmlCleaner.Clean(html, new Uri(site.AddressOf("/"))))
+    private static IResult Clean(Paste paste, SiteOptions site) =>
+        (paste.Markdown is null ? (Result<string>)(paste.Html ?? "") : PastedMarkdown.ToHtml(paste.Markdown))
+            .Then(html =>
+                ReadingBudget.Run(CleaningBudget, () => HtmlCleaner.Clean(html, new Uri(site.AddressOf("/"))))
+            )
             .Then<object>(body => new { body.Html, body.Changes })
             .ToResult();
 
-    internal sealed record Paste(string? Html);
+    internal sealed record Paste(string? Html, string? Markdown);
 }

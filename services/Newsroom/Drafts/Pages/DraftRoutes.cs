@@ -18,6 +18,12 @@ internal static class DraftRoutes
         pages.MapPost("/drafts", CreateAsync);
         pages.MapGet("/drafts/{id}", ShowEditorAsync);
         pages.MapGet("/drafts/{id}/check", ShowCheckAsync);
+        pages.MapGet("/drafts/{id}/versions", ShowVersionsAsync);
+        pages.MapPost(
+            "/drafts/{id}/versions/{version:int}/restore",
+            async (string id, int version, DraftHistory history, CancellationToken cancellation) =>
+                Open(await history.RestoreAsync(id, version, cancellation))
+        );
         pages.MapGet(
             "/drafts/{id}/preview",
             async (string id, DraftStore store, DraftPreview preview, CancellationToken cancellation) =>
@@ -92,6 +98,32 @@ internal static class DraftRoutes
             : PageResults.Error(draft.Problem);
     }
 
+    private static async Task<IResult> ShowVersionsAsync(
+        string id,
+        int? version,
+        int? before,
+        DraftStore store,
+        DraftHistory history,
+        CancellationToken cancellation
+    )
+    {
+        var (draft, list) = (
+            await store.FindAsync(id, cancellation),
+            await history.ListAsync(id, before, cancellation)
+        );
+        var chosen = version is { } number ? await history.FindAsync(id, number, cancellation) : default;
+        return (draft.Problem ?? list.Problem ?? chosen.Problem) is { } problem
+            ? PageResults.Error(problem)
+            : PageResults.Render<VersionsPage>(
+                new
+                {
+                    Draft = draft.Value,
+                    List = list.Value,
+                    Chosen = chosen.Value,
+                }
+            );
+    }
+
     // A part of the editor's page, which its script puts into a dialog.
     private static async Task<IResult> ShowCheckAsync(
         string id,
@@ -101,7 +133,7 @@ internal static class DraftRoutes
     )
     {
         var draft = await store.FindAsync(id, cancellation);
-        var check = draft.Ok ? await checker.CheckAsync(draft.Value) : draft.Problem;
+        var check = draft.Ok ? await checker.DescribeAsync(draft.Value) : draft.Problem;
         return check.Ok ? PageResults.Render<PublishForm>(new { Check = check.Value }) : check.Problem.ToResult();
     }
 

@@ -7,12 +7,22 @@ using Broadsheet.Newsroom.Layout;
 namespace Broadsheet.Newsroom.Drafts.Publishing;
 
 /// <summary>Checks a draft against the checklist, its stored article and a dry run of the article API.</summary>
-internal sealed class DraftChecker(IngestionClient api, Actor actor, UiText text, TimeProvider time)
+internal sealed class DraftChecker(
+    IngestionClient api,
+    SiteChecklist siteChecklist,
+    Actor actor,
+    UiText text,
+    TimeProvider time
+)
 {
     public async Task<Result<PublishCheck>> CheckAsync(Draft draft)
     {
         var result = DraftArticle.Parse(draft.Article);
-        var check = new PublishCheck(draft.Version, [.. DraftChecklist.Check(draft, actor, text)], IsChanged: true)
+        var check = new PublishCheck(
+            draft.Version,
+            [.. DraftChecklist.Check(draft, actor, text), .. siteChecklist.Check(draft)],
+            IsChanged: true
+        )
         {
             Patch = DraftArticle.Parse(draft.Article),
         };
@@ -34,6 +44,13 @@ internal sealed class DraftChecker(IngestionClient api, Actor actor, UiText text
         if (!check.IsChanged)
             return check with { Checklist = [] };
         return check.Checklist.Any(item => item.IsRequired) ? check : await AddDryRunAsync(check, result);
+    }
+
+    /// <summary>The check that is shown before publishing, which also looks for a new section.</summary>
+    public async Task<Result<PublishCheck>> DescribeAsync(Draft draft)
+    {
+        var check = await CheckAsync(draft);
+        return check.Ok ? check.Value with { NewSection = await siteChecklist.FindNewSectionAsync(draft) } : check;
     }
 
     private async Task<Result<PublishCheck>> CompareAsync(PublishCheck check, Draft draft, DraftOrigin origin)

@@ -16,6 +16,9 @@ public sealed record PublishCheck(int Version, IReadOnlyList<ChecklistItem> Chec
     /// <summary>The embargo or the scheduled change that publishing keeps unless it is told otherwise.</summary>
     public DateTimeOffset? Time { get; init; }
 
+    /// <summary>The section that publishing would create; null if the site has the draft's.</summary>
+    public string? NewSection { get; init; }
+
     /// <summary>The fields to send.</summary>
     internal JsonObject Patch { get; init; } = [];
 

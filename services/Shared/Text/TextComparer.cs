@@ -1,16 +1,18 @@
+using System.Net;
 using System.Text;
+using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
 using DiffPlex;
 using DiffPlex.Chunkers;
 using DiffPlex.Model;
 
-namespace Broadsheet.Storage.Articles;
+namespace Broadsheet.Text;
 
 /// <summary>
 /// Compares two texts by paragraphs, then the changed paragraphs by words. The cost of a comparison grows with the
 /// square of its length, so all share a budget. A passage beyond it counts as removed and added as a whole.
 /// </summary>
-internal sealed class TextComparer(CancellationToken cancellation)
+public sealed partial class TextComparer(CancellationToken cancellation)
 {
     private readonly List<(string Kind, StringBuilder Text)> runs = [];
 
@@ -26,6 +28,27 @@ internal sealed class TextComparer(CancellationToken cancellation)
         ComparePieces(from, to, new LineEndingsPreservingChunker(), CompareParagraphs);
         return [.. runs.Select(run => new TextChange(run.Kind, run.Text.ToString()))];
     }
+
+    /// <summary>The words of an article with a line for each block, as readers see it.</summary>
+    public static string ToLines(string? headline, string? standfirst, string body) =>
+        string.Join(
+            '\n',
+            new[] { headline, standfirst }
+                .OfType<string>()
+                .Concat(BlockEnd().Split(body).Select(block => WebUtility.HtmlDecode(Tag().Replace(block, ""))))
+                .Select(line => line.ReplaceLineEndings(" ").Trim())
+                .Where(line => line.Length > 0)
+        );
+
+    [GeneratedRegex(
+        "</(?:p|h[2-4]|li|blockquote|(?:fig)?caption|d[td]|summary|pre|tr)>|<(?:br|hr)>",
+        RegexOptions.None,
+        RegexTimeout.Milliseconds
+    )]
+    private static partial Regex BlockEnd();
+
+    [GeneratedRegex("<[^<>]*>", RegexOptions.None, RegexTimeout.Milliseconds)]
+    private static partial Regex Tag();
 
     private void CompareParagraphs(string[] from, string[] to)
     {

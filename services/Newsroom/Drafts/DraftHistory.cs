@@ -1,0 +1,104 @@
+using System.Text.Json.Nodes;
+using Broadsheet.Contracts;
+using Broadsheet.Newsroom.Layout;
+using Broadsheet.Stores.Documents;
+using Broadsheet.Text;
+
+namespace Broadsheet.Newsroom.Drafts;
+
+/// <summary>Lists, compares and restores the earlier texts of a draft.</summary>
+internal sealed class DraftHistory(
+    DraftStore store,
+    DraftWorkflow workflow,
+    DocumentCollection<DraftVersion> versions,
+    UiText text
+)
+{
+    public static readonly TimeSpan Retention = TimeSpan.FromDays(90);
+
+    private const int PageSize = 50;
+
+    private static readonly string[] TextFields = ["headline", "standfirst", "body"];
+
+    /// <summary>A page of the versions before a number, the newest first.</summary>
+    public async Task<Result<DraftVersionPage>> ListAsync(string id, int? before, CancellationToken cancellation)
+    {
+        var draft = await store.FindAsync(id, cancellation);
+        if (!draft.Ok)
+            return draft.Problem;
+        var last = Math.Min(before ?? int.MaxValue, draft.Value.Version);
+        var found =
+            last <= 0
+                ? []
+                : await versions.ListAsync(
+                    DraftStore.SelectVersions(id, last - 1) with
+                    {
+                        IsDescending = true,
+                        Limit = PageSize + 1,
+                    },
+                    cancellation
+                );
+        return new DraftVersionPage(
+            [.. found.Take(PageSize).Select(Describe)],
+            found.Count > PageSize ? found[PageSize - 1].Version : null
+        );
+    }
+
+    /// <summary>A version with its content, and with what restoring it would change.</summary>
+    public async Task<Result<DraftVersionReport>> FindAsync(string id, int number, CancellationToken cancellation)
+    {
+        var draft = await store.FindAsync(id, cancellation);
+        if (!draft.Ok)
+            return draft.Problem;
+        if (await versions.FindAsync(DraftSave.GetId(id, number), cancellation) is not { } version)
+            return new Problem(text["versions.missing"], StatusCodes.Status404NotFound);
+        return Describe(version) with
+        {
+            Article = DraftArticle.Parse(version.Article),
+            Difference = Compare(draft.Value, version, cancellation),
+        };
+    }
+
+    /// <summary>Gives the draft an earlier text. The one that it replaces becomes a version too.</summary>
+    public async Task<Result<Draft>> RestoreAsync(string id, int number, CancellationToken cancellation)
+    {
+        var version = await FindAsync(id, number, cancellation);
+        return version.Ok
+            ? await workflow.ReplaceAsync(id, version.Value.Article!, null, cancellation)
+            : version.Problem;
+    }
+
+    private static DraftVersionReport Describe(DraftVersion version)
+    {
+        var article = DraftArticle.Parse(version.Article);
+        return new(
+            version.Version,
+            version.Time,
+            version.Authors,
+            PlainText.ToLine(DraftArticle.GetText(article["headline"]), DraftRules.MaxListedText) ?? "",
+            ToLines(article).Length
+        );
+    }
+
+    private static VersionDifference Compare(Draft draft, DraftVersion version, CancellationToken cancellation)
+    {
+        var (from, to, comparer) = (
+            DraftArticle.Parse(draft.Article),
+            DraftArticle.Parse(version.Article),
+            new TextComparer(cancellation)
+        );
+        var words = comparer.Compare(ToLines(from), ToLines(to));
+        var fields = DraftArticle
+            .CreatePatch(draft.Article, version.Article)
+            .ExceptBy(TextFields, field => field.Key)
+            .Select(field => new MemberChange(field.Key, from[field.Key]?.DeepClone(), field.Value?.DeepClone()));
+        return new(draft.Version, version.Version, words, [.. fields], comparer.IsCoarse);
+    }
+
+    private static string ToLines(JsonObject article) =>
+        TextComparer.ToLines(
+            DraftArticle.GetText(article["headline"]),
+            DraftArticle.GetText(article["standfirst"]),
+            DraftArticle.GetText(article["body"]) ?? ""
+        );
+}

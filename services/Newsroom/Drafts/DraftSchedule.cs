@@ -1,0 +1,90 @@
+using Broadsheet.Clients.Ingestion;
+using Broadsheet.Contracts;
+using Broadsheet.Newsroom.Access;
+using Broadsheet.Newsroom.Audit;
+using Broadsheet.Newsroom.Layout;
+
+namespace Broadsheet.Newsroom.Drafts;
+
+/// <summary>Finds and stops what a draft has scheduled: an embargo, or a change of a live article.</summary>
+internal sealed class DraftSchedule(IngestionClient api, Actor actor, AuditLog audit, UiText text)
+{
+    /// <summary>The state of a draft's article, and the time at which the draft's text comes out.</summary>
+    public async Task<Result<ScheduleState>> FindAsync(Draft draft)
+    {
+        if (draft.ArticleId is not { } id)
+            return new ScheduleState(null, 0, null);
+        var read = await api.Articles.FindAsync(id);
+        if (read.Value is not { State: not null } article)
+            return read.Problem ?? new Problem(text["error.down"], StatusCodes.Status503ServiceUnavailable);
+        if (article.State == ArticleStates.Embargoed)
+            return new ScheduleState(article.State, article.Version, article.ReadArticle()!.Embargo);
+        var plans = draft.Origin?.PlanId is null ? Array.Empty<ListedPlan>() : await api.Articles.ListPlansAsync(id);
+        return plans.Then<ScheduleState>(all => new ScheduleState(
+            article.State,
+            article.Version,
+            all.FirstOrDefault(plan => plan.Id == draft.Origin!.PlanId && plan.Problem is null)?.Time
+        ));
+    }
+
+    /// <summary>Takes a draft off the schedule, if it is on it.</summary>
+    public async Task<Problem?> StopAsync(Draft draft)
+    {
+        var found = await FindAsync(draft);
+        if (found.Value is not { Time: not null } state)
+            return found.Problem;
+        return await (
+            state.State == ArticleStates.Embargoed
+                ? SendAsync(draft, "unscheduled", () => api.Articles.UnscheduleAsync(draft.ArticleId!, state.Version))
+                : SendAsync(draft, "planCancelled", () =>
+                    api.Articles.CancelPlanAsync(draft.ArticleId!, draft.Origin!.PlanId!)
+                )
+        );
+    }
+
+    /// <summary>Takes a draft's article off the site, and the draft off the schedule.</summary>
+    public async Task<Problem?> UnpublishAsync(Draft draft)
+    {
+        if (await StopAsync(draft) is { } problem)
+            return problem;
+        var found = await FindAsync(draft);
+        return found.Value is { State: ArticleStates.Published } state
+            ? await SendAsync(draft, "unpublished", () =>
+                api.Articles.SetStatusAsync(draft.ArticleId!, ArticleStatus.Withdrawn, null, state.Version)
+            )
+            : found.Problem;
+    }
+
+    /// <summary>Applies the choice of somebody who bins or returns a draft. A person must make one.</summary>
+    public async Task<Problem?> ApplyChoiceAsync(Draft draft, bool? stopsSchedule)
+    {
+        if (stopsSchedule is true)
+            return await StopAsync(draft);
+        // Programs that were written before this choice existed keep the schedule.
+        if (stopsSchedule is false || actor.Authorization is not null)
+            return null;
+        var found = await FindAsync(draft);
+        return found.Value?.Time is { } time
+                ? new(text["draft.error.scheduled", text.FormatTime(time)], StatusCodes.Status409Conflict)
+            : found.Problem is { Status: >= StatusCodes.Status500InternalServerError } outage ? outage
+            : null;
+    }
+
+    private async Task<Problem?> SendAsync(Draft draft, string action, Func<Task<Result<WriteOutcome>>> send)
+    {
+        if (!actor.May(Permissions.Publish))
+            return new(text["error.needsPublish"], StatusCodes.Status403Forbidden);
+        var sent = await send();
+        if (sent.Ok)
+            await audit.RecordAsync(
+                actor,
+                "article." + action,
+                draft.Headline,
+                $"/newsroom/articles/{draft.ArticleId}"
+            );
+        return sent.Problem;
+    }
+
+    /// <summary>The state and version of an article, and the time of its draft's schedule.</summary>
+    internal sealed record ScheduleState(string? State, int Version, DateTimeOffset? Time);
+}

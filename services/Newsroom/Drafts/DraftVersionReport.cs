@@ -1,0 +1,25 @@
+using System.Text.Json.Nodes;
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Newsroom.Drafts;
+
+/// <summary>An earlier text of a draft, as the API shows it. Lists leave out content and difference.</summary>
+/// <param name="Version">The draft's version that had this text.</param>
+/// <param name="Time">Time of its last edit.</param>
+/// <param name="Authors">Names of those who had just worked on it.</param>
+/// <param name="Headline">Its headline.</param>
+/// <param name="Characters">Length of its text, without markup.</param>
+public sealed record DraftVersionReport(
+    int Version,
+    DateTimeOffset Time,
+    IReadOnlyList<string> Authors,
+    string Headline,
+    int Characters
+)
+{
+    /// <summary>The content, with the fields of <c>POST /api/articles</c>.</summary>
+    public JsonObject? Article { get; init; }
+
+    /// <summary>The changes that restoring it would make to the draft.</summary>
+    public VersionDifference? Difference { get; init; }
+}
