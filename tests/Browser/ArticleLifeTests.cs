@@ -55,6 +55,7 @@ public sealed class ArticleLifeTests(BrowserFixture browser) : IClassFixture<Bro
     public async Task An_article_lives_its_whole_life_by_keyboard_alone_and_by_touch_on_a_phone(bool touch)
     {
         isTouch = touch;
+        await new TestStory(browser.Site).PostAsync(new { section = "News / Local" });
         var headline = touch ? "Market opens early" : "Ferry runs again";
         await using var writer = await NewsroomPage.OpenAsync(
             browser,
@@ -115,6 +116,7 @@ public sealed class ArticleLifeTests(BrowserFixture browser) : IClassFixture<Bro
             await page.FillAsync($"[name={name}]", Markup);
         await tab.CheckAsync("panel-fa");
         await page.ClickAsync("#open-publish");
+        await page.CheckAsync("[name=createsSection]");
         await page.ClickAsync("#publish .primary");
         var html = await browser.Site.GetTextAsync(await ReadPublishedPathAsync());
         Assert.Contains("&lt;img src=x onerror", html);

@@ -81,7 +81,7 @@ public sealed class DraftSavingTests(BrowserFixture browser) : IClassFixture<Bro
                     (string?)(await draft.ReadAsync())["article"]!["body"] == $"<p>{typed}</p>"
                 );
             }
-            typed += await draft.TypeAsync($"-{round}-");
+            typed += await draft.TypeAsync($";{round};");
             await draft.Page.ReloadAsync();
             await draft.Page.UnrouteAllAsync(new() { Behavior = UnrouteBehavior.IgnoreErrors });
             await Assertions.Expect(draft.Page.Locator(".text-body")).ToHaveTextAsync(typed);

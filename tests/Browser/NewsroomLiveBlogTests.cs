@@ -203,6 +203,26 @@ public sealed class NewsroomLiveBlogTests(BrowserFixture browser) : IClassFixtur
     }
 
     [Theory]
+    [InlineData("\nPolls close.")]
+    [InlineData("Polls close.")]
+    public async Task Only_the_words_typed_while_a_post_is_sent_stay_for_the_next(string next)
+    {
+        await using var editor = await OpenAsync();
+        var arrival = new TaskCompletionSource();
+        await page.RouteAsync("**/posts", async route =>
+        {
+            await arrival.Task;
+            await route.ContinueAsync();
+        });
+        await Text.TapAsync();
+        await page.Keyboard.TypeAsync("Queues at the hall.");
+        await page.Keyboard.PressAsync("Control+Enter");
+        await page.Keyboard.TypeAsync(next);
+        arrival.SetResult();
+        await Assertions.Expect(Text.Locator("p")).ToHaveTextAsync(["Polls close."]);
+    }
+
+    [Theory]
     [InlineData("writer", null, "", HttpStatusCode.Forbidden)]
     [InlineData("editor", "sport", "", HttpStatusCode.Forbidden)]
     [InlineData("editor", "news", null, HttpStatusCode.BadRequest)]

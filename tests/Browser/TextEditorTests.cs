@@ -117,7 +117,7 @@ public sealed class TextEditorTests(BrowserFixture browser) : IClassFixture<Brow
     public async Task Rows_and_columns_are_changed_by_keyboard_and_Tab_leaves_tables_and_lists()
     {
         await using var editor = await TextEditorPage.OpenAsync(browser, Table + "<ul><li>item</li></ul>", "b");
-        await editor.TypeAsync("{Tab}{Enter}{Alt+F10}{ArrowRight}{Enter}{Tab}c");
+        await editor.TypeAsync("{Alt+F10}{Enter}{Alt+F10}{ArrowRight}{Enter}{Tab}c");
         await editor.MoveAfterAsync("a");
         await editor.TypeAsync("{Alt+F10}{ArrowLeft}{Enter}");
         await editor.Tab.CheckAsync("text-table");

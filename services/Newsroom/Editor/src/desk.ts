@@ -10,6 +10,13 @@ if (form) {
   listenToKeys(form);
 }
 
+const proposal = document.querySelector<HTMLElement>('#zone-proposal');
+const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
+if (proposal && !/UTC$|GMT$|Unknown$/.test(timeZone)) {
+  Object.assign(find('button', proposal), { value: timeZone, textContent: t('setup.useZone', timeZone) });
+  proposal.hidden = false;
+}
+
 /** Shows the number of selected rows, and only the actions that fit one of them. */
 function followSelection(form: HTMLFormElement): void {
   const boxes = [...form.querySelectorAll<HTMLInputElement>('[name=item]')];

@@ -1,7 +1,9 @@
 // The editor's page: joins the text editor, the saving, the side panel and the dialogs.
+import { search } from 'prosemirror-search';
 import { Bar } from './draft/bar';
 import { Comments } from './draft/comments';
 import { bindFields } from './draft/fields';
+import { bindFind } from './draft/find';
 import { Journal } from './draft/journal';
 import { createId } from './draft/model';
 import { Panel } from './draft/panel';
@@ -12,6 +14,7 @@ import { bindRecordings } from './draft/recordings';
 import { Confirmed, Replica, unsentSteps } from './draft/replica';
 import { bindReview } from './draft/review';
 import { Saver } from './draft/saver';
+import { Schedule } from './draft/schedule';
 import { attempt, notify, Session, setText, type Start } from './draft/session';
 import { searchArticles, suggestSections } from './draft/site';
 import { pickMedia } from './library/picker';
@@ -20,7 +23,7 @@ import { find } from './page/dom';
 import { request } from './page/request';
 import { t } from './page/text';
 import { openPalette } from './palette';
-import { countWords, createTextEditor, focusTarget } from './text';
+import { countWords, createTextEditor, focusTarget, isPending } from './text';
 
 const countDelayMs = 500;
 
@@ -34,13 +37,13 @@ async function openEditor(): Promise<void> {
   let countTimer: number | undefined;
   const view = createTextEditor(find('#text'), {
     doc: confirmed.doc,
-    plugins: [unsentSteps, cursors],
+    plugins: [unsentSteps, cursors, search()],
     host: {
       t,
       notify,
       upload: uploadPicture,
       pickPicture: () => pickMedia('picture'),
-      cleanHtml: html => request('POST', '/clean', { html }),
+      clean: paste => request('POST', '/clean', paste),
       searchArticles: words => searchArticles(start.siteUrl, words),
       comment: (from, to) => comments.begin(from, to),
     },
@@ -70,8 +73,17 @@ async function openEditor(): Promise<void> {
   const publishing = new PublishDialog(session, panel);
   const displays = [bindFields(view), bindRecordings(view, session.start.siteUrl)];
   const showFields = () => displays.forEach(display => display());
-  find('#publish').onclose = () => bar.showState(session.draft);
-  bindReview(session, panel);
+    const schedule = new Schedule(session, () => bar.showState(session.draft));
+  find('#publish').onclose = () => {
+    bar.showState(session.draft);
+    schedule.refresh();
+  };
+  const openFind = bindFind(view);
+  find('#open-find').onclick = () => {
+    panel.uncoverText();
+    openFind();
+  };
+  bindReview(session, panel, schedule, comments);
   bindPreview(session);
   panel.onOpen(() => attempt(suggestSections));
 
@@ -81,7 +93,7 @@ async function openEditor(): Promise<void> {
   }
 
   bindShortcuts(saver, publishing);
-  guardLeaving(saver);
+  guardLeaving(saver, () => isPending(view));
   showFields();
   showWords();
   saver.start(leftovers);
@@ -98,6 +110,7 @@ function bindShortcuts(saver: Saver, publishing: PublishDialog): void {
     if (event.code === 'KeyS') attempt(() => saver.flush().then(() => notify(t('draft.status.saved'))));
     else if (event.code === 'KeyK') openPalette();
     else if (event.code === 'Period') find('#toggle-panel').click();
+        else if (event.code === 'KeyF' && event.shiftKey) find('#open-find').click();
     else if (event.code === 'KeyP' && event.shiftKey) find('#open-preview').click();
     else if (event.key === 'Enter' && event.shiftKey) publishing.open();
     else return;
@@ -106,8 +119,8 @@ function bindShortcuts(saver: Saver, publishing: PublishDialog): void {
 }
 
 // Text that is only on this device reaches colleagues when the draft is next opened here, which may be never.
-function guardLeaving(saver: Saver): void {
-  addEventListener('beforeunload', event => (saver.hasUnsent ? event.preventDefault() : undefined));
+function guardLeaving(saver: Saver, isUploading: () => boolean): void {
+  addEventListener('beforeunload', event => (saver.hasUnsent || isUploading() ? event.preventDefault() : undefined));
   addEventListener('click', event => {
     const link = (event.target as Element).closest<HTMLAnchorElement>('a.button:not([target])');
     if (!link || !saver.hasUnsent || event.ctrlKey || event.metaKey) return;

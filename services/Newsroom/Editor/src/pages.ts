@@ -42,7 +42,7 @@ const view = createTextEditor(place, {
     notify,
     upload: uploadPicture,
     pickPicture: () => pickMedia('picture'),
-    cleanHtml: html => request('POST', '/clean', { html }),
+    clean: paste => request('POST', '/clean', paste),
     searchArticles: words => searchArticles(place.dataset['site'] ?? '', words),
   },
   onTransaction(transaction) {

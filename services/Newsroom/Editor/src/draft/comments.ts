@@ -48,6 +48,11 @@ export class Comments {
     this.input.focus();
   }
 
+    /** Sends the comment that is still in the form, if any. */
+  async sendTyped(): Promise<void> {
+    if (this.input.value.trim()) await this.send();
+  }
+
   /** Keeps the chosen passage in place while the text changes. */
   follow({ mapping }: Transaction): void {
     if (this.passage) this.passage = { from: mapping.map(this.passage.from), to: mapping.map(this.passage.to, -1) };

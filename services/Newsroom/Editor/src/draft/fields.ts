@@ -1,6 +1,8 @@
 import type { EditorView } from 'prosemirror-view';
 import { find, h } from '../page/dom';
+import { isComposing } from '../page/keys';
 import { t } from '../page/text';
+import { suggestNames } from './site';
 
 type Control = HTMLInputElement | HTMLSelectElement | HTMLTextAreaElement;
 
@@ -66,7 +68,8 @@ function bindList(input: Control, read: () => string[], write: (items: string[])
     if (item && !read().includes(item)) write([...read(), item]);
   };
   input.onblur = add;
-  input.onkeydown = ({ key, isComposing }) => (key === 'Enter' && !isComposing ? add() : undefined);
+  input.onkeydown = event => (event.key === 'Enter' && !isComposing(event) ? add() : undefined);
+  suggestNames(input);
   const list = find(`[data-list=${input.name}] ul`);
   let shown: string | undefined;
   return () => {

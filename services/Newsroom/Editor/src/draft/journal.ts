@@ -23,24 +23,18 @@ const stores = ['steps', 'bases'] as const;
  */
 export class Journal {
   private writtenBase: object | undefined;
+  private connecting: Promise<void> | undefined;
+  private writes = 0;
 
   private constructor(
-    private readonly database: IDBDatabase | undefined,
+    private database: IDBDatabase | undefined,
     private readonly prefix: string,
     private readonly key: string,
   ) {}
 
   static async open(personId: string, draftId: string, tab: string): Promise<Journal> {
     const prefix = `${personId}/${draftId}/`;
-    let database: IDBDatabase | undefined;
-    try {
-      const opening = indexedDB.open('broadsheet-newsroom', 1);
-      opening.onupgradeneeded = () => stores.forEach(name => opening.result.createObjectStore(name));
-      database = await finish(opening);
-    } catch {
-      database = undefined;
-    }
-    return new Journal(database, prefix, prefix + tab);
+        return new Journal(await connect(), prefix, prefix + tab);
   }
 
   /** The entries that other tabs have left for this draft, or are still working on. */
@@ -62,7 +56,27 @@ export class Journal {
    * @param base Names the base by its identity, and serialises it.
    * @param adopted The key of an entry whose work this tab has taken over.
    */
-  write(base: { toJournal(): JournalBase }, steps: string, rescued: string[], adopted?: string): Promise<boolean> {
+    async write(...entry: Parameters<Journal['writeOnce']>): Promise<boolean> {
+    const number = ++this.writes;
+    if (await this.writeOnce(...entry)) return true;
+    // Safari cuts the connection of a tab in the background.
+    await (this.connecting ??= this.reconnect());
+    // An older entry must not replace a newer one.
+    return number === this.writes && this.writeOnce(...entry);
+  }
+
+  private async reconnect(): Promise<void> {
+    const database = await connect();
+    this.database?.close();
+    [this.database, this.connecting] = [database, undefined];
+  }
+
+  private writeOnce(
+    base: { toJournal(): JournalBase },
+    steps: string,
+    rescued: string[],
+    adopted?: string,
+  ): Promise<boolean> {
     return new Promise(resolve => {
       const fail = () => {
         this.writtenBase = undefined;
@@ -87,6 +101,16 @@ export class Journal {
         fail();
       }
     });
+  }
+}
+
+async function connect(): Promise<IDBDatabase | undefined> {
+  try {
+    const opening = indexedDB.open('broadsheet-newsroom', 1);
+    opening.onupgradeneeded = () => stores.forEach(name => opening.result.createObjectStore(name));
+    return await finish(opening);
+  } catch {
+    return undefined;
   }
 }
 

@@ -1,7 +1,7 @@
 import { find, h } from '../page/dom';
 import { request, RequestError } from '../page/request';
 import { t } from '../page/text';
-import { focusTarget } from '../text';
+import { focusTarget, isPending, waitForPending } from '../text';
 import type { Panel } from './panel';
 import { type PublishReport, showReceipts } from './receipts';
 import { attempt, describe, notify, type Session } from './session';
@@ -43,6 +43,10 @@ export class PublishDialog {
   }
 
   private async load(): Promise<HTMLFormElement> {
+        if (isPending(this.session.view)) {
+      this.showMessage(t('publish.waiting'));
+      await waitForPending(this.session.view);
+    }
     await this.session.flush(true);
     const response = await fetch(`/newsroom${this.session.path}/check`, {
       signal: AbortSignal.timeout(checkTimeoutMs),

@@ -1,8 +1,10 @@
 import { find } from '../page/dom';
 import { request } from '../page/request';
 import { t } from '../page/text';
+import type { Comments } from './comments';
 import type { Draft } from './model';
 import type { Panel } from './panel';
+import type { Schedule } from './schedule';
 import { attempt, notify, type Session } from './session';
 
 // The steps that are offered in each state.
@@ -15,14 +17,19 @@ const nextStates: Record<Draft['state'], Draft['state'][]> = {
   Binned: [],
 };
 
-/** Binds the panel's buttons for the state, the assignee and the link to the history. */
-export function bindReview(session: Session, panel: Panel): void {
+/** Binds the panel's buttons for the state, the assignee, duplicating, and the links to the histories. */
+export function bindReview(session: Session, panel: Panel, schedule: Schedule, comments: Comments): void {
   const buttons = [...document.querySelectorAll<HTMLElement>('#panel [data-state]')];
   for (const button of buttons)
     button.onclick = () =>
       attempt(async () => {
         const { state } = button.dataset;
-        await session.send('PATCH', '', { state });
+        const isSetBack = state === 'Binned' || state === 'Returned';
+        const stopsSchedule = isSetBack ? await schedule.askWhetherToStop() : undefined;
+        if (stopsSchedule === null) return;
+        // It is the reason for the step.
+        await comments.sendTyped();
+        await session.send('PATCH', '', { state, stopsSchedule });
         if (state === 'Binned') return location.assign('/newsroom');
         notify(t(`state.${session.draft.state}`));
         // The pressed button is hidden now.
@@ -49,6 +56,12 @@ export function bindReview(session: Session, panel: Panel): void {
     }),
   );
 
+    find('#duplicate').onclick = () =>
+    attempt(async () => {
+      await session.flush();
+      location.assign(`/newsroom/drafts/${(await request<Draft>('POST', `${session.path}/copy`)).id}`);
+    });
+  find<HTMLAnchorElement>('#versions').href = `/newsroom${session.path}/versions`;
   const history = find<HTMLAnchorElement>('#history');
   session.watch(draft => {
     for (const button of buttons)

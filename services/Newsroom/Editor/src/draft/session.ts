@@ -46,7 +46,9 @@ export class Session {
 
   formatTime(time: string): string {
     const { timeZone } = this.start;
-    return new Date(time).toLocaleString(document.documentElement.lang, {
+    // The server's pages put the day first.
+    const { lang } = document.documentElement;
+    return new Date(time).toLocaleString(lang === 'en' ? 'en-GB' : lang, {
       timeZone,
       dateStyle: 'medium',
       timeStyle: 'short',

@@ -8,6 +8,7 @@ interface Listed {
 }
 
 const searchTimeoutMs = 10_000;
+const suggestionDelayMs = 150;
 const mostLinks = 8;
 let latest: Promise<Listed[]> | undefined;
 
@@ -42,4 +43,19 @@ export async function suggestSections(): Promise<void> {
   const used = (await listLatest()).map(({ section }) => section.join(' / '));
   const names = new Set([...[...list.options].map(({ value }) => value), ...used.sort()]);
   list.replaceChildren(...[...names].map(name => new Option('', name)));
+}
+
+/** Offers the site's topics or authors that contain what is typed into a field. */
+export function suggestNames(input: HTMLElement & { name: string; value: string }): void {
+  let timer: number | undefined;
+  const load = async (text: string) => {
+    const query = new URLSearchParams({ field: input.name, text });
+    // The field works without suggestions.
+    const names = await request<string[]>('GET', `/names?${query}`).catch(() => []);
+    if (text === input.value) find(`#${input.name}-names`).replaceChildren(...names.map(name => new Option('', name)));
+  };
+  input.onfocus = input.oninput = () => {
+    clearTimeout(timer);
+    timer = setTimeout(() => void load(input.value), suggestionDelayMs);
+  };
 }

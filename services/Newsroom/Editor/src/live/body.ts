@@ -2,12 +2,12 @@ import { baseKeymap, toggleMark } from 'prosemirror-commands';
 import { history, redo, undo } from 'prosemirror-history';
 import { keymap } from 'prosemirror-keymap';
 import { splitListItem } from 'prosemirror-schema-list';
-import { type Command, EditorState } from 'prosemirror-state';
+import { type Command, EditorState, Selection } from 'prosemirror-state';
 import { EditorView } from 'prosemirror-view';
 import { t } from '../page/text';
 import { findLink, removeLink, setLink, toUrl } from '../text/editing/links';
 import { parseArticle, serializeArticle } from '../text/model/article';
-import { findPart } from '../text/model/parts';
+import { findPart, isEmptyParagraph } from '../text/model/parts';
 import { parseInert } from '../text/model/readHtml';
 import { schema } from '../text/model/schema';
 import { askForUrl } from './question';
@@ -75,6 +75,18 @@ export class BodyField {
     this.base = { body };
     this.article = parseArticle(this.base);
     this.view.updateState(this.createState());
+  }
+
+    /** Removes a text from the start, and returns whether the field began with it. */
+  removeStart(body: string): boolean {
+    const { doc, tr } = this.view.state;
+    const start = findPart(parseArticle({ body }), 'body').node;
+    const end = Selection.atEnd(start).to;
+    if (end > doc.content.size || !doc.cut(0, end).eq(start)) return false;
+    tr.delete(0, end);
+    if (tr.doc.childCount > 1 && isEmptyParagraph(tr.doc.firstChild)) tr.delete(0, 2);
+    this.view.dispatch(tr);
+    return true;
   }
 
   focus(): void {

@@ -1,5 +1,6 @@
 import { uploadPicture } from '../library/picture-upload';
 import { find, h } from '../page/dom';
+import { isComposing } from '../page/keys';
 import { RequestError } from '../page/request';
 import { t } from '../page/text';
 import { BodyField } from './body';
@@ -57,6 +58,18 @@ export class Composer {
     this.showError('');
   }
 
+    /** Clears what has been posted, and keeps what was typed after it. Returns false if the posted text was edited. */
+  removePosted(posted: Content): boolean {
+    if (!this.body.removeStart(posted.body)) return false;
+    if (this.headline.value === posted.headline) this.headline.value = '';
+    if (posted.isKeyEvent) this.keyEvent.checked = false;
+    const fields = this.form.querySelectorAll('.live-picture');
+    const isPosted = ({ mediaId }: Picture) => posted.pictures.some(picture => picture.mediaId === mediaId);
+    this.pictures.forEach((picture, index) => isPosted(picture) && fields[index]?.remove());
+    this.pictures = this.pictures.filter(picture => !isPosted(picture));
+    return true;
+  }
+
   focus(): void {
     this.body.focus();
   }
@@ -68,7 +81,7 @@ export class Composer {
   // Enter in a single-line field would submit the form, and publish half a post.
   private handleEnter(event: KeyboardEvent): void {
     const target = event.target as Element;
-    if (event.key !== 'Enter' || event.isComposing) return;
+    if (event.key !== 'Enter' || isComposing(event)) return;
     if (event.ctrlKey || event.metaKey) void this.submit();
     else if (target === this.headline) this.focus();
     else if (!target.matches('.live-picture input, [name=isKeyEvent]')) return;

@@ -58,7 +58,7 @@ export class NewPost {
       await request('POST', `${this.path}/posts`, { guid, ...content });
       // Words typed while the request was on its way must not be cleared.
       if (isSame(this.composer.content, content)) this.composer.content = emptyContent;
-      else this.composer.showError(t('live.typedMeanwhile'));
+      else if (!this.composer.removePosted(content)) this.composer.showError(t('live.typedMeanwhile'));
       this.attempt = undefined;
       this.onPosted();
     } catch (error) {

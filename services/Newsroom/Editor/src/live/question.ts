@@ -1,3 +1,4 @@
+import { showDialog } from '../page/dialog';
 import { h } from '../page/dom';
 import { t } from '../page/text';
 
@@ -22,20 +23,4 @@ export async function askForUrl(value: string, isValid: (text: string) => boolea
   field.oninput = () => field.setCustomValidity(!field.value.trim() || isValid(field.value) ? '' : t('live.badUrl'));
   const answer = await showDialog('live.link', h('label', { className: 'field' }, t('live.url'), field), ['live.save']);
   return answer ? field.value.trim() : undefined;
-}
-
-function showDialog(title: string, content: HTMLElement, answers: string[]): Promise<string> {
-  const buttons = answers.map((key, index) => h('button', { value: key, className: index ? '' : 'primary' }, t(key)));
-  const cancel = h('button', { value: '', autofocus: true, formNoValidate: true }, t('copy.cancel'));
-  const form = h('form', { method: 'dialog', className: 'stack' }, h('h2', {}, t(title)), content);
-  form.append(h('div', { className: 'row' }, ...buttons, cancel));
-  const dialog = h('dialog', { ariaLabel: t(title) }, form);
-  document.body.append(dialog);
-  dialog.showModal();
-  return new Promise(resolve =>
-    dialog.addEventListener('close', () => {
-      dialog.remove();
-      resolve(dialog.returnValue);
-    }),
-  );
 }

@@ -1,4 +1,5 @@
 import { h } from '../page/dom';
+import { isComposing } from '../page/keys';
 import { request } from '../page/request';
 import { t } from '../page/text';
 
@@ -71,7 +72,7 @@ export function openPalette(): void {
 
   input.addEventListener('input', () => void search(typingPauseMs));
   input.addEventListener('keydown', event => {
-    if (event.isComposing) return;
+    if (isComposing(event)) return;
     if (event.key === 'ArrowDown') activate(active + 1);
     else if (event.key === 'ArrowUp') activate(active - 1);
     else if (event.key !== 'Enter') return;

@@ -19,8 +19,8 @@ export interface TextHost {
   pickPicture(): Promise<StoredPicture | null>;
   /** The site's own articles; the latest if there are no words. */
   searchArticles(words: string): Promise<{ headline: string; url: string }[]>;
-  /** Converts foreign HTML to the subset of a body. `changes` says what was left out. */
-  cleanHtml(html: string): Promise<{ html: string; changes: string[] }>;
+  /** Converts foreign HTML or Markdown to the subset of a body. `changes` says what was left out. */
+  clean(paste: { html: string } | { markdown: string }): Promise<{ html: string; changes: string[] }>;
   /** Starts a comment on a passage. A page without comments leaves it out. */
   comment?(from: number, to: number): void;
   notify(message: string): void;

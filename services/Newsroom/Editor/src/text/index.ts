@@ -1,6 +1,7 @@
 // The rich-text editor. The page around it uses only what is exported here.
 export { createTextEditor } from './createTextEditor';
 export { focusTarget } from './editing/focus';
+export { isPending, waitForPending } from './editing/pending';
 export type { TextHost } from './host';
 export { type Article, parseArticle, serializeArticle } from './model/article';
 export { schema } from './model/schema';

@@ -3,12 +3,14 @@ import { redo, undo } from 'prosemirror-history';
 import { undoInputRule } from 'prosemirror-inputrules';
 import { liftListItem, sinkListItem, splitListItem, wrapInList } from 'prosemirror-schema-list';
 import type { Command } from 'prosemirror-state';
-import { goToNextCell } from 'prosemirror-tables';
+import * as tables from 'prosemirror-tables';
 import { findDepth, findPart, isEmptyParagraph, isInBody } from '../model/parts';
 import { schema } from '../model/schema';
 import { createEmpty, leaveBlock, moveCursor, toggleHeading, toggleQuote } from './blocks';
 import { deleteEmptyFootnote, insertFootnote, leaveFootnote } from './footnotes';
+import { linkUrlBefore } from './links';
 import { selectPart } from './selection';
+import { goToNextCell } from './tables';
 
 const { nodes, marks } = schema;
 
@@ -92,6 +94,12 @@ const insertLineBreak: Command = ({ selection: { $from }, tr }, dispatch) => {
   return true;
 };
 
+/** Links the URL before the cursor, and leaves the key to the next command. */
+const linkTypedUrl: Command = ({ selection, tr }, dispatch) => {
+  if (selection.empty && linkUrlBefore(tr, selection.from)) dispatch?.(tr);
+  return false;
+};
+
 const inHeadline =
   (command: Command): Command =>
   (state, dispatch) =>
@@ -126,8 +134,8 @@ export function listKeymaps(leave: Command): Record<string, Command>[] {
     'Shift-Enter': chainCommands(newlineInCode, insertLineBreak),
     'Mod-Enter': leaveOuterBlock,
     Backspace: backspace,
-    Tab: chainCommands(inHeadline(goToNextLine), sinkListItem(nodes.listItem), goToNextCell(1), leave),
-    'Shift-Tab': chainCommands(outdent, goToNextCell(-1)),
+    Tab: chainCommands(inHeadline(goToNextLine), sinkListItem(nodes.listItem), goToNextCell, leave),
+    'Shift-Tab': chainCommands(outdent, tables.goToNextCell(-1)),
     'Mod-a': selectPart,
     'Mod-z': always(undo),
     'Mod-y': always(redo),
@@ -145,5 +153,5 @@ export function listKeymaps(leave: Command): Record<string, Command>[] {
     'Mod-Shift-9': toggleQuote,
     'Mod-Alt-f': insertFootnote,
   };
-  return [keys, baseKeymap];
+    return [{ Enter: linkTypedUrl }, keys, baseKeymap];
 }

@@ -1,5 +1,5 @@
 import type { Mark, ResolvedPos } from 'prosemirror-model';
-import { type Command, type EditorState, TextSelection } from 'prosemirror-state';
+import { type Command, type EditorState, TextSelection, type Transaction } from 'prosemirror-state';
 import { schema } from '../model/schema';
 
 const { link } = schema.marks;
@@ -7,6 +7,7 @@ const { link } = schema.marks;
 /** The URL that a typed text means, such as https://example.org/ for example.org; null if it is none. */
 export function toUrl(text: string): string | null {
   const typed = text.trim();
+    if (/^(tel:\+?|\+)[\d ().-]{3,30}$/i.test(typed)) return `tel:${typed.replace(/^tel:| /gi, '')}`;
   if (/\s/.test(typed)) return null;
   if (/^(mailto:)?[\w.+%-]+@[\w-]+\.[\w.-]+$/i.test(typed)) return `mailto:${typed.replace(/^mailto:/i, '')}`;
   if (/^\/(?![/\\])/.test(typed)) return typed;
@@ -18,6 +19,28 @@ export function toUrl(text: string): string | null {
   } catch {
     return null;
   }
+}
+
+/** The URL in the code that video and map sites offer for embedding; null if the text is no such code. */
+export function readEmbedCode(text: string): string | null {
+  const source = /<iframe[^>]*\ssrc=["']([^"']+)/i.exec(text)?.[1];
+  return source ? toUrl(source.replaceAll('&amp;', '&').replace(/^\/\//, 'https://')) : null;
+}
+
+/** Links the URL that ends at a position, without the punctuation after it. Returns whether there is one. */
+export function linkUrlBefore(tr: Transaction, end: number): boolean {
+  const $end = tr.doc.resolve(end);
+  if (!$end.parent.type.allowsMarkType(link) || schema.marks.code.isInSet($end.marks())) return false;
+  const before = $end.parent.textBetween(0, $end.parentOffset, undefined, ' ');
+  let url = /(?:^|[\s(])(https?:\/\/\S+)$/.exec(before)?.[1] ?? '';
+  const from = end - url.length;
+  const count = (sign: string) => url.split(sign).length;
+  // A closing bracket belongs to the URL if the URL has opened it.
+  while (/[.,;:!?]$/.test(url) || (url.endsWith(')') && count(')') > count('('))) url = url.slice(0, -1);
+  const href = url && toUrl(url);
+  if (!href || tr.doc.rangeHasMark(from, end, link)) return false;
+  tr.addMark(from, from + url.length, link.create({ href }));
+  return true;
 }
 
 /** The link that a position is in or at the start of, with its extent. */

@@ -1,10 +1,11 @@
 import { InputRule, inputRules } from 'prosemirror-inputrules';
-import type { Attrs, MarkType, NodeType } from 'prosemirror-model';
+import type { Attrs, MarkType, Node, NodeType } from 'prosemirror-model';
 import type { Plugin, Transaction } from 'prosemirror-state';
 import { findWrapping } from 'prosemirror-transform';
 import { schema } from '../model/schema';
 import { acceptsBlocks, insertBlock } from './blocks';
-import { toUrl } from './links';
+import { linkUrlBefore, toUrl } from './links';
+import { typography } from './typography';
 
 const { nodes, marks } = schema;
 
@@ -40,16 +41,20 @@ function markRule(pattern: RegExp, type: MarkType) {
   );
 }
 
-const typedUrl = new InputRule(
-  /(?:^|\s)(https?:\/\/\S*[^\s.,;:!?)])[.,;:!?)]*\s$/,
-  (state, [typed, url = ''], start, end) => {
-    const [href, from] = [toUrl(url), start + typed.indexOf(url)];
-    if (!href || from + url.length > end || state.doc.rangeHasMark(from, end, marks.link)) return null;
-    const tr = state.tr.insertText(typed.slice(end - start), end);
-    return tr.addMark(from, from + url.length, marks.link.create({ href }));
-  },
-  { inCodeMark: false },
+const typedUrl = new InputRule(/https?:\/\/\S+\s$/, ({ tr }, [typed], start, end) =>
+  linkUrlBefore(tr, end) ? tr.insertText(typed.slice(end - start), end).removeMark(end, end + 1, marks.link) : null,
 );
+
+/** The number that would follow the last numbered list before a position. */
+function findNextNumber(doc: Node, pos: number): number {
+  let next = 1;
+  doc.nodesBetween(0, pos, (node, start) => {
+    if (node.type !== nodes.orderedList || start + node.nodeSize > pos) return true;
+    next = Number(node.attrs.start ?? 1) + node.childCount;
+    return false;
+  });
+  return next;
+}
 
 /** Markdown's signs as shortcuts. Backspace right after one brings the signs back. */
 export function markdownShortcuts(): Plugin {
@@ -61,8 +66,11 @@ export function markdownShortcuts(): Plugin {
       ),
       blockRule(/^>\s$/, (tr, pos) => wrap(tr, pos, nodes.quote)),
       blockRule(/^[-*+]\s$/, (tr, pos) => wrap(tr, pos, nodes.bulletList)),
-      // Other numbers begin sentences, such as German dates.
+      // Other numbers begin sentences, such as German dates, unless they resume a list.
       blockRule(/^[1۱١][.)]\s$/, (tr, pos) => wrap(tr, pos, nodes.orderedList)),
+            blockRule(/^(\d{1,3})[.)]\s$/, (tr, pos, start) =>
+        Number(start) === findNextNumber(tr.doc, pos) ? wrap(tr, pos, nodes.orderedList, { start }) : null,
+      ),
       blockRule(/^```$/, (tr, pos) => tr.setBlockType(pos, pos, nodes.codeBlock)),
       blockRule(/^---$/, (tr, pos) => {
         insertBlock(tr, pos, nodes.rule.create());
@@ -74,7 +82,8 @@ export function markdownShortcuts(): Plugin {
       markRule(/(~~)([^~]+)~~$/, marks.strike),
       markRule(/(`)([^`]+)`$/, marks.code),
       markRule(/(\[)([^[\]]+)\]\((\S+)\)$/, marks.link),
-      typedUrl,
+            typedUrl,
+      ...typography,
     ],
   });
 }

@@ -6,12 +6,15 @@ import { findDepth, findPart, isEmptyParagraph, isInBody } from '../model/parts'
 import { markNodes, parseInert, readBlocks } from '../model/readHtml';
 import { schema } from '../model/schema';
 import { acceptsBlocks, insert, moveCursor } from './blocks';
-import { setLink, toUrl } from './links';
+import { hasInlinePictures, markFootnotes, markHeaderRow, uploadInlinePictures } from './foreignHtml';
+import { readEmbedCode, setLink, toUrl } from './links';
 import { awaitAt } from './pending';
+import { isMarkdown, splitParagraphs } from './plainText';
 import { addPictures, setLead } from './uploads';
 
 const { nodes } = schema;
 const cleanerPatienceMs = 4000;
+const longestHeadline = 120;
 const players =
   /^https:\/\/(www\.|m\.)?(youtube\.com\/(watch|shorts|live)|youtu\.be\/|vimeo\.com\/\d|aparat\.com\/v\/)/;
 
@@ -21,12 +24,17 @@ const unpublished = `del, .msoDel, .MsoCommentReference, [data-style*="mso-eleme
 
 /** Handles what is pasted or dropped: pictures, URLs, and HTML from other programs. */
 export function pasteAndDrop(host: TextHost): Plugin {
+    // Ctrl+Shift+V pastes the text as it is.
+  let isLiteral = false;
   return new Plugin({
     props: {
+      handleKeyDown(_, { shiftKey, code }) {
+        isLiteral = shiftKey && code === 'KeyV';
+      },
       transformCopied: withoutPart,
       // ProseMirror parses every paste, also one that is then handled below.
       transformPastedHTML: html => parseInert(html).innerHTML,
-      handlePaste: (view, { clipboardData }) => clipboardData !== null && receive(view, host, clipboardData),
+      handlePaste: (view, { clipboardData: data }) => data !== null && receive(view, host, data, isLiteral),
       handleDrop(view, event) {
         const target = view.posAtCoords({ left: event.clientX, top: event.clientY });
         if (!target || !event.dataTransfer) return false;
@@ -51,11 +59,11 @@ function withoutPart(slice: Slice): Slice {
   if (part?.type === nodes.body) return new Slice(part.content, slice.openStart - 1, slice.openEnd - 1);
   if (!part || ![nodes.headline, nodes.standfirst, nodes.lead].includes(part.type)) return slice;
   const text = slice.content.textBetween(0, slice.content.size, ' ');
-  return new Slice(Fragment.from(nodes.paragraph.create(null, text ? schema.text(text) : null)), 1, 1);
+  return new Slice(Fragment.from(createParagraph(text)), 1, 1);
 }
 
 /** Puts the content at the selection. Returns false if ProseMirror's own paste is right for it. */
-function receive(view: EditorView, host: TextHost, data: DataTransfer): boolean {
+function receive(view: EditorView, host: TextHost, data: DataTransfer, isLiteral = false): boolean {
   const [html, text, files] = [data.getData('text/html'), data.getData('text/plain'), [...data.files]];
   const { state, dispatch } = view;
   const { $from, empty } = state.selection;
@@ -63,6 +71,16 @@ function receive(view: EditorView, host: TextHost, data: DataTransfer): boolean 
   if (files.length > 0 && !parseInert(html).textContent.trim()) {
     if (isInBody($from)) addPictures(view, host, files, $from.pos, false);
     else setLead(view, host, files);
+    return true;
+  }
+    const [first = '', ...rest] = splitParagraphs(text);
+  // Two short lines are a headline that was broken; more is a story.
+  if ($from.parent.type === nodes.headline && rest.length > 0 && text.length > longestHeadline) {
+    const tr = state.tr.insertText(first.replace(/^# /, ''));
+    const { start, node } = findPart(tr.doc, 'body');
+    const paragraphs = rest.map(createParagraph);
+    const end = node.childCount === 1 && isEmptyParagraph(node.firstChild) ? start + node.content.size : start;
+    dispatch(moveCursor(tr.replaceWith(start, end, paragraphs), start + Fragment.from(paragraphs).size, -1));
     return true;
   }
   if (!isInBody($from)) {
@@ -75,19 +93,43 @@ function receive(view: EditorView, host: TextHost, data: DataTransfer): boolean 
   if (url && empty && isEmptyParagraph($from.parent) && acceptsBlocks($from) && players.test(url))
     return insert(() => nodes.embed.create({ href: url }))(state, dispatch);
   if (url) return setLink(url, text.trim())(state, dispatch);
+    if (isLiteral) return false;
+  const href = /^\s*</.test(text) && /<\/\w+>\s*$/.test(text) && readEmbedCode(text);
+  if (href && acceptsBlocks($from)) return insert(() => nodes.embed.create({ href }))(state, dispatch);
+  if (!html && acceptsBlocks($from) && isMarkdown(text)) {
+    pasteForeign(view, host, null, text);
+    return true;
+  }
+  if (!html && acceptsBlocks($from) && rest.length + 1 < text.trim().split(/[\r\n]+/).length) {
+    const slice = new Slice(Fragment.from([first, ...rest].map(createParagraph)), 1, 1);
+    dispatch(state.tr.replaceSelection(slice).setMeta('paste', true).scrollIntoView());
+    return true;
+  }
   // Cells of a spreadsheet fill the table's cells.
   if (!html || (findDepth($from, 'table') && /<table/i.test(html))) return false;
   pasteForeign(view, host, html, text);
   return true;
 }
 
-function pasteForeign(view: EditorView, host: TextHost, html: string, text: string): void {
-  view.dispatch(view.state.tr.deleteSelection());
+const createParagraph = (text: string) => nodes.paragraph.create(null, text ? schema.text(text) : null);
+
+/** The server's version of pasted HTML, or without that of Markdown; null if it takes too long. */
+async function clean(host: TextHost, pasted: string | null, markdown: string) {
+  const html = pasted && hasInlinePictures(pasted) ? await uploadInlinePictures(pasted, host) : pasted;
   const patience = new Promise<null>(resolve => setTimeout(resolve, cleanerPatienceMs, null));
-  const cleaning = Promise.race([host.cleanHtml(html).catch(() => null), patience]);
-  void awaitAt(view, view.state.selection.from, host.t('text.pasting'), cleaning, (cleaned, pos) => {
-    const root = parseInert(cleaned?.html ?? html);
+  const cleaning = host.clean(html === null ? { markdown } : { html }).catch(() => null);
+  return { html, cleaned: await Promise.race([cleaning, patience]) };
+}
+
+function pasteForeign(view: EditorView, host: TextHost, pasted: string | null, text: string): void {
+  view.dispatch(view.state.tr.deleteSelection());
+  const cleaning = clean(host, pasted, text);
+  void awaitAt(view, view.state.selection.from, host.t('text.pasting'), cleaning, ({ html, cleaned }, pos) => {
+    const root = parseInert(cleaned?.html ?? html ?? '');
     if (!cleaned) root.querySelectorAll(unpublished).forEach(element => element.remove());
+    if (!cleaned && html === null)
+      for (const line of splitParagraphs(text)) root.appendChild(document.createElement('p')).append(line);
+    markHeaderRow(root);
     const { tr } = view.state;
     const at = isInBody(tr.doc.resolve(pos)) ? pos : findPart(tr.doc, 'body').start;
     const isCursorThere = tr.selection.empty && tr.selection.from === at;
@@ -98,7 +140,7 @@ function pasteForeign(view: EditorView, host: TextHost, html: string, text: stri
       ?.forEach((_from, _to, _start, inserted) => (end = inserted));
     if (isCursorThere) moveCursor(tr, end, slice.content.lastChild?.isLeaf ? 1 : -1);
     view.dispatch(tr.setMeta('paste', true));
-    if (!cleaned) host.notify(host.t('text.pastedUncleaned'));
+    if (!cleaned) host.notify(host.t(html === null ? 'text.markdownAsText' : 'text.pastedUncleaned'));
     else if (cleaned.changes.length > 0) host.notify(host.t('text.pastedWithChanges', cleaned.changes.join(' ')));
   });
 }
@@ -113,6 +155,7 @@ function readSlice(root: HTMLElement, text: string, $target: ResolvedPos): Slice
     const href = link.getAttribute('href');
     if (href?.startsWith('#')) link.setAttribute('href', `#${prefix}${href.slice(1)}`);
   }
+    markFootnotes(root);
   markNodes(root);
   const blocks = readBlocks(root);
   const [first, last] = [blocks.child(0), blocks.child(blocks.childCount - 1)];

@@ -5,7 +5,8 @@ import { findPart } from '../model/parts';
 
 interface Place {
   pos: number;
-  progress: HTMLElement;
+    progress: HTMLElement;
+  work: Promise<unknown>;
 }
 
 /** Keeps the places of uploads and pastes while the text changes, here or in other browsers. */
@@ -27,6 +28,13 @@ export const pendingPlaces: Plugin<Place[]> = new Plugin<Place[]>({
   },
 });
 
+/** Whether an upload or a paste has yet to arrive in the text. */
+export const isPending = (view: EditorView): boolean => pendingPlaces.getState(view.state)?.length !== 0;
+
+export async function waitForPending(view: EditorView): Promise<void> {
+  for (let place; (place = pendingPlaces.getState(view.state)?.[0]); ) await place.work;
+}
+
 /** Shows progress at a position until the work is done. Then `finish` gets the position as it is by that time. */
 export async function awaitAt<Result>(
   view: EditorView,
@@ -38,7 +46,7 @@ export async function awaitAt<Result>(
   const bar = create('progress', { 'aria-label': label });
   const progress = create('span', { class: 'text-progress', role: 'status' }, bar, create('bdi', {}, label));
   const change = (update: (places: Place[]) => Place[]) => view.dispatch(view.state.tr.setMeta(pendingPlaces, update));
-  change(places => [...places, { pos, progress }]);
+  change(places => [...places, { pos, progress, work }]);
   const result = await work;
   if (view.isDestroyed) return;
   const place = pendingPlaces.getState(view.state)?.find(other => other.progress === progress);

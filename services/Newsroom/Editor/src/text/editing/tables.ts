@@ -32,6 +32,17 @@ const deleteRow: Command = (state, dispatch) => {
   return map.height > bottom - top && tables.deleteRow(state, dispatch);
 };
 
+/** Goes to the next cell. After a last row with text it adds one; after an empty one Tab may leave the table. */
+export const goToNextCell: Command = (state, dispatch) => {
+  if (tables.goToNextCell(1)(state, dispatch)) return true;
+  if (!tables.isInTable(state)) return false;
+  const rectangle = tables.selectedRect(state);
+  if (!rectangle.table.lastChild?.textContent) return false;
+  const end = rectangle.tableStart + rectangle.table.content.size;
+  dispatch?.(moveCursor(tables.addRow(state.tr, rectangle, rectangle.map.height), end));
+  return true;
+};
+
 /** The commands of the table's menu, by the keys of their labels. */
 export const tableCommands: Record<string, Command> = {
   addRowAfter: tables.addRowAfter,

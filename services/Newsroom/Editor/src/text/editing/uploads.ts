@@ -63,19 +63,14 @@ export function addToFigure(view: EditorView, host: TextHost, files: File[], fig
   });
 }
 
-/**
- * Sets the lead picture. A replaced picture's caption and credit stay in sight unless the new one brings its own, but
- * its alt text is asked anew.
- */
+/** Sets the lead picture. A replaced picture's caption and credit go with it, because they would be false. */
 export function setLead(view: EditorView, host: TextHost, files: Source[]): void {
   upload(view, host, files, findPart(view.state.doc, 'lead').start, uploads => {
     const { tr } = view.state;
     const { node: lead, start } = findPart(tr.doc, 'lead');
     const photos = uploads.map(createPhoto);
     const replacement = lead.firstChild && photos.shift();
-    if (replacement?.textContent) tr.replaceWith(start, start + lead.child(0).nodeSize, replacement);
-    else if (replacement)
-      for (const name of ['picture', 'alt']) tr.setNodeAttribute(start, name, replacement.attrs[name]);
+    if (replacement) tr.replaceWith(start, start + lead.child(0).nodeSize, replacement);
     view.dispatch(tr.insert(findPart(tr.doc, 'lead').end, photos));
     return start;
   });

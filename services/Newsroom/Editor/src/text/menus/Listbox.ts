@@ -1,3 +1,4 @@
+import { isComposing } from '../../page/keys';
 import { create, setAttributes } from '../dom';
 import { createIcon, type Icon } from '../icons';
 
@@ -38,9 +39,10 @@ export class Listbox {
   }
 
   /** Returns whether the key was one of the list's. */
-  handleKey({ key, isComposing }: KeyboardEvent): boolean {
+  handleKey(event: KeyboardEvent): boolean {
+    const { key } = event;
     const [count, choice] = [this.choices.length, this.choices[this.active]];
-    if (count === 0 || isComposing) return false;
+    if (count === 0 || isComposing(event)) return false;
     if (key === 'Enter' && choice) {
       choice.run();
     } else if (key === 'ArrowDown' || key === 'ArrowUp') {

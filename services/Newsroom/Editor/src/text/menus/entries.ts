@@ -10,7 +10,7 @@ import { addPictures, chooseFromLibrary, choosePictures } from '../editing/uploa
 import type { TextHost } from '../host';
 import type { Icon } from '../icons';
 import { schema } from '../model/schema';
-import { askForComment, askForEmbed, askForLink, askForMark, askForReading } from './prompts';
+import { askForComment, askForEmbed, askForLink, askForListStart, askForMark, askForReading } from './prompts';
 
 /** A command in a menu or a toolbar. Its label is the UI text "text.NAME". */
 export interface Entry {
@@ -51,6 +51,7 @@ export function listInsertEntries(host: TextHost): Entry[] {
     entry('subheading', toggleHeading(3), '###'),
     entry('bulletList', wrapInList(nodes.bulletList), '-'),
     entry('orderedList', wrapInList(nodes.orderedList), '1.'),
+        { name: 'listStart', icon: 'orderedList', command: askForListStart(host) },
     entry('quote', toggleQuote, '>'),
     entry('pullQuote', insert(createPullQuote)),
     entry('box', insert(createBox)),

@@ -1,5 +1,6 @@
 import { Plugin } from 'prosemirror-state';
 import { Decoration, DecorationSet, type EditorView } from 'prosemirror-view';
+import { isComposing } from '../../page/keys';
 import { create, createButton, setAttributes } from '../dom';
 import type { TextHost } from '../host';
 import { type Choice, Listbox } from './Listbox';
@@ -74,7 +75,7 @@ export function openField(view: EditorView, host: TextHost, options: FieldOption
   }
 
   dialog.addEventListener('keydown', event => {
-    if (event.isComposing) return;
+    if (isComposing(event)) return;
     if (event.key === 'Escape') close(true);
     else if (event.target === apply) return;
     else if (!list.handleKey(event)) {

@@ -1,7 +1,8 @@
 import type { MarkType } from 'prosemirror-model';
+import { wrapInList } from 'prosemirror-schema-list';
 import type { Command } from 'prosemirror-state';
 import { insert } from '../editing/blocks';
-import { findLink, removeLink, setLink, toUrl } from '../editing/links';
+import { findLink, readEmbedCode, removeLink, setLink, toUrl } from '../editing/links';
 import type { TextHost } from '../host';
 import { getText } from '../model/parts';
 import { schema } from '../model/schema';
@@ -56,9 +57,25 @@ export function askForEmbed(host: TextHost): Command {
     openField(view, host, {
       label: host.t('text.embedField'),
       submit(text) {
-        const href = toUrl(/<iframe[^>]*\ssrc=["']([^"']+)/i.exec(text)?.[1]?.replaceAll('&amp;', '&') ?? text);
+        const href = readEmbedCode(text) ?? toUrl(text);
         if (!href?.startsWith('http')) return host.t('text.notAnEmbed');
         insert(() => nodes.embed.create({ href }))(view.state, view.dispatch);
+      },
+    });
+    return true;
+  };
+}
+
+/** Asks for the number at which a new list starts. */
+export function askForListStart(host: TextHost): Command {
+  return (state, dispatch, view) => {
+    if (!dispatch || !view) return wrapInList(nodes.orderedList)(state);
+    const label = host.t('text.listStartField');
+    openField(view, host, {
+      label,
+      submit(start) {
+        if (!/^\d{1,6}$/.test(start)) return label;
+        wrapInList(nodes.orderedList, { start })(view.state, view.dispatch);
       },
     });
     return true;

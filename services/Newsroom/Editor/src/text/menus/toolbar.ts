@@ -1,8 +1,9 @@
 import { type EditorState, NodeSelection, Plugin, type PluginView } from 'prosemirror-state';
-import { CellSelection, goToNextCell, isInTable } from 'prosemirror-tables';
+import { CellSelection, isInTable } from 'prosemirror-tables';
 import type { EditorView } from 'prosemirror-view';
 import { create, createButton, setAttributes } from '../dom';
 import { findLink } from '../editing/links';
+import { goToNextCell } from '../editing/tables';
 import type { TextHost } from '../host';
 import { createIconButton } from '../icons';
 import { findDepth, getText } from '../model/parts';
@@ -76,7 +77,7 @@ class Toolbar implements PluginView {
     this.update();
     const { state } = this.view;
     // In a table, Tab goes through the cells first.
-    if (this.dom.hidden || (isTab && (isInTable(state) ? goToNextCell(1)(state) : state.selection.empty))) return false;
+    if (this.dom.hidden || (isTab && (isInTable(state) ? goToNextCell(state) : state.selection.empty))) return false;
     this.listButtons()[0]?.focus();
     return true;
   }

@@ -11,5 +11,5 @@ export function readAttributes(element: Element, names: string[]): Attrs {
 
 /** Whether a body can link to a URL. */
 export function isLinkable(url: unknown): url is string {
-  return typeof url === 'string' && /^(https?:\/\/|mailto:|[/#])/i.test(url);
+  return typeof url === 'string' && /^(https?:\/\/|mailto:|tel:|[/#])/i.test(url);
 }

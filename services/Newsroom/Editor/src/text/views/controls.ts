@@ -1,5 +1,6 @@
 import type { Node } from 'prosemirror-model';
 import type { EditorView, NodeView } from 'prosemirror-view';
+import { isComposing } from '../../page/keys';
 import { create } from '../dom';
 import { moveCursor } from '../editing/blocks';
 import type { TextHost } from '../host';
@@ -60,7 +61,7 @@ export function createField(owner: Owner, name: string, label: string, maxLength
   const read = () => (dom.value.trim() ? dom.value : null);
   dom.addEventListener('input', () => setAttribute(owner, name, read()));
   dom.addEventListener('keydown', event => {
-    if (event.isComposing || (event.key !== 'Enter' && event.key !== 'Escape')) return;
+    if (isComposing(event) || (event.key !== 'Enter' && event.key !== 'Escape')) return;
     event.preventDefault();
     withNode(owner, (_, pos) => owner.view.dispatch(moveCursor(owner.view.state.tr, pos + 1)));
     owner.view.focus();

@@ -59,7 +59,13 @@ function createFrame(host: TextHost) {
     // The alt text stands beside it.
     const image = create('img', { loading: 'lazy', src: copy, alt: '', draggable: 'false' });
     if (width && height) Object.assign(image, { width, height });
-    image.addEventListener('error', () => image.replaceWith(missing));
+    // The newsroom still gets a picture that readers do not.
+    const showHidden = () => {
+      image.onerror = () => image.replaceWith(missing);
+      image.onload = () => image.after(create('span', { class: 'text-hidden' }, host.t('text.hiddenPicture')));
+      image.src = `/newsroom/media/${copy.split('/')[2]}/preview`;
+    };
+    image.onerror = showHidden;
     dom.replaceChildren(image);
   };
   return { dom, show };
