@@ -102,7 +102,9 @@ internal sealed class PendingConnection : SocketAsyncEventArgs
             isComplete && Interlocked.CompareExchange(ref state, State.HandedOver, State.Waiting) == State.Waiting;
         timer.Dispose();
         stopping.Unregister();
-        if (state == State.TimedOut && received.Length > 0)
+        // A client may begin to use a spare connection just as its time ends. It repeats the request if the connection
+        // closes in silence, but it takes a 408 for the answer.
+        if (state == State.TimedOut && received.Length > 0 && !isComplete)
             socket.Send(TimeoutResponse, SocketFlags.None, out _);
         Dispose();
         onEnded(socket, isHandedOver ? received : null);

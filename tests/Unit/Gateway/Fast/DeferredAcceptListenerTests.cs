@@ -120,6 +120,29 @@ public sealed class DeferredAcceptListenerTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_whole_request_that_meets_the_timeout_gets_no_408()
+    {
+        using var port = new TcpListener(IPAddress.Loopback, 0);
+        port.Start();
+        using var client = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        await client.ConnectAsync(port.LocalEndpoint).WaitAsync(WaitLimit);
+        using var accepted = await port.AcceptSocketAsync().WaitAsync(WaitLimit);
+        client.Send("GET / HTTP/1.1\r\n\r\n"u8);
+        Assert.True(accepted.Poll(WaitLimit, SelectMode.SelectRead));
+
+        // A timer of no length fires before the first read.
+        PendingConnection.WaitForHead(
+            accepted,
+            TimeSpan.Zero,
+            new FakeTimeProvider(),
+            (socket, _) => socket.Shutdown(SocketShutdown.Send),
+            CancellationToken.None
+        );
+
+        Assert.Equal(0, await client.ReceiveAsync(new byte[1]).WaitAsync(WaitLimit));
+    }
+
+    [Fact]
     public void Request_head_timeouts_are_spread_over_several_seconds()
     {
         var seconds = Enumerable
