@@ -82,6 +82,7 @@ public sealed class AdminModule() : SiteModule(ModuleManifest.Find("admin"))
             .WithSummary("Read the name and the rights of the key");
         routes.GetApi(SectionReach.Article).MapKillReport();
         api.MapPictureKill();
+        api.MapMediaDeletion();
         operators.MapKeys();
         operators.MapFailedMessages();
         operators.MapBackup();

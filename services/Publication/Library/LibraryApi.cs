@@ -29,10 +29,10 @@ internal static class LibraryApi
     public static void MapLibrary(this RouteGroupBuilder api)
     {
         api.MapGet("/media", ListAsync)
-            .WithSummary("Search the media library: pictures, videos and sound files, the newest first")
+            .WithSummary("Search the media library: pictures, videos, sound files and documents, the newest first")
             .WithMetadata(
                 new ApiParameter("q", "Words or parts of words in the file name, caption, credit, alt or keywords."),
-                new ApiParameter("kind", "picture, video or audio."),
+                new ApiParameter("kind", "picture, video, audio or document."),
                 new ApiParameter("filter", "no-alt, rights-ending or rights-ended."),
                 ApiParameter.Limit,
                 ApiParameter.After

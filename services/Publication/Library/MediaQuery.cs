@@ -24,7 +24,7 @@ internal sealed record MediaQuery(string Text, MediaKind? Kind, string? Filter, 
         if (text.Length > MaxText)
             return new Problem($"q: give at most {MaxText} characters.");
         if (kindName is not null && kind is null)
-            return new Problem("kind: give picture, video or audio.");
+            return new Problem("kind: give picture, video, audio or document.");
         if (filter is not (null or WithoutAlt or RightsEnding or RightsEnded))
             return new Problem($"filter: give {WithoutAlt}, {RightsEnding} or {RightsEnded}.");
         if (limitText is not null)

@@ -1,12 +1,14 @@
 using Broadsheet.Api;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Site;
+using Broadsheet.Text;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Broadsheet.Publication.Library;
 
-/// <summary>Endpoints for video and audio files. A client uploads one, and uses its URL in articles.</summary>
+/// <summary>Endpoints for videos, audio files and documents. A client uploads one, and uses its URL.</summary>
 internal static class RecordingsApi
 {
     public static void MapRecordings(this RouteGroupBuilder api)
@@ -28,8 +30,24 @@ internal static class RecordingsApi
             .ProducesProblem(415)
             .ProducesProblem(422)
             .ProducesProblem(503);
+        api.MapPost("/media/documents", PostAsync)
+            .Declare(SectionReach.None, EndpointEffect.Private)
+            .WithMetadata(new DisableRequestSizeLimitAttribute())
+            .Accepts<byte[]>(isOptional: true, "application/pdf", "*/*")
+            .WithSummary("Upload a PDF or an office document")
+            .WithDescription(
+                "Send a PDF, Word, Excel, PowerPoint or OpenDocument file of at most 500 MB as the body. Link to the "
+                    + "response's url in the body of an article or a page. The parameter name is the file's name. "
+                    + "upload takes a file from /api/uploads instead of the body."
+            )
+            .ProducesProblem(404)
+            .ProducesProblem(409)
+            .ProducesProblem(413)
+            .ProducesProblem(415)
+            .ProducesProblem(422)
+            .ProducesProblem(503);
         api.MapDelete("/recordings/{id}", DeleteAsync)
-            .WithSummary("Delete a video or an audio file, also if articles use it")
+            .WithSummary("Delete a video, an audio file or a document, also if articles use it")
             .ProducesProblem(404)
             .ProducesProblem(503);
     }
@@ -45,21 +63,28 @@ internal static class RecordingsApi
     {
         if (upload is not null && request.ContentLength > 0)
             return Upload.WithBody.ToHttpResult();
+        var isDocument = request.Path.StartsWithSegments("/api/media");
+        var document = isDocument ? PlainText.ToLine(name, MediaEntry.MaxName) ?? "document" : null;
+        if (isDocument && request.ContentLength > Recording.MaxDocumentBytes)
+            return Recording.DocumentTooLarge.ToHttpResult();
         if (request.ContentLength > Recording.MaxBytes)
             return Recording.TooLarge.ToHttpResult();
         var stored = await (
             upload is null
-                ? media.UploadRecordingAsync(request.Body, request.HttpContext.RequestAborted)
-                : uploads.SaveRecordingAsync(upload, request.HttpContext.RequestAborted)
+                ? media.UploadRecordingAsync(request.Body, request.HttpContext.RequestAborted, document)
+                : uploads.SaveRecordingAsync(upload, document, request.HttpContext.RequestAborted)
         );
         if (stored.Value is not { } recording)
             return stored.Problem!.ToHttpResult();
+        if (Slug.Create(Path.GetFileNameWithoutExtension(document ?? "")) is { Length: > 0 } words)
+            recording = recording with { Name = words };
         await catalog.AddAsync(
             new()
             {
                 Id = recording.Id,
-                Kind = recording.Type.StartsWith("video/", StringComparison.Ordinal)
-                    ? MediaKind.Video
+                Kind =
+                    isDocument ? MediaKind.Document
+                    : recording.Type.StartsWith("video/", StringComparison.Ordinal) ? MediaKind.Video
                     : MediaKind.Audio,
                 FileName = name,
                 Url = recording.Url,

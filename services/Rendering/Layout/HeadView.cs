@@ -74,20 +74,26 @@ internal static class HeadView
             )
         );
 
-    private static SafeHtml Identity(SiteOptions site, WebPage page, string path) =>
-        SafeHtml.Format(
+    private static SafeHtml Identity(SiteOptions site, WebPage page, string path)
+    {
+        var article = (page.Subject as PageSubject.ArticlePage)?.Article;
+        var robots = article?.NoIndex is true ? "noindex" : "max-image-preview:large";
+        return SafeHtml.Format(
             $"""
-            <link rel="canonical" href="{site.AddressOf(path)}">
-            {Translations(site, page.Translations)}<meta name="robots" content="max-image-preview:large">
+            <link rel="canonical" href="{SafeUrl.RequireHttp(article?.CanonicalUrl) ?? site.AddressOf(path)}">
+            {Translations(site, page.Translations)}<meta name="robots" content="{robots}">
 
             """
         );
+    }
 
     // Open Graph (ogp.me), and the tags that X needs in addition.
     private static SafeHtml Card(SiteOptions site, Edition edition, WebPage page, string path)
     {
         var article = (page.Subject as PageSubject.ArticlePage)?.Article;
-        var image = article is null ? null : PictureUrls.ForCard(site, article);
+        var image = article is null
+            ? null
+            : PictureUrls.ForCard(site, article.SharePicture is { } own ? article with { Pictures = [own] } : article);
         return SafeHtml.Format(
             $"""
             <meta property="og:type" content="{(article is null ? "website" : "article")}">

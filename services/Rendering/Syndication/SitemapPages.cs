@@ -91,7 +91,9 @@ internal sealed partial class SitemapPages(
             : ToResponse(
                 Sitemap.WritePages(
                     site.Value,
-                    articles.Select(article => (article.Path!, (DateTimeOffset?)article.Updated))
+                    SelectIndexable(articles)
+                        .Select(article => (article.Path!, (DateTimeOffset?)article.Updated))
+                        .DefaultIfEmpty(("/", null))
                 )
             );
     }
@@ -118,9 +120,9 @@ internal sealed partial class SitemapPages(
                         .Select(file => ($"/sitemap-news-{file}.xml", (DateTimeOffset?)null))
                 )
             );
-        if (articles.Count > 0)
-            return ToResponse(Sitemap.WriteNews(site.Value, articles));
-        return number > 1
+        if (SelectIndexable(articles) is [_, ..] news)
+            return ToResponse(Sitemap.WriteNews(site.Value, news));
+        return number > 1 && articles.Count == 0
             ? await messages.NotFoundAsync(cancellation)
             : ToResponse(Sitemap.WritePages(site.Value, [("/", null)]));
     }
@@ -140,6 +142,14 @@ internal sealed partial class SitemapPages(
             .. found.UnionBy(staticPages.List().Select(page => (page.Path, Changed: page.Updated)), page => page.Path),
         ];
     }
+
+    private List<Article> SelectIndexable(IEnumerable<Article> articles) =>
+        [
+            .. articles.Where(article =>
+                article.NoIndex is null
+                && (article.CanonicalUrl is null || article.CanonicalUrl == site.Value.AddressOf(article.Path!))
+            ),
+        ];
 
     private static int FilesOf(int count, int length) => (count + length - 1) / length;
 

@@ -56,11 +56,12 @@ internal static class ArticleView
         {
             Strings = strings,
             Frames = embeds.Frames,
-            Title = article.Headline,
-            Description = BodyView.Truncate(
-                article.Standfirst is { Length: > 0 } standfirst ? standfirst : BodyView.Excerpt(article.Body, 200),
-                200
-            ),
+            Title = article.MetaTitle ?? article.Headline,
+            Description = article.MetaDescription
+                ?? BodyView.Truncate(
+                    article.Standfirst is { Length: > 0 } standfirst ? standfirst : BodyView.Excerpt(article.Body, 200),
+                    200
+                ),
             Path = context.IsPreview ? null : article.Path,
             Section = SectionAddresses.ForArticle(article),
             Translations = Translations(article, related),

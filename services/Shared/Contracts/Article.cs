@@ -93,6 +93,30 @@ public sealed record Article
     /// <summary>Its key points, each a sentence; null if the source gives none.</summary>
     public IReadOnlyList<string>? KeyPoints { get; init; }
 
+    /// <summary>The title for search engines and link previews; null for the headline.</summary>
+    public string? MetaTitle { get; init; }
+
+    /// <summary>The description for search engines and link previews; null for the standfirst.</summary>
+    public string? MetaDescription { get; init; }
+
+    /// <summary>An uploaded picture for link previews, which the page does not show; null for the lead.</summary>
+    public Picture? SharePicture { get; init; }
+
+    /// <summary>The absolute URL that search engines are to prefer; null for the article's own.</summary>
+    public string? CanonicalUrl { get; init; }
+
+    /// <summary>True if search engines are asked to leave it out; otherwise null.</summary>
+    public bool? NoIndex { get; init; }
+
+    /// <summary>Time at which the desk wants it unpublished. Storage does so, and clears the time.</summary>
+    public DateTimeOffset? UnpublishAt { get; init; }
+
+    /// <summary>The article that this one translates; null for an original.</summary>
+    public Original? TranslationOf { get; init; }
+
+    /// <summary>The uploaded documents that the body links to; null if none. Storage lists them.</summary>
+    public IReadOnlyList<LinkedDocument>? Documents { get; init; }
+
     /// <summary>Its pinned place at the top of the home page, from 1; null if it is not pinned.</summary>
     public int? Pin { get; init; }
 

@@ -24,6 +24,9 @@ public sealed record ArticleEdit
     /// </summary>
     public IReadOnlyList<string>? Fields { get; init; }
 
+    /// <summary>Whether scheduled changes of other paragraphs take this change in, instead of being stopped.</summary>
+    public bool MergesPlans { get; init; }
+
     /// <summary>Whether the client sent a whole article, so that fields may be cleared by omission.</summary>
     public bool IsWhole { get; init; }
 

@@ -3,12 +3,14 @@ namespace Broadsheet.Contracts;
 /// <summary>Lists the media of an article, and takes pictures out of it.</summary>
 public static class ArticlePictures
 {
-    /// <summary>Ids of the article's pictures, stills and uploaded recordings.</summary>
+    /// <summary>Ids of the article's pictures, stills, uploaded recordings and documents.</summary>
     public static IEnumerable<string> ListMediaIds(Article article) =>
         article
             .Pictures.Select(picture => picture.MediaId)
             .Concat(article.Videos.SelectMany(video => new[] { video.Still?.MediaId, video.MediaId }))
             .Concat(article.Audio.Select(audio => audio.MediaId))
+            .Append(article.SharePicture?.MediaId)
+            .Concat(LinkedDocument.ListIds(article.Body))
             .OfType<string>();
 
     /// <summary>
@@ -17,6 +19,8 @@ public static class ArticlePictures
     /// </summary>
     public static Article Remove(Article article, Func<Picture, bool> isRemoved)
     {
+        if (article.SharePicture is { } shared && isRemoved(shared))
+            article = article with { SharePicture = null };
         var removed = article.Pictures.Where(isRemoved).ToList();
         var hasStill = article.Videos.Any(video => video.Still is { } still && isRemoved(still));
         if (removed.Count == 0 && !hasStill)

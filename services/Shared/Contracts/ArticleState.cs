@@ -36,6 +36,9 @@ public sealed record ArticleState
     /// <summary>Whether its source has killed or withheld the article, or it has expired.</summary>
     public bool IsWithdrawnBySource { get; init; }
 
+    /// <summary>The last version that changed the words or the notes; null if none did.</summary>
+    public int? TextVersion { get; init; }
+
     /// <summary>Id of the plan that the request has made.</summary>
     public string? Plan { get; init; }
 

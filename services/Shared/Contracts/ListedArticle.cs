@@ -43,6 +43,15 @@ public sealed record ListedArticle(
     /// <summary>Time at which the coverage of a live blog ended.</summary>
     public DateTimeOffset? LiveEnded { get; init; }
 
+    /// <summary>Id of the article that it translates.</summary>
+    public string? TranslationOf { get; init; }
+
+    /// <summary>Whether its original was <c>corrected</c>, <c>withdrawn</c> or <c>killed</c>.</summary>
+    public string? OriginalChange { get; init; }
+
+    /// <summary>Time at which it will be unpublished.</summary>
+    public DateTimeOffset? UnpublishAt { get; init; }
+
     /// <summary>The reasons why it is in review; null in the lists of stored articles.</summary>
     public IReadOnlyList<string>? Reasons { get; init; }
 
@@ -61,5 +70,7 @@ public sealed record ListedArticle(
             Picture = article.Pictures.FirstOrDefault(picture => picture.MediaId is not null)?.MediaId,
             Pin = article.Pin,
             LiveEnded = article.LiveEnded,
+            TranslationOf = article.TranslationOf?.Id,
+            UnpublishAt = article.UnpublishAt,
         };
 }

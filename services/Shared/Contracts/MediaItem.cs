@@ -1,6 +1,6 @@
 namespace Broadsheet.Contracts;
 
-/// <summary>A picture, video or sound file in the media library. All texts are plain.</summary>
+/// <summary>A picture, video, sound file or document in the media library. All texts are plain.</summary>
 public sealed record MediaItem : IRedactable
 {
     /// <summary>Its id; that of a picture goes in <c>pictures[].mediaId</c> of an article.</summary>
@@ -51,10 +51,10 @@ public sealed record MediaItem : IRedactable
     /// <summary>Height in pixels.</summary>
     public int? Height { get; init; }
 
-    /// <summary>Media type of a video or sound file.</summary>
+    /// <summary>Media type of a file that is no picture.</summary>
     public string? Type { get; init; }
 
-    /// <summary>Size of a video or sound file in bytes.</summary>
+    /// <summary>Size in bytes of a file that is no picture.</summary>
     public long? Size { get; init; }
 
     /// <summary>Length of a video or sound file in seconds.</summary>

@@ -14,4 +14,7 @@ public enum MediaKind
 
     /// <summary>A sound file.</summary>
     Audio,
+
+    /// <summary>A PDF or office document.</summary>
+    Document,
 }

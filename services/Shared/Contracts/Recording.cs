@@ -1,6 +1,6 @@
 namespace Broadsheet.Contracts;
 
-/// <summary>Facts about an uploaded video or audio file, which Storage keeps and serves as it is.</summary>
+/// <summary>Facts about an uploaded video, audio file or document, which Storage keeps and serves as it is.</summary>
 public sealed record Recording
 {
     /// <summary>Largest file in bytes.</summary>
@@ -14,6 +14,30 @@ public sealed record Recording
         "The file is larger than 8 GB. Export it with a lower bit rate.",
         413
     );
+
+    /// <summary>Largest document in bytes.</summary>
+    public const long MaxDocumentBytes = 500L << 20;
+
+    /// <summary>The answer to a larger document.</summary>
+    public static readonly Problem DocumentTooLarge = new(
+        "The document is larger than 500 MB. Export it with smaller pictures, or split it.",
+        413
+    );
+
+    /// <summary>The media types of documents, by the extension of their files.</summary>
+    public static readonly IReadOnlyDictionary<string, string> DocumentTypes = new Dictionary<string, string>
+    {
+        ["pdf"] = "application/pdf",
+        ["docx"] = "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
+        ["xlsx"] = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+        ["pptx"] = "application/vnd.openxmlformats-officedocument.presentationml.presentation",
+        ["odt"] = "application/vnd.oasis.opendocument.text",
+        ["ods"] = "application/vnd.oasis.opendocument.spreadsheet",
+        ["odp"] = "application/vnd.oasis.opendocument.presentation",
+        ["doc"] = "application/msword",
+        ["xls"] = "application/vnd.ms-excel",
+        ["ppt"] = "application/vnd.ms-powerpoint",
+    };
 
     private static readonly Dictionary<string, string> FileNames = new()
     {
@@ -42,8 +66,17 @@ public sealed record Recording
     /// <summary>Height of a video in pixels.</summary>
     public int? Height { get; init; }
 
+    /// <summary>The name under which readers save a document, without the extension. Any name leads to it.</summary>
+    public string? Name { get; init; }
+
     /// <summary>Its path on the site.</summary>
-    public string Url => $"/media/{Id}/{FileNames[Type]}";
+    public string Url =>
+        FindDocumentExtension() is { } extension
+            ? $"/media/{Id}/{Uri.EscapeDataString(Name ?? "document")}.{extension}"
+            : $"/media/{Id}/{FileNames[Type]}";
+
+    /// <summary>The extension of a document's file; null for a video or an audio file.</summary>
+    public string? FindDocumentExtension() => DocumentTypes.FirstOrDefault(known => known.Value == Type).Key;
 
     /// <summary>The id in a path like <c>/media/{id}/video.mp4</c>; null for any other path.</summary>
     public static string? FindId(string path) =>

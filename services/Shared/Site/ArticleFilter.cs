@@ -6,6 +6,9 @@ namespace Broadsheet.Site;
 /// <summary>The order and the filters that the lists of stored articles and of the review queue share.</summary>
 public sealed class ArticleFilter
 {
+    /// <summary>The value of <see cref="Has"/> for translations whose original has changed.</summary>
+    public const string HasOriginalChange = "originalChange";
+
     private readonly string? section;
     private readonly string? source;
     private readonly string? text;
@@ -13,6 +16,7 @@ public sealed class ArticleFilter
     private readonly string[] topics;
     private readonly string? language;
     private readonly string? maker;
+    private readonly string? originalId;
     private readonly string[] sectionNames;
     private readonly string sectionSlugs;
 
@@ -21,6 +25,7 @@ public sealed class ArticleFilter
         (section, source, text) = (Read(query, "section")?.Trim('/'), Read(query, "source"), Read(query, "text"));
         (authors, topics) = (ListSpellings(Read(query, "author")), ListSpellings(Read(query, "topic")));
         (language, maker) = (Read(query, "language"), Read(query, "by"));
+        originalId = Read(query, "translationOf");
         sectionNames = section?.Split('/', StringSplitOptions.TrimEntries) ?? [];
         sectionSlugs = SectionLimit.ToPath(sectionNames);
     }
@@ -30,16 +35,31 @@ public sealed class ArticleFilter
 
     public ArticleKind? Kind { get; private init; }
 
-    /// <summary><c>proposals</c>, <c>plans</c>, <c>pin</c> or null. <see cref="Matches"/> does not check it.</summary>
+    /// <summary>
+    /// <c>proposals</c>, <c>plans</c>, <c>pin</c>, <see cref="HasOriginalChange"/> or null. <see cref="Matches"/> does
+    /// not check it.
+    /// </summary>
     public string? Has { get; private init; }
 
+    private DateTimeOffset? PublishedSince { get; init; }
+
+    private DateTimeOffset? PublishedBefore { get; init; }
+
     /// <summary>Reads a query. An unknown value is an error, because an empty list would mislead.</summary>
-    public static Result<ArticleFilter> Parse(IQueryCollection query)
+    public static Result<ArticleFilter> Parse(IQueryCollection query, TimeZoneInfo? zone = null)
     {
+        var times = new Dictionary<string, DateTimeOffset?>();
+        foreach (var name in (string[])["publishedSince", "publishedBefore"])
+            if (
+                Read(query, name) is { } typed
+                && (times[name] = WallTime.Parse(typed, zone ?? TimeZoneInfo.Utc)) is null
+            )
+                return new Problem($"{name}: give a date like 2026-05-03, or an RFC 3339 time.");
         var (order, has, kind) = (Read(query, "order"), Read(query, "has"), Read(query, "kind"));
         var known = Enum.GetValues<ArticleKind>().Cast<ArticleKind?>().FirstOrDefault(one => IsSame($"{one}", kind));
         return order is not (null or "oldest" or "newest") ? new Problem("order: give oldest or newest.")
-            : has is not (null or "proposals" or "plans" or "pin") ? new Problem("has: give proposals, plans or pin.")
+            : has is not (null or "proposals" or "plans" or "pin" or HasOriginalChange)
+                ? new Problem("has: give proposals, plans, pin or originalChange.")
             : kind is not null && known is null
                 ? new Problem($"kind: give one of {string.Join(", ", Enum.GetNames<ArticleKind>())}.")
             : new ArticleFilter(query)
@@ -47,12 +67,16 @@ public sealed class ArticleFilter
                 IsNewestFirst = order == "newest",
                 Has = has,
                 Kind = known,
+                PublishedSince = times.GetValueOrDefault("publishedSince"),
+                PublishedBefore = times.GetValueOrDefault("publishedBefore"),
             };
     }
 
     /// <summary>Whether an article, last changed by this key, person or source, is in the list.</summary>
     public bool Matches(Article article, string? by) =>
         (Kind is null || article.Kind == Kind)
+        && !(article.FirstPublished < PublishedSince || article.FirstPublished >= PublishedBefore)
+        && (originalId is null || article.TranslationOf?.Id == originalId)
         && (maker is null || IsSame(by, maker))
         && (source is null || IsSame(article.Source.Name, source))
         && (authors is [] || article.Bylines.Any(byline => authors.Any(author => IsSame(byline.Name, author))))
@@ -77,6 +101,7 @@ public sealed class ArticleFilter
                 .Select(path => "section:" + path),
             .. GetLevels(article.Language, '-').Select(tag => "language:" + tag),
             .. article.Kind is null ? [] : new[] { $"kind:{article.Kind}" },
+            .. article.TranslationOf is { } original ? ["original:", "original:" + original.Id] : Array.Empty<string>(),
             "source:" + article.Source.Name,
             "by:" + by,
         ];
@@ -87,7 +112,8 @@ public sealed class ArticleFilter
     /// </summary>
     /// <param name="sections">A <see cref="SectionLimit"/> that applies too.</param>
     public IReadOnlyList<string> ChooseTerms(string? sections) =>
-        authors is not [] ? [.. authors.Select(author => "author:" + author)]
+        originalId is not null || Has == HasOriginalChange ? ["original:" + originalId]
+        : authors is not [] ? [.. authors.Select(author => "author:" + author)]
         : topics is not [] ? [.. topics.Select(topic => "topic:" + topic)]
         : maker is not null ? ["by:" + maker]
         : Kind is not null ? [$"kind:{Kind}"]

@@ -20,12 +20,14 @@ public sealed class PictureRules(SiteRecords records, TimeProvider time)
     /// <summary>Whether a published static page shows the picture, which then outlives its articles.</summary>
     public bool IsOnPublicPage(string mediumId) => ListOnPublicPages().Contains(mediumId);
 
-    /// <summary>Ids of the pictures that published static pages show.</summary>
+    /// <summary>Ids of the pictures and documents that published static pages have.</summary>
     public IEnumerable<string> ListOnPublicPages() =>
         records
             .List<StaticPage>(SiteRecordKinds.Page)
             .Values.Where(page => !page.IsDraft)
-            .SelectMany(page => page.Pictures, (_, picture) => picture.MediaId)
+            .SelectMany(page =>
+                page.Pictures.Select(picture => picture.MediaId).Concat(LinkedDocument.ListIds(page.Body))
+            )
             .OfType<string>();
 
     /// <summary>The picture as readers get it: null if its right has ended, else with the chosen focal point.</summary>
@@ -61,6 +63,7 @@ public sealed class PictureRules(SiteRecords records, TimeProvider time)
         {
             Body = body,
             Pictures = pictures,
+            SharePicture = Apply(article.SharePicture),
             Audio = [.. article.Audio.Where(audio => !HasEnded(audio.MediaId))],
             Videos =
             [

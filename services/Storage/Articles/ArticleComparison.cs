@@ -79,6 +79,7 @@ internal static partial class ArticleComparison
                 Path = null,
                 Edition = null,
                 SectionPath = null,
+                Documents = null,
                 Updated = default,
                 Names = [],
                 Source = article.Source with { Id = null },

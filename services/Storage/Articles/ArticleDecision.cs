@@ -73,7 +73,11 @@ internal static class ArticleDecision
                     : ArticleVersioning.Complete(
                         current,
                         command is Receive or Edit or TakeProposal
-                            ? ArticleSchedule.StopOverruled(before.Article, wanted)
+                            ? ArticleSchedule.StopOverruled(
+                                before.Article,
+                                wanted,
+                                command is Edit({ MergesPlans: true }, _)
+                            )
                             : wanted,
                         site,
                         now,
@@ -119,7 +123,7 @@ internal static class ArticleDecision
                     Story = story,
                 },
                 null,
-                "Linked to near copies of the same report"
+                "Linked to near copies or translations of the same report"
             ),
             DisplacePin(var place) => ArticleOrders.DisplacePin(stored, place),
             ApplyDue => ArticleSchedule.ApplyDue(stored, now),

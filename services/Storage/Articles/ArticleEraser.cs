@@ -114,10 +114,23 @@ internal sealed class ArticleEraser(
                 ),
         ];
 
-    private async Task DeleteUnusedAsync(IReadOnlyList<string> ids, bool keepsKills, CancellationToken cancellation)
+    /// <summary>Deletes a file unless an article has or had it. Returns whether it did.</summary>
+    public async Task<bool> DeleteUnusedAsync(string id, CancellationToken cancellation)
+    {
+        var isDeleted = await DeleteUnusedAsync([id], keepsKills: true, cancellation) > 0;
+        if (isDeleted)
+            await journal.NoteRemovalAsync(BackupPartNames.Pictures, cancellation);
+        return isDeleted;
+    }
+
+    private async Task<int> DeleteUnusedAsync(
+        IReadOnlyList<string> ids,
+        bool keepsKills,
+        CancellationToken cancellation
+    )
     {
         if (ids.Count == 0)
-            return;
+            return 0;
         // The index of uses knows no schedules and proposals.
         var (pending, tags) = (new HashSet<string>(), new List<string>());
         foreach (var subset in new[] { ArticleSubset.WithPlans, ArticleSubset.WithProposals })
@@ -143,6 +156,7 @@ internal sealed class ArticleEraser(
                 },
                 cancellation
             );
+        return tags.Count;
     }
 
     private static IEnumerable<string> ListMedia(StoredArticle stored) =>

@@ -37,7 +37,7 @@ internal static class ArticleListing
         // An empty list would say that there are no such articles.
         if (state is not null && !States.Contains(state))
             return TypedResults.Problem($"state: give one of {string.Join(", ", States)}.", statusCode: 400);
-        var parsed = ArticleFilter.Parse(request.Query);
+        var parsed = ArticleFilter.Parse(request.Query, site.Value.FindZone());
         if (parsed.Value is not { } filter)
             return TypedResults.Problem(parsed.Problem!.Detail, statusCode: 400);
         if (ArticleExport.ParseSince(since, site.Value) is not { } start)
@@ -59,6 +59,7 @@ internal static class ArticleListing
         )
         {
             var page = await ReadAsync(store, subsets, keys, position, count, now, cancellation);
+            var originals = await FindOriginalsAsync(store, page, cancellation);
             foreach (var stored in page)
             {
                 if (filter.IsNewestFirst && stored.StoredAt < start)
@@ -67,8 +68,13 @@ internal static class ArticleListing
                     return TypedResults.Ok(new ArticleListPage(found, position.ToCursor()));
                 position = position with { StoredAt = stored.StoredAt, Id = stored.Id };
                 var current = await editor.UpgradeAsync(stored, cancellation);
-                if (SectionLimit.Includes(sections, current.Article) && Matches(current, state, filter, now))
-                    found.Add(ToListed(current, now));
+                var change = FindOriginalChange(current, originals, now);
+                if (
+                    SectionLimit.Includes(sections, current.Article)
+                    && Matches(current, state, filter, now)
+                    && (change is not null || filter.Has != ArticleFilter.HasOriginalChange)
+                )
+                    found.Add(ToListed(current, now) with { OriginalChange = change });
             }
             if (page.Count < count)
                 return TypedResults.Ok(new ArticleListPage(found, null));
@@ -134,6 +140,27 @@ internal static class ArticleListing
             _ => true,
         }
         && filter.Matches(stored.Article, stored.ChangedBy);
+
+    private static async Task<IReadOnlyList<StoredArticle>> FindOriginalsAsync(
+        IArticleStore store,
+        List<StoredArticle> page,
+        CancellationToken cancellation
+    ) =>
+        page.Select(stored => stored.Article.TranslationOf?.Id).OfType<string>().Distinct().ToList() is [_, ..] ids
+            ? await store.FindAllAsync(ids, cancellation)
+            : [];
+
+    private static string? FindOriginalChange(
+        StoredArticle stored,
+        IReadOnlyList<StoredArticle> originals,
+        DateTimeOffset now
+    )
+    {
+        if (stored.Article.TranslationOf is not { } link)
+            return null;
+        var original = originals.FirstOrDefault(one => one.Id == link.Id);
+        return link.FindChange(original is null ? null : DeskRoutes.GetStateName(original, now), original?.TextVersion);
+    }
 
     private static DateTimeOffset? FindNextPlan(StoredArticle stored) =>
         stored.Plans.FirstOrDefault(plan => plan.Problem is null)?.Time;

@@ -30,6 +30,7 @@ internal static class ArticleMerge
         "alsoAs",
         "names",
         "importedVersion",
+        "documents",
         "path",
         "edition",
         "sectionPath",

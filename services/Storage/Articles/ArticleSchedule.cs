@@ -1,5 +1,6 @@
 using System.Text;
 using Broadsheet.Contracts;
+using Broadsheet.Text;
 
 namespace Broadsheet.Storage.Articles;
 
@@ -88,8 +89,25 @@ internal static class ArticleSchedule
         FindPlan(current, id).Then<StoredArticle>(plan => RemovePlan(current, plan));
 
     /// <summary>Stops the plans that would undo an unplanned change, so that its maker can be told at once.</summary>
-    public static StoredArticle StopOverruled(Article before, StoredArticle next) =>
-        StopPlans(next, plan => FindTakeover(next, plan) ?? FindConflict(plan, before, next.Article));
+    /// <param name="before">The article before the change.</param>
+    /// <param name="next">The article after it.</param>
+    /// <param name="mergesBodies">Whether a plan that changes other paragraphs takes the change in, and goes on.</param>
+    public static StoredArticle StopOverruled(Article before, StoredArticle next, bool mergesBodies)
+    {
+        var stopped = StopPlans(next, plan => FindTakeover(next, plan) ?? FindConflict(plan, before, next.Article));
+        return !mergesBodies ? stopped : stopped with { Plans = [.. next.Plans.Zip(stopped.Plans, Merge)] };
+
+        PlannedChange Merge(PlannedChange plan, PlannedChange judged) =>
+            (plan.Problem ?? FindTakeover(next, plan)) is null
+            && ListConflicts(plan, before, next.Article) is ["body"]
+            && BodyMerge.Merge(before.Body, plan.To.Body, next.Article.Body) is { } body
+                ? plan with
+                {
+                    To = plan.To with { Body = body },
+                    Fields = plan.GetFields(),
+                }
+                : judged;
+    }
 
     /// <summary>Stops each waiting plan for which there is a reason.</summary>
     public static StoredArticle StopPlans(StoredArticle current, Func<PlannedChange, string?> findReason) =>
@@ -119,7 +137,9 @@ internal static class ArticleSchedule
             : next.Change(
                 next.Article,
                 null,
-                next.Article.Expires <= now ? "The right to publish expired" : "The embargo ended"
+                next.Article.Expires <= now ? "The right to publish expired"
+                    : next.Article.UnpublishAt <= now ? "Its time on the site ended"
+                    : "The embargo ended"
             );
     }
 
@@ -149,16 +169,19 @@ internal static class ArticleSchedule
     private static string? FindTakeover(StoredArticle current, PlannedChange plan) =>
         current.IsKeptByDesk && !plan.IsDesk ? "The desk took the article over from its source." : null;
 
-    // Notes are merged, and a planned withdrawal holds however often the article left and returned before it.
     private static string? FindConflict(PlannedChange plan, Article before, Article after) =>
-        plan.GetFields()
-            .Except([ArticleMerge.Notes, ArticleMerge.Status])
-            .Intersect(ArticleMerge.FindChanges(before, after))
-            .Intersect(ArticleMerge.FindChanges(plan.To, after))
-            .ToList()
-            is { Count: > 0 } conflicts
+        ListConflicts(plan, before, after) is [_, ..] conflicts
             ? $"Meanwhile another change was made to: {string.Join(", ", conflicts)}."
             : null;
+
+    // Notes are merged, and a planned withdrawal holds however often the article left and returned before it.
+    private static List<string> ListConflicts(PlannedChange plan, Article before, Article after) =>
+        [
+            .. plan.GetFields()
+                .Except([ArticleMerge.Notes, ArticleMerge.Status])
+                .Intersect(ArticleMerge.FindChanges(before, after))
+                .Intersect(ArticleMerge.FindChanges(plan.To, after)),
+        ];
 
     /// <summary>The article with a plan, in place of one with the same id. It does not check their number.</summary>
     public static StoredArticle PutPlan(StoredArticle current, PlannedChange plan)

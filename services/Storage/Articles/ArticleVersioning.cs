@@ -21,11 +21,19 @@ internal static class ArticleVersioning
         Article? earlierText = null
     )
     {
+        if (wanted.Article.Status == ArticleStatus.Published && wanted.Article.UnpublishAt <= now)
+            wanted = wanted with
+            {
+                Article = wanted.Article with { Status = ArticleStatus.Withdrawn, UnpublishAt = null },
+            };
         var next = DateByRelease(current, SourceOrders.ApplyExpiry(wanted, now), now).Mask(now);
         var article = UpdateAddress(next.Article, current?.Article, site) with
         {
             Version = (current?.Article.Version ?? 0) + 1,
             Notes = CompleteNotes(current, next.Article, earlierText),
+            Documents = LinkedDocument.ListIds(next.Article.Body).ToList() is [_, ..] ids
+                ? ids.ConvertAll(id => new LinkedDocument { MediaId = id })
+                : null,
         };
         next = next with { Article = article, Revision = (current?.Revision ?? 0) + 1 };
         return MarkPublication(current, current is null ? next : ChooseVersion(current, next, now), now);
@@ -67,6 +75,10 @@ internal static class ArticleVersioning
             StoredAt = now,
             Announced = false,
             ContentVersion = isEdited ? null : current.ContentVersion ?? before.Version,
+            TextVersion =
+                CopySimilarity.HaveSameWords(before, after) && after.Notes.All(note => before.Notes.Any(note.IsSameAs))
+                    ? current.TextVersion
+                    : after.Version,
             EarlierTextVersion = FindReplacedText(current, after)?.Version ?? current.EarlierTextVersion,
             LastPublic = isHidden
                 ? current.LastPublic ?? (changes is [] or [ArticleMerge.Status] ? null : before)
@@ -120,7 +132,9 @@ internal static class ArticleVersioning
         return
         [
             .. next.Notes.Select(note =>
-                current?.Article.Notes.Any(note.IsSameAs) == true
+                current?.Article.Notes.Any(known =>
+                    note.IsSameAs(known) || (note.Version, note.Time) == (known.Version, known.Time)
+                ) == true
                     ? note with
                     {
                         Changes = note.ShowChanges == true ? note.Changes : null,

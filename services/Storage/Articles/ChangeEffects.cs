@@ -89,6 +89,12 @@ internal static class ChangeEffects
                 ("kind", current.Kind is not null && stated.Kind is null),
                 ("liveEnded", current.LiveEnded is not null && stated.LiveEnded is null),
                 ("keyPoints", current.KeyPoints is not null && stated.KeyPoints is null),
+                ("metaTitle", current.MetaTitle is not null && stated.MetaTitle is null),
+                ("metaDescription", current.MetaDescription is not null && stated.MetaDescription is null),
+                ("sharePicture", current.SharePicture is not null && stated.SharePicture is null),
+                ("canonicalUrl", current.CanonicalUrl is not null && stated.CanonicalUrl is null),
+                ("noIndex", current.NoIndex is not null && stated.NoIndex is null),
+                ("unpublishAt", current.UnpublishAt is not null && stated.UnpublishAt is null),
                 ("section", !current.Section.SequenceEqual(stated.Section)),
             }
                 .Where(member => member.IsCleared)
@@ -118,6 +124,8 @@ internal static class ChangeEffects
             yield return $"This text replaces the one that was planned for {replaced.Time:u}.";
         foreach (var stopped in FindStoppedPlans(before, after))
             yield return $"The plan {stopped.Id} for {stopped.Time:u} is stopped. {stopped.Problem}";
+        if (sent.UnpublishAt <= now)
+            yield return $"Its unpublishAt was {sent.UnpublishAt:u}, so readers do not get the article.";
         if (after.IsRecalled && !before.IsRecalled)
             yield return $"The article was public before. It is off the site until {after.Article.Embargo:u}.";
         if (after.StatusBeforeOrder is not null && before.StatusBeforeOrder is not null)

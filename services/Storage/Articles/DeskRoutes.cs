@@ -61,6 +61,7 @@ internal static class DeskRoutes
             Note = stored.ChangeNote,
             State = GetStateName(stored, now),
             WasPublic = stored.WasPublic,
+            TextVersion = stored.TextVersion,
             IsKeptByDesk = stored.IsKeptByDesk,
             IsWithdrawnBySource = stored.StatusBeforeOrder is not null,
             Proposals = stored.Others.Count(other => other.IsProposal),

@@ -11,6 +11,11 @@ internal static class ErasureRoutes
         routes.MapPost("/articles/samples", ListSamplesAsync);
         routes.MapGet("/articles/{id:length(16)}/erasure", GetScopeAsync);
         routes.MapPost("/articles/{id:length(16)}/erasure", EraseAsync);
+        routes.MapDelete("/articles/media/{id:length(32)}", async (string id, ArticleEraser eraser) =>
+            await eraser.DeleteUnusedAsync(id, CancellationToken.None)
+                ? Results.NoContent()
+                : Results.Problem("An article has this file, or had it in an earlier version.", statusCode: 409)
+        );
     }
 
     /// <summary>Makes endpoints with the parameter <c>id</c> treat an erased article as an unknown one.</summary>

@@ -75,7 +75,10 @@ internal static class LocalPictures
             Pictures =
             [
                 .. article
-                    .Pictures.Where(picture => !BodyPictures.Contains(article.Body, picture.Address))
+                    .Pictures.Where(picture =>
+                        (picture.Caption ?? picture.Credit) is not null
+                        || !BodyPictures.Contains(article.Body, picture.Address)
+                    )
                     .Select(picture =>
                         // An uploaded picture has no URL, so its id is all that names it.
                         picture with

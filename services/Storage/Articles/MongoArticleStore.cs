@@ -195,24 +195,7 @@ internal sealed class MongoArticleStore : IArticleStore
         string mediumId,
         CancellationToken cancellation,
         int limit = int.MaxValue
-    ) =>
-        await articles
-            .Find(
-                new BsonDocument(
-                    "$or",
-                    new BsonArray
-                    {
-                        new BsonDocument("article.pictures.mediaId", mediumId),
-                        new BsonDocument("article.videos.still.mediaId", mediumId),
-                        new BsonDocument("plans.to.pictures.mediaId", mediumId),
-                        new BsonDocument("plans.to.videos.still.mediaId", mediumId),
-                        new BsonDocument("others.article.pictures.mediaId", mediumId),
-                        new BsonDocument("others.article.videos.still.mediaId", mediumId),
-                    }
-                )
-            )
-            .Limit(limit)
-            .ToListAsync(cancellation);
+    ) => await articles.Find(MongoMediumUses.WhereArticleHas(mediumId)).Limit(limit).ToListAsync(cancellation);
 
     public async Task<IReadOnlyList<StoredArticle>> FindByStoryAsync(
         string story,

@@ -88,6 +88,7 @@ internal static class ReceivedCopies
             PinnedUntil = current.PinnedUntil,
             Notes = [.. current.Notes, .. received.Notes.Where(note => !current.Notes.Any(note.IsSameAs))],
             Story = received.Story ?? (StoryNames.IsGenerated(current.Story) ? current.Story : null),
+            TranslationOf = received.TranslationOf ?? current.TranslationOf,
             Names = [],
         };
     }

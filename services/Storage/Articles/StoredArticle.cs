@@ -80,6 +80,9 @@ internal sealed record StoredArticle
     /// <summary>The last version in which readers had other words than now; null if there is none.</summary>
     public int? EarlierTextVersion { get; init; }
 
+    /// <summary>The last version that changed the words or the notes; null if none did.</summary>
+    public int? TextVersion { get; init; }
+
     /// <summary>The article as readers last had it, if it is withdrawn and was edited since.</summary>
     public Article? LastPublic { get; init; }
 
@@ -101,6 +104,7 @@ internal sealed record StoredArticle
                 ? Article.Embargo
                 : null,
             StatusBeforeOrder is null ? Article.Expires : null,
+            Article.Status == ArticleStatus.Published ? Article.UnpublishAt : null,
             Plans.Where(plan => plan.Problem is null).Min(plan => (DateTimeOffset?)plan.Time),
         }
             .Min()

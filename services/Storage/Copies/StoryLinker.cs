@@ -5,8 +5,8 @@ using Microsoft.Extensions.Options;
 namespace Broadsheet.Storage.Copies;
 
 /// <summary>
-/// Links near copies of a report to one story. Runs after an article is stored, and repeats until nothing changes. Of
-/// two concurrent articles, in any process, at least the later one finds the other.
+/// Links near copies and translations to one story. Runs after an article is stored, and repeats until nothing changes.
+/// Of two concurrent articles, in any process, at least the later one finds the other.
 /// </summary>
 internal sealed class StoryLinker(
     IArticleStore store,
@@ -45,6 +45,8 @@ internal sealed class StoryLinker(
         CancellationToken cancellation
     )
     {
+        if (await FindTranslationChangesAsync(stored, cancellation) is [_, ..] translated)
+            return translated;
         if (stored.Bands.Count == 0 || stored.Article.Status != ArticleStatus.Published)
             return [];
         var candidates = await store.CopyIndex.FindSimilarAsync(
@@ -65,6 +67,23 @@ internal sealed class StoryLinker(
         {
             comparisonSlots.Release();
         }
+    }
+
+    // The original gets a story if it has none, and the translation follows it. Neither loses a story that it has.
+    private async Task<IReadOnlyList<(StoredArticle Member, string Story)>> FindTranslationChangesAsync(
+        StoredArticle stored,
+        CancellationToken cancellation
+    )
+    {
+        if (
+            stored.Article is not { TranslationOf: { } link, Story: null, Kill: null }
+            || await store.FindAsync(link.Id, cancellation) is not { Article.Kill: null } original
+            || original.Article.IsErased()
+        )
+            return [];
+        return original.Article.Story is { } story
+            ? [(stored, story)]
+            : [(original, StoryNames.ChooseName([original.Article]))];
     }
 
     private async Task<IReadOnlyList<(StoredArticle Member, string Story)>> CompareArticlesAsync(

@@ -17,6 +17,8 @@ internal sealed class MongoMediumUses(IMongoDatabase database) : IMediumUses
         "videos.still.mediaId",
         "videos.mediaId",
         "audio.mediaId",
+        "sharePicture.mediaId",
+        "documents.mediaId",
     ];
 
     private readonly UseIndex articles = new(
@@ -37,9 +39,22 @@ internal sealed class MongoMediumUses(IMongoDatabase database) : IMediumUses
     [
         "plans.to.pictures.mediaId",
         "plans.to.videos.still.mediaId",
+        "plans.to.sharePicture.mediaId",
         "others.article.pictures.mediaId",
         "others.article.videos.still.mediaId",
     ];
+
+    /// <summary>Selects the articles that have a medium now, in a schedule or in a copy.</summary>
+    public static BsonDocument WhereArticleHas(string mediumId) =>
+        new(
+            "$or",
+            new BsonArray(
+                MediaFields
+                    .Select(field => "article." + field)
+                    .Concat(PendingFields)
+                    .Select(field => new BsonDocument(field, mediumId))
+            )
+        );
 
     public async Task<bool> IsUsedAsync(string mediumId, CancellationToken cancellation)
     {

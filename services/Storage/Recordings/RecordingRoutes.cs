@@ -9,13 +9,14 @@ using Microsoft.Net.Http.Headers;
 
 namespace Broadsheet.Storage.Recordings;
 
-/// <summary>Serves recordings to readers, with ranges. The routes below <c>/articles</c> are for Ingestion.</summary>
+/// <summary>Serves recordings and documents, with ranges. The routes below <c>/articles</c> are for Ingestion.</summary>
 internal static class RecordingRoutes
 {
     public static void MapRecordings(this IEndpointRouteBuilder routes)
     {
+        var extensions = string.Join('|', Recording.DocumentTypes.Keys);
         routes.MapMethods(
-            "/media/{id:regex(^[0-9a-f]{{32}}$)}/{kind:regex(^(video|audio)$)}.{extension}",
+            $"/media/{MediaRoutes.Id}/{{name}}.{{extension:regex(^(mp4|webm|mp3|m4a|{extensions})$)}}",
             [HttpMethods.Get, HttpMethods.Head],
             ServeAsync
         );
@@ -26,6 +27,7 @@ internal static class RecordingRoutes
 
     private static async Task<IResult> ServeAsync(
         string id,
+        string extension,
         HttpContext context,
         RecordingStore store,
         IArticleStore articles,
@@ -33,17 +35,23 @@ internal static class RecordingRoutes
         CancellationToken cancellation
     )
     {
-        if (await store.FindAsync(id, cancellation) is not { } stored || stored.Facts.Url != context.Request.Path)
-            return Results.Problem("There is no such recording.", statusCode: StatusCodes.Status404NotFound);
-        if (rules.HasEnded(id) || await articles.MediumUses.IsWithdrawnAsync(id, cancellation))
+        if (
+            await store.FindAsync(id, cancellation) is not { } stored
+            || (stored.Facts.Url != context.Request.Path && stored.Facts.FindDocumentExtension() != extension)
+        )
+            return Results.Problem("There is no such file.", statusCode: StatusCodes.Status404NotFound);
+        if (rules.HasEnded(id) || await MediaRoutes.IsWithdrawnAsync(id, articles, rules, cancellation))
         {
             // Not cached, because the recording returns with its article.
             context.Response.Headers.CacheControl = "no-store";
-            return Results.Problem("This recording has been taken down.", statusCode: StatusCodes.Status410Gone);
+            return Results.Problem("This file has been taken down.", statusCode: StatusCodes.Status410Gone);
         }
         context.Response.Headers.CacheControl = MediaRoutes.LimitToRights(id, context.Response, TimeSpan.FromDays(1))
             ?? "public, max-age=31536000, immutable";
         MediaRoutes.AddCdnTags(id, context.Response);
+        // A PDF can hold script. A download is opened apart from the site's origin, and from editors' sessions.
+        if (stored.Facts.FindDocumentExtension() is not null)
+            context.Response.Headers.ContentDisposition = "attachment";
         return Results.Stream(
             store.Open(stored),
             stored.Facts.Type,
@@ -52,8 +60,8 @@ internal static class RecordingRoutes
         );
     }
 
-    private static async Task<IResult> SaveAsync(HttpContext context, RecordingStore store) =>
-        await store.SaveAsync(context.Request.Body, context.RequestAborted) is var saved && saved.Ok
+    private static async Task<IResult> SaveAsync(string? document, HttpContext context, RecordingStore store) =>
+        await store.SaveAsync(context.Request.Body, document, context.RequestAborted) is var saved && saved.Ok
             ? Results.Ok(saved.Value)
             : Results.Problem(saved.Problem.Detail, statusCode: saved.Problem.Status);
 

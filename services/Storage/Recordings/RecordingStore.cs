@@ -4,7 +4,10 @@ using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Storage.Recordings;
 
-/// <summary>Stores video and audio files without transcoding. New ones go to S3 if the site has a bucket.</summary>
+/// <summary>
+/// Stores video and audio files and documents as they are. New ones go to S3 if the site has a bucket. A parameter
+/// <c>document</c> is the name of a file that must be a document; null for one that must be a recording.
+/// </summary>
 internal sealed class RecordingStore(
     DocumentCollection<StoredRecording> recordings,
     DocumentCollection<LooseChunks> loose,
@@ -25,15 +28,19 @@ internal sealed class RecordingStore(
         new(files.GetStore(stored.IsInS3), stored.File, stored.Facts.Size);
 
     /// <summary>Stores a file while it arrives. The same file again changes nothing.</summary>
-    public async Task<Result<Recording>> SaveAsync(Stream content, CancellationToken cancellation)
+    public async Task<Result<Recording>> SaveAsync(Stream content, string? document, CancellationToken cancellation)
     {
         var first = await ChunkedFiles.ReadChunkAsync(content, cancellation);
-        if (!IsSupported(first))
-            return Unsupported;
+        if (CheckStart(first, document) is { } problem)
+            return problem;
         var upload = await files.BeginAsync(null, cancellation);
         try
         {
-            return await KeepAsync(upload, await WriteAsync(upload, first, content, cancellation), cancellation);
+            return await KeepAsync(
+                upload,
+                await WriteAsync(upload, document, first, content, cancellation),
+                cancellation
+            );
         }
         finally
         {
@@ -42,7 +49,11 @@ internal sealed class RecordingStore(
     }
 
     /// <summary>Makes a recording of a file that was sent in parts. Its chunks stay where they are.</summary>
-    public async Task<Result<Recording>> SaveUploadAsync(string uploadId, CancellationToken cancellation)
+    public async Task<Result<Recording>> SaveUploadAsync(
+        string uploadId,
+        string? document,
+        CancellationToken cancellation
+    )
     {
         // The response to an earlier request may have been lost.
         if (await files.FindOwnerAsync(uploadId, cancellation) is { } saved)
@@ -52,9 +63,8 @@ internal sealed class RecordingStore(
             return found.Problem!;
         var id = Convert.ToHexStringLower(upload.Digest, 0, 16);
         var first = (await files.GetStore(upload.IsInS3).ReadAsync(upload.Id, 0, cancellation))!;
-        var read = IsSupported(first)
-            ? await ReadFactsAsync(id, upload, first, upload.Received, cancellation)
-            : Unsupported;
+        var read = CheckStart(first, document)
+            ?? await ReadFactsAsync(id, upload, document, first, upload.Received, cancellation);
         await KeepAsync(upload, read, cancellation);
         // Not after an exception, so that an outage costs no second upload.
         await files.ReleaseAsync(upload);
@@ -86,6 +96,7 @@ internal sealed class RecordingStore(
 
     private async Task<Result<Recording>> WriteAsync(
         LooseChunks upload,
+        string? document,
         byte[] first,
         Stream rest,
         CancellationToken cancellation
@@ -105,18 +116,21 @@ internal sealed class RecordingStore(
             await chunks.WriteAsync(upload.Id, index++, chunk, cancellation);
         }
         var id = Convert.ToHexStringLower(hash.GetHashAndReset(), 0, 16);
-        return await ReadFactsAsync(id, upload, first, size, cancellation);
+        return await ReadFactsAsync(id, upload, document, first, size, cancellation);
     }
 
     private async Task<Result<Recording>> ReadFactsAsync(
         string id,
         LooseChunks upload,
+        string? document,
         byte[] first,
         long size,
         CancellationToken cancellation
     )
     {
         await using var file = new ChunkStream(files.GetStore(upload.IsInS3), upload.Id, size);
+        if (document is not null)
+            return await DocumentReader.ReadAsync(id, document, first, file, cancellation);
         return Mp4Reader.Detect(first) ? await Mp4Reader.ReadAsync(id, file, cancellation)
             : WebmReader.Detect(first) ? WebmReader.Read(id, first, size)
             : await Mp3Reader.ReadAsync(id, file, cancellation);
@@ -137,6 +151,10 @@ internal sealed class RecordingStore(
         return read;
     }
 
-    private static bool IsSupported(byte[] first) =>
-        Mp4Reader.Detect(first) || WebmReader.Detect(first) || Mp3Reader.Detect(first);
+    private static Problem? CheckStart(byte[] first, string? document)
+    {
+        if (document is not null)
+            return DocumentReader.Detect(first) ? null : DocumentReader.Unsupported;
+        return Mp4Reader.Detect(first) || WebmReader.Detect(first) || Mp3Reader.Detect(first) ? null : Unsupported;
+    }
 }

@@ -24,10 +24,12 @@ internal static class UploadRoutes
                 ? Results.Stream(store.Open(file.Value), enableRangeProcessing: true)
                 : Fail(file.Problem!)
         );
-        uploads.MapPost("/{id}/recording", async (string id, RecordingStore store, CancellationToken cancellation) =>
-            await store.SaveUploadAsync(id, cancellation) is var saved && saved.Ok
-                ? Results.Ok(saved.Value)
-                : Fail(saved.Problem!)
+        uploads.MapPost(
+            "/{id}/recording",
+            async (string id, string? document, RecordingStore store, CancellationToken cancellation) =>
+                await store.SaveUploadAsync(id, document, cancellation) is var saved && saved.Ok
+                    ? Results.Ok(saved.Value)
+                    : Fail(saved.Problem!)
         );
     }
 

@@ -31,6 +31,14 @@ internal static class ArticleDocument
             Kind = article.Kind,
             LiveEnded = article.LiveEnded,
             KeyPoints = article.KeyPoints,
+            MetaTitle = article.MetaTitle,
+            MetaDescription = article.MetaDescription,
+            SharePicture = article.SharePicture,
+            CanonicalUrl = article.CanonicalUrl,
+            NoIndex = article.NoIndex,
+            UnpublishAt = article.UnpublishAt,
+            TranslationOf = article.TranslationOf,
+
             Source = new SourceRequest
             {
                 Name = article.Source.Name,

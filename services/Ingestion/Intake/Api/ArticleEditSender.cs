@@ -29,7 +29,14 @@ internal sealed class ArticleEditSender(
         SendAsync(id, request, (article, changes) =>
             ArticlePatch
                 .Apply(article, patch.Patch, site.Value, time.Now(), changes)
-                .Then<ArticleEdit>(edit => edit with { Note = patch.Note, Time = patch.Time })
+                .Then<ArticleEdit>(edit =>
+                    edit with
+                    {
+                        Note = patch.Note,
+                        Time = patch.Time,
+                        MergesPlans = patch.MergesPlans,
+                    }
+                )
         );
 
     /// <summary>Replaces the article as a whole.</summary>
@@ -126,7 +133,10 @@ internal sealed class ArticleEditSender(
         if (await rendering.CheckFormerUrlsAsync(added, edit.Sections, cancellation) is { } taken)
             return taken;
         // Pictures that are sent again unchanged get another chance to arrive.
-        if (next.Body == current.Body && edit.Fields?.Any(field => field is "pictures" or "videos") != true)
+        if (
+            next.Body == current.Body
+            && edit.Fields?.Any(field => field is "pictures" or "videos" or "sharePicture") != true
+        )
             return await storage.EditAsync(current.Id, edit, cancellation);
         try
         {

@@ -37,6 +37,13 @@ internal static class ArticlePatch
         ["kind"] = (current, patched) => current with { Kind = patched.Kind },
         ["liveEnded"] = (current, patched) => current with { LiveEnded = patched.LiveEnded },
         ["keyPoints"] = (current, patched) => current with { KeyPoints = patched.KeyPoints },
+        ["metaTitle"] = (current, patched) => current with { MetaTitle = patched.MetaTitle },
+        ["metaDescription"] = (current, patched) => current with { MetaDescription = patched.MetaDescription },
+        ["sharePicture"] = (current, patched) => current with { SharePicture = patched.SharePicture },
+        ["canonicalUrl"] = (current, patched) => current with { CanonicalUrl = patched.CanonicalUrl },
+        ["noIndex"] = (current, patched) => current with { NoIndex = patched.NoIndex },
+        ["unpublishAt"] = (current, patched) => current with { UnpublishAt = patched.UnpublishAt },
+        ["translationOf"] = (current, patched) => current with { TranslationOf = patched.TranslationOf },
         ["status"] = (current, patched) => current with { Status = patched.Status },
         ["source"] = (current, patched) => current with { Source = patched.Source with { Id = current.Source.Id } },
         ["notes"] = (current, patched) => current with { Notes = patched.Notes },
@@ -62,14 +69,14 @@ internal static class ArticlePatch
         Merge(document, patch);
         document["updated"] = before["updated"]?.DeepClone();
         return ArticleRequest
-            .Parse(JsonSerializer.SerializeToUtf8Bytes(document, JsonDefaults.Options), site.TimeZone)
+            .ParseStrictly(JsonSerializer.SerializeToUtf8Bytes(document, JsonDefaults.Options), site.TimeZone)
             .Then(sent =>
                 CreateEdit(
                     current,
                     sent,
                     // A value that is sent back as it was read is not cleaned again.
                     named.FindAll(name => !JsonNode.DeepEquals(before[name], document[name])),
-                    ArticleNotes.Clean(sent.Notes, current.Notes, current.Language, now),
+                    ArticleNotes.Replace(current, sent.Notes, now),
                     site,
                     now,
                     changes,
@@ -100,6 +107,7 @@ internal static class ArticlePatch
         {
             FirstPublished = sent.FirstPublished ?? current.FirstPublished,
             FormerUrls = sent.FormerUrls ?? current.FormerUrls,
+            TranslationOf = sent.TranslationOf ?? current.TranslationOf,
             Unknown = null,
         };
         var (before, after) = (ToJson(ArticleDocument.FromArticle(current)), ToJson(sent));
@@ -121,6 +129,10 @@ internal static class ArticlePatch
     {
         if (isPatch && fields.Contains("slug") && PlainText.ToLine(sent.Slug) is { } words && Slug.Create(words) is "")
             return new Problem("slug: give letters or digits, like bridge-closed, or null for the headline's words.");
+        if (isPatch && ArticleMetadata.ListFaults(sent.ToDraft()).FirstOrDefault() is ({ } field, var remedy))
+            return new Problem($"{field}: the value cannot be used. {remedy}");
+        if (isPatch && fields.Contains("unpublishAt") && sent.UnpublishAt <= now)
+            return new Problem("unpublishAt: this time has passed. Give a later one, or set status to Withdrawn.");
         var isRedated = fields.Contains("firstPublished");
         if (isRedated && ArticleNormalizer.IsComing(sent.FirstPublished, now) && sent.FirstPublished != sent.Embargo)
             return new Problem("firstPublished: this time has not come yet. To schedule the article, set embargo.");

@@ -27,7 +27,10 @@ internal static class ArticleReadApi
             .WithMetadata(
                 new ApiParameter("order", "oldest (the default) or newest first."),
                 new ApiParameter("state", "published, embargoed, scheduled, withdrawn, killed; or review, rejected."),
-                new ApiParameter("has", "One of proposals, plans, pin."),
+                new ApiParameter("has", "One of proposals, plans, pin, originalChange."),
+                new ApiParameter("translationOf", "Id of an article, for its translations."),
+                new ApiParameter("publishedSince", "The earliest time of first publication: a date, or RFC 3339."),
+                new ApiParameter("publishedBefore", "A date or a time before which articles were first published."),
                 new ApiParameter("section", "A section with its subsections: news/local or News / Local."),
                 new ApiParameter("author", "A name in the bylines."),
                 new ApiParameter("topic", "Name of a topic."),

@@ -61,6 +61,12 @@ internal sealed record ArticleReceipts(
     /// <summary>Time at which its source ends the right to publish it.</summary>
     public DateTimeOffset? Expires { get; init; }
 
+    /// <summary>The last version that changed the words or the notes; null if none did.</summary>
+    public int? TextVersion { get; init; }
+
+    /// <summary>Whether a translation's original was <c>corrected</c>, <c>withdrawn</c> or <c>killed</c>.</summary>
+    public string? OriginalChange { get; init; }
+
     /// <summary>Its pinned place at the top of the home page, from 1.</summary>
     public int? Pin { get; init; }
 

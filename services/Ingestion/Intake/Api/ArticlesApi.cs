@@ -156,6 +156,13 @@ internal static class ArticlesApi
                 StoppedPlans = state?.StoppedPlans,
                 IsWithdrawnBySource = state?.IsWithdrawnBySource,
                 Expires = state?.Article.Expires,
+                TextVersion = state?.TextVersion,
+                OriginalChange =
+                    state?.Article.TranslationOf is { } original
+                    && await storage.FindStateAsync(original.Id, cancellation) is var found
+                    && found.Problem?.Status is null or StatusCodes.Status404NotFound
+                        ? original.FindChange(found.Value?.State, found.Value?.TextVersion)
+                        : null,
                 Pin = state?.Article.Pin,
                 PinnedUntil = state?.Article.PinnedUntil,
                 Kill = state?.Article.Kill,

@@ -6,10 +6,10 @@ using Broadsheet.Ingestion.Intake.Articles;
 namespace Broadsheet.Ingestion.Intake.Api;
 
 /// <summary>
-/// A client's request to change single members: a merge patch with two more members, <c>note</c> (the reason, for the
-/// desk) and <c>time</c> (when to make the change).
+/// A client's request to change single members: a merge patch with three more members, <c>note</c> (the reason, for
+/// the desk), <c>time</c> (when to make the change) and <c>mergesPlans</c>.
 /// </summary>
-internal sealed record EditRequest(JsonObject Patch, string? Note, DateTimeOffset? Time)
+internal sealed record EditRequest(JsonObject Patch, string? Note, DateTimeOffset? Time, bool MergesPlans)
 {
     // A patch with the same member twice is ambiguous.
     private static readonly JsonDocumentOptions Strict = new() { AllowDuplicateProperties = false, MaxDepth = 32 };
@@ -33,14 +33,18 @@ internal sealed record EditRequest(JsonObject Patch, string? Note, DateTimeOffse
         if (content is not JsonObject patch)
             return new Problem("Send a JSON object with the members to change.");
         var (note, time) = (patch["note"]?.ToString(), patch["time"]?.ToString());
+        if (patch["mergesPlans"]?.GetValueKind() is not (null or JsonValueKind.True or JsonValueKind.False))
+            return new Problem("mergesPlans: give true or false.");
+        var mergesPlans = (bool?)patch["mergesPlans"] ?? false;
+        patch.Remove("mergesPlans");
         patch.Remove("note");
         patch.Remove("time");
         if (ArticleNotes.CheckReason(note) is { } tooLong)
             return tooLong;
         if (time is null)
-            return new EditRequest(patch, note, null);
+            return new EditRequest(patch, note, null, mergesPlans);
         return WallTime.Parse(time, zone) is { } parsed
-            ? new EditRequest(patch, note, parsed)
+            ? new EditRequest(patch, note, parsed, mergesPlans)
             : new Problem("time: give an RFC 3339 time, for example 2026-05-03T12:00:00Z.");
     }
 }

@@ -42,6 +42,29 @@ internal static class ArticleNotes
                 ),
         ];
 
+    /// <summary>The notes that replace an article's. One with the time of a missing note is that note, edited.</summary>
+    public static IReadOnlyList<ArticleNote> Replace(
+        Article article,
+        IReadOnlyList<NoteRequest>? notes,
+        DateTimeOffset now
+    )
+    {
+        var sent = Clean(notes, article.Notes, article.Language, now);
+        var missing = article.Notes.Where(note => !sent.Any(note.IsSameAs)).ToList();
+        return
+        [
+            .. sent.Select(note =>
+                note.Version == 0 && missing.Find(known => known.Time == note.Time) is { } edited
+                    ? note with
+                    {
+                        Version = edited.Version,
+                        Changes = edited.Changes,
+                    }
+                    : note
+            ),
+        ];
+    }
+
     /// <summary>The notes of an article with more that a client sends. None is removed or repeated.</summary>
     public static IReadOnlyList<ArticleNote> Add(Article article, IReadOnlyList<NoteRequest>? notes, DateTimeOffset now)
     {

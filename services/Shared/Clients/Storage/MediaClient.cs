@@ -87,15 +87,28 @@ public sealed class MediaClient(IHttpClientFactory clients)
     }
 
     /// <summary>Stores an MP4, WebM or MP3 file. Status 415: it is none. Status 422: it is damaged.</summary>
-    public Task<Result<Recording>> UploadRecordingAsync(Stream content, CancellationToken cancellation) =>
+    /// <remarks>With the name of a <paramref name="document"/>, the file must be a PDF or office document.</remarks>
+    public Task<Result<Recording>> UploadRecordingAsync(
+        Stream content,
+        CancellationToken cancellation,
+        string? document = null
+    ) =>
         SendAsync<Recording>(
-            new(HttpMethod.Post, "/articles/recordings", new StreamContent(content))
+            new(
+                HttpMethod.Post,
+                "/articles/recordings" + (document is null ? "" : QueryString.Create("document", document).Value),
+                new StreamContent(content)
+            )
             {
                 Timeout = Recording.UploadTimeout,
                 ExplainedStatuses = [503, 507],
             },
             cancellation
         );
+
+    /// <summary>Deletes a file. Status 409: an article has it, or had it in an earlier version.</summary>
+    public Task<Problem?> DeleteUnusedAsync(string id, CancellationToken cancellation) =>
+        ExecuteAsync(new(HttpMethod.Delete, $"/articles/media/{Uri.EscapeDataString(id)}"), cancellation);
 
     /// <summary>Deletes a recording. Returns null, or why it was not deleted.</summary>
     public Task<Problem?> DeleteRecordingAsync(string id, CancellationToken cancellation) =>

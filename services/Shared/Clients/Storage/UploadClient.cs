@@ -39,9 +39,9 @@ public sealed class UploadClient(IHttpClientFactory clients) : ServiceClient(cli
         );
 
     /// <summary>Makes a recording of a complete upload. It is rejected as a whole file would be.</summary>
-    public Task<Result<Recording>> SaveRecordingAsync(string id, CancellationToken cancellation) =>
+    public Task<Result<Recording>> SaveRecordingAsync(string id, string? document, CancellationToken cancellation) =>
         SendAsync<Recording>(
-            Create(HttpMethod.Post, $"/articles/uploads/{id}/recording") with
+            Create(HttpMethod.Post, $"/articles/uploads/{id}/recording{document:document}") with
             {
                 Timeout = Recording.UploadTimeout,
             },

@@ -109,7 +109,7 @@ public static class ArticleNormalizer
         var first = KeepIfPlausible(draft.FirstPublished, now) ?? KeepIfPlausible(draft.Updated, now) ?? now;
         var updated = KeepIfPlausible(draft.Updated, now) ?? first;
         changes?.AddRange(cleaned.Value.Changes.Concat(DescribeCuts(draft)));
-        return new Article
+        var article = new Article
         {
             Id = ArticleIdentity.GetId(defaults.Key, draft.Guid, address, headline ?? "", idText),
             Names = ArticleIdentity.GetNames(draft.Guid, address),
@@ -144,6 +144,7 @@ public static class ArticleNormalizer
             KeyPoints = CleanLines(draft.KeyPoints, MaxLine, MaxKeyPoints) is { Count: > 0 } points ? points : null,
             Source = CreateSource(draft, defaults, address),
         };
+        return ArticleMetadata.AddTo(article, draft, changes);
     }
 
     /// <summary>Whether a time is still to come. The sender's clock may be a little fast.</summary>

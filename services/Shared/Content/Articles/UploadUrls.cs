@@ -10,12 +10,10 @@ namespace Broadsheet.Content.Articles;
 public static partial class UploadUrls
 {
     /// <summary>
-    /// Makes <c>src="/media/ID"</c> absolute. In an agency's article the cleaner would point it to the agency.
+    /// Makes <c>/media/ID</c> absolute. In an agency's article the cleaner would point it to the agency.
     /// </summary>
     public static string? Resolve(string? body, SiteOptions site) =>
-        body is null
-            ? null
-            : RelativeUpload().Replace(body, _ => $" src=\"{WebUtility.HtmlEncode(site.AddressOf("/media/"))}");
+        body is null ? null : RelativeUpload().Replace(body, _ => WebUtility.HtmlEncode(site.AddressOf("/media/")));
 
     /// <summary>
     /// The absolute URL of a video or an audio file, and its id if it is one of this site's recordings. The same path
@@ -36,6 +34,6 @@ public static partial class UploadUrls
             : (resolved, null);
     }
 
-    [GeneratedRegex(" src=\"/media/(?=[0-9a-f]{32}[\"/])", RegexOptions.None, RegexTimeout.Milliseconds)]
+    [GeneratedRegex("(?<= (?:src|href)=\")/media/(?=[0-9a-f]{32}[\"/])", RegexOptions.None, RegexTimeout.Milliseconds)]
     private static partial Regex RelativeUpload();
 }

@@ -184,6 +184,10 @@ public sealed partial class PictureAttacher(
                 ),
                 .. inText,
             ],
+            SharePicture =
+                article.SharePicture is { MediaId: { } id } shared && media.TryGetValue(id, out var found)
+                    ? WithMedia(shared, found)
+                    : null,
             Videos =
             [
                 .. article.Videos.Select(video =>
@@ -227,6 +231,7 @@ public sealed partial class PictureAttacher(
                     .OfType<string>()
                     .Select(address => new PictureRequest(address, address, null))
             )
+            .Concat(article.SharePicture?.MediaId is { } shared ? [new PictureRequest(shared, null, null)] : [])
             .DistinctBy(wish => wish.Key);
 
     private static IEnumerable<string> AddressesIn(string body) =>

@@ -80,6 +80,20 @@ public sealed record ArticleDraft
     /// <summary>A sentence each.</summary>
     public IReadOnlyList<string> KeyPoints { get; init; } = [];
 
+    public string? MetaTitle { get; init; }
+
+    public string? MetaDescription { get; init; }
+
+    public Picture? SharePicture { get; init; }
+
+    public string? CanonicalUrl { get; init; }
+
+    public bool? NoIndex { get; init; }
+
+    public DateTimeOffset? UnpublishAt { get; init; }
+
+    public Original? TranslationOf { get; init; }
+
     public string? SourceName { get; init; }
 
     /// <summary>

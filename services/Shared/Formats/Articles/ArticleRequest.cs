@@ -8,6 +8,18 @@ namespace Broadsheet.Formats.Articles;
 /// <summary>An article as a client sends it. A headline is required, and a body, a picture or a video.</summary>
 public sealed record ArticleRequest
 {
+    // Release 0.3 ignored these, so it accepted articles with any value in them.
+    private static readonly string[] ForgivenFields =
+    [
+        "metaTitle",
+        "metaDescription",
+        "sharePicture",
+        "canonicalUrl",
+        "noIndex",
+        "unpublishAt",
+        "translationOf",
+    ];
+
     /// <summary>
     /// The client's identifier of the article. Sending the same guid again corrects the article.
     /// </summary>
@@ -86,6 +98,27 @@ public sealed record ArticleRequest
     /// <summary>Key points of the article, a sentence each, ten at most.</summary>
     public IReadOnlyList<string>? KeyPoints { get; init; }
 
+    /// <summary>The title for search engines and link previews; the headline if left out.</summary>
+    public string? MetaTitle { get; init; }
+
+    /// <summary>The description for search engines and link previews; the standfirst if left out.</summary>
+    public string? MetaDescription { get; init; }
+
+    /// <summary>An uploaded picture for link previews, by its <c>mediaId</c>; the lead picture if left out.</summary>
+    public Picture? SharePicture { get; init; }
+
+    /// <summary>The absolute URL that search engines are to prefer, such as that of a first publication.</summary>
+    public string? CanonicalUrl { get; init; }
+
+    /// <summary>Whether search engines are asked to leave the article out.</summary>
+    public bool? NoIndex { get; init; }
+
+    /// <summary>Time at which the article is unpublished (RFC 3339).</summary>
+    public DateTimeOffset? UnpublishAt { get; init; }
+
+    /// <summary>The article that this one translates, and the version that it follows.</summary>
+    public Original? TranslationOf { get; init; }
+
     /// <summary>Source of the article; the site itself if left out.</summary>
     public SourceRequest? Source { get; init; }
 
@@ -107,7 +140,34 @@ public sealed record ArticleRequest
     /// <summary>Reads a request, or says what is wrong with it.</summary>
     /// <param name="json">The request.</param>
     /// <param name="timeZone">Time zone of the publication (<c>Site:TimeZone</c>), if it is known.</param>
-    public static Result<ArticleRequest> Parse(byte[] json, string? timeZone) =>
+    public static Result<ArticleRequest> Parse(byte[] json, string? timeZone)
+    {
+        var parsed = ParseStrictly(json, timeZone);
+        if (parsed.Ok || JsonInput.Parse<Dictionary<string, JsonElement>>(json).Value is not { } fields)
+            return parsed;
+        var unreadable = fields
+            .Where(field => ForgivenFields.Contains(field.Key, StringComparer.OrdinalIgnoreCase))
+            .Where(field => !ParseStrictly(Serialize([field]), timeZone).Ok)
+            .ToList();
+        return unreadable is []
+            ? parsed
+            : ParseStrictly(
+                    Serialize(fields.ExceptBy(unreadable.Select(field => field.Key), field => field.Key)),
+                    timeZone
+                )
+                .Then<ArticleRequest>(sent =>
+                    sent with
+                    {
+                        Unknown = unreadable.Concat(sent.Unknown ?? []).ToDictionary(),
+                    }
+                );
+
+        static byte[] Serialize(IEnumerable<KeyValuePair<string, JsonElement>> some) =>
+            JsonSerializer.SerializeToUtf8Bytes(some.ToDictionary());
+    }
+
+    /// <summary>Reads a request in which every known field must be readable.</summary>
+    public static Result<ArticleRequest> ParseStrictly(byte[] json, string? timeZone) =>
         SourcePlace
             .Assume(SourcePlace.FindByTimeZone(timeZone) ?? SourcePlace.Utc, () =>
                 JsonInput.Parse<ArticleRequest>(json, SourcePlace.Current?.Zone)
@@ -148,6 +208,13 @@ public sealed record ArticleRequest
             Kind = Kind,
             LiveEnded = LiveEnded,
             KeyPoints = WithoutNulls(KeyPoints),
+            MetaTitle = MetaTitle,
+            MetaDescription = MetaDescription,
+            SharePicture = SharePicture,
+            CanonicalUrl = CanonicalUrl,
+            NoIndex = NoIndex,
+            UnpublishAt = UnpublishAt,
+            TranslationOf = TranslationOf,
             SourceName = Source?.Name,
             Address = Source?.Address,
             Rights = Source?.Rights,

@@ -1,0 +1,54 @@
+using Broadsheet.Contracts;
+using Broadsheet.Formats.Articles;
+using Broadsheet.Site;
+using Broadsheet.Text;
+
+namespace Broadsheet.Content.Articles;
+
+/// <summary>Cleans the fields of an article that are about it, and that its page does not show.</summary>
+public static class ArticleMetadata
+{
+    private const int MaxTitle = 300;
+    private const int MaxDescription = 500;
+    private const int MaxAlt = 2_000;
+
+    /// <summary>The fields that cannot be used, each with a sentence that says what to give.</summary>
+    public static IEnumerable<(string Field, string Remedy)> ListFaults(ArticleDraft draft)
+    {
+        if (!string.IsNullOrWhiteSpace(draft.CanonicalUrl) && WebAddress.Resolve(draft.CanonicalUrl) is null)
+            yield return ("canonicalUrl", "Give a whole URL that begins with https://.");
+        if (draft.SharePicture is { } picture && !Rendition.IsMediumId(picture.MediaId))
+            yield return ("sharePicture", "Give the mediaId of a picture in the media library.");
+        if (draft.TranslationOf is { } original && !IsValid(original))
+            yield return ("translationOf", "Give the id and the version of an article.");
+    }
+
+    /// <summary>The article with the usable fields of a draft. <paramref name="changes"/> names the others.</summary>
+    internal static Article AddTo(Article article, ArticleDraft draft, List<string>? changes)
+    {
+        changes?.AddRange(ListFaults(draft).Select(fault => $"{fault.Field}: ignored. {fault.Remedy}"));
+        return article with
+        {
+            MetaTitle = Cut("metaTitle", draft.MetaTitle, MaxTitle),
+            MetaDescription = Cut("metaDescription", draft.MetaDescription, MaxDescription),
+            SharePicture =
+                draft.SharePicture is { } picture && Rendition.IsMediumId(picture.MediaId)
+                    ? new() { MediaId = picture.MediaId, Alt = PlainText.ToLine(picture.Alt, MaxAlt) }
+                    : null,
+            CanonicalUrl = WebAddress.Resolve(draft.CanonicalUrl)?.AbsoluteUri,
+            NoIndex = draft.NoIndex is true ? true : null,
+            UnpublishAt = draft.UnpublishAt?.TruncateToMilliseconds(),
+            TranslationOf = draft.TranslationOf is { } original && IsValid(original) ? original : null,
+        };
+
+        string? Cut(string field, string? text, int length)
+        {
+            if (PlainText.ToLine(text, 2 * length)?.Length > length)
+                changes?.Add($"{field}: cut to {length} characters.");
+            return PlainText.ToLine(text, length);
+        }
+    }
+
+    private static bool IsValid(Original original) =>
+        original is { Id.Length: 16, Version: > 0 } && original.Id.All(char.IsAsciiLetterOrDigit);
+}

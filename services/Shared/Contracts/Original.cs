@@ -1,0 +1,25 @@
+namespace Broadsheet.Contracts;
+
+/// <summary>The article that a translation was made from.</summary>
+public sealed record Original
+{
+    /// <summary>The <c>originalChange</c> of a translation whose original has other words, or a new note.</summary>
+    public const string Corrected = "corrected";
+
+    /// <summary>Id of the article.</summary>
+    public required string Id { get; init; }
+
+    /// <summary>The version that the translation follows.</summary>
+    public required int Version { get; init; }
+
+    /// <summary>What has become of it since: <c>corrected</c>, <c>withdrawn</c>, <c>killed</c>, or null.</summary>
+    /// <param name="state">Its state now; null if it is gone.</param>
+    /// <param name="textVersion">Its <see cref="ArticleState.TextVersion"/>.</param>
+    public string? FindChange(string? state, int? textVersion) =>
+        state switch
+        {
+            null => ArticleStates.Killed,
+            ArticleStates.Killed or ArticleStates.Withdrawn => state,
+            _ => textVersion > Version ? Corrected : null,
+        };
+}
