@@ -54,7 +54,7 @@ internal static class NewsroomRoutes
     private static bool IsPreview(PathString path) =>
         path.Value!.ToLowerInvariant().Split('/', StringSplitOptions.RemoveEmptyEntries)
             is [ReservedPaths.Newsroom, "preview", _]
-                or [ReservedPaths.Newsroom, "drafts", _, "preview"]
+                or [ReservedPaths.Newsroom, "drafts" or "fronts", _, "preview"]
                 or [ReservedPaths.Newsroom, "settings", "preview"];
 
     // The last three are the names under which other systems have feeds. Rendering redirects them.

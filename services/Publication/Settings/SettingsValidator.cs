@@ -30,6 +30,7 @@ internal static class SettingsValidator
         ?? Label("css", CheckText(own.Css, MaxCss, hasLines: true))
         ?? Label("footer", CheckText(own.Footer, MaxText, hasLines: true))
         ?? Label("rights", CheckText(own.Rights, MaxSentence))
+        ?? Label("interfaceText", CheckInterfaceText(own.InterfaceText))
         ?? CheckList("menu", own.Menu, CheckLink)
         ?? CheckList("links", own.Links, CheckLink)
         ?? CheckList("editions", own.Editions, CheckEdition)
@@ -67,6 +68,9 @@ internal static class SettingsValidator
                         Label($"{field}, number {index + 1}", entry is null ? "give an object." : check(entry))
                 )
                 .FirstOrDefault(problem => problem is not null);
+
+    private static string? CheckInterfaceText(Dictionary<string, Dictionary<string, string>>? texts) =>
+        texts?.Count > MaxEntries ? $"give at most {MaxEntries} languages." : ReaderText.FindProblem(texts ?? []);
 
     private static string? CheckLink(Site.LinkOptions link) =>
         CheckText(link.Address, MaxText)

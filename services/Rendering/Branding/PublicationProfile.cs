@@ -24,8 +24,7 @@ internal sealed class PublicationProfile
     private static readonly string[] ClassesOfArticles =
     [
         .. "about authors body breadcrumb byline comment company corrected credit dateline embed filters".Split(' '),
-        .. "found".Split(' '),
-        .. "heading leading".Split(' '),
+        .. "found heading leading shots".Split(' '),
         .. "media named notes number pages pills points quoted rows share split story tall turn updated wide".Split(
             ' '
         ),
@@ -35,7 +34,7 @@ internal sealed class PublicationProfile
     private static readonly string[] ClassesOfTexts =
     [
         .. "about comment company corrected credit dateline embed leading media number points quoted share".Split(' '),
-        .. "split story tall turn updated wide".Split(' '),
+        .. "dated few shots split story tall tier turn updated wide".Split(' '),
     ];
 
     // Classes that no article has.
@@ -43,7 +42,7 @@ internal sealed class PublicationProfile
     [
         .. "authors beside columns continued corrected dark day feature filters found front front-page full".Split(' '),
         .. "gallery heading large latest lead minor mirrored named notice opening opinion plain".Split(' '),
-        .. "ranked rows strip sublinks thumbs view".Split(' '),
+        .. "dated few ranked rows strip sublinks thumbs tier view".Split(' '),
     ];
 
     // By language. Pages ask for them hundreds of times.
@@ -227,10 +226,22 @@ internal sealed class PublicationProfile
         ];
 
     /// <summary>Texts in the language, with times in the publication's zone; null if there are none.</summary>
-    public UiStrings? FindStrings(string language) =>
-        UiStrings.Find(language) is { } found
+    public UiStrings? FindStrings(string language)
+    {
+        if (site.InterfaceText.Count > 0 && (FindOwnText(language) ?? FindOwnText(language.Split('-')[0])) is { } own)
+            return strings.GetOrAdd("own " + own, _ =>
+                UiStrings.Create(own, site.InterfaceText[own]) with
+                {
+                    Zone = Zone,
+                }
+            );
+        return UiStrings.Find(language) is { } found
             ? strings.GetOrAdd(found.Language, _ => found with { Zone = Zone })
             : null;
+
+        string? FindOwnText(string tag) =>
+            site.InterfaceText.Keys.FirstOrDefault(known => known.Equals(tag, StringComparison.OrdinalIgnoreCase));
+    }
 
     /// <summary>Weight of a source, from -5 to 5.</summary>
     public int WeightOf(string source) => site.Sources.GetValueOrDefault(source);

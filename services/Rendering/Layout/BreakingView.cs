@@ -27,10 +27,7 @@ internal static class BreakingView
         if (FindArticle(context, page) is not { } article)
             return SafeHtml.None;
         var strings = page.Strings;
-        var (language, close) = (
-            PageLayout.LangAttributes(article.Language, strings),
-            ScriptMessages.ForLanguage(strings.Language).Close
-        );
+        var (language, close) = (PageLayout.LangAttributes(article.Language, strings), strings.Close);
         return SafeHtml.Format(
             $"""
 

@@ -31,7 +31,7 @@ internal static class MastheadView
             {Name(context, page.IsHome)}
             {Editions(context, page)}{(page.IsSearch ? SafeHtml.None : SearchForm(context, page.Strings))}
             </div>
-            {Sections(context, page)}{BreakingView.Render(context, page)}
+            {Dateline(context, page)}{Sections(context, page)}{BreakingView.Render(context, page)}
             </header>
             """
         );
@@ -82,6 +82,16 @@ internal static class MastheadView
             <a class="tool find" href="{context.Edition.PathPrefix}/search">{SearchIcon} <span>{strings.Search}</span></a>
             """
         );
+
+    private static SafeHtml Dateline(PageContext context, WebPage page)
+    {
+        if (!page.IsHome)
+            return SafeHtml.None;
+        var tagline = context.Edition.Description is { Length: > 0 } text
+            ? SafeHtml.Format($"<span dir=\"auto\">{text}</span>")
+            : SafeHtml.None;
+        return SafeHtml.Format($"<p class=\"dated\"><b>{page.Strings.FormatDay(context.Now)}</b> {tagline}</p>\n");
+    }
 
     // A page of the house at this address is among those that are linked anyway.
     private static SafeHtml Corrections(PageContext context, UiStrings strings) =>

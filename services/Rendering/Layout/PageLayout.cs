@@ -31,7 +31,7 @@ internal static class PageLayout
             {page.Main}
             </main>
             {MastheadView.Footer(context, page)}
-            {PageScript.ScriptElement(strings.Language, page.Subscription, context.IsPreview)}</body>
+            {PageScript.ScriptElement(strings, page.Subscription, context.IsPreview)}</body>
             </html>
 
             """

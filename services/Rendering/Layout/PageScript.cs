@@ -29,9 +29,8 @@ internal static class PageScript
     /// The script element. It is the last element, so that the browser requests the first picture before the script.
     /// Its data attributes hold the messages in the page's language, the date format and the live subscription.
     /// </summary>
-    public static SafeHtml ScriptElement(string language, LiveSubscription? subscription, bool isPreview = false)
+    public static SafeHtml ScriptElement(UiStrings strings, LiveSubscription? subscription, bool isPreview = false)
     {
-        var (messages, strings) = (ScriptMessages.ForLanguage(language), UiStrings.FindOrEnglish(language));
         var time = SafeHtml.Attribute("data-time", subscription?.Updated);
         var live =
             isPreview ? SafeHtml.FromTrusted(" data-preview=\"1\"")
@@ -42,7 +41,7 @@ internal static class PageScript
             <script src="{Script.Path}" defer{live}{time}{SafeHtml.Attribute(
                 "data-digits",
                 strings.NumberingSystem
-            )} data-several="{messages.Several}" data-show="{messages.Show}" data-breaking="{strings.Breaking}" data-updated="{messages.Updated}" data-gone="{messages.Gone}" data-saved="{messages.Saved}" data-moment="{strings.DateAndTime}" data-close="{messages.Close}" data-copied="{messages.Copied}"></script>
+            )} data-several="{strings.NewStories}" data-show="{strings.Show}" data-breaking="{strings.Breaking}" data-updated="{strings.NoticeUpdated}" data-gone="{strings.NoticeGone}" data-saved="{strings.NoticeOffline}" data-moment="{strings.DateAndTime}" data-close="{strings.Close}" data-copied="{strings.Copied}"></script>
 
             """
         );
@@ -51,37 +50,31 @@ internal static class PageScript
     /// <summary>The script element of a live blog. Its data attributes hold the messages.</summary>
     public static SafeHtml PostsElement(UiStrings strings)
     {
-        var (digits, show) = (
-            SafeHtml.Attribute("data-digits", strings.NumberingSystem),
-            ScriptMessages.ForLanguage(strings.Language).Show
-        );
+        var digits = SafeHtml.Attribute("data-digits", strings.NumberingSystem);
         return SafeHtml.Format(
             $"""
-            <script src="{Posts.Path}" defer{digits} data-count="{strings.NewPosts}" data-show="{show}"></script>
+            <script src="{Posts.Path}" defer{digits} data-count="{strings.NewPosts}" data-show="{strings.Show}"></script>
 
             """
         );
     }
 
     /// <summary>The page that the worker shows without a connection; the script fills its list.</summary>
-    public static WebPage OfflinePage(UiStrings strings)
-    {
-        var messages = ScriptMessages.ForLanguage(strings.Language);
-        return new WebPage
+    public static WebPage OfflinePage(UiStrings strings) =>
+        new()
         {
             Strings = strings,
-            Title = messages.OfflineTitle,
+            Title = strings.OfflineTitle,
             Main = SafeHtml.Format(
                 $"""
                 <div class="notice">
-                <h1>{messages.OfflineTitle}</h1>
-                <p>{messages.OfflineText}</p>
+                <h1>{strings.OfflineTitle}</h1>
+                <p>{strings.OfflineText}</p>
                 <ul data-list=""></ul>
                 </div>
                 """
             ),
         };
-    }
 
     /// <summary>The articles that the reader has saved on the device; the script fills the list.</summary>
     public static WebPage SavedPage(UiStrings strings) =>

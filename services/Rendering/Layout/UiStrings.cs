@@ -1,15 +1,12 @@
 using System.Collections.Frozen;
 using System.Globalization;
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
+using Broadsheet.Site;
 
 namespace Broadsheet.Rendering.Layout;
 
-/// <summary>
-/// The site's texts in one language, from <c>Words/{language}.json</c>. A new language is a new file; missing texts are
-/// in English.
-/// </summary>
+/// <summary>The site's texts in one language, see <see cref="ReaderText"/>.</summary>
 internal sealed record UiStrings
 {
     private static readonly JsonSerializerOptions Strict = new(JsonSerializerDefaults.Web)
@@ -17,7 +14,11 @@ internal sealed record UiStrings
         UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
     };
 
-    private static readonly FrozenDictionary<string, UiStrings> All = Load();
+    private static readonly FrozenDictionary<string, UiStrings> All = ReaderText.Languages.ToFrozenDictionary(
+        language => language,
+        language => Create(language, []),
+        StringComparer.OrdinalIgnoreCase
+    );
 
     public required string Language { get; init; }
 
@@ -86,6 +87,26 @@ internal sealed record UiStrings
     public required string Pinned { get; init; }
 
     public required string NewPosts { get; init; }
+
+    public required string EmptyHelp { get; init; }
+
+    public required string NewStories { get; init; }
+
+    public required string Show { get; init; }
+
+    public required string NoticeUpdated { get; init; }
+
+    public required string NoticeGone { get; init; }
+
+    public required string NoticeOffline { get; init; }
+
+    public required string Close { get; init; }
+
+    public required string Copied { get; init; }
+
+    public required string OfflineTitle { get; init; }
+
+    public required string OfflineText { get; init; }
 
     public required string Source { get; init; }
 
@@ -354,28 +375,17 @@ internal sealed record UiStrings
     public string FormatNumber(string number) =>
         string.Concat(number.Select(character => char.IsAsciiDigit(character) ? Digits[character - '0'] : character));
 
-    // Missing texts are filled from English.
-    private static FrozenDictionary<string, UiStrings> Load()
+    /// <summary>The texts of a language, with a publication's own in place of some.</summary>
+    public static UiStrings Create(string language, Dictionary<string, string> own)
     {
-        var assembly = typeof(UiStrings).Assembly;
-        var files = assembly
-            .GetManifestResourceNames()
-            .Where(name => name.StartsWith("Words/", StringComparison.Ordinal))
-            .ToDictionary(
-                name => name,
-                name =>
-                {
-                    using var stream = assembly.GetManifestResourceStream(name)!;
-                    return JsonNode.Parse(stream)!.AsObject();
-                }
-            );
-        var english = files["Words/en.json"];
-        foreach (var strings in files.Values)
-        foreach (var (name, text) in english)
-            if (!strings.ContainsKey(name))
-                strings[name] = text!.DeepClone();
-        return files
-            .Values.Select(strings => strings.Deserialize<UiStrings>(Strict)!)
-            .ToFrozenDictionary(strings => strings.Language, StringComparer.OrdinalIgnoreCase);
+        var texts = ReaderText.GetDefaults(language).ToDictionary();
+        foreach (var (name, text) in own)
+            if (ReaderText.FindKey(name) is { } key)
+                texts[key] = text;
+        var json = JsonSerializer.SerializeToNode(texts)!;
+        json[ReaderText.Months] = JsonSerializer.SerializeToNode(
+            texts[ReaderText.Months].Split(',', StringSplitOptions.TrimEntries)
+        );
+        return json.Deserialize<UiStrings>(Strict)!;
     }
 }

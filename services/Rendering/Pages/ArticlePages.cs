@@ -3,6 +3,7 @@ using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
+using Broadsheet.Web;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Rendering.Pages;
@@ -72,6 +73,27 @@ internal sealed class ArticlePages(
             Article = null,
             Tags = [],
         };
+
+    /// <summary>The same text as a static page.</summary>
+    public async Task<PageResponse> PreviewAsPageAsync(Article text, CancellationToken cancellation)
+    {
+        var edition = Publication.EditionOf(text);
+        var context = await contexts.BuildAsync(edition, cancellation) with { IsPreview = true };
+        var page = HousePageView.AddContent(
+            new(edition, text.Path!, text.Headline, SafeHtml.None) { Language = text.Language },
+            new()
+            {
+                Title = text.Headline,
+                Standfirst = text.Standfirst,
+                Body = text.Body,
+                Language = text.Language,
+                Pictures = text.Pictures,
+            },
+            site.Value,
+            isAlone: true
+        );
+        return PageResponse.FromPage(context, HousePageView.Render(context, page) with { Path = null });
+    }
 
     // The article together with its related articles; null for these if they are not cached.
     private async Task<(Article? Article, IReadOnlyList<Article>? Related)> FindWithRelatedAsync(

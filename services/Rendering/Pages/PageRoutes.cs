@@ -138,12 +138,17 @@ internal static partial class PageRoutes
 
     private static async Task<IResult> PreviewAsync(
         Article article,
+        bool? isPage,
         ArticlePages pages,
         PictureRules pictures,
         CancellationToken cancellation
     ) =>
         article is { Path: not null, Section.Count: > 0 }
-            ? await pages.PreviewAsync(pictures.Apply(article), cancellation)
+            ? await (
+                isPage is true
+                    ? pages.PreviewAsPageAsync(pictures.Apply(article), cancellation)
+                    : pages.PreviewAsync(pictures.Apply(article), cancellation)
+            )
             : Results.Problem("Send the article of a response of POST /api/preview.", statusCode: 400);
 
     private static async ValueTask<object?> ShowErrorPageAsync(

@@ -12,6 +12,7 @@ namespace Broadsheet.Rendering.Pages;
 /// <summary>The home page, lists and directories of an edition, and the way to the page at an address.</summary>
 internal sealed class SitePages(
     IReadModel model,
+    PageEvictor evictor,
     ReadModelUpdater updater,
     ArticlePages articles,
     StaticPageCatalog staticPages,
@@ -73,6 +74,8 @@ internal sealed class SitePages(
             lists[1],
             lists.Skip(3).ToList()
         );
+        if (!context.IsPreview)
+            evictor.Schedule(PageTags.Home, [FindNextDay(context.Now)], [PageTags.Home]);
         var ranked = HomeRanking.Rank(pinned.Concat(newest), Publication.WeightOf);
         var page = HomeView.Render(
             context,
@@ -86,6 +89,13 @@ internal sealed class SitePages(
         {
             Tags = [PageTags.Home, .. front.Tags, .. PageTags.ForList(shown, context)],
         };
+    }
+
+    // The masthead has the date.
+    private DateTimeOffset FindNextDay(DateTimeOffset now)
+    {
+        var midnight = TimeZoneInfo.ConvertTime(now, Publication.Zone).Date.AddDays(1);
+        return new(midnight, Publication.Zone.GetUtcOffset(midnight));
     }
 
     /// <summary>
@@ -371,7 +381,7 @@ internal sealed class SitePages(
     /// would not work.
     /// </summary>
     public async Task<PageResponse> GetOfflineAsync(string language, CancellationToken cancellation) =>
-        UiStrings.Find(language) is { } strings
+        Publication.FindStrings(language) is { } strings
             ? PageResponse.FromPage(new PageContext(site.Value, []), PageScript.OfflinePage(strings)) with
             {
                 CacheControl = "public, max-age=0, must-revalidate",

@@ -73,7 +73,7 @@ internal static class FeedBodyWriter
     public static string WriteText(SiteOptions site, Article article) =>
         article
             .Pictures.Where(picture => PictureView.HasOwnCopy(picture) && PictureView.IsInText(picture, article))
-            .Aggregate(WithAbsoluteNoteLinks(site, article), (body, picture) =>
+            .Aggregate(FigureView.ForFeed(WithAbsoluteNoteLinks(site, article), article.Pictures), (body, picture) =>
                 body.Replace(
                     $"<img src=\"{picture.Address!.Replace("&", "&amp;", StringComparison.Ordinal)}\"",
                     $"<img src=\"{PictureUrls.Find(site, picture)!.Address}\"",

@@ -24,5 +24,8 @@ internal enum CardParts
     /// <summary>The section beside the time, where the headline has no line above it.</summary>
     SectionBeside = 128,
 
+    /// <summary>The authors, beside the time.</summary>
+    Byline = 256,
+
     All = Section | Standfirst | Picture,
 }

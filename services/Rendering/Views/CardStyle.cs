@@ -9,9 +9,6 @@ internal sealed record CardStyle(CardParts Parts, PicturePlacement Picture, stri
     /// <summary>The lead story of a front page.</summary>
     public static CardStyle Lead { get; } = new(CardParts.All, PicturePlacement.Front, "lead");
 
-    /// <summary>The lead story of a front page without the column of latest headlines.</summary>
-    public static CardStyle WideLead { get; } = Lead with { Picture = PicturePlacement.WideFront };
-
     /// <summary>Beside the lead story.</summary>
     public static CardStyle Beside { get; } =
         new(CardParts.Section | CardParts.Picture | CardParts.StandfirstWithoutPicture, PicturePlacement.Card);

@@ -120,11 +120,25 @@ internal static class CardView
     // The line below the headline. The word for a note is first, because the script changes the length of the time.
     private static SafeHtml Status(Article article, PageContext context, CardStyle style)
     {
-        var (note, age) = (NotesView.Label(article, context.Strings), Age(article, context, style));
-        return note.IsEmpty && age.IsEmpty
-            ? SafeHtml.None
-            : SafeHtml.Format($"<p class=\"meta\">{note}{(note.IsEmpty || age.IsEmpty ? "" : " · ")}{age}</p>\n");
+        SafeHtml[] parts =
+        [
+            Byline(article, context.Strings, style),
+            NotesView.Label(article, context.Strings),
+            Age(article, context, style),
+        ];
+        return parts.Where(part => !part.IsEmpty).ToList() is [_, ..] shown
+            ? SafeHtml.Format($"<p class=\"meta\">{SafeHtml.Join(shown, " · ")}</p>\n")
+            : SafeHtml.None;
     }
+
+    private static SafeHtml Byline(Article article, UiStrings strings, CardStyle style) =>
+        style.Parts.HasFlag(CardParts.Byline) && article.Bylines.Count > 0
+            ? PageLayout.Fill(
+                strings.By,
+                "{names}",
+                strings.JoinNames([.. article.Bylines.Select(byline => SafeHtml.Format($"<bdi>{byline.Name}</bdi>"))])
+            )
+            : SafeHtml.None;
 
     // A running live blog is as old as its last post. Any other time beside the word Live would be wrong.
     private static SafeHtml Age(Article article, PageContext context, CardStyle style)

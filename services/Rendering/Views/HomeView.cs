@@ -26,9 +26,7 @@ internal static class HomeView
     private const int BandsBeforeMostRead = 2;
     private const int MostReadHeadlines = 10;
 
-    private static readonly CardStyle BesideWide = CardStyle.Beside with { Picture = PicturePlacement.Third };
-
-    // With fewer articles, the latest headlines would only repeat the rest of the page.
+    // With fewer articles, the latest headlines would only repeat the rest of the page, and bands would be half empty.
     private const int FewestForLatest = 14;
 
     /// <summary>
@@ -46,10 +44,18 @@ internal static class HomeView
     )
     {
         var newest = ranked.OrderByDescending(article => article.FirstPublished).Take(latest).ToList();
-        var hasLatest = newest.Count >= FewestForLatest;
         curated ??= CuratedFront.None;
         var order = curated.ArrangeHome(ranked, context);
         var top = order.Select(place => curated.Present(place.Article));
+        if (newest.Count < FewestForLatest)
+        {
+            List<Article> all = [.. top.UnionBy(ranked, article => article.Id)];
+            return CreatePage(
+                context,
+                all,
+                SafeHtml.Format($"{SmallFrontView.Render(all, context)}\n{MostRead(context)}")
+            );
+        }
         var candidates = top.Take(1 + MostBeside + PicturesBeside).ToList();
         var sublinks = candidates is [{ Story: { } story } lead, ..]
             ? ranked
@@ -58,7 +64,7 @@ internal static class HomeView
                 .Take(MostSublinks)
                 .ToList()
             : [];
-        var beside = ChooseBeside(candidates, sublinks, hasLatest, curated);
+        var beside = ChooseBeside(candidates, sublinks, curated);
         var further = BandPlan.CreateFurtherSlots(top, 1 + beside.Count, CuratedFront.CountFixed(order));
         List<Article> front =
         [
@@ -67,30 +73,39 @@ internal static class HomeView
             .. sublinks,
             .. further.SelectMany(band => band.Articles),
         ];
-        var headlines =
-            !hasLatest ? []
-            : CardView.HasPicture(candidates[0])
-                ? newest
-                    .Take(
-                        FrontColumns.CountHeadlines(newest, HeightOf(candidates[0], sublinks, beside), place =>
-                            BeginsDay(newest, place, context)
-                        )
+        var headlines = CardView.HasPicture(candidates[0])
+            ? newest
+                .Take(
+                    FrontColumns.CountHeadlines(newest, HeightOf(candidates[0], sublinks, beside), place =>
+                        BeginsDay(newest, place, context)
                     )
-                    .ToList()
+                )
+                .ToList()
             : newest.Take(LatestBesideText).ToList();
         var plan = BandPlan.Create(sections, newest, front.Select(article => article.Id).ToHashSet(), headlines);
         var bands = plan.Select(band => BandView.Render(band, context)).ToList();
-        return new WebPage
+        return CreatePage(
+            context,
+            [.. front.UnionBy(headlines, article => article.Id), .. plan.SelectMany(band => band.Articles)],
+            SafeHtml.Format(
+                $"""
+                {Front(candidates[0], beside, sublinks, headlines, context)}
+                {further.Select(band => BandView.Render(band, context))}{bands.Take(BandsBeforeMostRead)}{MostRead(
+                    context
+                )}{bands.Skip(BandsBeforeMostRead)}
+                """
+            )
+        );
+    }
+
+    private static WebPage CreatePage(PageContext context, List<Article> shown, SafeHtml main) =>
+        new()
         {
             Strings = context.Strings,
             Path = context.Edition.Home,
             Description = context.Edition.Description,
             IsHome = true,
-            Subject = new PageSubject.HomePage([
-                .. front.UnionBy(headlines, article => article.Id),
-                .. plan.SelectMany(band => band.Articles),
-                .. context.MostRead,
-            ]),
+            Subject = new PageSubject.HomePage([.. shown, .. context.MostRead]),
             Translations =
                 context.Publication.Editions.Count < 2
                     ? []
@@ -98,29 +113,18 @@ internal static class HomeView
             Subscription = context.IsPreview
                 ? null
                 : LiveSubscription.Create(ListNames.PageTagOf(context.Edition.ListName)!, context.Edition),
-            Main = SafeHtml.Format(
-                $"""
-                {Front(candidates.FirstOrDefault(), beside, sublinks, headlines, context)}
-                {further.Select(band => BandView.Render(band, context))}{bands.Take(BandsBeforeMostRead)}{MostRead(
-                    context
-                )}{bands.Skip(BandsBeforeMostRead)}
-                """
-            ),
+            Main = main,
         };
-    }
 
-    // Without the column of headlines there is room for two beside the lead. Below a lead without a picture they stand
-    // in a row, where a missing picture would be a hole.
+    // Below a lead without a picture they stand in a row, where a missing picture would be a hole.
     private static IReadOnlyList<(Article Article, CardStyle Style)> ChooseBeside(
         List<Article> candidates,
         List<Article> sublinks,
-        bool hasLatest,
         CuratedFront curated
     )
     {
         var others = candidates.Skip(1).ToList();
-        if (!hasLatest)
-            return [.. others.Take(PicturesBeside).Select(article => (article, BesideWide))];
+
         return CardView.HasPicture(candidates[0])
             ?
             [
@@ -142,7 +146,7 @@ internal static class HomeView
         );
 
     private static SafeHtml Front(
-        Article? lead,
+        Article lead,
         IReadOnlyList<(Article Article, CardStyle Style)> beside,
         List<Article> sublinks,
         List<Article> headlines,
@@ -150,9 +154,7 @@ internal static class HomeView
     )
     {
         var strings = context.Strings;
-        var hasLatest = headlines.Count > 0;
-        if (lead is null)
-            return SafeHtml.Format($"<p class=\"notice\">{strings.Empty}</p>");
+
         var links = sublinks.Select(article =>
             SafeHtml.Format($"<li><a href=\"{article.Path}\">{article.Headline}</a></li>")
         );
@@ -160,10 +162,8 @@ internal static class HomeView
         var cards = beside.Select(card => CardView.Render(card.Article, context, card.Style));
         return SafeHtml.Format(
             $"""
-            <section class="front{(CardView.HasPicture(lead) ? "" : " plain")}{(
-                hasLatest ? " full" : ""
-            )}" aria-labelledby="front"><h2 class="unseen" id="front">{strings.TopStories}</h2>
-            {CardView.Render(lead, context, hasLatest ? CardStyle.Lead : CardStyle.WideLead, below)}{(
+            <section class="front{(CardView.HasPicture(lead) ? "" : " plain")} full" aria-labelledby="front"><h2 class="unseen" id="front">{strings.TopStories}</h2>
+            {CardView.Render(lead, context, CardStyle.Lead, below)}{(
                 beside.Count > 0 ? SafeHtml.Format($"<div class=\"beside\">\n{cards}</div>\n") : SafeHtml.None
             )}{Latest(headlines, context)}</section>
             """
@@ -172,17 +172,15 @@ internal static class HomeView
 
     // The newest articles, top stories included. The bands below leave them out.
     private static SafeHtml Latest(List<Article> headlines, PageContext context) =>
-        headlines.Count == 0
-            ? SafeHtml.None
-            : SafeHtml.Format(
-                $"""
+        SafeHtml.Format(
+            $"""
                 <div class="latest"><h2><a href="{context.GetPath(
                     ReservedPaths.Latest
                 )}">{context.Strings.Latest}</a></h2>
                 <ol>{headlines.Select((_, place) => Headline(headlines, place, context))}</ol></div>
 
                 """
-            );
+        );
 
     private static SafeHtml MostRead(PageContext context)
     {

@@ -167,7 +167,7 @@ internal static class MediaView
                 picture.Alt
             )}</a><p class="turn"{PageLayout.LangAttributes(strings.Language)}>{Turn(number - 1, count, "prev", strings.Previous)}<span>{strings.FormatNumber(
                 number
-            )} / {strings.FormatNumber(count)}</span>{Turn(number + 1, count, "next", strings.Next)}<a href="{(isLead ? "#main" : "#pictures")}">{ScriptMessages.ForLanguage(strings.Language).Close}</a></p>{Caption(
+            )} / {strings.FormatNumber(count)}</span>{Turn(number + 1, count, "next", strings.Next)}<a href="{(isLead ? "#main" : "#pictures")}">{strings.Close}</a></p>{Caption(
                 picture.Caption,
                 picture.Credit,
                 strings

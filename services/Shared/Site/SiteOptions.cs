@@ -115,6 +115,11 @@ public sealed partial class SiteOptions : IValidatableObject
     /// <summary>Links in the navigation, after the sections; none by default.</summary>
     public List<LinkOptions> Menu { get; set; } = [];
 
+    /// <summary>
+    /// The publication's own interface text for readers, by language and key: <c>es:latest</c>. It may add a language.
+    /// </summary>
+    public Dictionary<string, Dictionary<string, string>> InterfaceText { get; set; } = [];
+
     internal (SitePicture? Logo, SitePicture? Icon) Uploads { get; set; }
 
     internal IReadOnlyList<string> FormerNames { get; set; } = [];
@@ -221,6 +226,8 @@ public sealed partial class SiteOptions : IValidatableObject
                 yield return new($"Menu, number {place + 1}: {problem}");
         if (Typefaces.FindProblem(Typeface) is { } unknown)
             yield return new($"Typeface: {unknown}");
+        if (ReaderText.FindProblem(InterfaceText) is { } fault)
+            yield return new($"InterfaceText: {fault}");
         foreach (var problem in Colour.Problems())
             yield return new($"Colour: {problem}");
         foreach (var (source, weight) in Sources)

@@ -51,6 +51,9 @@ public sealed record SiteSettings
     /// <summary>Whether crawlers may collect texts to train language models.</summary>
     public bool? AiTraining { get; init; }
 
+    /// <summary>The publication's own interface text for readers, by language and key.</summary>
+    public Dictionary<string, Dictionary<string, string>>? InterfaceText { get; init; }
+
     /// <summary>The values of options, none of them null.</summary>
     public static SiteSettings FromOptions(SiteOptions site) =>
         new()
@@ -70,5 +73,6 @@ public sealed record SiteSettings
             Rights = site.Rights ?? "",
             Links = site.Links,
             AiTraining = site.AiTraining,
+            InterfaceText = site.InterfaceText,
         };
 }

@@ -43,6 +43,7 @@ public sealed record StoredSettings(SiteSettings Values)
         site.Footer = ChooseText(values.Footer, site.Footer);
         site.Rights = ChooseText(values.Rights, site.Rights);
         site.AiTraining = values.AiTraining ?? site.AiTraining;
+        site.InterfaceText = values.InterfaceText ?? site.InterfaceText;
         site.Menu = values.Menu?.Select(CopyLink).ToList() ?? site.Menu;
         site.Links = values.Links?.Select(CopyLink).ToList() ?? site.Links;
         site.Uploads = (values.Logo is null ? null : Logo, values.Icon is null ? null : Icon);

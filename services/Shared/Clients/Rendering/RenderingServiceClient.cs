@@ -24,9 +24,13 @@ public sealed class RenderingServiceClient(IHttpClientFactory clients)
     ];
 
     /// <summary>The page that an article would have.</summary>
-    public Task<Result<PreviewPage>> PreviewArticleAsync(Article article, CancellationToken cancellation) =>
+    public Task<Result<PreviewPage>> PreviewArticleAsync(
+        Article article,
+        CancellationToken cancellation,
+        bool isPage = false
+    ) =>
         SendAsync<PreviewPage>(
-            new(HttpMethod.Post, "/render", article),
+            new(HttpMethod.Post, isPage ? "/render?isPage=true" : "/render", article),
             async response => new PreviewPage(
                 await response.EnsureSuccessStatusCode().Content.ReadAsByteArrayAsync(cancellation),
                 PolicyHeaders
