@@ -33,6 +33,12 @@ public sealed class NewsroomLiveBlogTests(BrowserFixture browser) : IClassFixtur
         await page.GetByLabel("URL").FillAsync("example.org/trams");
         await TapAsync("Save");
         await page.GetByRole(AriaRole.Checkbox, new() { Name = "Key event" }).TapAsync();
+        var thumbnail = new TaskCompletionSource();
+        await page.RouteAsync("**/media/*/320.webp", async route =>
+        {
+            await thumbnail.Task;
+            await route.ContinueAsync();
+        });
         var chooser = await page.RunAndWaitForFileChooserAsync(() => TapAsync("Picture"));
         await chooser.SetFilesAsync(
             new FilePayload
@@ -43,6 +49,11 @@ public sealed class NewsroomLiveBlogTests(BrowserFixture browser) : IClassFixtur
             }
         );
         await page.GetByLabel("Alt text").WaitForAsync();
+        // A thumbnail that takes room as it arrives moves "Remove" to where "Post" was.
+        var height = (await page.Locator(".live-picture").BoundingBoxAsync())!.Height;
+        thumbnail.SetResult();
+        await page.Locator(".live-picture img").EvaluateAsync("image => image.decode()");
+        Assert.Equal(height, (await page.Locator(".live-picture").BoundingBoxAsync())!.Height, 0.1);
         await TapAsync("Post");
         await ExpectTextAsync("#composer [role=alert]", "Describe the picture");
         await page.GetByLabel("Alt text").FillAsync("An empty tram stop");
