@@ -24,6 +24,7 @@ internal sealed class BodyLimitMiddleware(RequestDelegate next, IOptions<Gateway
     [
         "/api/imports",
         "/api/recordings",
+        "/api/media/documents",
         "/api/uploads",
         "/newsroom/api/imports",
         "/newsroom/api/uploads",

@@ -59,7 +59,7 @@ public sealed class NewsroomService() : SiteModule(ModuleManifest.Find("newsroom
         builder.AddIngestionClient();
         builder.AddRenderingClient();
         builder.AddSearchClient();
-        builder.Services.AddScoped<IngestionClientFactory>().AddScoped<OpsForwarder>();
+        builder.Services.AddScoped<IngestionClientFactory>().AddScoped<OpsForwarder>().AddScoped<KnownSections>();
         builder.Services.AddScoped(services => services.GetRequiredService<IngestionClientFactory>().Create());
         builder.AddPeople();
         builder.Services.AddHostedService<StartBanner>();
@@ -113,6 +113,6 @@ public sealed class NewsroomService() : SiteModule(ModuleManifest.Find("newsroom
         pages.MapInbox();
         pages.MapFronts();
         pages.MapMediaLibrary();
-        pages.MapLiveBlogs();
+        routes.MapLiveBlogs(pages);
     }
 }

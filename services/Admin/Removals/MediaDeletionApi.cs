@@ -4,12 +4,12 @@ using Broadsheet.Contracts;
 
 namespace Broadsheet.Admin.Removals;
 
-/// <summary>The endpoint that deletes a file that nothing uses. Unlike a killed one, it can be uploaded again.</summary>
+/// <summary>Deletes a file that nothing uses. Unlike a killed one, it can be uploaded again.</summary>
 internal static class MediaDeletionApi
 {
     public static void MapMediaDeletion(this RouteGroupBuilder api) =>
         api.MapDelete("/media/{id:length(32)}", RespondAsync)
-            .Declare(SectionReach.Site, EndpointEffect.Private)
+            .Declare(SectionReach.Site, EndpointEffect.Public)
             .Audit("media.deleted")
             .WithSummary("Delete a file that no article, draft, front or page uses")
             .Produces(204)

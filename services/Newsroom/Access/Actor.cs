@@ -15,6 +15,9 @@ public sealed record Actor(string Id, string Name, Permissions Permissions, stri
     /// <summary>The language that the person has chosen; null for that of the browser.</summary>
     public string? Language { get; init; }
 
+    /// <summary>Ids of the live blogs to which a person may post without the right to publish.</summary>
+    public IReadOnlyList<string> LiveBlogs { get; init; } = [];
+
     /// <summary>The <c>Authorization</c> header of a key, which is passed on to the article API.</summary>
     internal string? Authorization { get; init; }
 

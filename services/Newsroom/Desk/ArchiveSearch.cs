@@ -5,6 +5,7 @@ using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.History;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Site;
+using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Primitives;
 
 namespace Broadsheet.Newsroom.Desk;
@@ -13,7 +14,13 @@ namespace Broadsheet.Newsroom.Desk;
 /// Finds published articles by the site's search, which covers the whole archive. The article API compares the words
 /// with only 10,000 articles a request.
 /// </summary>
-internal sealed class ArchiveSearch(SearchClient search, StoredArticles stored, Actor actor, UiText text)
+internal sealed class ArchiveSearch(
+    SearchClient search,
+    StoredArticles stored,
+    Actor actor,
+    IOptions<SiteOptions> site,
+    UiText text
+)
 {
     private const string PagePrefix = "page-";
 
@@ -66,7 +73,7 @@ internal sealed class ArchiveSearch(SearchClient search, StoredArticles stored, 
             ? page
         : null;
 
-    private static Result<ArticleFilter> CreateFilter(DeskQuery query) =>
+    private Result<ArticleFilter> CreateFilter(DeskQuery query) =>
         ArticleFilter.Parse(
             new QueryCollection(
                 new Dictionary<string, StringValues>
@@ -75,7 +82,10 @@ internal sealed class ArchiveSearch(SearchClient search, StoredArticles stored, 
                     ["author"] = query.Author,
                     ["kind"] = query.Kind,
                     ["language"] = query.Language,
+                    ["publishedSince"] = DeskQuery.Format(query.From),
+                    ["publishedBefore"] = query.Before,
                 }
-            )
+            ),
+            site.Value.FindZone()
         );
 }

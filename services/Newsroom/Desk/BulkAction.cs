@@ -41,6 +41,7 @@ public sealed record BulkAction(string Name, Permissions Needs, bool AsksFirst)
         (Name, draft.State) switch
         {
             ("unpublish", _) => "bulk.onlyArticles",
+            ("section", _) when draft.IsPage => "bulk.isPage",
             (_, DraftState.Published) => "bulk.alreadySent",
             ("restore" or "delete", DraftState.Binned) => DraftRules.FindObstacle(draft, DraftState.Draft, actor),
             ("restore" or "delete", _) => "bulk.notInBin",

@@ -13,6 +13,7 @@ internal sealed class BulkRunner(
     DraftStore drafts,
     DraftWorkflow workflow,
     DraftPublisher publisher,
+    SiteChecklist checklist,
     StoredArticles articles,
     Actor actor,
     UiText text,
@@ -85,6 +86,8 @@ internal sealed class BulkRunner(
     )
     {
         var row = DeskRow.FromDraft(draft);
+        if (order.Action.Name == "publish" && await checklist.FindNewSectionAsync(draft) is { } section)
+            return new(row, false, text["bulk.newSection", section]);
         if (order.Action.Name == "publish")
             return ToOutcome(row, await publisher.PublishAsync(draft.Id, new() { Version = seen }, cancellation));
         var changed = await (

@@ -3,6 +3,8 @@ using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Drafts;
 using Broadsheet.Newsroom.History;
 using Broadsheet.Newsroom.Layout;
+using Broadsheet.Site;
+using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Newsroom.Desk;
 
@@ -12,6 +14,7 @@ internal sealed class DeskLists(
     IngestionClient api,
     StoredArticles stored,
     ArchiveSearch search,
+    IOptions<SiteOptions> site,
     UiText text
 )
 {
@@ -38,11 +41,19 @@ internal sealed class DeskLists(
 
     private async Task<RowGroup> ListGroupAsync(DeskQuery query, int limit, CancellationToken cancellation)
     {
+        // The API lists articles in both orders of time.
+        var isSortedHere = query.Sort is not null && (query.Sort != DeskOrder.Changed || query.ListsDrafts);
+        var isWhole = isSortedHere && limit == PageSize;
+        limit = isWhole ? DeskOrder.MaxRows : limit;
         var group = await (
             query.ListsDrafts
                 ? ListDraftsAsync(query, limit, cancellation)
                 : ListArticlesAsync(query, limit, cancellation)
         );
+        if (isSortedHere)
+            group = group with { Rows = DeskOrder.Sort(group.Rows, query.Sort!, text) };
+        if (isWhole && group.Next is not null)
+            group = group with { Next = null, Notice = text["desk.sortedSome", DeskOrder.MaxRows] };
         var ids = group.Rows.Select(row => row.Article?.Id).OfType<string>().ToList();
         if (ids is [])
             return group;
@@ -58,7 +69,11 @@ internal sealed class DeskLists(
         DraftState? state = Enum.TryParse<DraftState>(query.State, out var known) ? known : null;
         if (query.State is not null && state is null)
             return new(query, [], null) { Notice = text["desk.badFilter"] };
-        var filter = new DraftFilter(query.View, query.Words, query.Section, state, query.Author, query.After, limit);
+        var filter = new DraftFilter(query.View, query.Words, query.Section, state, query.Author, query.After, limit)
+        {
+            Since = WallTime.Parse(DeskQuery.Format(query.From) ?? "", site.Value.FindZone()),
+            Before = WallTime.Parse(query.Before ?? "", site.Value.FindZone()),
+        };
         var page = await drafts.ListAsync(filter, cancellation);
         if (!page.Ok)
             return Fail(query, page.Problem);
@@ -76,11 +91,18 @@ internal sealed class DeskLists(
 
     private async Task<RowGroup> ListArticlesAsync(DeskQuery query, int limit, CancellationToken cancellation)
     {
-        if (query is { View: "published", Words: not null } && await search.FindAsync(query, cancellation) is { } hits)
+        if (
+            query is { View: "published", Words: not null, Sort: null }
+            && await search.FindAsync(query, cancellation) is { } hits
+        )
             return hits;
         var page = await api.Articles.ListAsync(
             new(limit, query.ArticleState, query.After)
             {
+                IsOldestFirst = query.Sort == DeskOrder.Changed,
+                HasOriginalChange = query.View == DeskQuery.Outdated,
+                PublishedSince = DeskQuery.Format(query.From),
+                PublishedBefore = query.Before,
                 Text = query.Words,
                 Section = query.Section,
                 Author = query.Author,

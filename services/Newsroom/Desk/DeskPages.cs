@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
+using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.People;
 using Broadsheet.Site;
@@ -10,6 +11,7 @@ namespace Broadsheet.Newsroom.Desk;
 internal sealed class DeskPages(
     DeskLists lists,
     BulkRunner runner,
+    KnownSections sections,
     PeopleDirectory people,
     HttpContext context,
     Actor actor,
@@ -19,8 +21,12 @@ internal sealed class DeskPages(
     private readonly DeskQuery query = DeskQuery.Parse(context.Request.Query);
     private readonly CancellationToken cancellation = context.RequestAborted;
 
-    public async Task<IResult> ShowAsync() =>
-        CheckQuery() is { } problem ? PageResults.Error(problem) : await RenderAsync();
+    public async Task<IResult> ShowAsync()
+    {
+        if (ArticleAddress.FindId(query.Words ?? "") is { } id)
+            return Results.Redirect($"/newsroom/articles/{id}");
+        return CheckQuery() is { } problem ? PageResults.Error(problem) : await RenderAsync();
+    }
 
     public async Task<IResult> SubmitAsync(IFormCollection form)
     {
@@ -31,6 +37,14 @@ internal sealed class DeskPages(
         order = order with { Assignee = colleagues.FirstOrDefault(person => person.Id == form["assignee"]) };
         var isConfirmed = form.ContainsKey("confirm");
         var fault = isConfirmed ? CheckChoice(order, form) : null;
+        var isNewSection =
+            isConfirmed
+            && fault is null
+            && order.Action.Name == "section"
+            && !form.ContainsKey("newSection")
+            && await sections.IsNewAsync(order.Section!.Split('/'));
+        if (isNewSection)
+            fault = new(text["publish.newSection", order.Section], StatusCodes.Status409Conflict);
         if (fault is null && (isConfirmed || !order.Action.AsksFirst))
             return await RenderAsync(order.Action, await runner.RunAsync(order, isTrial: false, cancellation));
         return PageResults.Render<BulkPage>(
@@ -41,6 +55,7 @@ internal sealed class DeskPages(
                 Outcomes = await runner.RunAsync(order, isTrial: true, cancellation),
                 People = colleagues,
                 Fault = fault?.Detail,
+                IsNewSection = isNewSection,
             },
             fault?.Status ?? StatusCodes.Status200OK
         );

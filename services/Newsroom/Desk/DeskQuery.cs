@@ -1,3 +1,4 @@
+using System.Globalization;
 using Broadsheet.Contracts;
 
 namespace Broadsheet.Newsroom.Desk;
@@ -7,6 +8,9 @@ public sealed record DeskQuery(string View)
 {
     /// <summary>The view with the newest drafts above the articles of every state.</summary>
     public const string All = "all";
+
+    /// <summary>The view with the live translations whose original has changed.</summary>
+    public const string Outdated = "outdated";
 
     /// <summary>The most characters in the search words and in each filter.</summary>
     public const int MaxLength = 200;
@@ -19,6 +23,7 @@ public sealed record DeskQuery(string View)
         ["published"] = ArticleStates.Published,
         ["unpublished"] = ArticleStates.Withdrawn,
         ["killed"] = ArticleStates.Killed,
+        [Outdated] = ArticleStates.Published,
     };
 
     public string? Words { get; init; }
@@ -30,6 +35,15 @@ public sealed record DeskQuery(string View)
     /// <summary>A state of drafts.</summary>
     public string? State { get; init; }
 
+    /// <summary>The first day: of the publication for articles, of the last change for drafts.</summary>
+    public DateOnly? From { get; init; }
+
+    /// <summary>The last day.</summary>
+    public DateOnly? Until { get; init; }
+
+    /// <summary>One of <see cref="DeskOrder.Columns"/>, with a minus to descend; null for the newest first.</summary>
+    public string? Sort { get; init; }
+
     /// <summary>The position after the page before.</summary>
     public string? After { get; init; }
 
@@ -40,7 +54,13 @@ public sealed record DeskQuery(string View)
 
     public bool IsKnownView => View == All || ListsDrafts || ArticleState is not null;
 
-    public bool HasFilters => (Section ?? Author ?? Kind ?? Language ?? State) is not null;
+    public bool HasFilters =>
+        (Section ?? Author ?? Kind ?? Language ?? State) is not null || (From ?? Until) is not null;
+
+    /// <summary>The day after the last, as the API takes it.</summary>
+    internal string? Before => Format(Until < DateOnly.MaxValue ? Until?.AddDays(1) : null);
+
+    public static string? Format(DateOnly? day) => day?.ToString("O", CultureInfo.InvariantCulture);
 
     public bool IsTooLong => ListParameters().Any(parameter => parameter.Value?.Length > MaxLength);
 
@@ -56,8 +76,16 @@ public sealed record DeskQuery(string View)
             Kind = query.ArticleState is null ? null : Read("kind"),
             Language = query.ArticleState is null ? null : Read("language"),
             State = query.ListsDrafts && query.View != "bin" ? Read("state") : null,
+            From = ReadDay("from"),
+            Until = ReadDay("until"),
+            Sort = Read("sort") is { } sort && DeskOrder.Columns.Contains(sort.TrimStart('-')) ? sort : null,
             After = Read("after"),
         };
+
+        DateOnly? ReadDay(string name) =>
+            DateOnly.TryParseExact(Read(name), "O", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
+                ? day
+                : null;
 
         string? Read(string name) => parameters[name].ToString().Trim() is { Length: > 0 } value ? value : null;
     }
@@ -79,6 +107,9 @@ public sealed record DeskQuery(string View)
             ("kind", Kind),
             ("language", Language),
             ("state", State),
+            ("from", Format(From)),
+            ("until", Format(Until)),
+            ("sort", Sort),
             ("after", After),
         ];
 }

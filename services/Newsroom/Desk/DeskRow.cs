@@ -80,6 +80,6 @@ public sealed record DeskRow(
             details.Plans,
             details.StoppedPlans
         );
-        return FromArticle(listed.AddDetails(article));
+        return FromArticle(listed.AddDetails(article) with { OriginalChange = details.OriginalChange });
     }
 }

@@ -2,11 +2,19 @@ using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
+using Broadsheet.Site;
+using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Newsroom.Desk;
 
 /// <summary>Finds the actions, pages, drafts and articles that <c>Ctrl+K</c> offers.</summary>
-internal sealed class Palette(DeskLists lists, IngestionClient api, Actor actor, UiText text)
+internal sealed class Palette(
+    DeskLists lists,
+    IngestionClient api,
+    Actor actor,
+    IOptions<SiteOptions> site,
+    UiText text
+)
 {
     private const int RowsPerView = 5;
     private const int NewestArticles = 200;
@@ -14,6 +22,19 @@ internal sealed class Palette(DeskLists lists, IngestionClient api, Actor actor,
     public async Task<IResult> SearchAsync(string words, CancellationToken cancellation)
     {
         var query = new DeskQuery(DeskQuery.All) { Words = words };
+        if (
+            ArticleAddress.FindId(words) is { } id
+            && (await api.Articles.FindAsync(id)).Value is { State: { } state } found
+        )
+            return TypedResults.Ok(
+                new
+                {
+                    Entries = new PaletteEntry[]
+                    {
+                        new(found.ReadArticle()!.Headline, text["desk.state." + state], $"/newsroom/articles/{id}"),
+                    },
+                }
+            );
         if (query.IsTooLong)
             return new Problem(text["history.tooLong", DeskQuery.MaxLength]).ToResult();
         var entries = ListCommands()
@@ -57,7 +78,7 @@ internal sealed class Palette(DeskLists lists, IngestionClient api, Actor actor,
                 "/newsroom/drafts",
                 new() { ["kind"] = "Live" }
             );
-        foreach (var link in NavigationLink.ListFor(actor))
+        foreach (var link in NavigationLink.ListFor(actor, site.Value))
             yield return new(text["nav." + link.Name], text["palette.page"], link.Url);
     }
 }

@@ -3,8 +3,8 @@ using Broadsheet.Stores.Documents;
 namespace Broadsheet.Newsroom.Drafts;
 
 /// <summary>
-/// The text of a new article, or the pending edits of a stored one. One record holds text, version and state, so that
-/// one conditional write changes them together.
+/// The text of a new article or static page, or the pending edits of a stored one. One record holds text, version and
+/// state, so that one conditional write changes them together.
 /// </summary>
 public sealed record Draft : IDocument
 {
@@ -27,6 +27,18 @@ public sealed record Draft : IDocument
 
     /// <summary>Id of its article; null before it is first published.</summary>
     public string? ArticleId { get; init; }
+
+    /// <summary>Whether it is the text of a static page, whose path is the content's <c>slug</c>.</summary>
+    public bool IsPage { get; init; }
+
+    /// <summary>Id of its static page; null before it is first published.</summary>
+    public string? PageId { get; init; }
+
+    /// <summary>Whether it is one person's fix of a live article, beside the draft that everybody shares.</summary>
+    public bool IsQuickFix { get; init; }
+
+    /// <summary>Id of the article that it translates, copied from <see cref="Article"/>.</summary>
+    public string? OriginalId { get; init; }
 
     public DraftState State { get; init; }
 

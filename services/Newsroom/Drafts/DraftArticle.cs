@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
+using Broadsheet.Text;
 
 namespace Broadsheet.Newsroom.Drafts;
 
@@ -34,6 +35,27 @@ internal static class DraftArticle
         "urgency",
         "story",
         "source",
+        "metaTitle",
+        "metaDescription",
+        "sharePicture",
+        "canonicalUrl",
+        "noIndex",
+        "unpublishAt",
+        "translationOf",
+    ];
+
+    /// <summary>The fields that a duplicate and a translation do not take.</summary>
+    public static readonly IReadOnlyList<string> OwnFields =
+    [
+        "slug",
+        "story",
+        "source",
+        "urgency",
+        "metaTitle",
+        "metaDescription",
+        "canonicalUrl",
+        "translationOf",
+        "unpublishAt",
     ];
 
     private const int MaxBlankLength = 2_000;
@@ -78,6 +100,35 @@ internal static class DraftArticle
                 .Select(name => name.Trim())
                 .Where(name => name.Length > 0),
         ];
+
+    /// <summary>The article that a content translates; null if it names none, or names it wrongly.</summary>
+    public static OriginalLink? GetOriginal(JsonObject article) =>
+        article["translationOf"] is JsonObject link
+        && GetText(link["id"]) is { Length: 16 } id
+        && id.All(char.IsAsciiLetterOrDigit)
+        && link["version"] is JsonValue value
+        && value.TryGetValue(out int version)
+            ? new() { Id = id, Version = version }
+            : null;
+
+    /// <summary>The words and fields in which two contents differ.</summary>
+    public static VersionDifference Compare(string from, string to, CancellationToken cancellation)
+    {
+        var (before, comparer) = (Parse(from), new TextComparer(cancellation));
+        var words = comparer.Compare(ToLines(before), ToLines(Parse(to)));
+        var fields = CreatePatch(from, to)
+            .ExceptBy(["headline", "standfirst", "body"], field => field.Key)
+            .Select(field => new MemberChange(field.Key, before[field.Key]?.DeepClone(), field.Value?.DeepClone()));
+        return new(0, 0, words, [.. fields], comparer.IsCoarse);
+    }
+
+    /// <summary>The plain text, with a line for each block.</summary>
+    public static string ToLines(JsonObject article) =>
+        TextComparer.ToLines(
+            GetText(article["headline"]),
+            GetText(article["standfirst"]),
+            GetText(article["body"]) ?? ""
+        );
 
     public static IEnumerable<JsonObject> GetPictures(JsonObject article) =>
         (article["pictures"] as JsonArray)?.OfType<JsonObject>() ?? [];

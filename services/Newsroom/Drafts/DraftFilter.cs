@@ -18,4 +18,11 @@ public sealed record DraftFilter(
     string? Owner = null,
     string? After = null,
     int Limit = 50
-);
+)
+{
+    /// <summary>The earliest time of the last change.</summary>
+    public DateTimeOffset? Since { get; init; }
+
+    /// <summary>A time before which the last change was made.</summary>
+    public DateTimeOffset? Before { get; init; }
+}

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Stores.Documents;
@@ -17,8 +16,6 @@ internal sealed class DraftHistory(
     public static readonly TimeSpan Retention = TimeSpan.FromDays(90);
 
     private const int PageSize = 50;
-
-    private static readonly string[] TextFields = ["headline", "standfirst", "body"];
 
     /// <summary>A page of the versions before a number, the newest first.</summary>
     public async Task<Result<DraftVersionPage>> ListAsync(string id, int? before, CancellationToken cancellation)
@@ -55,7 +52,11 @@ internal sealed class DraftHistory(
         return Describe(version) with
         {
             Article = DraftArticle.Parse(version.Article),
-            Difference = Compare(draft.Value, version, cancellation),
+            Difference = DraftArticle.Compare(draft.Value.Article, version.Article, cancellation) with
+            {
+                From = draft.Value.Version,
+                To = number,
+            },
         };
     }
 
@@ -76,29 +77,7 @@ internal sealed class DraftHistory(
             version.Time,
             version.Authors,
             PlainText.ToLine(DraftArticle.GetText(article["headline"]), DraftRules.MaxListedText) ?? "",
-            ToLines(article).Length
+            DraftArticle.ToLines(article).Length
         );
     }
-
-    private static VersionDifference Compare(Draft draft, DraftVersion version, CancellationToken cancellation)
-    {
-        var (from, to, comparer) = (
-            DraftArticle.Parse(draft.Article),
-            DraftArticle.Parse(version.Article),
-            new TextComparer(cancellation)
-        );
-        var words = comparer.Compare(ToLines(from), ToLines(to));
-        var fields = DraftArticle
-            .CreatePatch(draft.Article, version.Article)
-            .ExceptBy(TextFields, field => field.Key)
-            .Select(field => new MemberChange(field.Key, from[field.Key]?.DeepClone(), field.Value?.DeepClone()));
-        return new(draft.Version, version.Version, words, [.. fields], comparer.IsCoarse);
-    }
-
-    private static string ToLines(JsonObject article) =>
-        TextComparer.ToLines(
-            DraftArticle.GetText(article["headline"]),
-            DraftArticle.GetText(article["standfirst"]),
-            DraftArticle.GetText(article["body"]) ?? ""
-        );
 }

@@ -101,6 +101,9 @@ internal sealed class DraftLists(DocumentCollection<Draft> drafts, DraftSections
     private bool Matches(Draft draft, DraftFilter filter) =>
         actor.Reaches(draft.SectionPath)
         && (filter.View == "mine" || actor.Authorization is not null || !IsUntouched(draft))
+        // The article has its shared draft, and pages have a list of their own.
+        && !(draft.State == DraftState.Published && (draft.IsQuickFix || draft.IsPage))
+        && !(draft.Changed < filter.Since || draft.Changed >= filter.Before)
         && (filter.State is null || draft.State == filter.State)
         && (
             string.IsNullOrWhiteSpace(filter.Section)

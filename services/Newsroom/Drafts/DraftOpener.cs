@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Broadsheet.Clients.Ingestion;
@@ -13,6 +14,7 @@ namespace Broadsheet.Newsroom.Drafts;
 internal sealed class DraftOpener(
     DocumentCollection<Draft> drafts,
     DraftStore store,
+    PageDrafts pages,
     IngestionClient api,
     Actor actor,
     AuditLog audit,
@@ -21,14 +23,24 @@ internal sealed class DraftOpener(
 )
 {
     /// <summary>The article's draft. One without pending edits is brought up to date first.</summary>
-    public async Task<Result<Draft>> OpenAsync(string articleId, CancellationToken cancellation)
+    /// <remarks>A quick fix is the actor's own draft beside it, with the text that readers have.</remarks>
+    public async Task<Result<Draft>> OpenAsync(
+        string articleId,
+        CancellationToken cancellation,
+        bool isQuickFix = false
+    )
     {
         var read = await ReadAsync(articleId);
         if (!read.Ok)
             return read.Problem;
         var details = read.Value;
+        if (isQuickFix && details.State != ArticleStates.Published)
+            return new Problem(text["draft.error.notLive"], StatusCodes.Status409Conflict);
         var known = await drafts.ListAsync(new((nameof(Draft.ArticleId), Comparison.Equal, articleId)), cancellation);
-        if (known.Where(draft => draft.State != DraftState.Binned).MaxBy(draft => draft.Changed) is { } open)
+        var fitting = known.Where(draft =>
+            isQuickFix ? draft.IsQuickFix && draft.OwnerId == actor.Id : !draft.IsQuickFix
+        );
+        if (fitting.Where(draft => draft.State != DraftState.Binned).MaxBy(draft => draft.Changed) is { } open)
             return await store.FindAsync(open.Id, cancellation) is var found && found.Ok
                 ? await RefreshAsync(found.Value, details, cancellation)
                 : found;
@@ -41,7 +53,9 @@ internal sealed class DraftOpener(
         var draft = Align(
             new()
             {
-                Id = id,
+                Id = isQuickFix ? $"{articleId}-fix-{RandomNumberGenerator.GetHexString(8, lowercase: true)}" : id,
+                IsQuickFix = isQuickFix,
+                OwnerId = isQuickFix ? actor.Id : null,
                 ArticleId = articleId,
                 Changed = time.Now(),
             },
@@ -53,10 +67,16 @@ internal sealed class DraftOpener(
     /// <summary>
     /// Takes newer versions into a draft without pending edits. It stays as it is if the API is down.
     /// </summary>
-    public async Task<Result<Draft>> RefreshAsync(Draft draft, CancellationToken cancellation) =>
-        draft.State == DraftState.Published && (await ReadAsync(draft.ArticleId!)).Value is { } details
+    public async Task<Result<Draft>> RefreshAsync(Draft draft, CancellationToken cancellation)
+    {
+        if (draft.State != DraftState.Published)
+            return draft;
+        if (draft.IsPage)
+            return await pages.RefreshAsync(draft, (await pages.FindPageAsync(draft)).Page, cancellation);
+        return (await ReadAsync(draft.ArticleId!)).Value is { } details
             ? await RefreshAsync(draft, details, cancellation)
             : draft;
+    }
 
     /// <summary>
     /// Loads a proposal, a doubtful update or an earlier version into the article's draft. Pending edits go to the bin.
@@ -159,7 +179,9 @@ internal sealed class DraftOpener(
             // A version has the stored form, in which bylines are objects and the source has an id.
             var article = JsonSerializer.SerializeToNode(state.Article, JsonDefaults.Options)!.AsObject();
             article["bylines"] = new JsonArray([.. state.Article.Bylines.Select(byline => (JsonNode)byline.Name)]);
-            article["source"] = details.Article!["source"]?.DeepClone();
+            // These say where the article belongs, and an old expiry may have passed.
+            foreach (var name in (string[])["source", "story", "unpublishAt"])
+                article[name] = details.Article![name]?.DeepClone();
             return article;
         });
     }

@@ -24,6 +24,11 @@ internal static class DraftRegistration
         services.AddScoped<DraftOpener>().AddScoped<DraftSync>().AddScoped<DraftChecker>().AddScoped<DraftPublisher>();
         services.AddScoped<DraftPreview>().AddScoped<DraftSections>().AddJob<DraftUpkeep>();
         services.AddScoped<DraftHistory>().AddScoped<DraftSchedule>().AddScoped<SiteChecklist>();
+        services
+            .AddScoped<PageDrafts>()
+            .AddScoped<PagePublisher>()
+            .AddScoped<DraftTranslator>()
+            .AddScoped<QuickFixes>();
         services.TryAddSingleton<PictureRules>();
         builder.AddMeasurement("drafts", async (provider, cancellation) =>
         {

@@ -31,7 +31,8 @@ internal static class DraftRules
             Headline = PlainText.ToLine(DraftArticle.GetText(article["headline"]), MaxListedText) ?? "",
             Section = PlainText.ToLine(string.Join(" / ", section), MaxListedText),
             // Rejecting the save would strand the words that come with it. The checklist reports the section.
-            SectionPath = draft.ArticleId is null && actor.Reaches(path) ? path : draft.SectionPath,
+            SectionPath = draft is { ArticleId: null, IsPage: false } && actor.Reaches(path) ? path : draft.SectionPath,
+            OriginalId = DraftArticle.GetOriginal(article)?.Id,
             Picture = picture is { Length: 32 } && picture.All(char.IsAsciiHexDigit) ? picture : null,
         };
     }

@@ -7,11 +7,17 @@ using Broadsheet.Newsroom.Layout;
 namespace Broadsheet.Newsroom.Drafts;
 
 /// <summary>Finds and stops what a draft has scheduled: an embargo, or a change of a live article.</summary>
-internal sealed class DraftSchedule(IngestionClient api, Actor actor, AuditLog audit, UiText text)
+internal sealed class DraftSchedule(PageDrafts pages, IngestionClient api, Actor actor, AuditLog audit, UiText text)
 {
     /// <summary>The state of a draft's article, and the time at which the draft's text comes out.</summary>
     public async Task<Result<ScheduleState>> FindAsync(Draft draft)
     {
+        if (draft.IsPage && await pages.FindPageAsync(draft) is ({ } page, _))
+            return new ScheduleState(
+                page.IsDraft ? ArticleStates.Withdrawn : ArticleStates.Published,
+                page.Version,
+                null
+            );
         if (draft.ArticleId is not { } id)
             return new ScheduleState(null, 0, null);
         var read = await api.Articles.FindAsync(id);
@@ -42,9 +48,16 @@ internal sealed class DraftSchedule(IngestionClient api, Actor actor, AuditLog a
         );
     }
 
-    /// <summary>Takes a draft's article off the site, and the draft off the schedule.</summary>
+    /// <summary>Takes a draft's article or page off the site, and the draft off the schedule.</summary>
     public async Task<Problem?> UnpublishAsync(Draft draft)
     {
+        if (draft.PageId is { } pageId)
+        {
+            var saved = await api.Pages.SaveAsync(pageId, new() { IsDraft = true }, 0);
+            if (saved.Ok)
+                await audit.RecordAsync(actor, "page.drafted", draft.Headline, draft.GetUrl());
+            return saved.Problem;
+        }
         if (await StopAsync(draft) is { } problem)
             return problem;
         var found = await FindAsync(draft);

@@ -29,7 +29,7 @@ internal sealed class DraftSections(
 
     public async Task<Draft?> FollowAsync(Draft? draft, CancellationToken cancellation)
     {
-        if (draft is { ArticleId: null } && FollowReuse(draft) != draft)
+        if (draft is { ArticleId: null, IsPage: false } && FollowReuse(draft) != draft)
             return await drafts.ChangeAsync(draft.Id, FollowReuse, cancellation);
         if (actor.Sections is null || draft?.ArticleId is not { } id)
             return draft;

@@ -19,14 +19,20 @@ internal sealed class DraftWorkflow(
     TimeProvider time
 )
 {
-    public async Task<Result<Draft>> CreateAsync(JsonObject article, CancellationToken cancellation)
+    public async Task<Result<Draft>> CreateAsync(
+        JsonObject article,
+        CancellationToken cancellation,
+        bool isPage = false
+    )
     {
         var empty = new Draft
         {
             Id = RandomNumberGenerator.GetHexString(16, lowercase: true),
             OwnerId = actor.Id,
             OwnerName = actor.Name,
-            SectionPath = actor.Sections?.Split(' ')[0] ?? DraftArticle.DefaultSectionPath,
+            IsPage = isPage,
+            SectionPath = actor.Sections?.Split(' ')[0]
+                ?? (isPage ? PageDrafts.NoSection : DraftArticle.DefaultSectionPath),
         };
         empty = empty with { Editing = EditingPeriod.Begin(actor.Name, time.Now()) };
         var draft = DraftRules.Touch(
@@ -37,16 +43,16 @@ internal sealed class DraftWorkflow(
         return await RecordAsync(await store.AddAsync(draft, cancellation), "draft.created");
     }
 
-    /// <summary>Creates a draft with the content of another, but without its URL, story and source.</summary>
+    /// <summary>Creates a draft with the content of another, without what belongs to that article alone.</summary>
     public async Task<Result<Draft>> CopyAsync(string id, CancellationToken cancellation)
     {
         var original = await store.FindAsync(id, cancellation);
         if (!original.Ok)
             return original;
         var article = DraftArticle.Parse(original.Value.Article);
-        foreach (var name in (string[])["slug", "story", "source", "urgency"])
+        foreach (var name in DraftArticle.OwnFields)
             article.Remove(name);
-        return await CreateAsync(article, cancellation);
+        return await CreateAsync(article, cancellation, original.Value.IsPage);
     }
 
     /// <summary>Replaces the content. Open editors follow. With a version, 412 if the draft has another.</summary>

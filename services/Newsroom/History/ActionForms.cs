@@ -1,3 +1,4 @@
+using System.Globalization;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Site;
@@ -14,7 +15,7 @@ internal sealed class ActionForms(UiText text, IOptions<SiteOptions> site, TimeP
     /// <summary>The most characters in a note for readers.</summary>
     public const int MaxNote = 2_000;
 
-    public Result<ArticleAction> Read(string name, IFormCollection form) =>
+    public Result<ArticleAction> Read(string name, IFormCollection form, Article article) =>
         name switch
         {
             "unpublish" => CheckLength(form, "reason", MaxReason) is { } problem
@@ -28,7 +29,10 @@ internal sealed class ActionForms(UiText text, IOptions<SiteOptions> site, TimeP
             "move-plan" or "cancel-plan" when !IsPlanId(form["plan"].ToString()) => NotFound,
             "move-plan" => ReadTime(form, moved => ArticleAction.MovePlan(form["plan"].ToString(), moved)),
             "cancel-plan" => ArticleAction.CancelPlan(form["plan"].ToString()),
-            "note" => ReadNote(form),
+            "note" => ReadNote(form, (kind, note) =>
+                ArticleAction.AddNote(kind, note, form.ContainsKey("showChanges"))
+            ),
+            "edit-note" or "remove-note" => ReadNoteChange(form, article.Notes, isRemoval: name == "remove-note"),
             "kill" => ReadKill(form),
             "revive" => ArticleAction.Revive,
             _ => NotFound,
@@ -43,11 +47,28 @@ internal sealed class ActionForms(UiText text, IOptions<SiteOptions> site, TimeP
             ? create(chosen)
             : new Problem(text["history.needsTime"]);
 
-    private Result<ArticleAction> ReadNote(IFormCollection form) =>
+    private Result<ArticleAction> ReadNote(IFormCollection form, Func<ArticleNoteKind, string, ArticleAction> create) =>
         ReadKind<ArticleNoteKind>(form) is not { } kind || ReadText(form, "text") is not { } note
             ? new Problem(text["history.needsNote"])
         : CheckLength(form, "text", MaxNote) is { } problem ? problem
-        : ArticleAction.AddNote(kind, note, form.ContainsKey("showChanges"));
+        : create(kind, note);
+
+    private Result<ArticleAction> ReadNoteChange(IFormCollection form, IReadOnlyList<ArticleNote> notes, bool isRemoval)
+    {
+        if (
+            !int.TryParse(form["index"], CultureInfo.InvariantCulture, out var index)
+            || notes.ElementAtOrDefault(index) is not { } old
+        )
+            return new Problem(text["history.changed"], StatusCodes.Status412PreconditionFailed);
+        return isRemoval
+            ? ArticleAction.SetNotes("noteRemoved", notes.Where((_, at) => at != index))
+            : ReadNote(form, (kind, note) =>
+                ArticleAction.SetNotes(
+                    "noteEdited",
+                    notes.Select((one, at) => at == index ? old with { Kind = kind, Text = note } : one)
+                )
+            );
+    }
 
     private Result<ArticleAction> ReadKill(IFormCollection form) =>
         ReadKind<KillKind>(form) is not { } kind || ReadText(form, "reason") is not { } reason

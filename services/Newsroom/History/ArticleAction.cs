@@ -44,6 +44,9 @@ internal sealed record ArticleAction(
     public static ArticleAction AddNote(ArticleNoteKind kind, string text, bool showChanges) =>
         new("noteAdded", (api, id, seen) => api.AddNoteAsync(id, kind, text, showChanges, seen));
 
+    public static ArticleAction SetNotes(string name, IEnumerable<ArticleNote> notes) =>
+        new(name, (api, id, seen) => api.SetNotesAsync(id, notes, seen));
+
     public static ArticleAction Kill(KillKind kind, string reason, string? note) =>
         new("killed", (api, id, seen) => api.KillAsync(
                 id,

@@ -66,7 +66,7 @@ internal sealed class HistoryPages(
         var found = await stored.FindAsync(id);
         if (found.Value is not { } current)
             return await RejectAsync(null, name, form, found.Problem!);
-        var action = forms.Read(name, form);
+        var action = forms.Read(name, form, current.Article);
         var outcome = action.Ok ? await stored.ApplyAsync(current, form["seen"], action.Value) : action.Problem;
         if (outcome.Value is not { } done)
             return await RejectAsync(current, name, form, outcome.Problem!);

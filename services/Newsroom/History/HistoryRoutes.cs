@@ -15,6 +15,8 @@ internal static class HistoryRoutes
         "move-plan",
         "cancel-plan",
         "note",
+        "edit-note",
+        "remove-note",
     ];
 
     public static void AddHistory(this WebApplicationBuilder builder) =>

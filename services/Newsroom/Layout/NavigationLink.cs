@@ -1,4 +1,5 @@
 using Broadsheet.Newsroom.Access;
+using Broadsheet.Site;
 
 namespace Broadsheet.Newsroom.Layout;
 
@@ -32,6 +33,7 @@ internal sealed record NavigationLink(string Group, string Name, string Url, Per
         new(Articles, "drafts", "/newsroom?view=drafts"),
         new(Articles, "scheduled", "/newsroom?view=scheduled"),
         new(Articles, "published", "/newsroom?view=published"),
+        new(Articles, "outdated", "/newsroom?view=outdated"),
         new(Articles, "unpublished", "/newsroom?view=unpublished"),
         new(Articles, "killed", "/newsroom?view=killed"),
         new(Articles, "bin", "/newsroom?view=bin"),
@@ -54,7 +56,15 @@ internal sealed record NavigationLink(string Group, string Name, string Url, Per
         new(Foot, "account", "/newsroom/account"),
     ];
 
-    public static IEnumerable<NavigationLink> ListFor(Actor actor) => All.Where(link => actor.May(link.Needs));
+    public static IEnumerable<NavigationLink> ListFor(Actor actor, SiteOptions site) =>
+        All.Where(link =>
+            link.Name switch
+            {
+                "outdated" => site.Editions.Count > 0,
+                "live" => actor.May(link.Needs) || actor.LiveBlogs.Count > 0,
+                _ => actor.May(link.Needs),
+            }
+        );
 
     /// <summary>The one fold that is open, so that the sidebar fits a laptop's screen.</summary>
     public static string GetOpenGroup(HttpRequest request) =>

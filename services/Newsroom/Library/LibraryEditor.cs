@@ -87,12 +87,17 @@ internal sealed class LibraryEditor(
         return uploaded;
     }
 
-    /// <summary>Streams a video or an audio file on, however long that takes. The gateway ends a stalled one.</summary>
-    public async Task<Result<Recording>> UploadRecordingAsync(HttpRequest request, string? name, string? upload)
+    /// <summary>Streams a recording or document on, however long that takes. The gateway ends a stalled one.</summary>
+    public async Task<Result<Recording>> UploadRecordingAsync(
+        HttpRequest request,
+        string? name,
+        string? upload,
+        bool isDocument
+    )
     {
         if (request.ContentLength > Recording.MaxBytes)
             return Recording.TooLarge;
-        var uploaded = await Librarian.UploadRecordingAsync(request.Body, name, upload);
+        var uploaded = await Librarian.UploadRecordingAsync(request.Body, name, upload, isDocument);
         if (uploaded.Ok)
             await RecordAsync("uploaded", uploaded.Value.Id);
         return uploaded;
@@ -125,6 +130,23 @@ internal sealed class LibraryEditor(
         if (problem is null)
             await RecordAsync("killed", id);
         return problem;
+    }
+
+    /// <summary>Deletes those of some files that nothing uses, and returns how many that were.</summary>
+    public async Task<(int Count, Problem? Problem)> DeleteUnusedAsync(IEnumerable<string> ids)
+    {
+        var count = 0;
+        foreach (var id in ids)
+            switch (await api.Library.DeleteUnusedAsync(id))
+            {
+                case null:
+                    await RecordAsync("deleted", id);
+                    count++;
+                    break;
+                case { Status: not (StatusCodes.Status404NotFound or StatusCodes.Status409Conflict) } problem:
+                    return (count, problem);
+            }
+        return (count, null);
     }
 
     public async Task<Problem?> DeleteRecordingAsync(string id)

@@ -30,8 +30,10 @@ internal static class LibraryRoutes
         reading.MapGet("/api/media/picker", ShowPartAsync<MediaPicker>);
         pages.MapPost("/media", UploadFormAsync).Require(Permissions.Write);
         pages
-            .MapPost("/recordings", async (HttpRequest request, string? name, string? upload, LibraryEditor editor) =>
-                (await editor.UploadRecordingAsync(request, name, upload)).ToResult()
+            .MapPost(
+                "/recordings",
+                async (HttpRequest request, string? name, string? upload, bool? isDocument, LibraryEditor editor) =>
+                    (await editor.UploadRecordingAsync(request, name, upload, isDocument is true)).ToResult()
             )
             .WithMetadata(new DisableRequestSizeLimitAttribute())
             .Require(Permissions.Write);
@@ -48,6 +50,7 @@ internal static class LibraryRoutes
             )
             .WithMetadata(new DisableRequestSizeLimitAttribute());
         pages.MapPost(FilePath, SaveAsync).Require(Permissions.Write);
+        pages.MapPost("/media/delete", DeleteUnusedAsync).Require(Permissions.Publish);
         pages.MapPost(FilePath + "/kill", KillAsync).Require(Permissions.Kill);
         pages.MapPost(FilePath + "/delete", DeleteAsync).Require(Permissions.Publish);
     }
@@ -131,6 +134,24 @@ internal static class LibraryRoutes
         return (fields.Problem ?? await editor.KillAsync(id, fields.Value!["reason"].ToString())) is { } problem
             ? PageResults.Error(problem)
             : Results.Redirect("/newsroom/media?done=killed");
+    }
+
+    private static async Task<IResult> DeleteUnusedAsync(HttpRequest request, LibraryEditor editor, UiText text)
+    {
+        var fields = await RequestForm.ReadFieldsAsync(request, FormLimit.Fields);
+        if (
+            fields.Value?["id"].OfType<string>().Distinct().ToList()
+            is not { Count: > 0 and <= MediaFilter.PageSize } ids
+        )
+            return await ShowListAsync(request, editor, fields.Problem ?? new(text["media.needsFiles"]));
+        var (count, problem) = await editor.DeleteUnusedAsync(ids);
+        return count == ids.Count
+            ? Results.Redirect("/newsroom/media?done=" + (count == 1 ? "deleted" : "deletedAll"))
+            : await ShowListAsync(
+                request,
+                editor,
+                problem ?? new(text["media.someUsed", count, ids.Count], StatusCodes.Status409Conflict)
+            );
     }
 
     private static async Task<IResult> DeleteAsync(string id, LibraryEditor editor) =>

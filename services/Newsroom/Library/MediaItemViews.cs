@@ -6,6 +6,10 @@ namespace Broadsheet.Newsroom.Library;
 /// <summary>The URLs and the name by which pages show a file of the media library.</summary>
 internal static class MediaItemViews
 {
+    /// <summary>The extensions of documents, for the attribute <c>accept</c>.</summary>
+    public static string DocumentFiles { get; } =
+        string.Join(',', Recording.DocumentTypes.Keys.Select(extension => "." + extension));
+
     public static string GetPageUrl(this MediaItem item) => "/newsroom/media/" + item.Id;
 
     /// <summary>A rendition of a picture, or the editors' own copy if readers cannot load it.</summary>

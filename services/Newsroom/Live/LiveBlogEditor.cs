@@ -1,6 +1,7 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
+using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Text;
@@ -9,7 +10,14 @@ using Broadsheet.Text.Html;
 namespace Broadsheet.Newsroom.Live;
 
 /// <summary>Reads and changes live blogs through the article API, and records each change in the audit log.</summary>
-internal sealed class LiveBlogEditor(IngestionClient api, AuditLog audit, Actor actor, UiText text, TimeProvider time)
+internal sealed class LiveBlogEditor(
+    IngestionClient api,
+    IngestionClientFactory clients,
+    AuditLog audit,
+    Actor actor,
+    UiText text,
+    TimeProvider time
+)
 {
     // The API's limits. It would cut the texts of a picture silently, and explains the others only in English.
     internal const int MaxBody = 20_000;
@@ -19,8 +27,25 @@ internal sealed class LiveBlogEditor(IngestionClient api, AuditLog audit, Actor 
 
     private const int MaxSubject = 100;
 
-    public Task<Result<ArticleListPage>> ListAsync(string? after) =>
-        api.Articles.ListAsync(new(100, After: after) { Kind = nameof(ArticleKind.Live) });
+    // The routes admit a writer only to the blogs that are open to them.
+    private LivePostsClient Poster =>
+        clients.Create(actor with { Permissions = actor.Permissions | Permissions.Publish }).Posts;
+
+    public async Task<Result<ArticleListPage>> ListAsync(string? after) =>
+        (
+            await api.Articles.ListAsync(new(100, After: after) { Kind = nameof(ArticleKind.Live) })
+        ).Then<ArticleListPage>(page =>
+            actor.May(Permissions.Publish)
+                ? page
+                : page with
+                {
+                    Articles = [.. page.Articles.Where(blog => actor.LiveBlogs.Contains(blog.Id))],
+                }
+        );
+
+    /// <summary>Whether an actor may edit a post: editors any, writers those under their own name.</summary>
+    public static bool MayEdit(Actor actor, LivePost post) =>
+        actor.May(Permissions.Publish) || post.Bylines.Any(byline => byline.Name == actor.Name);
 
     public async Task<Result<LiveBlog>> FindAsync(string id) =>
         (await api.Articles.FindAsync(id)).Then<LiveBlog>(details =>
@@ -52,7 +77,7 @@ internal sealed class LiveBlogEditor(IngestionClient api, AuditLog audit, Actor 
         if (Check(form) is { } problem)
             return problem;
         var post = form.ToContent() with { Guid = form.Guid, Bylines = [actor.Name] };
-        return await RecordAsync("posted", await api.Posts.AddAsync(id, post));
+        return await RecordAsync("posted", await Poster.AddAsync(id, post));
     }
 
     /// <summary>Changes a post and keeps its byline. Status 412: it has a newer revision.</summary>
@@ -60,7 +85,12 @@ internal sealed class LiveBlogEditor(IngestionClient api, AuditLog audit, Actor 
     {
         if ((CheckRevision(form.Revision) ?? Check(form)) is { } problem)
             return problem;
-        return await RecordAsync("edited", await api.Posts.ChangeAsync(id, post, form.ToContent(), form.Revision));
+        if (
+            !actor.May(Permissions.Publish)
+            && !(await FindPostAsync(id, post) is { Value: { } stored } && MayEdit(actor, stored))
+        )
+            return new Problem(text["error.needsPublish"], StatusCodes.Status403Forbidden);
+        return await RecordAsync("edited", await Poster.ChangeAsync(id, post, form.ToContent(), form.Revision));
     }
 
     public async Task<Result<LivePost>> PinAsync(string id, string post, bool isPinned) =>

@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
 using Microsoft.AspNetCore.Mvc;
@@ -9,24 +10,27 @@ internal static class LiveRoutes
 {
     private const int MaxRequestBytes = 1_000_000;
 
-    public static void AddLiveBlogs(this WebApplicationBuilder builder) => builder.Services.AddScoped<LiveBlogEditor>();
+    public static void AddLiveBlogs(this WebApplicationBuilder builder) =>
+        builder.Services.AddScoped<LiveBlogEditor>().AddScoped<LiveWriters>();
 
-    public static void MapLiveBlogs(this RouteGroupBuilder pages)
+    public static void MapLiveBlogs(this IEndpointRouteBuilder routes, RouteGroupBuilder pages)
     {
-        pages.MapGet("/live", ShowListAsync).Require(Permissions.Publish);
-        pages.MapGet("/live/{id:length(16)}", ShowBlogAsync).Require(Permissions.Publish);
-
-        var blog = pages
+        MapWriters(routes, pages);
+        var posting = pages.MapGroup("").Require(Permissions.Write).AddEndpointFilter(AdmitAsync);
+        posting.MapGet("/live", ShowListAsync);
+        posting.MapGet("/live/{id:length(16)}", ShowBlogAsync);
+        var blog = posting
             .MapGroup("/api/live/{id:length(16)}")
-            .Require(Permissions.Publish)
             .WithMetadata(new RequestSizeLimitAttribute(MaxRequestBytes));
         blog.MapGet("", ShowPostsAsync);
         blog.MapPost("/end", async (string id, LiveBlogEditor editor) =>
-            (await editor.SetEndedAsync(id, true)).ToResult()
-        );
+                (await editor.SetEndedAsync(id, true)).ToResult()
+            )
+            .Require(Permissions.Publish);
         blog.MapPost("/reopen", async (string id, LiveBlogEditor editor) =>
-            (await editor.SetEndedAsync(id, false)).ToResult()
-        );
+                (await editor.SetEndedAsync(id, false)).ToResult()
+            )
+            .Require(Permissions.Publish);
         blog.MapPost("/posts", async (string id, PostForm form, LiveBlogEditor editor) =>
             (await editor.AddAsync(id, form)).ToResult()
         );
@@ -39,15 +43,60 @@ internal static class LiveRoutes
             (await editor.EditAsync(id, post, form)).ToResult()
         );
         one.MapDelete("", async (string id, string post, int revision, LiveBlogEditor editor) =>
-            (await editor.WithdrawAsync(id, post, revision)).ToResult()
-        );
+                (await editor.WithdrawAsync(id, post, revision)).ToResult()
+            )
+            .Require(Permissions.Publish);
         one.MapPost("/pin", async (string id, string post, LiveBlogEditor editor) =>
-            (await editor.PinAsync(id, post, true)).ToResult()
-        );
+                (await editor.PinAsync(id, post, true)).ToResult()
+            )
+            .Require(Permissions.Publish);
         one.MapPost("/unpin", async (string id, string post, LiveBlogEditor editor) =>
-            (await editor.PinAsync(id, post, false)).ToResult()
-        );
+                (await editor.PinAsync(id, post, false)).ToResult()
+            )
+            .Require(Permissions.Publish);
         one.MapGet("/view", ShowPostAsync);
+    }
+
+    private static void MapWriters(IEndpointRouteBuilder routes, RouteGroupBuilder pages)
+    {
+        foreach (var isAllowed in (bool[])[true, false])
+        {
+            routes
+                .MapMethods(
+                    "/api/people/{person}/live-blogs/{id}",
+                    [isAllowed ? HttpMethods.Put : HttpMethods.Delete],
+                    async (string person, string id, LiveWriters writers) =>
+                        (await writers.SetAsync(id, person, isAllowed))?.ToResult() ?? Results.NoContent()
+                )
+                .Require(Permissions.Publish)
+                .ExcludeFromDescription();
+            pages
+                .MapPost(
+                    "/live/{id:length(16)}/writers" + (isAllowed ? "" : "/remove"),
+                    async (string id, IFormCollection form, LiveWriters writers) =>
+                        await writers.SetAsync(id, form["person"].ToString(), isAllowed) is { } problem
+                            ? PageResults.Error(problem)
+                            : Results.Redirect($"/newsroom/live/{id}")
+                )
+                .Require(Permissions.Publish);
+        }
+    }
+
+    // Admits editors, and writers to the blogs that an editor has opened to them.
+    private static async ValueTask<object?> AdmitAsync(
+        EndpointFilterInvocationContext call,
+        EndpointFilterDelegate next
+    )
+    {
+        var context = call.HttpContext;
+        var (actor, id) = (context.Features.Get<Actor>()!, context.GetRouteValue("id") as string);
+        if (actor.May(Permissions.Publish) || actor.LiveBlogs.Any(blog => id is null || blog == id))
+            return await next(call);
+        var text = context.RequestServices.GetRequiredService<UiText>();
+        var refusal = new Problem(text["live.needsLeave"], StatusCodes.Status403Forbidden);
+        return context.Request.Path.StartsWithSegments("/newsroom/api")
+            ? refusal.ToResult()
+            : PageResults.Error(refusal);
     }
 
     private static async Task<IResult> ShowListAsync(string? after, LiveBlogEditor editor)

@@ -59,6 +59,9 @@ public sealed record Person : IDocument
     /// <summary>Hashes of the device cookies of the last browsers in which the person has signed in.</summary>
     public IReadOnlyList<string> DeviceHashes { get; set; } = [];
 
+    /// <inheritdoc cref="Actor.LiveBlogs"/>
+    public IReadOnlyList<string> LiveBlogs { get; set; } = [];
+
     public bool IsChecklistHidden { get; set; }
 
     internal string PageUrl => "/newsroom/people/" + Id;
@@ -68,5 +71,6 @@ public sealed record Person : IDocument
     /// <summary>The id of an e-mail address. Both stores keep ids unique, also when a backup is restored.</summary>
     internal static string DeriveId(string email) => Tokens.Hash(email.Trim().ToUpperInvariant())[..24];
 
-    internal Actor ToActor() => new(Id, Name, (Permissions)Role, Sections) { Language = Language };
+    internal Actor ToActor() =>
+        new(Id, Name, (Permissions)Role, Sections) { Language = Language, LiveBlogs = LiveBlogs };
 }

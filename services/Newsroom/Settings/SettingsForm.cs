@@ -1,6 +1,8 @@
+using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
+using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.People;
 using Broadsheet.Site;
 using LinkOptions = Broadsheet.Site.LinkOptions;
@@ -63,6 +65,21 @@ internal static class SettingsForm
             json[field] = value?.DeepClone();
         return json.Deserialize<SiteSettings>(JsonDefaults.Options)!;
     }
+
+    public static int ReadVersion(IFormCollection form) =>
+        int.TryParse(form["version"], NumberStyles.None, CultureInfo.InvariantCulture, out var version) && version > 0
+            ? version
+            : 1;
+
+    /// <summary>Puts the label of a field in place of its name, with which the API's messages begin.</summary>
+    public static Problem Translate(Problem problem, UiText text) =>
+        problem.Status == StatusCodes.Status412PreconditionFailed ? problem with { Detail = text["settings.outdated"] }
+        : problem.Detail.Split(':', ',')[0] is var field && FixedSettings.Fields.Contains(field)
+            ? problem with
+            {
+                Detail = text["settings.field." + field] + problem.Detail[field.Length..],
+            }
+        : problem;
 
     private static JsonObject ToJson(SiteSettings settings) =>
         JsonSerializer.SerializeToNode(settings, JsonDefaults.Options)!.AsObject();

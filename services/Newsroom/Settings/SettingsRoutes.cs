@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.Json.Nodes;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
@@ -30,6 +29,7 @@ internal static class SettingsRoutes
             .WithFormOptions(memoryBufferThreshold: MaxInMemory, valueCountLimit: MaxFields);
         settings.MapGet("", (string? done, IngestionClient api) => ShowAsync(api, [], done: done));
         settings.MapPost("", SaveAsync);
+        settings.MapInterfaceText();
         settings.MapGet("/preview", PreviewVersionAsync);
         settings.MapPost("/preview", PreviewFormAsync);
         settings.MapGet("/history", (int? before, IngestionClient api) => ShowHistoryAsync(api, before));
@@ -77,7 +77,7 @@ internal static class SettingsRoutes
             return PageResults.Error(read.Problem!);
         var saved = uploadProblem is not null ? uploadProblem : await api.Settings.ChangeAsync(changes, basis);
         if (!saved.Ok)
-            return await ShowAsync(api, changes, Translate(saved.Problem, text), basis: basis);
+            return await ShowAsync(api, changes, SettingsForm.Translate(saved.Problem, text), basis: basis);
         if (saved.Value.Version == basis)
             return Results.Redirect(PageUrl + "?done=unchanged");
         await audit.RecordAsync(actor, "settings.changed", ListFields(saved.Value), PageUrl + "/history");
@@ -136,7 +136,10 @@ internal static class SettingsRoutes
     }
 
     private static IResult ShowPreviewError(Problem problem, UiText text) =>
-        PageResults.Render<PreviewError>(new { Message = Translate(problem, text).Detail }, problem.Status);
+        PageResults.Render<PreviewError>(
+            new { Message = SettingsForm.Translate(problem, text).Detail },
+            problem.Status
+        );
 
     private static async Task<IResult> ShowHistoryAsync(IngestionClient api, int? before, Problem? problem = null)
     {
@@ -164,10 +167,10 @@ internal static class SettingsRoutes
         UiText text
     )
     {
-        var basis = ReadVersion(form);
+        var basis = SettingsForm.ReadVersion(form);
         var saved = await api.Settings.RestoreAsync(earlier, basis);
         if (!saved.Ok)
-            return await ShowHistoryAsync(api, null, Translate(saved.Problem, text));
+            return await ShowHistoryAsync(api, null, SettingsForm.Translate(saved.Problem, text));
         if (saved.Value.Version == basis)
             return Results.Redirect(PageUrl + "?done=unchanged");
         await audit.RecordAsync(actor, "settings.restored", ListFields(saved.Value), PageUrl + "/history");
@@ -177,7 +180,7 @@ internal static class SettingsRoutes
     // Only what differs from the version that the form showed is sent, so that nobody undoes another's change.
     private static async Task<Result<FormChanges>> ReadChangesAsync(IFormCollection form, IngestionClient api)
     {
-        var basis = await api.Settings.FindVersionAsync(ReadVersion(form));
+        var basis = await api.Settings.FindVersionAsync(SettingsForm.ReadVersion(form));
         if (!basis.Ok)
             return basis.Problem;
         var changes = SettingsForm.FindChanges(basis.Value, SettingsForm.Read(form));
@@ -194,23 +197,8 @@ internal static class SettingsRoutes
         return new FormChanges(basis.Value.Version, changes, problem);
     }
 
-    private static int ReadVersion(IFormCollection form) =>
-        int.TryParse(form["version"], NumberStyles.None, CultureInfo.InvariantCulture, out var version) && version > 0
-            ? version
-            : 1;
-
     private static string ListFields(SettingsVersion saved) =>
         string.Join(", ", saved.Changes.Select(change => change.Field));
-
-    // The API's messages begin with the name of a field, for which the page has a label.
-    private static Problem Translate(Problem problem, UiText text) =>
-        problem.Status == StatusCodes.Status412PreconditionFailed ? problem with { Detail = text["settings.outdated"] }
-        : problem.Detail.Split(':', ',')[0] is var field && FixedSettings.Fields.Contains(field)
-            ? problem with
-            {
-                Detail = text["settings.field." + field] + problem.Detail[field.Length..],
-            }
-        : problem;
 
     private sealed record FormChanges(int Basis, JsonObject Changes, Problem? UploadProblem);
 }

@@ -112,7 +112,7 @@ public sealed record Article
     public DateTimeOffset? UnpublishAt { get; init; }
 
     /// <summary>The article that this one translates; null for an original.</summary>
-    public Original? TranslationOf { get; init; }
+    public OriginalLink? TranslationOf { get; init; }
 
     /// <summary>The uploaded documents that the body links to; null if none. Storage lists them.</summary>
     public IReadOnlyList<LinkedDocument>? Documents { get; init; }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
 
 namespace Broadsheet.Site;
@@ -9,7 +10,7 @@ namespace Broadsheet.Site;
 /// Editions other than the first add their segment in front: <c>/fa/{section}/…</c>. Each name of the section is one
 /// segment before the year.
 /// </summary>
-public static class ArticleAddress
+public static partial class ArticleAddress
 {
     /// <summary>Maximum length of an article's slug, in characters.</summary>
     public const int SlugLength = 80;
@@ -53,6 +54,10 @@ public static class ArticleAddress
         return string.Join('/', segments);
     }
 
+    /// <summary>The id in the URL or path of an article's page, or in its permanent link; else null.</summary>
+    public static string? FindId(string text) =>
+        IdInUrl().Match(text) is { Success: true } match ? match.Groups[1].Value : null;
+
     /// <summary>The address of a post of a live blog: a page that begins with it.</summary>
     public static string GetPostPath(string articlePath, string postId) => $"{articlePath}/{postId}#post-{postId}";
 
@@ -73,4 +78,11 @@ public static class ArticleAddress
     // Earlier releases stored the path alone.
     private static string[] GetSegments(Article article) =>
         article.Path!.Split('/', StringSplitOptions.RemoveEmptyEntries);
+
+    [GeneratedRegex(
+        @"/(?:articles/|\d{4}/\d\d/\d\d/[^/?#]*-)([a-z0-9]{16})(?![a-z0-9-])",
+        RegexOptions.None,
+        RegexTimeout.Milliseconds
+    )]
+    private static partial Regex IdInUrl();
 }

@@ -42,7 +42,7 @@ public static partial class ReaderText
         return texts;
     }
 
-    /// <summary>The key as <see cref="Keys"/> has it, since environment variables may differ in case; or null.</summary>
+    /// <summary>The key as <see cref="Keys"/> has it, as environment variables may differ in case; or null.</summary>
     public static string? FindKey(string key) =>
         Keys.FirstOrDefault(known => known.Equals(key, StringComparison.OrdinalIgnoreCase));
 

@@ -91,7 +91,7 @@ internal static class ArticleSchedule
     /// <summary>Stops the plans that would undo an unplanned change, so that its maker can be told at once.</summary>
     /// <param name="before">The article before the change.</param>
     /// <param name="next">The article after it.</param>
-    /// <param name="mergesBodies">Whether a plan that changes other paragraphs takes the change in, and goes on.</param>
+    /// <param name="mergesBodies">Whether a plan that changes other paragraphs takes the change in.</param>
     public static StoredArticle StopOverruled(Article before, StoredArticle next, bool mergesBodies)
     {
         var stopped = StopPlans(next, plan => FindTakeover(next, plan) ?? FindConflict(plan, before, next.Article));

@@ -1,6 +1,6 @@
 namespace Broadsheet.Storage.Recordings;
 
-/// <summary>Reads a file from its chunks, one at a time. It can seek, and reads only asynchronously.</summary>
+/// <summary>Reads a file from its chunks, one at a time. It can seek.</summary>
 internal sealed class ChunkStream(IChunkStore chunks, string file, long length) : Stream
 {
     private (int Index, byte[] Content) current = (-1, []);
@@ -55,19 +55,23 @@ internal sealed class ChunkStream(IChunkStore chunks, string file, long length) 
         return (index, offset);
     }
 
-    public override long Seek(long offset, SeekOrigin origin) =>
-        Position =
-            offset
-            + origin switch
-            {
-                SeekOrigin.Begin => 0,
-                SeekOrigin.Current => Position,
-                _ => length,
-            };
+    public override long Seek(long offset, SeekOrigin origin)
+    {
+        var start = origin switch
+        {
+            SeekOrigin.Begin => 0,
+            SeekOrigin.Current => Position,
+            _ => length,
+        };
+        // ZipArchive knows a file that is too short by this.
+        return start + offset < 0 ? throw new IOException("Seek before the start.") : Position = start + offset;
+    }
 
     public override void Flush() { }
 
-    public override int Read(byte[] buffer, int offset, int count) => throw new NotSupportedException();
+    // ZipArchive reads some headers like this even when it is opened asynchronously.
+    public override int Read(byte[] buffer, int offset, int count) =>
+        ReadAsync(buffer, offset, count, CancellationToken.None).GetAwaiter().GetResult();
 
     public override void SetLength(long value) => throw new NotSupportedException();
 

@@ -9,7 +9,7 @@ using Microsoft.Net.Http.Headers;
 
 namespace Broadsheet.Storage.Recordings;
 
-/// <summary>Serves recordings and documents, with ranges. The routes below <c>/articles</c> are for Ingestion.</summary>
+/// <summary>Serves recordings and documents, with ranges. Routes below <c>/articles</c> are for Ingestion.</summary>
 internal static class RecordingRoutes
 {
     public static void MapRecordings(this IEndpointRouteBuilder routes)

@@ -130,7 +130,7 @@ internal sealed class RecordingStore(
     {
         await using var file = new ChunkStream(files.GetStore(upload.IsInS3), upload.Id, size);
         if (document is not null)
-            return await DocumentReader.ReadAsync(id, document, first, file, cancellation);
+            return await OfficeFileReader.ReadAsync(id, document, first, file, cancellation);
         return Mp4Reader.Detect(first) ? await Mp4Reader.ReadAsync(id, file, cancellation)
             : WebmReader.Detect(first) ? WebmReader.Read(id, first, size)
             : await Mp3Reader.ReadAsync(id, file, cancellation);
@@ -154,7 +154,7 @@ internal sealed class RecordingStore(
     private static Problem? CheckStart(byte[] first, string? document)
     {
         if (document is not null)
-            return DocumentReader.Detect(first) ? null : DocumentReader.Unsupported;
+            return OfficeFileReader.Detect(first) ? null : OfficeFileReader.Unsupported;
         return Mp4Reader.Detect(first) || WebmReader.Detect(first) || Mp3Reader.Detect(first) ? null : Unsupported;
     }
 }

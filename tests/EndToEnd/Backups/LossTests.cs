@@ -64,6 +64,32 @@ public sealed class LossTests
     }
 
     [Fact]
+    public async Task A_restore_brings_documents_back_and_a_continued_one_follows_kills_and_deletions()
+    {
+        await using StoreSite origin = await StoreSite.StartAsync("sqlite"),
+            copy = await StoreSite.StartAsync("sqlite");
+        var (folder, story) = (Path.Combine(origin.Site.Folder, "backup"), new TestStory(origin.Site));
+        const string Upload = "POST /api/media/documents?name=agenda.pdf";
+        var linked = await ApiCall.SendAsync(origin.Site, Upload, "%PDF-1.4 linked"u8.ToArray());
+        var unused = await ApiCall.SendAsync(origin.Site, Upload, "%PDF-1.4 unused"u8.ToArray());
+        await story.PostAsync(new { body = $"<p><a href=\"{linked["url"]}\">Agenda</a></p>" });
+        await origin.Site.SettleAsync();
+
+        await origin.RunAsync(0, "backup", folder);
+        await copy.RunAsync(0, "restore", folder);
+        Assert.Equal("%PDF-1.4 linked", await copy.Site.Reader.GetStringAsync(linked["url"]));
+        Assert.Equal("%PDF-1.4 unused", await copy.Site.Reader.GetStringAsync(unused["url"]));
+
+        await story.SendAsync("POST /kill", new { reason = "Exempt papers" });
+        await origin.SendAsync("DELETE", "/api/media/" + unused["id"]);
+        await origin.RunAsync(0, "backup", folder);
+        await copy.RunAsync(0, "restore", folder, "--continue");
+        await copy.Site.SettleAsync();
+        Assert.Equal(410, await ApiCall.GetStatusAsync(copy.Site, linked["url"]!));
+        Assert.Equal(404, await ApiCall.GetStatusAsync(copy.Site, unused["url"]!));
+    }
+
+    [Fact]
     public async Task A_continued_restore_takes_a_deleted_recording_and_a_killed_picture_off_the_site()
     {
         await using StoreSite origin = await StoreSite.StartAsync("sqlite"),

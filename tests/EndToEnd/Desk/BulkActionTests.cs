@@ -1,4 +1,5 @@
 using System.Net;
+using Broadsheet.Tests.EndToEnd.Guarantees;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Xunit;
 
@@ -85,6 +86,8 @@ public sealed class BulkActionTests(DeskSite desk)
         Assert.Equal([draft], await desk.Writer.ListDeskAsync($"view=waiting&section={section}"));
 
         Assert.Equal(400, (await desk.Editor.SendBulkAsync("section", rows, Confirm, ("section", " / "))).Status);
+        await ApiCall.SendAsync(desk.Site, "POST /api/site/sections", new { name = "World" });
+        await ApiCall.SendAsync(desk.Site, "POST /api/site/sections", new { name = section, parent = "world" });
         var (_, moved) = await desk.Editor.SendBulkAsync("section", rows, Confirm, ("section", $"World / {section}"));
         Assert.Contains("Section changed: 2 of 2", moved);
         Assert.Equal([draft, story.Id], await desk.Editor.ListDeskAsync($"section=World/{section}"));
@@ -109,7 +112,7 @@ public sealed class BulkActionTests(DeskSite desk)
         Assert.Equal(403, (await desk.Writer.SendBulkAsync("unpublish", rows, Confirm)).Status);
         Assert.Contains(
             "Section changed: 0 of 1",
-            (await desk.Writer.SendBulkAsync("section", rows[2..], Confirm, ("section", "Sport"))).Page
+            (await desk.Writer.SendBulkAsync("section", rows[2..], Confirm, ("section", "News"))).Page
         );
         Assert.Contains("Moved to the bin: 1 of 3", (await desk.Writer.SendBulkAsync("bin", rows)).Page);
         Assert.Equal([own], await ListAsync("bin"));

@@ -24,6 +24,7 @@ public sealed class DeclarationTests(OneProcessSite site) : IClassFixture<OnePro
         "POST /api/articles/{id}/kill",
         "POST /api/documents",
         "POST /api/media",
+        "POST /api/media/documents",
         "POST /api/media/{id}/kill",
         "POST /api/preview",
         "POST /api/recordings",
@@ -38,6 +39,7 @@ public sealed class DeclarationTests(OneProcessSite site) : IClassFixture<OnePro
         "POST /api/documents",
         "POST /api/drafts",
         "POST /api/media",
+        "POST /api/media/documents",
         "POST /api/preview",
         "POST /api/recordings",
         "POST /api/uploads",
@@ -252,6 +254,7 @@ public sealed class DeclarationTests(OneProcessSite site) : IClassFixture<OnePro
         return new()
         {
             ["articles"] = article,
+            ["blogs"] = article,
             ["live"] = article,
             ["inbox"] = article,
             ["drafts"] = draft["id"]!,

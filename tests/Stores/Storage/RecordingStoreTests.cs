@@ -36,10 +36,10 @@ public sealed class RecordingStoreTests : IAsyncLifetime
     public async Task New_recordings_go_to_S3_and_earlier_ones_are_still_served()
     {
         var (earlier, later) = (CreateMp3(10), CreateMp3(6_000));
-        var earlierId = (await Open(null).SaveAsync(new MemoryStream(earlier), default)).Value!.Id;
+        var earlierId = (await Open(null).SaveAsync(new MemoryStream(earlier), null, default)).Value!.Id;
         var store = Open(s3.Bucket);
 
-        var laterId = (await store.SaveAsync(new MemoryStream(later), default)).Value!.Id;
+        var laterId = (await store.SaveAsync(new MemoryStream(later), null, default)).Value!.Id;
 
         Assert.Equal(3, (await s3.ListAsync()).Count);
         Assert.Equal(earlier, await ReadAsync(store, earlierId));
@@ -53,7 +53,7 @@ public sealed class RecordingStoreTests : IAsyncLifetime
     public async Task A_broken_upload_leaves_nothing()
     {
         var pipe = new System.IO.Pipelines.Pipe();
-        var saving = Open(s3.Bucket).SaveAsync(pipe.Reader.AsStream(), default);
+        var saving = Open(s3.Bucket).SaveAsync(pipe.Reader.AsStream(), null, default);
         await pipe.Writer.WriteAsync(CreateMp3(6_000));
 
         await pipe.Writer.CompleteAsync(new IOException("The client went away."));
@@ -67,7 +67,7 @@ public sealed class RecordingStoreTests : IAsyncLifetime
     public async Task Chunks_that_a_crash_left_are_deleted_after_a_day_unless_a_recording_has_them()
     {
         var store = Open(s3.Bucket);
-        var id = (await store.SaveAsync(new MemoryStream(CreateMp3(10)), default)).Value!.Id;
+        var id = (await store.SaveAsync(new MemoryStream(CreateMp3(10)), null, default)).Value!.Id;
         await new S3ChunkStore(s3.Bucket).WriteAsync("crashed", 0, [1], default);
         foreach (var file in new[] { "crashed", (await store.FindAsync(id, default))!.File })
             await loose.SetAsync(new(file, true, time.GetUtcNow()), default);
@@ -94,7 +94,7 @@ public sealed class RecordingStoreTests : IAsyncLifetime
 
         var offset = (int)(await uploads.FindAsync(id, default)).Value!.Received;
         await uploads.AppendAsync(id, offset, new MemoryStream(file[offset..]), default);
-        var recording = (await Open(s3.Bucket).SaveUploadAsync(id, default)).Value!;
+        var recording = (await Open(s3.Bucket).SaveUploadAsync(id, null, default)).Value!;
 
         Assert.Equal(IChunkStore.ChunkBytes, offset);
         Assert.Equal(file, await ReadAsync(Open(s3.Bucket), recording.Id));

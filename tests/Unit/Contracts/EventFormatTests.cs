@@ -100,6 +100,14 @@ public sealed class EventFormatTests
         Kind = ArticleKind.Analysis,
         LiveEnded = Noon,
         KeyPoints = ["She stays."],
+        MetaTitle = "Title",
+        MetaDescription = "Description",
+        SharePicture = new Picture { MediaId = new('a', 32), Address = "https://example.org/media/a" },
+        CanonicalUrl = "https://example.org/first",
+        NoIndex = true,
+        UnpublishAt = Noon.AddDays(1),
+        TranslationOf = new() { Id = "bcdefghi23456777", Version = 1 },
+        Documents = [new() { MediaId = new('b', 32) }],
         Pin = 1,
         PinnedUntil = Noon.AddHours(5),
         Notes =
@@ -466,7 +474,14 @@ public sealed class EventFormatTests
             .Assembly.GetTypes()
             .Where(type => type.GetProperties().Any(property => property.Name.EndsWith("At", StringComparison.Ordinal)))
             // Parts of events and responses, with times of their own.
-            .Except([typeof(SiteRecord), typeof(JobStatus), typeof(BackupStatus), typeof(ProcessStatus)])
+            .Except([
+                typeof(Article),
+                typeof(ListedArticle),
+                typeof(SiteRecord),
+                typeof(JobStatus),
+                typeof(BackupStatus),
+                typeof(ProcessStatus),
+            ])
             .ToList();
         Assert.Equal(
             Events.Select(row => row.Data.GetType()).OrderBy(type => type.Name),

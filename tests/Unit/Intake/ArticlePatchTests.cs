@@ -79,6 +79,13 @@ public sealed class ArticlePatchTests
             Kind = ArticleKind.Live,
             LiveEnded = Noon,
             KeyPoints = ["It is closed."],
+            MetaTitle = "Title",
+            MetaDescription = "Description",
+            SharePicture = new Picture { MediaId = new('a', 32), Address = "https://example.org/media/a" },
+            CanonicalUrl = "https://example.org/first",
+            NoIndex = true,
+            UnpublishAt = Noon.AddDays(1),
+            TranslationOf = new() { Id = "bcdefghi23456777", Version = 1 },
             Pictures = [new Picture { Address = "https://site.example/a.jpg" }],
             Videos = [new Video { Address = "https://site.example/a.mp4" }],
             Audio = [new AudioFile { Address = "https://site.example/a.mp3" }],
@@ -93,7 +100,7 @@ public sealed class ArticlePatchTests
             Assert.Null(ArticlePatch.Apply(full, patch, new SiteOptions(), Noon).Problem);
         }
         string[] neverMissing = ["headline", "body", "language", "firstPublished", "source", "status", "notes"];
-        string[] keptIfLeftOut = ["formerUrls"];
+        string[] keptIfLeftOut = ["formerUrls", "translationOf"];
         Assert.Equal(
             members.Except(neverMissing).Except(keptIfLeftOut).Order(),
             ChangeEffects

@@ -93,7 +93,7 @@ public sealed partial class HtmlEscapingTests
         // The only scripts are data blocks with exactly this beginning, and no text in them can end them.
         html = Data()
             .Replace(html, "")
-            .Replace(PageScript.ScriptElement(page.Strings.Language, page.Subscription).ToString(), "")
+            .Replace(PageScript.ScriptElement(page.Strings, page.Subscription).ToString(), "")
             .Replace(BreakingView.ScriptElement.ToString(), "");
         Assert.DoesNotContain("<script", html);
         Assert.DoesNotContain("<svg onload", html);

@@ -28,12 +28,18 @@ public sealed class PageScriptTests
     public void A_page_states_its_live_topics_and_has_translated_messages()
     {
         var article = PageScript
-            .ScriptElement("fa", LiveSubscription.Create(ArticleSamples.Plain() with { Version = 3 }))
+            .ScriptElement(
+                UiStrings.FindOrEnglish("fa"),
+                LiveSubscription.Create(ArticleSamples.Plain() with { Version = 3 })
+            )
             .ToString();
         Assert.Contains("data-live=\"article:0000000000000001,urgent\" data-version=\"3\"", article);
         Assert.Contains("data-close=\"بستن\"", article);
-        Assert.Contains("data-close=\"Close\"", PageScript.ScriptElement("xx", null).ToString());
-        Assert.DoesNotContain("data-live", PageScript.ScriptElement("en", null).ToString());
+        Assert.Contains(
+            "data-close=\"Close\"",
+            PageScript.ScriptElement(UiStrings.FindOrEnglish("xx"), null).ToString()
+        );
+        Assert.DoesNotContain("data-live", PageScript.ScriptElement(UiStrings.FindOrEnglish("en"), null).ToString());
     }
 
     [Fact]

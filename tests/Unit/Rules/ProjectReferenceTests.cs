@@ -50,7 +50,7 @@ public sealed class ProjectReferenceTests
         ["services/Rendering"] = ("Clients Contracts Hosting Imaging Site Stores Web", "Markdig System.IO.Hashing"),
         ["services/Newsroom"] = (
             "Clients Contracts Hosting Site Stores Text Web",
-            "DiffPlex Markdig Microsoft.AspNetCore.Authentication.OpenIdConnect QRCoder"
+            "Markdig Microsoft.AspNetCore.Authentication.OpenIdConnect QRCoder"
         ),
         ["gateway"] = ("Contracts Hosting Site", "Yarp.ReverseProxy"),
         ["deploy/Tool"] = ("Contracts Formats S3", "System.CommandLine"),

@@ -76,10 +76,9 @@ internal static partial class SettingsPage
             var summary = ReadSummary(setting.DeclaringType!, setting.Name);
             if (Advanced.Contains(name))
                 summary = "**Advanced.** " + summary;
-            var item = SettingsCheck.GetItemType(setting.PropertyType);
-            if (item is not null)
-                name += typeof(IDictionary).IsAssignableFrom(setting.PropertyType) ? "__NAME" : "__0";
-            var valueType = item ?? setting.PropertyType;
+            var valueType = setting.PropertyType;
+            for (; SettingsCheck.GetItemType(valueType) is { } item; valueType = item)
+                name += typeof(IDictionary).IsAssignableFrom(valueType) ? "__NAME" : "__0";
             if (SettingsCheck.IsSimple(valueType))
                 page.Append(
                     CultureInfo.InvariantCulture,

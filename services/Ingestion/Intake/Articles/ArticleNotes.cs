@@ -42,7 +42,7 @@ internal static class ArticleNotes
                 ),
         ];
 
-    /// <summary>The notes that replace an article's. One with the time of a missing note is that note, edited.</summary>
+    /// <summary>Replaces an article's notes. One with the time of a missing note is that note, edited.</summary>
     public static IReadOnlyList<ArticleNote> Replace(
         Article article,
         IReadOnlyList<NoteRequest>? notes,

@@ -30,7 +30,12 @@ internal sealed class DraftEraser(
 
     public override async Task<IEnumerable<string>> EraseAsync(DraftErasure erasure, CancellationToken cancellation)
     {
-        var erased = await drafts.ListAsync(SelectDrafts(erasure.ArticleIds), cancellation);
+        // A translation begins with the words of its original.
+        List<Draft> erased =
+        [
+            .. await drafts.ListAsync(SelectDrafts(erasure.ArticleIds), cancellation),
+            .. await drafts.ListAsync(DraftTranslator.SelectUnpublished(erasure.ArticleIds), cancellation),
+        ];
         // First, because only the drafts tell which entries are about them.
         await audit.EraseSubjectsAsync(
             [

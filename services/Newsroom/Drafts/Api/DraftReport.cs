@@ -18,6 +18,15 @@ public sealed record DraftReport(
     string? ChangedBy
 )
 {
+    /// <summary>True for the draft of a static page.</summary>
+    public bool? IsPage { get; init; }
+
+    /// <summary>Id of its static page, once there is one.</summary>
+    public string? PageId { get; init; }
+
+    /// <summary>True for one person's fix of a live article, beside its shared draft.</summary>
+    public bool? IsQuickFix { get; init; }
+
     /// <summary>The content, with the fields of <c>POST /api/articles</c>.</summary>
     public JsonObject? Article { get; init; }
 
@@ -41,7 +50,12 @@ public sealed record DraftReport(
             draft.AssigneeName,
             draft.Changed,
             draft.ChangedBy
-        );
+        )
+        {
+            IsPage = draft.IsPage ? true : null,
+            PageId = draft.PageId,
+            IsQuickFix = draft.IsQuickFix ? true : null,
+        };
 
     /// <summary>Everything but the content, which an open editor has.</summary>
     internal static DraftReport Describe(Draft draft) =>

@@ -92,18 +92,34 @@ internal static class DraftsApi
         HttpRequest request,
         DraftWorkflow workflow,
         DraftOpener opener,
+        PageDrafts pages,
+        DraftTranslator translator,
         UiText text
     ) => JsonBody.HandleAsync<NewDraft>(request, async sent =>
         {
             var cancellation = request.HttpContext.RequestAborted;
             var draft = sent switch
             {
-                { ArticleId: null } => CheckContent(sent.Article ?? [], request, text)
-                    ?? await workflow.CreateAsync(sent.Article ?? [], cancellation),
-                { Article: null } => await opener.OpenAsync(sent.ArticleId, cancellation),
+                { ArticleId: null, PageId: null, TranslateTo: null, IsQuickFix: false } => CheckContent(
+                    sent.Article ?? [],
+                    request,
+                    text
+                ) ?? await workflow.CreateAsync(sent.Article ?? [], cancellation, sent.IsPage),
+                { Article: null, ArticleId: { } id, PageId: null, TranslateTo: null, IsPage: false } =>
+                    await opener.OpenAsync(id, cancellation, sent.IsQuickFix),
+                {
+                    Article: null,
+                    ArticleId: { } id,
+                    PageId: null,
+                    TranslateTo: { } language,
+                    IsPage: false,
+                    IsQuickFix: false
+                } => await translator.TranslateAsync(id, language, cancellation),
+                { Article: null, ArticleId: null, PageId: { } id, TranslateTo: null, IsQuickFix: false } =>
+                    await pages.OpenAsync(id, cancellation),
                 _ => new Problem(text["draft.error.both"]),
             };
-            return draft.Ok && sent.ArticleId is null
+            return draft.Ok && sent is { ArticleId: null, PageId: null }
                 ? Results.Created($"/api/drafts/{draft.Value.Id}", DraftReport.Create(draft.Value))
                 : ToResponse(draft);
         });
@@ -222,7 +238,14 @@ internal static class DraftsApi
         draft.Then<DraftReport>(found => DraftReport.Create(found)).ToResult();
 
     [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-    internal sealed record NewDraft(JsonObject? Article, string? ArticleId);
+    internal sealed record NewDraft(
+        JsonObject? Article,
+        string? ArticleId,
+        string? PageId,
+        string? TranslateTo,
+        bool IsPage,
+        bool IsQuickFix
+    );
 
     [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
     internal sealed record DraftChange(DraftState? State, string? AssigneeId, bool? StopsSchedule);

@@ -54,13 +54,22 @@ internal sealed class DraftPreview(
         }
         else if (isShared && !await HasMakerAccessAsync(draft.ShareOrigin, draft.SectionPath))
             return Expired();
+        if (
+            isShared
+            && draft.PageId is { } pageId
+            && (await clients.Create(Actor.SiteReader).Pages.FindAsync(pageId)).Problem is { } gone
+        )
+            return gone.Status == StatusCodes.Status404NotFound ? Expired() : PageResults.Error(gone);
         article["headline"] ??= text["draft.untitled"];
         if (article["standfirst"] is null && article["pictures"] is null)
             article["body"] ??= "…";
         var cleaned = await articles.PreviewAsync(article, storedId);
         if (!cleaned.Ok)
             return PageResults.Error(cleaned.Problem);
-        if ((await rendering.PreviewArticleAsync(cleaned.Value.Article, context.RequestAborted)).Value is not { } page)
+        if (
+            (await rendering.PreviewArticleAsync(cleaned.Value.Article, context.RequestAborted, draft.IsPage)).Value
+            is not { } page
+        )
             return PageResults.Error(Down());
         foreach (var (name, values) in page.PolicyHeaders)
             context.Response.Headers[name] = values;

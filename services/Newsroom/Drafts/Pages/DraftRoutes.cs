@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Drafts.Publishing;
@@ -38,6 +39,15 @@ internal static class DraftRoutes
             Open(await opener.OpenAsync(id, cancellation))
         );
         pages.MapPost("/articles/{id}/edit", LoadAsync);
+        pages.MapGet("/articles/{id}/fix", async (string id, DraftOpener opener, CancellationToken cancellation) =>
+            Open(await opener.OpenAsync(id, cancellation, isQuickFix: true))
+        );
+        pages.MapPost(
+            "/articles/{id}/translations/{language}",
+            async (string id, string language, DraftTranslator translator, CancellationToken cancellation) =>
+                Open(await translator.TranslateAsync(id, language, cancellation))
+        );
+        pages.MapGet("/api/drafts/{id}/original", ShowOriginalAsync);
     }
 
     private static async Task<IResult> CreateAsync(
@@ -134,7 +144,21 @@ internal static class DraftRoutes
     {
         var draft = await store.FindAsync(id, cancellation);
         var check = draft.Ok ? await checker.DescribeAsync(draft.Value) : draft.Problem;
-        return check.Ok ? PageResults.Render<PublishForm>(new { Check = check.Value }) : check.Problem.ToResult();
+        return check.Ok
+            ? PageResults.Render<PublishForm>(new { Check = check.Value, Draft = draft.Value })
+            : check.Problem.ToResult();
+    }
+
+    // A part of the side panel.
+    private static async Task<IResult> ShowOriginalAsync(string id, DraftStore store, IngestionClient api, UiText text)
+    {
+        var draft = await store.FindAsync(id, CancellationToken.None);
+        if (draft.Value is null || DraftArticle.GetOriginal(DraftArticle.Parse(draft.Value.Article)) is not { } link)
+            return (draft.Problem ?? new(text["error.notFound"], StatusCodes.Status404NotFound)).ToResult();
+        var original = await api.Articles.FindAsync(link.Id);
+        return original.Value?.State is not null || original.Problem?.Status == StatusCodes.Status404NotFound
+            ? PageResults.Render<OriginalView>(new { Link = link, Details = original.Value })
+            : (original.Problem ?? new(text["error.down"], StatusCodes.Status503ServiceUnavailable)).ToResult();
     }
 
     private static IResult Open(Result<Draft> draft) =>

@@ -10,6 +10,7 @@ namespace Broadsheet.Newsroom.Drafts.Publishing;
 internal sealed class DraftChecker(
     IngestionClient api,
     SiteChecklist siteChecklist,
+    PagePublisher pages,
     Actor actor,
     UiText text,
     TimeProvider time
@@ -20,13 +21,24 @@ internal sealed class DraftChecker(
         var result = DraftArticle.Parse(draft.Article);
         var check = new PublishCheck(
             draft.Version,
-            [.. DraftChecklist.Check(draft, actor, text), .. siteChecklist.Check(draft)],
+            [
+                .. DraftChecklist.Check(draft, actor, text),
+                .. siteChecklist.Check(draft),
+                .. await siteChecklist.CheckTranslationsAsync(draft),
+            ],
             IsChanged: true
         )
         {
             Patch = DraftArticle.Parse(draft.Article),
         };
-        if (draft.Origin is { } origin)
+        if (draft.IsPage)
+        {
+            var compared = await pages.CompareAsync(check, draft);
+            if (!compared.Ok)
+                return compared;
+            check = compared.Value;
+        }
+        else if (draft.Origin is { } origin)
         {
             var compared = await CompareAsync(check, draft, origin);
             if (!compared.Ok)
@@ -88,7 +100,7 @@ internal sealed class DraftChecker(
     public static string DescribeConflicts(PublishCheck check, UiText text)
     {
         var (by, fields) = (
-            check.Current!.By,
+            check.Current?.By ?? text["publish.somebody"],
             check.Conflicts.Except(["status"]).Select(name => text["field." + name]).ToList()
         );
         return ChangeReport.JoinNotices(
@@ -100,7 +112,7 @@ internal sealed class DraftChecker(
                     string.Join(", ", fields)
                 ],
             check.Conflicts.Contains("status")
-                ? text[check.Current.IsWithdrawnBySource ? "publish.withdrawnBySource" : "publish.offSite", by]
+                ? text[check.Current!.IsWithdrawnBySource ? "publish.withdrawnBySource" : "publish.offSite", by]
                 : null
         )!;
     }

@@ -25,6 +25,8 @@ internal static class DraftChecklist
         ("bylines", 20, 300),
         ("keyPoints", 10, 300),
         ("dateline", 1, 300),
+        ("metaTitle", 1, 300),
+        ("metaDescription", 1, 500),
     ];
 
     public static IEnumerable<ChecklistItem> Check(Draft draft, Actor actor, UiText text)
@@ -39,11 +41,15 @@ internal static class DraftChecklist
             && article["pictures"] is null
             && article["videos"] is null
             && article["audio"] is null
-            && draft.ArticleId is null
+            && draft is { ArticleId: null, IsPage: false }
         )
             yield return new(text["check.body"], "body", true);
         foreach (var item in CheckLimits(article, text).Concat(CheckPictures(article, text)))
             yield return item;
+        if (draft.Comments.Count(comment => comment is { Parent: null, IsResolved: false }) is > 0 and var open)
+            yield return new(text["check.comments", open], "comments", false);
+        if (draft.IsPage)
+            yield break;
         var section = DraftArticle.GetSection(article);
         if (!actor.Reaches(section is [] ? DraftArticle.DefaultSectionPath : SectionLimit.ToPath(section)))
             yield return new(text["check.sectionLimit"], "section", true);
@@ -55,8 +61,6 @@ internal static class DraftChecklist
             yield return new(text["check.standfirst"], "standfirst", false);
         if (article["bylines"] is null)
             yield return new(text["check.bylines"], "bylines", false);
-        if (draft.Comments.Count(comment => comment is { Parent: null, IsResolved: false }) is > 0 and var open)
-            yield return new(text["check.comments", open], "comments", false);
     }
 
     private static IEnumerable<ChecklistItem> CheckLimits(JsonObject article, UiText text)

@@ -27,6 +27,24 @@ internal sealed record DraftMerge(JsonObject Patch, IReadOnlyList<string> Confli
     public static DraftMerge ForItem(Draft draft, DraftOrigin origin, JsonObject item) =>
         new(DraftArticle.CreatePatch(DraftArticle.Serialize(item), draft.Article), [.. origin.FindChanged(item)]);
 
+    /// <summary>A content with the changes of its article that do not overlap its edits, and its new origin.</summary>
+    public static (string Article, DraftOrigin Origin) Rebase(string json, DraftOrigin origin, JsonObject stored)
+    {
+        var (basis, own) = (DraftArticle.Parse(origin.Article), DraftArticle.Parse(json));
+        var (hashes, current) = (new Dictionary<string, string>(origin.Stored), DraftArticle.Hash(stored));
+        foreach (var name in origin.FindChanged(stored))
+        {
+            if (JsonNode.DeepEquals(basis[name], own[name]))
+                own[name] = stored[name]?.DeepClone();
+            else if (name == "body" && MergeBodies(basis, own, stored) is { } body)
+                own[name] = body;
+            else
+                continue;
+            (basis[name], hashes[name]) = (stored[name]?.DeepClone(), current[name]);
+        }
+        return (DraftArticle.Serialize(own), origin with { Article = DraftArticle.Serialize(basis), Stored = hashes });
+    }
+
     private static string? MergeBodies(JsonObject basis, JsonObject one, JsonObject other)
     {
         return BodyMerge.Merge(GetBody(basis), GetBody(one), GetBody(other));

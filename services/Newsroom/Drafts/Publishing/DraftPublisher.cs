@@ -17,6 +17,9 @@ internal sealed class DraftPublisher(
     DraftStore store,
     DraftChecker checker,
     DraftOpener opener,
+    PagePublisher pages,
+    QuickFixes fixes,
+    SiteChecklist siteChecklist,
     IngestionClient api,
     Actor actor,
     AuditLog audit,
@@ -38,9 +41,23 @@ internal sealed class DraftPublisher(
         var checkedDraft = (await checker.CheckAsync(draft)).Then(check => Allow(check, order));
         if (checkedDraft.Value is not { } check)
             return checkedDraft.Problem!;
+        if (draft.IsPage)
+            return order is { Time: null, FirstPublished: null, Note: null }
+                ? await pages.PublishAsync(draft, check, order)
+                : new Problem(text["publish.error.page"]);
         // The draft's text includes that of its scheduled change, which must not come out early by accident.
         if (draft.Origin?.PlanId is not null && !order.LiftsEmbargo)
             time ??= check.Time;
+        if (siteChecklist.ReadExpiry(draft) <= (time ?? (order.LiftsEmbargo ? null : check.Time)))
+            return new Problem(text["publish.error.expiry"]);
+        if (order.FirstPublished is { } typed)
+        {
+            if (WallTime.Parse(typed, site.Value.FindZone()) is not { } date || date > clock.GetUtcNow())
+                return new Problem(text["publish.error.date"]);
+            if (time is not null || !check.MayBeDated)
+                return new Problem(text["publish.error.dated"]);
+            check.Patch["firstPublished"] = date;
+        }
         var sent = await SendAsync(draft, check, order, time);
         return sent.Ok ? await RecordAsync(draft, check, sent.Value, time) : sent.Problem;
     }
@@ -89,6 +106,8 @@ internal sealed class DraftPublisher(
             (fields["embargo"], time) = (time, null);
         if (fields.Count == 0)
             return new WriteOutcome();
+        if (draft.IsQuickFix)
+            fields["mergesPlans"] = true;
         return time is { } at
             ? await api.Articles.AddPlanAsync(current.Id, fields, at, current.Version)
             : await api.Articles.ChangeAsync(current.Id, fields, current.Version);
@@ -147,6 +166,8 @@ internal sealed class DraftPublisher(
         );
         if (recorded.Ok && after is not null)
             recorded = await opener.RefreshAsync(recorded.Value, after, CancellationToken.None);
+        if (draft.IsQuickFix && after is not null)
+            await fixes.ShareAsync(after);
         var outcome = after?.State switch
         {
             null => "accepted",

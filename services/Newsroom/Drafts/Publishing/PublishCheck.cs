@@ -13,11 +13,17 @@ public sealed record PublishCheck(int Version, IReadOnlyList<ChecklistItem> Chec
     /// <summary>The stored article; null for a new one.</summary>
     public ArticleDetails? Current { get; init; }
 
+    /// <summary>The stored static page; null for a new one, and for an article.</summary>
+    public StaticPageReport? Page { get; init; }
+
     /// <summary>The embargo or the scheduled change that publishing keeps unless it is told otherwise.</summary>
     public DateTimeOffset? Time { get; init; }
 
     /// <summary>The section that publishing would create; null if the site has the draft's.</summary>
     public string? NewSection { get; init; }
+
+    /// <summary>Whether it can get a date in the past. A waiting article is dated when it comes out.</summary>
+    internal bool MayBeDated => Current is null || (Current.State == ArticleStates.Published && ReviewTag is null);
 
     /// <summary>The fields to send.</summary>
     internal JsonObject Patch { get; init; } = [];

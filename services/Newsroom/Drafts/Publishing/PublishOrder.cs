@@ -13,6 +13,12 @@ public sealed record PublishOrder
     /// <summary>The time to publish at; without an offset in the publication's zone. Null for now.</summary>
     public string? Time { get; init; }
 
+    /// <summary>A time in the past that readers get as the date of publication; read like <see cref="Time"/>.</summary>
+    public string? FirstPublished { get; init; }
+
+    /// <summary>Whether the footer links to a static page. Null keeps the page as it is; a new one is linked.</summary>
+    public bool? IsInFooter { get; init; }
+
     /// <summary>Whether a scheduled article or change comes out now. Otherwise it keeps its time.</summary>
     public bool LiftsEmbargo { get; init; }
 

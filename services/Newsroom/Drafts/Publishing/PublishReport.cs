@@ -1,7 +1,7 @@
 namespace Broadsheet.Newsroom.Drafts.Publishing;
 
 /// <summary>The outcome of publishing a draft. The article's receipts tell when readers see it.</summary>
-/// <param name="ArticleId">Id of the article.</param>
+/// <param name="ArticleId">Id of the article; null for a static page.</param>
 /// <param name="Headline">Its headline, which others may have changed.</param>
 /// <param name="Outcome">
 /// <c>published</c>, <c>scheduled</c>, <c>unchanged</c>, <c>accepted</c> and not stored yet, or the state of an
@@ -10,9 +10,16 @@ namespace Broadsheet.Newsroom.Drafts.Publishing;
 /// <param name="Time">The time at which a scheduled article or change comes out.</param>
 /// <param name="Notice">Effects that the sender may not expect.</param>
 public sealed record PublishReport(
-    string ArticleId,
+    string? ArticleId,
     string Headline,
     string Outcome,
     DateTimeOffset? Time,
     string? Notice
-);
+)
+{
+    /// <summary>Id of the static page.</summary>
+    public string? PageId { get; init; }
+
+    /// <summary>Path of the static page on the site.</summary>
+    public string? Url { get; init; }
+}

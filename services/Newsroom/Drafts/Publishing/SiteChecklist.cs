@@ -1,23 +1,28 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
+using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Site;
 using Broadsheet.Site.Fronts;
+using Broadsheet.Text;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Newsroom.Drafts.Publishing;
 
-/// <summary>Finds what publishing a draft means for the site's fronts, sections and picture rights.</summary>
+/// <summary>Finds what publishing a draft means for the site's fronts, sections, rights and translations.</summary>
 internal sealed class SiteChecklist(
     SiteRecords records,
     PictureRules rules,
+    KnownSections sections,
     IngestionClient api,
     IOptions<SiteOptions> site,
     UiText text,
     TimeProvider time
 )
 {
+    private const int MaxTranslations = 30;
+
     public IEnumerable<ChecklistItem> Check(Draft draft)
     {
         var ended = records
@@ -25,6 +30,11 @@ internal sealed class SiteChecklist(
             .Keys.Count(id => rules.HasEnded(id) && draft.Article.Contains(id, StringComparison.Ordinal));
         if (ended > 0)
             yield return new(text["check.endedRights", ended], null, false);
+        var article = DraftArticle.Parse(draft.Article);
+        if (ReadExpiry(draft) <= time.GetUtcNow())
+            yield return new(text["check.expired"], "unpublishAt", true);
+        if (DraftArticle.GetText(article["canonicalUrl"]) is { } url && WebAddress.Resolve(url) is null)
+            yield return new(text["check.canonicalUrl"], "canonicalUrl", true);
         if (draft.ArticleId is null)
             yield break;
         foreach (var (id, front) in records.List<Front>(SiteRecordKinds.Front))
@@ -47,15 +57,51 @@ internal sealed class SiteChecklist(
         var isAsBefore =
             draft.Origin is { } origin
             && names.SequenceEqual(DraftArticle.GetSection(DraftArticle.Parse(origin.Article)));
-        if (names is [] || isAsBefore)
-            return null;
-        var path = SectionLimit.ToPath(site.Value.GetTaxonomy().Resolve(TermKind.Section, names));
-        return
-            path != DraftArticle.DefaultSectionPath
-            && (await api.Terms(TermKind.Section).FindAsync(TermReport.ToId(path))).Problem?.Status
-                == StatusCodes.Status404NotFound
-            ? draft.Section
+        return !isAsBefore && !draft.IsPage && await sections.IsNewAsync(names) ? draft.Section : null;
+    }
+
+    /// <summary>The time at which the draft's article is to be unpublished; null if it has none.</summary>
+    public DateTimeOffset? ReadExpiry(Draft draft) =>
+        DraftArticle.GetText(DraftArticle.Parse(draft.Article)["unpublishAt"]) is { } typed
+            ? WallTime.Parse(typed, site.Value.FindZone())
             : null;
+
+    /// <summary>Names a change of the draft's original, and the translations that the draft outdates.</summary>
+    public async Task<List<ChecklistItem>> CheckTranslationsAsync(Draft draft)
+    {
+        var items = new List<ChecklistItem>();
+        if (DraftArticle.GetOriginal(DraftArticle.Parse(draft.Article)) is { } link)
+        {
+            var original = await api.Articles.FindAsync(link.Id);
+            var change =
+                original.Problem?.Status == StatusCodes.Status404NotFound || original.Value?.State is not null
+                    ? link.FindChange(original.Value?.State, original.Value?.TextVersion)
+                    : null;
+            // A translation that is out must stay open to corrections.
+            if (change is not null)
+                items.Add(
+                    new(
+                        text["translate.change." + change],
+                        null,
+                        change == ArticleStates.Killed && draft.ArticleId is null
+                    )
+                );
+            else if (original.Value?.State == ArticleStates.Embargoed)
+                items.Add(
+                    new(
+                        text["translate.embargoed", text.FormatTime(original.Value.ReadArticle()!.Embargo!.Value)],
+                        null,
+                        false
+                    )
+                );
+        }
+        if (draft.ArticleId is not null && site.Value.Editions.Count > 0)
+        {
+            var translations = await api.Articles.ListAsync(new(MaxTranslations) { TranslationOf = draft.ArticleId });
+            foreach (var translation in translations.Value?.Articles ?? [])
+                items.Add(new(text["translate.outdates", translation.Headline], null, false));
+        }
+        return items;
     }
 
     private IEnumerable<string> ListOwnHeadlines(Front front, string articleId)

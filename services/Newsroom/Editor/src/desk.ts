@@ -1,4 +1,5 @@
 // Selection and keys of the desk's list. The list, its filters and its bulk actions are plain forms.
+import { showUnsent } from './draft/unsent';
 import { find } from './page/dom';
 import { t } from './page/text';
 
@@ -9,6 +10,9 @@ if (form) {
   followSelection(form);
   listenToKeys(form);
 }
+
+const unsent = document.querySelector<HTMLElement>('#unsent');
+if (unsent) void showUnsent(unsent);
 
 const proposal = document.querySelector<HTMLElement>('#zone-proposal');
 const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();

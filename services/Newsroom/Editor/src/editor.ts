@@ -2,10 +2,12 @@
 import { search } from 'prosemirror-search';
 import { Bar } from './draft/bar';
 import { Comments } from './draft/comments';
+import { createDownload } from './draft/downloads';
 import { bindFields } from './draft/fields';
 import { bindFind } from './draft/find';
 import { Journal } from './draft/journal';
 import { createId } from './draft/model';
+import { bindOriginal } from './draft/original';
 import { Panel } from './draft/panel';
 import { cursors, showColleagues } from './draft/presence';
 import { bindPreview } from './draft/preview';
@@ -17,15 +19,20 @@ import { Saver } from './draft/saver';
 import { Schedule } from './draft/schedule';
 import { attempt, notify, Session, setText, type Start } from './draft/session';
 import { searchArticles, suggestSections } from './draft/site';
-import { pickMedia } from './library/picker';
+import { pickFiles, pickMedia } from './library/picker';
 import { uploadPicture } from './library/picture-upload';
+import { transfer } from './library/transfer';
 import { find } from './page/dom';
 import { request } from './page/request';
 import { t } from './page/text';
 import { openPalette } from './palette';
-import { countWords, createTextEditor, focusTarget, isPending } from './text';
+import { countWords, createTextEditor, type Download, focusTarget, isPending } from './text';
 
 const countDelayMs = 500;
+const pageTexts: Record<string, string | undefined> = {
+  'text.headline': 'draft.pageTitle',
+  'text.bodyPlaceholder': 'draft.pageText',
+};
 
 async function openEditor(): Promise<void> {
   const start = JSON.parse(find('#page').dataset['start'] ?? '') as Start;
@@ -34,15 +41,19 @@ async function openEditor(): Promise<void> {
   const leftovers = await journal.listOthers();
   const confirmed = Confirmed.fromServer(start);
 
+  const toDownload = (file: Parameters<typeof createDownload>[0]): Download =>
+    createDownload(file, start.siteUrl, view.state.doc.attrs['language']);
   let countTimer: number | undefined;
   const view = createTextEditor(find('#text'), {
     doc: confirmed.doc,
     plugins: [unsentSteps, cursors, search()],
     host: {
-      t,
+      t: (key, ...values) => t((start.draft.isPage && pageTexts[key]) || key, ...values),
       notify,
       upload: uploadPicture,
-      pickPicture: () => pickMedia('picture'),
+      uploadDocument: async file => toDownload({ ...(await transfer(file)), fileName: file.name }),
+      pickPictures: isMultiple => pickFiles('picture', isMultiple),
+      pickDocument: () => pickMedia('document').then(picked => picked && toDownload(picked)),
       clean: paste => request('POST', '/clean', paste),
       searchArticles: words => searchArticles(start.siteUrl, words),
       comment: (from, to) => comments.begin(from, to),
@@ -71,9 +82,10 @@ async function openEditor(): Promise<void> {
   const panel = new Panel(session);
   const comments: Comments = new Comments(session, panel);
   const publishing = new PublishDialog(session, panel);
-  const displays = [bindFields(view), bindRecordings(view, session.start.siteUrl)];
+  const displays = [bindFields(view, start.timeZone)];
+  if (!start.draft.isPage) displays.push(bindRecordings(view, start.siteUrl));
   const showFields = () => displays.forEach(display => display());
-    const schedule = new Schedule(session, () => bar.showState(session.draft));
+  const schedule = new Schedule(session, () => bar.showState(session.draft));
   find('#publish').onclose = () => {
     bar.showState(session.draft);
     schedule.refresh();
@@ -85,7 +97,8 @@ async function openEditor(): Promise<void> {
   };
   bindReview(session, panel, schedule, comments);
   bindPreview(session);
-  panel.onOpen(() => attempt(suggestSections));
+  if (!start.draft.isPage) panel.onOpen(() => attempt(suggestSections));
+  if (document.querySelector('#original')) bindOriginal(session, panel);
 
   function showWords(): void {
     countTimer = undefined;
@@ -110,7 +123,7 @@ function bindShortcuts(saver: Saver, publishing: PublishDialog): void {
     if (event.code === 'KeyS') attempt(() => saver.flush().then(() => notify(t('draft.status.saved'))));
     else if (event.code === 'KeyK') openPalette();
     else if (event.code === 'Period') find('#toggle-panel').click();
-        else if (event.code === 'KeyF' && event.shiftKey) find('#open-find').click();
+    else if (event.code === 'KeyF' && event.shiftKey) find('#open-find').click();
     else if (event.code === 'KeyP' && event.shiftKey) find('#open-preview').click();
     else if (event.key === 'Enter' && event.shiftKey) publishing.open();
     else return;

@@ -1,5 +1,6 @@
 // The editor of a front. Its forms work without this script, which sends them without leaving the page, and adds
 // dragging and Alt+arrow keys. The server decides every move; the script shows the page that it responds with.
+import { loadPage, placeRows } from './fronts/layout';
 import { find, h } from './page/dom';
 import { t } from './page/text';
 
@@ -14,7 +15,7 @@ let dragged: HTMLElement | undefined;
 
 /** Sends one action after the other. A failure drops those that wait, because they were meant for another draft. */
 function send(method: 'GET' | 'POST', fields: Fields): void {
-  const before = waiting++ === 0 ? Promise.resolve(true) : queue;
+  const before = waiting++ === 0 ? queue.then(() => true) : queue;
   queue = before.then(isFine => isFine && load(method, fields)).finally(() => waiting--);
 }
 
@@ -37,6 +38,8 @@ async function load(method: 'GET' | 'POST', fields: Fields): Promise<boolean> {
     const isSignedOut = new URL(response.url).pathname !== path;
     return fail(isSignedOut ? t('error.signedOut') : (page.querySelector('main p')?.textContent ?? t('error.down')));
   }
+  // The rows and the page below them change together.
+  await loadPage(fresh.dataset['version']);
   show(fresh, fields);
   announce(page.querySelector('#front-status span')?.textContent ?? '');
   const words = fields['q'];
@@ -55,6 +58,7 @@ function show(fresh: HTMLElement, fields: Fields): void {
   old.replaceWith(fresh);
   if (fields['action']) fresh.querySelector('.fronts-found')?.scrollTo(0, scrolled);
   allowDragging();
+  placeRows();
   // A button may be gone, like that of a removed row. The focus then stays as near as it can.
   const id = fields['article'];
   const near = focused || id ? [focused, `${id} up`, `${id} pin`, 'draft'] : [];
@@ -97,17 +101,20 @@ function allowDragging(): void {
   for (const row of document.querySelectorAll<HTMLElement>('#front [data-article]')) row.draggable = true;
 }
 
-/** The row beside which a dragged article would land. Gaps between rows count, so that no drop is lost. */
-function findDrop(event: DragEvent): { row: HTMLElement; isAfter: boolean } | undefined {
+/** The row whose place a dragged article would take: the nearest, so that no drop is lost. */
+function findDrop(event: DragEvent): HTMLElement | undefined {
   if (!dragged || !findRow(event, '#front-rows')) return undefined;
-  const rows = [...document.querySelectorAll<HTMLElement>('#front-rows > :not(.pin)')];
-  const below = rows.find(row => event.clientY < row.getBoundingClientRect().top + row.offsetHeight / 2);
-  const row = below ?? rows.at(-1);
-  return row && { row, isAfter: !below };
+  const getDistance = (row: HTMLElement) => {
+    const { left, right, top, bottom } = row.getBoundingClientRect();
+    const [x, y] = [event.clientX, event.clientY];
+    return Math.hypot(Math.max(left - x, 0, x - right), Math.max(top - y, 0, y - bottom));
+  };
+  const rows = [...document.querySelectorAll<HTMLElement>('#front-rows > :not(.pin, .other)')];
+  return rows.sort((one, other) => getDistance(one) - getDistance(other))[0];
 }
 
 function clearMarks(): void {
-  document.querySelector('.drop-before, .drop-after')?.classList.remove('drop-before', 'drop-after');
+  document.querySelector('.is-target')?.classList.remove('is-target');
 }
 
 document.addEventListener('submit', event => {
@@ -123,7 +130,7 @@ document.addEventListener('submit', event => {
 
 document.addEventListener('keydown', event => {
   const action = event.key === 'ArrowUp' ? 'up' : event.key === 'ArrowDown' ? 'down' : undefined;
-  const row = findRow(event, '#front-rows > [data-article]');
+  const row = findRow(event, '#front-rows > [data-article][data-index]');
   if (!action || !row || !event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
   event.preventDefault();
   send('POST', { ...describe(row), action });
@@ -142,19 +149,17 @@ document.addEventListener('dragover', event => {
   clearMarks();
   if (!drop) return;
   event.preventDefault();
-  drop.row.classList.add(drop.isAfter ? 'drop-after' : 'drop-before');
+  drop.classList.add('is-target');
 });
 
 document.addEventListener('drop', event => {
   const drop = findDrop(event);
-  if (!drop || !dragged) return;
+  if (!drop || !dragged || drop === dragged) return;
   event.preventDefault();
-  // A search result may be in the list already. The gap that it leaves there counts.
+  // A search result may be in the list already.
   const id = CSS.escape(dragged.dataset['article'] ?? '');
   const row = document.querySelector<HTMLElement>(`#front-rows > [data-article="${id}"]`) ?? dragged;
-  const from = Number(row.dataset['index'] ?? -1);
-  const gap = Number(drop.row.dataset['index']) + (drop.isAfter ? 1 : 0);
-  send('POST', { ...describe(row), action: 'move', to: String(from >= 0 && from < gap ? gap - 1 : gap) });
+  send('POST', { ...describe(row), action: 'move', to: drop.dataset['index'] ?? '0' });
 });
 
 document.addEventListener('dragend', () => {
@@ -164,3 +169,11 @@ document.addEventListener('dragend', () => {
 });
 
 allowDragging();
+addEventListener('resize', placeRows);
+// The list would jump into the page's shape under the pointer.
+find('#front-rows').ariaBusy = 'true';
+queue = loadPage(getVersion()).then(() => {
+  find('#front-rows').ariaBusy = null;
+  placeRows();
+  return true;
+});

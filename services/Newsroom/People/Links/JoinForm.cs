@@ -70,7 +70,10 @@ internal sealed class JoinForm(
             person.PageUrl
         );
         await outcomes.AcceptAsync(person, "link");
-        return Results.Redirect("/newsroom");
+        // The browser repeats the POST there, which creates a draft.
+        return form.ContainsKey("write")
+            ? Results.Redirect("/newsroom/drafts", preserveMethod: true)
+            : Results.Redirect("/newsroom");
     }
 
     private async Task<Problem?> CheckNewAsync(string name, string email) =>

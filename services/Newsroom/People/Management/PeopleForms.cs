@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Layout;
 
 namespace Broadsheet.Newsroom.People.Management;
@@ -19,13 +20,16 @@ internal static class PeopleForms
         group.MapGet("/{id}", (string id, string? done, PeopleAdministration people) =>
             ShowAsync(people, id, person => PageResults.Render<PersonPage>(new { person, done }))
         );
-        group.MapPost("/{id}", async (string id, IFormCollection form, PeopleAdministration people) =>
-            await FinishAsync(
-                people,
-                id,
-                await people.GrantAsync(id, form.GetText("role"), form.GetList("sections")),
-                form
-            )
+        group.MapPost(
+            "/{id}",
+            async (string id, IFormCollection form, PeopleAdministration people, KnownSections sections, UiText text) =>
+                await FinishAsync(
+                    people,
+                    id,
+                    await CheckSectionsAsync(form, sections, text)
+                        ?? await people.GrantAsync(id, form.GetText("role"), form.GetList("sections")),
+                    form
+                )
         );
         group.MapPost("/{id}/disable", async (string id, PeopleAdministration people) =>
             await FinishAsync(people, id, await people.SetDisabledAsync(id, true))
@@ -40,12 +44,29 @@ internal static class PeopleForms
     }
 
     // The link is in the response and not behind a redirect, because only its hash is stored.
-    private static async Task<IResult> InviteAsync(IFormCollection form, LinkIssuer issuer)
+    private static async Task<IResult> InviteAsync(
+        IFormCollection form,
+        LinkIssuer issuer,
+        KnownSections sections,
+        UiText text
+    )
     {
-        var link = await issuer.InviteAsync(form.GetText("email"), form.GetText("role"), form.GetList("sections"));
+        var link = await CheckSectionsAsync(form, sections, text)
+            ?? await issuer.InviteAsync(form.GetText("email"), form.GetText("role"), form.GetList("sections"));
         return link.Ok
             ? PageResults.Render<PeoplePage>(new { Link = link.Value, Invited = form.GetText("email") })
             : PageResults.Render<PeoplePage>(new { Typed = form, Error = link.Problem.Detail }, link.Problem.Status);
+    }
+
+    // A limit to a mistyped section would give its person an empty desk.
+    private static async Task<Problem?> CheckSectionsAsync(IFormCollection form, KnownSections sections, UiText text)
+    {
+        if (form.ContainsKey("newSection") || form.GetText("sections").Length > PersonFields.MaxSections)
+            return null;
+        foreach (var name in form.GetList("sections") ?? [])
+            if (await sections.IsNewAsync(name.Split('/')))
+                return new(text["people.newSection", name], StatusCodes.Status409Conflict);
+        return null;
     }
 
     private static async Task<IResult> IssueRecoveryAsync(string id, LinkIssuer issuer, PeopleAdministration people)

@@ -7,7 +7,8 @@ internal sealed record PersonSummary(
     string Email,
     string Role,
     string[]? Sections,
-    bool Disabled
+    bool Disabled,
+    IReadOnlyList<string>? LiveBlogs
 )
 {
     public static PersonSummary From(Person person) =>
@@ -17,6 +18,7 @@ internal sealed record PersonSummary(
             person.Email,
             person.Role.ToString().ToLowerInvariant(),
             person.Sections?.Split(' '),
-            person.IsDisabled
+            person.IsDisabled,
+            person.LiveBlogs is [] ? null : person.LiveBlogs
         );
 }

@@ -20,6 +20,8 @@ public sealed record ArticleDetails(string Id, int Version, int Waiting, string?
     public int Plans { get; init; }
     public int StoppedPlans { get; init; }
     public bool IsWithdrawnBySource { get; init; }
+    public int? TextVersion { get; init; }
+    public string? OriginalChange { get; init; }
     public KillNotice? Kill { get; init; }
     public IReadOnlyList<string>? Changes { get; init; }
 

@@ -8,7 +8,18 @@ namespace Broadsheet.Clients.Ingestion;
 /// <param name="After">The <see cref="ArticleListPage.Next"/> of the page before.</param>
 public sealed record ArticleListQuery(int Limit, string? State = null, string? After = null)
 {
+    public bool IsOldestFirst { get; init; }
+
     public bool HasProposals { get; init; }
+
+    public bool HasOriginalChange { get; init; }
+
+    public string? TranslationOf { get; init; }
+
+    /// <summary>A date in the publication's zone, or a time.</summary>
+    public string? PublishedSince { get; init; }
+
+    public string? PublishedBefore { get; init; }
 
     public string? Text { get; init; }
 

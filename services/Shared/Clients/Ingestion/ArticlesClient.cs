@@ -14,9 +14,11 @@ public sealed class ArticlesClient(IngestionClient api)
 
     public Task<Result<ArticleListPage>> ListAsync(ArticleListQuery query) =>
         api.GetAsync<ArticleListPage>(
-            $"/api/articles?order=newest{query.Limit:limit}{query.State:state}{query.After:after}{query.Text:text}"
+            $"/api/articles{(query.IsOldestFirst ? "oldest" : "newest"):order}{query.Limit:limit}{query.State:state}"
+                + $"{query.After:after}{query.Text:text}{query.TranslationOf:translationOf}"
+                + $"{query.PublishedSince:publishedSince}{query.PublishedBefore:publishedBefore}"
                 + $"{query.Section:section}{query.Author:author}{query.Kind:kind}{query.Language:language}"
-                + $"{(query.HasProposals ? "proposals" : null):has}"
+                + $"{(query.HasProposals ? "proposals" : query.HasOriginalChange ? "originalChange" : null):has}"
         );
 
     public Task<Result<ArticleDetails>> FindAsync(string id) => api.GetAsync<ArticleDetails>($"/api/articles/{id}");
@@ -73,6 +75,24 @@ public sealed class ArticlesClient(IngestionClient api)
                 kind,
                 text,
                 showChanges,
+            },
+            version
+        );
+
+    /// <summary>Replaces all notes. One that keeps its time is the same note, edited.</summary>
+    public Task<Result<WriteOutcome>> SetNotesAsync(string id, IEnumerable<ArticleNote> notes, int version) =>
+        PatchAsync(
+            id,
+            new
+            {
+                Notes = notes.Select(note => new
+                {
+                    note.Kind,
+                    note.Text,
+                    note.Language,
+                    note.Time,
+                    note.ShowChanges,
+                }),
             },
             version
         );

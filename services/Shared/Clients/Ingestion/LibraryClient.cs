@@ -21,10 +21,12 @@ public sealed class LibraryClient(IngestionClient api)
         return api.PostAsync<UploadedPicture>($"/api/media{name:name}", file);
     }
 
-    public Task<Result<Recording>> UploadRecordingAsync(Stream file, string? name, string? upload) =>
+    public Task<Result<Recording>> UploadRecordingAsync(Stream file, string? name, string? upload, bool isDocument) =>
         api.Within(Recording.UploadTimeout)
             .PostAsync<Recording>(
-                $"/api/recordings{name:name}{upload:upload}",
+                isDocument
+                    ? (ApiUrl)$"/api/media/documents{name:name}{upload:upload}"
+                    : (ApiUrl)$"/api/recordings{name:name}{upload:upload}",
                 IngestionClient.CreateContent(file, "video/mp4")
             );
 
@@ -33,6 +35,9 @@ public sealed class LibraryClient(IngestionClient api)
 
     public Task<Problem?> KillAsync(string id, string reason) =>
         api.ExecuteAsync(HttpMethod.Post, $"/api/media/{id}/kill", new { reason });
+
+    /// <summary>Status 409: something uses the file.</summary>
+    public Task<Problem?> DeleteUnusedAsync(string id) => api.ExecuteAsync(HttpMethod.Delete, $"/api/media/{id}");
 
     public Task<Problem?> DeleteRecordingAsync(string id) =>
         api.ExecuteAsync(HttpMethod.Delete, $"/api/recordings/{id}");

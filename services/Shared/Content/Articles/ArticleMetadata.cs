@@ -49,6 +49,6 @@ public static class ArticleMetadata
         }
     }
 
-    private static bool IsValid(Original original) =>
+    private static bool IsValid(OriginalLink original) =>
         original is { Id.Length: 16, Version: > 0 } && original.Id.All(char.IsAsciiLetterOrDigit);
 }

@@ -92,7 +92,7 @@ public sealed record ArticleDraft
 
     public DateTimeOffset? UnpublishAt { get; init; }
 
-    public Original? TranslationOf { get; init; }
+    public OriginalLink? TranslationOf { get; init; }
 
     public string? SourceName { get; init; }
 

@@ -117,7 +117,7 @@ public sealed record ArticleRequest
     public DateTimeOffset? UnpublishAt { get; init; }
 
     /// <summary>The article that this one translates, and the version that it follows.</summary>
-    public Original? TranslationOf { get; init; }
+    public OriginalLink? TranslationOf { get; init; }
 
     /// <summary>Source of the article; the site itself if left out.</summary>
     public SourceRequest? Source { get; init; }

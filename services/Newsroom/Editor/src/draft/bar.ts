@@ -45,7 +45,7 @@ export class Bar {
   }
 
   private showDraft(draft: Draft): void {
-    if (this.shownState !== `${draft.state} ${draft.articleId}`) this.showState(draft);
+    if (this.shownState !== `${draft.state} ${draft.articleId ?? draft.pageId}`) this.showState(draft);
     const isSubmitted = !this.session.start.mayPublish && (draft.state === 'InReview' || draft.state === 'Ready');
     find('#open-publish').classList.toggle('primary', !isSubmitted);
     const title = document.title.replace(/^.*(?= · )/s, () => draft.headline || t('draft.untitled'));
@@ -54,13 +54,15 @@ export class Bar {
   }
 
   /** Shows the step of the review, or the state of the article. */
-  showState({ state, articleId }: Draft): void {
-    const shown = (this.shownState = `${state} ${articleId}`);
+  showState({ state, articleId, pageId }: Draft): void {
+    const storedId = articleId ?? pageId;
+    const shown = (this.shownState = `${state} ${storedId}`);
     const show = (key: string, tone = '') =>
       Object.assign(find('#state'), { textContent: t(key), className: `badge ${tone}` });
-    show(state === 'Draft' && articleId ? 'draft.edits' : `state.${state}`, tones[state]);
-    if (!articleId) return;
-    request<{ state?: string; plans: number }>('GET', `/articles/${articleId}`).then(
+    show(state === 'Draft' && storedId ? 'draft.edits' : `state.${state}`, tones[state]);
+    if (!storedId) return;
+    const path = articleId ? `/articles/${articleId}` : `${this.session.path}/schedule`;
+    request<{ state?: string; plans?: number }>('GET', path).then(
       article => {
         if (shown !== this.shownState || !article.state) return;
         const isOnSite = article.state === 'published' || article.state === 'embargoed';
@@ -68,7 +70,7 @@ export class Bar {
           setText(find('#open-publish'), t(isOnSite ? 'publish.update' : 'publish.open'));
         // The step of the review matters more, unless readers do not get the article.
         if (state !== 'Published' && (state !== 'Draft' || isOnSite)) return;
-        if (article.state === 'published' && article.plans > 0) show('draft.article.planned', 'info');
+        if (article.state === 'published' && article.plans) show('draft.article.planned', 'info');
         else show(`draft.article.${article.state}`, tones[article.state]);
       },
       // The draft's own state stays, which is true too.

@@ -48,7 +48,7 @@ export class Comments {
     this.input.focus();
   }
 
-    /** Sends the comment that is still in the form, if any. */
+  /** Sends the comment that is still in the form, if any. */
   async sendTyped(): Promise<void> {
     if (this.input.value.trim()) await this.send();
   }

@@ -1,19 +1,23 @@
 import type { EditorView } from 'prosemirror-view';
+import { pickMedia } from '../library/picker';
 import { find, h } from '../page/dom';
 import { isComposing } from '../page/keys';
 import { t } from '../page/text';
+import type { Picture } from '../text';
+import { attempt } from './session';
 import { suggestNames } from './site';
 
 type Control = HTMLInputElement | HTMLSelectElement | HTMLTextAreaElement;
 
-const breakingUrgency = 1;
+// The value of a ticked box. An urgency of 1 is breaking news.
+const tickedValues: Record<string, unknown> = { urgency: 1, noIndex: true };
 const separators: Record<string, string | undefined> = { section: ' / ', keyPoints: '\n' };
 
 /**
  * Binds the panel's controls to the attributes of the document. So they are saved, shared and kept offline by the same
  * steps as the text. Returns the function that shows the document's values.
  */
-export function bindFields(view: EditorView): () => void {
+export function bindFields(view: EditorView, timeZone: string): () => void {
   const read = (name: string): unknown => view.state.doc.attrs[name];
   const write = (name: string, value: unknown) => {
     const stored = value === '' || (Array.isArray(value) && value.length === 0) ? null : value;
@@ -28,8 +32,8 @@ export function bindFields(view: EditorView): () => void {
         items => write(name, items),
       );
     if (control instanceof HTMLInputElement && control.type === 'checkbox') {
-      control.onchange = () => write(name, control.checked ? breakingUrgency : null);
-      return () => (control.checked = read(name) === breakingUrgency);
+      control.onchange = () => write(name, control.checked ? tickedValues[name] : null);
+      return () => (control.checked = read(name) === tickedValues[name]);
     }
     const separator = separators[name];
     control.oninput = () =>
@@ -40,16 +44,53 @@ export function bindFields(view: EditorView): () => void {
       const value = [(read(name) as string | string[] | null) ?? []].flat().join(separator);
       if (control instanceof HTMLSelectElement && ![...control.options].some(option => option.value === value))
         control.add(new Option(value, value));
-      control.value = value;
+      control.value = control.type === 'datetime-local' ? toWallTime(value, timeZone) : value;
     };
     control.onblur = display;
     return display;
   });
+  const sharePicture = document.querySelector<HTMLElement>('#share-picture');
+  if (sharePicture)
+    displays.push(
+      bindPicture(
+        sharePicture,
+        () => read('sharePicture') as Picture | null,
+        picture => write('sharePicture', picture),
+      ),
+    );
   let shown: unknown;
   return () => {
     if (shown === view.state.doc.attrs) return;
     shown = view.state.doc.attrs;
     for (const display of displays) display();
+  };
+}
+
+// A stored time has an offset. A typed one has none, and is in the publication's zone.
+function toWallTime(time: string, timeZone: string): string {
+  if (!/(Z|[+-]\d\d:\d\d)$/.test(time)) return time;
+  // Swedish dates are those of ISO 8601.
+  return new Date(time).toLocaleString('sv', { timeZone }).replace(' ', 'T').slice(0, -':00'.length);
+}
+
+function bindPicture(row: HTMLElement, read: () => Picture | null, write: (picture: Picture | null) => void) {
+  const [choose, remove, image] = [find('[data-choose]', row), find('[data-remove]', row), h('img', { alt: '' })];
+  choose.onclick = () =>
+    attempt(async () => {
+      const picked = await pickMedia('picture');
+      if (picked) write({ mediaId: picked.id });
+    });
+  remove.onclick = () => {
+    write(null);
+    choose.focus();
+  };
+  return () => {
+    const id = read()?.mediaId;
+    remove.hidden = !read();
+    if (!id) return image.remove();
+    const url = `/newsroom/media/${encodeURIComponent(id)}/preview`;
+    if (image.getAttribute('src') !== url) image.src = url;
+    if (!image.isConnected) choose.before(image);
   };
 }
 

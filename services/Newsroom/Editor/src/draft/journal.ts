@@ -16,10 +16,12 @@ export interface JournalEntry {
 }
 
 const stores = ['steps', 'bases'] as const;
+const sparePrefix = 'newsroom.journal.';
 
 /**
  * Keeps a tab's unsent steps in IndexedDB. Each key press writes the steps. The base is large, and is written only when
- * it has changed. Where the browser offers no storage, every write fails and the status says so.
+ * it has changed. Where IndexedDB fails, the whole entry goes to `localStorage`. Where that fails too, the status
+ * says so.
  */
 export class Journal {
   private writtenBase: object | undefined;
@@ -34,11 +36,23 @@ export class Journal {
 
   static async open(personId: string, draftId: string, tab: string): Promise<Journal> {
     const prefix = `${personId}/${draftId}/`;
-        return new Journal(await connect(), prefix, prefix + tab);
+    return new Journal(await connect(), prefix, prefix + tab);
+  }
+
+  /** The ids of the drafts for which this device has unsent work of a person. */
+  static async listDrafts(personId: string): Promise<Set<string>> {
+    const entries = await new Journal(await connect(), `${personId}/`, '').listOthers();
+    return new Set(entries.flatMap(({ key }) => key.split('/')[1] ?? []));
   }
 
   /** The entries that other tabs have left for this draft, or are still working on. */
   async listOthers(): Promise<JournalEntry[]> {
+    // A spare entry is newer than the database's.
+    const entries = new Map([...(await this.listStored()), ...listSpares(this.prefix)].map(one => [one.key, one]));
+    return [...entries.values()].filter(({ key }) => key !== this.key);
+  }
+
+  private async listStored(): Promise<JournalEntry[]> {
     if (!this.database) return [];
     const transaction = this.database.transaction(stores);
     const range = IDBKeyRange.bound(this.prefix, `${this.prefix}\uffff`);
@@ -47,7 +61,7 @@ export class Journal {
     );
     return (rows ?? []).flatMap(row => {
       const base = bases?.find(({ key }) => key === row.key);
-      return base && row.key !== this.key ? [{ ...row, base } as unknown as JournalEntry] : [];
+      return base ? [{ ...row, base } as unknown as JournalEntry] : [];
     });
   }
 
@@ -58,11 +72,17 @@ export class Journal {
    */
     async write(...entry: Parameters<Journal['writeOnce']>): Promise<boolean> {
     const number = ++this.writes;
-    if (await this.writeOnce(...entry)) return true;
+    const [base, steps, rescued, adopted] = entry;
+    let isStored = await this.writeOnce(...entry);
     // Safari cuts the connection of a tab in the background.
-    await (this.connecting ??= this.reconnect());
+    if (!isStored) await (this.connecting ??= this.reconnect());
     // An older entry must not replace a newer one.
-    return number === this.writes && this.writeOnce(...entry);
+    if (!isStored && number === this.writes) isStored = await this.writeOnce(...entry);
+    if (!isStored && number !== this.writes) return false;
+    const isNeeded = !isStored && (steps !== '' || rescued.length > 0);
+    const isSpared = writeSpare(this.key, isNeeded ? { key: this.key, base: base.toJournal(), steps, rescued } : null);
+    if (adopted && (isStored || isSpared)) writeSpare(adopted, null);
+    return isStored || isSpared;
   }
 
   private async reconnect(): Promise<void> {
@@ -101,6 +121,25 @@ export class Journal {
         fail();
       }
     });
+  }
+}
+
+function listSpares(prefix: string): JournalEntry[] {
+  try {
+    const names = Object.keys(localStorage).filter(name => name.startsWith(sparePrefix + prefix));
+    return names.map(name => JSON.parse(localStorage.getItem(name) ?? '') as JournalEntry);
+  } catch {
+    return [];
+  }
+}
+
+function writeSpare(key: string, entry: JournalEntry | null): boolean {
+  try {
+    if (entry) localStorage.setItem(sparePrefix + key, JSON.stringify(entry));
+    else localStorage.removeItem(sparePrefix + key);
+    return true;
+  } catch {
+    return false;
   }
 }
 

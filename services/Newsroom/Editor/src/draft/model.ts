@@ -15,6 +15,9 @@ export interface Comment {
 export interface Draft {
   id: string;
   articleId?: string;
+  isPage?: boolean;
+  pageId?: string;
+  isQuickFix?: boolean;
   state: 'Draft' | 'InReview' | 'Returned' | 'Ready' | 'Published' | 'Binned';
   version: number;
   headline: string;

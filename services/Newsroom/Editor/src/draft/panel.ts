@@ -1,22 +1,27 @@
 import { find } from '../page/dom';
 import type { Session } from './session';
 
-type Tab = 'details' | 'review';
+type Tab = 'details' | 'review' | 'actions' | 'original';
 
-/** The side panel and its two tabs. */
+/** The side panel and its tabs. */
 export class Panel {
   private readonly element = find('#panel');
   private readonly toggle = find('#toggle-panel');
   private readonly listeners: (() => void)[] = [];
+  private readonly tabs = [...this.element.querySelectorAll('[role=tab]')].map(
+    button => button.getAttribute('aria-controls') as Tab,
+  );
   private tab: Tab;
 
   constructor(session: Session) {
     this.tab = session.draft.state === 'InReview' || session.draft.state === 'Returned' ? 'review' : 'details';
     this.toggle.onclick = () => (this.element.hidden ? this.open(this.tab).focus() : this.close());
-    for (const tab of ['details', 'review'] as const) {
+    for (const [index, tab] of this.tabs.entries()) {
       find(`#tab-${tab}`).onclick = () => this.open(tab);
       find(`#tab-${tab}`).onkeydown = ({ key }) => {
-        if (key === 'ArrowLeft' || key === 'ArrowRight') this.open(tab === 'details' ? 'review' : 'details').focus();
+        if (key !== 'ArrowLeft' && key !== 'ArrowRight') return;
+        const step = (key === 'ArrowRight') === (document.dir === 'rtl') ? -1 : 1;
+        this.open(this.tabs.at((index + step) % this.tabs.length) ?? tab).focus();
       };
     }
     this.element.addEventListener('keydown', ({ key }) => {
@@ -34,7 +39,7 @@ export class Panel {
   /** Shows a tab, and returns its button. */
   open(tab: Tab): HTMLElement {
     this.tab = tab;
-    for (const name of ['details', 'review']) {
+    for (const name of this.tabs) {
       find(`#${name}`).hidden = name !== tab;
       Object.assign(find(`#tab-${name}`), { ariaSelected: String(name === tab), tabIndex: name === tab ? 0 : -1 });
     }

@@ -43,7 +43,7 @@ export class PublishDialog {
   }
 
   private async load(): Promise<HTMLFormElement> {
-        if (isPending(this.session.view)) {
+    if (isPending(this.session.view)) {
       this.showMessage(t('publish.waiting'));
       await waitForPending(this.session.view);
     }
@@ -74,7 +74,8 @@ export class PublishDialog {
     try {
       if (this.session.start.mayPublish) {
         const report = await request<PublishReport>('POST', `${this.session.path}/publish`, createOrder(form, values));
-        this.session.update({ ...this.session.draft, articleId: report.articleId, state: 'Published' });
+        const { articleId, pageId } = report;
+        this.session.update({ ...this.session.draft, articleId, pageId, state: 'Published' });
         if (!this.dialog.open) this.dialog.showModal();
         return showReceipts(this.dialog, this.session, report);
       }
@@ -97,6 +98,7 @@ export class PublishDialog {
     if (target === 'comments') return this.panel.open('review').focus();
     if (control) {
       this.panel.open('details');
+      control.closest('details')?.setAttribute('open', '');
       return control.focus();
     }
     this.panel.uncoverText();
@@ -105,20 +107,25 @@ export class PublishDialog {
 }
 
 function showChoice(form: HTMLFormElement): void {
-  const time = form.querySelector<HTMLInputElement>('[name=time]');
-  if (!time) return;
-  time.required = new FormData(form).get('when') === 'later';
-  find('#publish-time').hidden = !time.required;
-  const button = find('[data-now]', form);
-  button.textContent = button.dataset[time.required ? 'later' : 'now'] ?? '';
+  const when = new FormData(form).get('when');
+  for (const input of form.querySelectorAll<HTMLInputElement>('[name=time], [name=date]')) {
+    input.required = when === (input.name === 'time' ? 'later' : 'earlier');
+    find(`#publish-${input.name}`).hidden = !input.required;
+  }
+  const button = form.querySelector<HTMLElement>('[data-now]');
+  if (button) button.textContent = button.dataset[when === 'later' ? 'later' : 'now'] ?? '';
 }
 
 function createOrder(form: HTMLFormElement, values: FormData) {
-  const time = find<HTMLInputElement>('[name=time]', form);
+  const version = Number(form.dataset['version']);
+  const time = form.querySelector<HTMLInputElement>('[name=time]');
+  // Only a static page has no time.
+  if (!time) return { version, overwrites: values.has('overwrites'), isInFooter: values.has('isInFooter') };
   const isLater = values.get('when') === 'later';
   const text = (values.get('note') as string | null)?.trim();
   return {
-    version: Number(form.dataset['version']),
+    version,
+    firstPublished: values.get('when') === 'earlier' ? values.get('date') : null,
     // The field has no seconds, so sending an unchanged embargo back could bring it forward.
     time: isLater && time.value !== time.defaultValue ? time.value : null,
     liftsEmbargo: !isLater && time.defaultValue !== '',
@@ -128,14 +135,14 @@ function createOrder(form: HTMLFormElement, values: FormData) {
 }
 
 function restoreChoices(form: HTMLFormElement, values: FormData): void {
-  for (const name of ['note', 'noteKind', 'when', 'time']) {
+  for (const name of ['note', 'noteKind', 'when', 'time', 'date']) {
     const control = form.elements.namedItem(name) as HTMLInputElement | null;
     // "Now" was not chosen if it was the only default, and the article may have got an embargo since.
     if (control && values.has(name) && values.get(name) !== 'now' && values.get(name) !== '')
       control.value = values.get(name) as string;
   }
-  const showChanges = form.querySelector<HTMLInputElement>('[name=showChanges]');
-  if (showChanges) showChanges.checked = values.has('showChanges');
+  for (const box of form.querySelectorAll<HTMLInputElement>('[name=showChanges], [name=isInFooter]'))
+    box.checked = values.has(box.name);
   if (values.get('note')) form.querySelector('details')?.setAttribute('open', '');
   showChoice(form);
 }

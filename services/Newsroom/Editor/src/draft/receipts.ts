@@ -5,7 +5,10 @@ import { type Session, setText } from './session';
 
 /** The response to publishing, see PublishReport.cs. */
 export interface PublishReport {
-  articleId: string;
+  articleId?: string;
+  pageId?: string;
+  /** The path of a static page. */
+  url?: string;
   headline: string;
   outcome: string;
   time?: string;
@@ -19,7 +22,7 @@ type Receipts = Partial<Record<(typeof steps)[number] | 'path' | 'state', string
 
 /** Shows the outcome in the dialog. It says "published" only when readers' pages show the article. */
 export function showReceipts(dialog: HTMLDialogElement, session: Session, report: PublishReport): void {
-  const isComing = report.outcome === 'published' || report.outcome === 'accepted';
+  const isComing = !report.pageId && (report.outcome === 'published' || report.outcome === 'accepted');
   const name = (outcome: string) => t(`publish.outcome.${outcome}`, report.time ? session.formatTime(report.time) : '');
   const title = h(
     'h2',
@@ -31,6 +34,7 @@ export function showReceipts(dialog: HTMLDialogElement, session: Session, report
     return { step, time, row: h('li', {}, h('span', {}, t(`publish.receipt.${step}`)), time) };
   });
   const page = h('a', { className: 'button primary', target: '_blank', hidden: true }, t('publish.view'));
+  if (report.url) Object.assign(page, { href: report.url, hidden: false });
   const isLive = session.view.state.doc.attrs['kind'] === 'Live' && isComing;
   dialog.replaceChildren(
     h(

@@ -17,7 +17,7 @@ const nextStates: Record<Draft['state'], Draft['state'][]> = {
   Binned: [],
 };
 
-/** Binds the panel's buttons for the state, the assignee, duplicating, and the links to the histories. */
+/** Binds the panel's buttons for the state, the assignee, duplicating, translating, and the links to the histories. */
 export function bindReview(session: Session, panel: Panel, schedule: Schedule, comments: Comments): void {
   const buttons = [...document.querySelectorAll<HTMLElement>('#panel [data-state]')];
   for (const button of buttons)
@@ -56,17 +56,25 @@ export function bindReview(session: Session, panel: Panel, schedule: Schedule, c
     }),
   );
 
-    find('#duplicate').onclick = () =>
+  find('#duplicate').onclick = () =>
     attempt(async () => {
       await session.flush();
       location.assign(`/newsroom/drafts/${(await request<Draft>('POST', `${session.path}/copy`)).id}`);
     });
   find<HTMLAnchorElement>('#versions').href = `/newsroom${session.path}/versions`;
+  const translations = [...document.querySelectorAll<HTMLElement>('[data-translate]')];
+  for (const button of translations)
+    button.onclick = () =>
+      attempt(async () => {
+        await session.flush();
+        const order = { articleId: session.draft.articleId, translateTo: button.dataset['translate'] };
+        location.assign(`/newsroom/drafts/${(await request<Draft>('POST', '/drafts', order)).id}`);
+      });
   const history = find<HTMLAnchorElement>('#history');
   session.watch(draft => {
     for (const button of buttons)
       button.hidden = !nextStates[draft.state].some(next => next === button.dataset['state']);
-    history.hidden = !draft.articleId;
+    for (const control of [history, ...translations]) control.hidden = !draft.articleId;
     if (draft.articleId) history.href = `/newsroom/articles/${draft.articleId}`;
     showAssignee(draft);
   });

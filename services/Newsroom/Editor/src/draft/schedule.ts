@@ -18,16 +18,19 @@ const refreshMs = 30_000;
 export class Schedule {
   private readonly notice = find('#schedule');
   private readonly unpublish = find('#unpublish');
+  private readonly quickFix = find<HTMLAnchorElement>('#open-fix');
   private known = '';
   private shown = '';
   private requests = 0;
+  private hasEarlierEdits: boolean;
 
   constructor(
     private readonly session: Session,
     private readonly onChange: () => void,
   ) {
-    session.watch(({ state, articleId }) => {
-      if (this.known !== (this.known = `${state} ${articleId}`)) this.refresh();
+    this.hasEarlierEdits = session.draft.state !== 'Published';
+    session.watch(({ state, articleId, pageId }) => {
+      if (this.known !== (this.known = `${state} ${articleId} ${pageId}`)) this.refresh();
     });
     setInterval(() => (document.hidden ? undefined : this.refresh()), refreshMs);
     this.unpublish.onclick = () =>
@@ -55,7 +58,8 @@ export class Schedule {
   private async load(): Promise<ScheduleState> {
     const number = ++this.requests;
     const { draft, path } = this.session;
-    const schedule = draft.articleId ? await request<ScheduleState>('GET', `${path}/schedule`) : {};
+    const isStored = draft.articleId ?? draft.pageId;
+    const schedule = isStored ? await request<ScheduleState>('GET', `${path}/schedule`) : {};
     if (number === this.requests) this.show(schedule, this.session.draft);
     return schedule;
   }
@@ -63,13 +67,22 @@ export class Schedule {
   private show({ state, time }: ScheduleState, draft: Draft): void {
     const { mayPublish } = this.session.start;
     this.unpublish.hidden = !mayPublish || state !== 'published';
+    this.quickFix.hidden = state !== 'published' || !draft.articleId || draft.isQuickFix === true;
+    if (draft.articleId) this.quickFix.href = `/newsroom/articles/${draft.articleId}/fix`;
     const key = state === 'embargoed' ? 'draft.schedule.embargoed' : 'draft.schedule.change';
     const edits = draft.state === 'Published' ? '' : t('draft.schedule.edits');
-    const message = time ? `${t(key, this.session.formatTime(time))} ${edits}` : '';
+    // Edits that were here before may be a colleague's. Those of this visit need no notice.
+    if (draft.state === 'Published') this.hasEarlierEdits = false;
+    const pending = this.hasEarlierEdits && !this.quickFix.hidden ? t('draft.schedule.pending') : '';
+    const message = time ? `${t(key, this.session.formatTime(time))} ${edits}` : pending;
     if (this.shown === (this.shown = message)) return;
     const onclick = () => attempt(() => this.takeBack('unschedule', 'draft.unscheduled'));
-    const action = mayPublish ? h('button', { onclick }, t('draft.unschedule')) : '';
-    this.notice.replaceChildren(message && h('div', { className: 'notice row' }, h('span', {}, message), action));
+    const actions = [
+      mayPublish && time ? h('button', { onclick }, t('draft.unschedule')) : '',
+      this.quickFix.hidden ? '' : h('a', { className: 'button', href: this.quickFix.href }, t('draft.quickFix')),
+    ];
+    const notice = h('div', { className: 'notice row' }, h('span', {}, message), ...actions);
+    this.notice.replaceChildren(message && notice);
   }
 
   private async takeBack(action: string, done: string): Promise<void> {

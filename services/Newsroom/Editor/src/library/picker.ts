@@ -1,6 +1,7 @@
 import { find } from '../page/dom';
 import { loadFragment } from '../page/fragment';
-import { request, RequestError } from '../page/request';
+import { uploadPicture } from './picture-upload';
+import { transfer } from './transfer';
 
 /** A file of the media library. */
 export interface PickedMedia {
@@ -20,30 +21,46 @@ export interface PickedMedia {
   duration?: number;
 }
 
+type Kind = 'picture' | 'video' | 'audio' | 'document';
+
 const typingMs = 250;
 
 /** Lets the person choose a file in a dialog; null if they cancel. Rejects if the library cannot be loaded. */
-export async function pickMedia(kind: 'picture' | 'video' | 'audio'): Promise<PickedMedia | null> {
-  const dialog = find<HTMLDialogElement>('dialog', await loadFragment(`/media/picker?show=${kind}`));
+export async function pickMedia(kind: Kind): Promise<PickedMedia | null> {
+  return (await pickFiles(kind, false))[0] ?? null;
+}
+
+/** Like `pickMedia`, but the person may tick several files. They come in the order of the ticks. */
+export async function pickFiles(kind: Kind, isMultiple: boolean): Promise<PickedMedia[]> {
+  const mode = isMultiple ? '&several' : '';
+  const dialog = find<HTMLDialogElement>('dialog', await loadFragment(`/media/picker?show=${kind}${mode}`));
   // A double click asks twice.
-  if (document.querySelector('.library-picker')) return null;
+  if (document.querySelector('.library-picker')) return [];
   const [search, notice] = [find<HTMLInputElement>('[name=q]', dialog), find('.notice', dialog)];
   const files = dialog.querySelector<HTMLInputElement>('[type=file]');
-  let picked: PickedMedia | null = null;
+  // The ticks outlast a search.
+  const ticked = new Map<string, PickedMedia>();
+  let picked: PickedMedia[] = [];
   let requests = 0;
   let timer: number | undefined;
 
   const say = (message: string) => Object.assign(notice, { textContent: message, hidden: !message });
-  const report = (error: unknown) => {
-    if (!(error instanceof RequestError)) throw error;
-    say(error.message);
-  };
+  const report = (error: Error) => say(error.message);
   const load = async (query: string) => {
     const number = ++requests;
-    const results = find('[data-results]', await loadFragment(`/media/picker${query}`));
+    const results = find('[data-results]', await loadFragment(`/media/picker${query}${mode}`));
     if (number !== requests) return;
     find('[data-results]', dialog).replaceWith(results);
+    showTicks();
     say('');
+  };
+  const showTicks = () => {
+    for (const box of dialog.querySelectorAll<HTMLInputElement>('[name=id]')) box.checked = ticked.has(box.value);
+    find('[data-several]', dialog).hidden = ticked.size === 0;
+  };
+  const toggle = (item: PickedMedia) => {
+    if (!ticked.delete(item.id)) ticked.set(item.id, item);
+    showTicks();
   };
   const findWords = (words: string) => load(`?show=${kind}&q=${encodeURIComponent(words)}`);
   const focusFirst = () => dialog.querySelector<HTMLElement>('[data-item]:enabled')?.focus();
@@ -66,16 +83,19 @@ export async function pickMedia(kind: 'picture' | 'video' | 'audio'): Promise<Pi
     const file = files.files?.[0];
     if (!file) return;
     say(dialog.dataset['uploading'] ?? '');
-    request<{ id: string }>('POST', `/media?name=${encodeURIComponent(file.name)}`, file)
+    (kind === 'document' ? transfer(file) : uploadPicture(file))
       .then(({ id }) => findWords(id))
       .then(chooseUploaded, report);
     files.value = '';
   });
   dialog.addEventListener('click', event => {
-    const control = (event.target as Element).closest<HTMLElement>('button, a');
-    const { item, next, upload, close } = control?.dataset ?? {};
-    if (item) picked = JSON.parse(item) as PickedMedia;
-    if (item || close !== undefined) dialog.close();
+    const control = (event.target as Element).closest<HTMLElement>('button, a, [name=id]');
+    const { next, upload, close, several } = control?.dataset ?? {};
+    const json = control?.closest('li')?.querySelector<HTMLElement>('[data-item]')?.dataset['item'];
+    const item = json ? (JSON.parse(json) as PickedMedia) : undefined;
+    if (item && (ticked.size > 0 || control?.matches('input'))) return toggle(item);
+    picked = item ? [item] : several === undefined ? [] : [...ticked.values()];
+    if (picked.length > 0 || close !== undefined) dialog.close();
     if (upload !== undefined) files?.click();
     if (!next) return;
     event.preventDefault();

@@ -1,11 +1,13 @@
 import { partBytes, sendInParts } from '../page/parts';
 import { t } from '../page/text';
+import { convertHeic, isDocument } from './files';
 
-/** The server's answer to an upload. Only a video or sound file has a URL and a type. */
+/** The server's answer to an upload. A picture has only its id. */
 export interface Stored {
   id: string;
   url?: string;
   type?: string;
+  size?: number;
 }
 
 const maxPictureMegabytes = 16;
@@ -16,14 +18,22 @@ const silenceMs = 120_000;
  * Uploads a file, which the browser streams from the disk. `fetch` would not report the progress, which goes from 0
  * to 1. A rejection's message is for the person.
  */
-export async function transfer(file: File, signal: AbortSignal, onProgress: (share: number) => void): Promise<Stored> {
-  const isRecording = /^(video|audio)\//.test(file.type) || /\.(mp4|m4v|webm|mp3)$/i.test(file.name);
+export async function transfer(
+  original: File,
+  signal = new AbortController().signal,
+  onProgress?: (share: number) => void,
+): Promise<Stored> {
+  const file = await convertHeic(original);
+  // The server stores a document as it does a recording.
+  const isRecording =
+    isDocument(file) || /^(video|audio)\//.test(file.type) || /\.(mp4|m4v|webm|mp3)$/i.test(file.name);
   const upload = isRecording && file.size > partBytes
-    ? await sendInParts(file, bytes => onProgress(bytes / file.size), signal).catch((error: unknown) => {
+    ? await sendInParts(file, bytes => onProgress?.(bytes / file.size), signal).catch((error: unknown) => {
       throw signal.aborted ? new Error(t('media.upload.cancelled')) : error;
     })
     : undefined;
   const query = new URLSearchParams({ name: file.name, ...upload && { upload } });
+  if (isDocument(file)) query.set('isDocument', 'true');
   return new Promise((resolve, reject) => {
     const fail = (message: string) => reject(new Error(message));
     if (signal.aborted) return fail(t('media.upload.cancelled'));
@@ -39,7 +49,7 @@ export async function transfer(file: File, signal: AbortSignal, onProgress: (sha
     request.responseType = 'json';
     request.upload.addEventListener('progress', event => {
       watch();
-      onProgress(event.loaded / (event.total || 1));
+      onProgress?.(event.loaded / (event.total || 1));
     });
     request.addEventListener('loadend', () => {
       clearTimeout(timer);

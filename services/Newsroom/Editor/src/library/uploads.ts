@@ -1,6 +1,7 @@
 import { find, h } from '../page/dom';
 import { loadFragment } from '../page/fragment';
 import { t } from '../page/text';
+import { documentEndings } from './files';
 import { type Stored, transfer } from './transfer';
 
 // The server decodes two pictures at a time. Browsers have six connections, and thumbnails need some.
@@ -13,7 +14,7 @@ let running = 0;
 export function acceptUploads(): void {
   const [form, button] = [find('#upload-form'), find('#upload')];
   const input = find<HTMLInputElement>('input', form);
-  Object.assign(input, { multiple: true, accept: 'image/*,video/mp4,video/webm,audio/mpeg' });
+  Object.assign(input, { multiple: true, accept: `image/*,video/mp4,video/webm,audio/mpeg,${documentEndings.join()}` });
   find('[data-plain]', form).hidden = true;
   find('[data-scripted]', form).hidden = button.hidden = false;
   button.addEventListener('click', () => input.click());
@@ -90,7 +91,7 @@ function showCount(): void {
 }
 
 function createPlayer({ url, type }: Stored, name: string): HTMLElement[] {
-  if (!url) return [];
+  if (!url || !/^(video|audio)\//.test(type ?? '')) return [];
   const { href, pathname } = new URL(url, location.href);
   const player = h(type?.startsWith('audio/') ? 'audio' : 'video', { controls: true, preload: 'none', src: pathname });
   player.ariaLabel = name;

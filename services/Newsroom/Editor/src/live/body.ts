@@ -77,7 +77,7 @@ export class BodyField {
     this.view.updateState(this.createState());
   }
 
-    /** Removes a text from the start, and returns whether the field began with it. */
+  /** Removes a text from the start, and returns whether the field began with it. */
   removeStart(body: string): boolean {
     const { doc, tr } = this.view.state;
     const start = findPart(parseArticle({ body }), 'body').node;

@@ -58,7 +58,7 @@ export class Composer {
     this.showError('');
   }
 
-    /** Clears what has been posted, and keeps what was typed after it. Returns false if the posted text was edited. */
+  /** Clears what has been posted, and keeps what was typed after it. Returns false if the posted text was edited. */
   removePosted(posted: Content): boolean {
     if (!this.body.removeStart(posted.body)) return false;
     if (this.headline.value === posted.headline) this.headline.value = '';

@@ -22,7 +22,7 @@ const typingPauseMs = 120;
 export function openPalette(): void {
   if (document.querySelector('dialog.palette')) return;
   const label = t('palette.label');
-  const input = h('input', { role: 'combobox', ariaLabel: label, placeholder: label, maxLength: 200 });
+  const input = h('input', { role: 'combobox', ariaLabel: label, placeholder: label, maxLength: 2000 });
   Object.assign(input, { ariaExpanded: 'false', ariaAutoComplete: 'list', autocomplete: 'off', enterKeyHint: 'go' });
   input.setAttribute('aria-controls', 'palette-results');
   const list = h('ul', { id: 'palette-results', role: 'listbox', ariaLabel: t('palette.results') });

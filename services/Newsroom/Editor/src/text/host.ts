@@ -10,13 +10,21 @@ export interface StoredPicture {
   rights?: string;
 }
 
+/** A link to a stored document. Its text names the type and the size. */
+export interface Download {
+  href: string;
+  text: string;
+}
+
 /** The services that the editor needs from the page around it. A rejection's `message` is shown to the user. */
 export interface TextHost {
   /** The UI text of a key, with {0}, {1} and so on replaced. */
   t(key: string, ...values: (string | number)[]): string;
   upload(file: File): Promise<StoredPicture>;
-  /** Lets the user choose from the media library; null if they cancel. */
-  pickPicture(): Promise<StoredPicture | null>;
+  uploadDocument(file: File): Promise<Download>;
+  /** Lets the user choose from the media library; none if they cancel. */
+  pickPictures(isMultiple: boolean): Promise<StoredPicture[]>;
+  pickDocument(): Promise<Download | null>;
   /** The site's own articles; the latest if there are no words. */
   searchArticles(words: string): Promise<{ headline: string; url: string }[]>;
   /** Converts foreign HTML or Markdown to the subset of a body. `changes` says what was left out. */

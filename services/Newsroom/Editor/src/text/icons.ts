@@ -16,6 +16,7 @@ const paths = {
   picture: 'M3 5h18v14H3zM3 16l5-5 5 5 3-3 5 4M16 9h.01',
   gallery: 'M7 4h14v12H7zM3 8v12h14M7 13l4-4 4 4 2-2 4 3',
   library: 'M4 4h7v7H4zM13 4h7v7h-7zM4 13h7v7H4zM13 13h7v7h-7z',
+  document: 'M6 3h8l4 4v14H6zM14 3v4h4M9 12h6M9 16h6',
   bulletList: 'M9 6h11M9 12h11M9 18h11M4 6h1M4 12h1M4 18h1',
   orderedList: 'M11 6h9M11 12h9M11 18h9M4 5l2-1v6M4 15c2-2 4 0 2 2l-2 3h3',
   box: 'M3 4h18v16H3zM7 9h10M7 12h10M7 15h6',

@@ -2,7 +2,8 @@
 export { createTextEditor } from './createTextEditor';
 export { focusTarget } from './editing/focus';
 export { isPending, waitForPending } from './editing/pending';
-export type { TextHost } from './host';
+export type { Download, TextHost } from './host';
 export { type Article, parseArticle, serializeArticle } from './model/article';
+export type { Picture } from './model/media';
 export { schema } from './model/schema';
 export { countWords } from './model/words';

@@ -153,5 +153,5 @@ export function listKeymaps(leave: Command): Record<string, Command>[] {
     'Mod-Shift-9': toggleQuote,
     'Mod-Alt-f': insertFootnote,
   };
-    return [{ Enter: linkTypedUrl }, keys, baseKeymap];
+  return [{ Enter: linkTypedUrl }, keys, baseKeymap];
 }

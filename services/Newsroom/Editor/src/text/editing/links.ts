@@ -7,7 +7,7 @@ const { link } = schema.marks;
 /** The URL that a typed text means, such as https://example.org/ for example.org; null if it is none. */
 export function toUrl(text: string): string | null {
   const typed = text.trim();
-    if (/^(tel:\+?|\+)[\d ().-]{3,30}$/i.test(typed)) return `tel:${typed.replace(/^tel:| /gi, '')}`;
+  if (/^(tel:\+?|\+)[\d ().-]{3,30}$/i.test(typed)) return `tel:${typed.replace(/^tel:| /gi, '')}`;
   if (/\s/.test(typed)) return null;
   if (/^(mailto:)?[\w.+%-]+@[\w-]+\.[\w.-]+$/i.test(typed)) return `mailto:${typed.replace(/^mailto:/i, '')}`;
   if (/^\/(?![/\\])/.test(typed)) return typed;

@@ -1,11 +1,13 @@
 import { Fragment, type ResolvedPos, Slice } from 'prosemirror-model';
 import { Plugin } from 'prosemirror-state';
 import type { EditorView } from 'prosemirror-view';
+import { isDocument } from '../../library/files';
 import type { TextHost } from '../host';
 import { findDepth, findPart, isEmptyParagraph, isInBody } from '../model/parts';
 import { markNodes, parseInert, readBlocks } from '../model/readHtml';
 import { schema } from '../model/schema';
 import { acceptsBlocks, insert, moveCursor } from './blocks';
+import { addDocuments } from './documents';
 import { hasInlinePictures, markFootnotes, markHeaderRow, uploadInlinePictures } from './foreignHtml';
 import { readEmbedCode, setLink, toUrl } from './links';
 import { awaitAt } from './pending';
@@ -24,7 +26,7 @@ const unpublished = `del, .msoDel, .MsoCommentReference, [data-style*="mso-eleme
 
 /** Handles what is pasted or dropped: pictures, URLs, and HTML from other programs. */
 export function pasteAndDrop(host: TextHost): Plugin {
-    // Ctrl+Shift+V pastes the text as it is.
+  // Ctrl+Shift+V pastes the text as it is.
   let isLiteral = false;
   return new Plugin({
     props: {
@@ -43,7 +45,7 @@ export function pasteAndDrop(host: TextHost): Plugin {
         const dragged = view.dragging?.slice.content;
         if (dragged) return !isInBody($target) && (dragged.childCount > 1 || !dragged.firstChild?.isTextblock);
         if (!isInBody($target) && event.dataTransfer.files.length > 0) {
-          setLead(view, host, [...event.dataTransfer.files]);
+          addFiles(view, host, [...event.dataTransfer.files], $target);
           return true;
         }
         view.dispatch(moveCursor(view.state.tr, $target.pos));
@@ -62,6 +64,13 @@ function withoutPart(slice: Slice): Slice {
   return new Slice(Fragment.from(createParagraph(text)), 1, 1);
 }
 
+function addFiles(view: EditorView, host: TextHost, files: File[], $pos: ResolvedPos): void {
+  const pictures = files.filter(file => !isDocument(file));
+  addDocuments(view, host, files.filter(isDocument), $pos.pos);
+  if (isInBody($pos)) addPictures(view, host, pictures, $pos.pos, false);
+  else setLead(view, host, pictures);
+}
+
 /** Puts the content at the selection. Returns false if ProseMirror's own paste is right for it. */
 function receive(view: EditorView, host: TextHost, data: DataTransfer, isLiteral = false): boolean {
   const [html, text, files] = [data.getData('text/html'), data.getData('text/plain'), [...data.files]];
@@ -69,11 +78,10 @@ function receive(view: EditorView, host: TextHost, data: DataTransfer, isLiteral
   const { $from, empty } = state.selection;
   // Word adds a picture of the copied text.
   if (files.length > 0 && !parseInert(html).textContent.trim()) {
-    if (isInBody($from)) addPictures(view, host, files, $from.pos, false);
-    else setLead(view, host, files);
+    addFiles(view, host, files, $from);
     return true;
   }
-    const [first = '', ...rest] = splitParagraphs(text);
+  const [first = '', ...rest] = splitParagraphs(text);
   // Two short lines are a headline that was broken; more is a story.
   if ($from.parent.type === nodes.headline && rest.length > 0 && text.length > longestHeadline) {
     const tr = state.tr.insertText(first.replace(/^# /, ''));
@@ -93,7 +101,7 @@ function receive(view: EditorView, host: TextHost, data: DataTransfer, isLiteral
   if (url && empty && isEmptyParagraph($from.parent) && acceptsBlocks($from) && players.test(url))
     return insert(() => nodes.embed.create({ href: url }))(state, dispatch);
   if (url) return setLink(url, text.trim())(state, dispatch);
-    if (isLiteral) return false;
+  if (isLiteral) return false;
   const href = /^\s*</.test(text) && /<\/\w+>\s*$/.test(text) && readEmbedCode(text);
   if (href && acceptsBlocks($from)) return insert(() => nodes.embed.create({ href }))(state, dispatch);
   if (!html && acceptsBlocks($from) && isMarkdown(text)) {
@@ -155,7 +163,7 @@ function readSlice(root: HTMLElement, text: string, $target: ResolvedPos): Slice
     const href = link.getAttribute('href');
     if (href?.startsWith('#')) link.setAttribute('href', `#${prefix}${href.slice(1)}`);
   }
-    markFootnotes(root);
+  markFootnotes(root);
   markNodes(root);
   const blocks = readBlocks(root);
   const [first, last] = [blocks.child(0), blocks.child(blocks.childCount - 1)];

@@ -5,7 +5,7 @@ import { findPart } from '../model/parts';
 
 interface Place {
   pos: number;
-    progress: HTMLElement;
+  progress: HTMLElement;
   work: Promise<unknown>;
 }
 

@@ -24,10 +24,10 @@ export function choosePictures(view: EditorView, isMultiple: boolean, use: (file
   input.click();
 }
 
-/** Lets the user choose a picture from the media library. */
-export function chooseFromLibrary(host: TextHost, use: (pictures: StoredPicture[]) => void): void {
-  host.pickPicture().then(
-    picture => picture && use([picture]),
+/** Lets the user choose pictures from the media library. */
+export function chooseFromLibrary(host: TextHost, isMultiple: boolean, use: (pictures: StoredPicture[]) => void): void {
+  host.pickPictures(isMultiple).then(
+    use,
     (error: Error) => host.notify(error.message),
   );
 }
@@ -38,7 +38,7 @@ export function addPictures(view: EditorView, host: TextHost, files: Source[], p
     const { tr } = view.state;
     let first: number | undefined;
     for (const group of isGallery ? [uploads] : uploads.map(picture => [picture])) {
-      const figure = createEmpty(nodes.figure, ...group.map(createPicture), createCaption(group));
+      const figure = createFigure(group);
       const start = insertBlock(tr, at, figure);
       first ??= start;
       at = start + figure.nodeSize;
@@ -83,16 +83,18 @@ function createPhoto({ id, width, height, caption, credit, alt }: StoredPicture)
   ]);
 }
 
-// A figure in the body has no field for a credit, so credits follow the captions, as they do in feeds.
-function createCaption(pictures: StoredPicture[]): Node {
-  const texts = pictures.map(({ caption, credit }) => `${caption ?? ''}${credit ? ` (${credit})` : ''}`.trim());
-  const text = [...new Set(texts)].filter(Boolean).join(' ');
-  return nodes.caption.create(null, nodes.paragraph.create(null, text ? schema.text(text) : null));
+// The caption of a picture by itself is that of its figure, where it can have links.
+function createFigure(pictures: StoredPicture[]): Node {
+  const [only, second] = pictures;
+  if (!only?.caption || second) return createEmpty(nodes.figure, ...pictures.map(createPicture));
+  const caption = nodes.caption.create(null, nodes.paragraph.create(null, schema.text(only.caption)));
+  return nodes.figure.create(null, [createPicture({ ...only, caption: '' }), caption]);
 }
 
-function createPicture({ id, width, height, alt }: StoredPicture): Node {
+function createPicture({ id, width, height, alt, caption, credit }: StoredPicture): Node {
   const media = findCopy({ mediaId: id, width });
-  return nodes.picture.create({ src: `/media/${id}`, alt: alt ?? null, width: `${width}`, height: `${height}`, media });
+  const words = { alt: alt ?? null, caption: caption ?? null, credit: credit ?? null };
+  return nodes.picture.create({ src: `/media/${id}`, width: `${width}`, height: `${height}`, media, ...words });
 }
 
 /** Uploads files. `place` puts those that arrived into the document and returns the position of the first. */

@@ -3,6 +3,7 @@ import type { MarkType } from 'prosemirror-model';
 import { wrapInList } from 'prosemirror-schema-list';
 import type { Command, EditorState } from 'prosemirror-state';
 import { createEmpty, createTable, insert, isHeading, isQuote, toggleHeading, toggleQuote } from '../editing/blocks';
+import { chooseDocument } from '../editing/documents';
 import { insertFootnote } from '../editing/footnotes';
 import { removeLink } from '../editing/links';
 import { tableCommands } from '../editing/tables';
@@ -38,7 +39,12 @@ export function listInsertEntries(host: TextHost): Entry[] {
       return true;
     };
   const library: Command = (_, dispatch, view) => {
-    if (dispatch && view) chooseFromLibrary(host, one => addPictures(view, host, one, view.state.selection.to, false));
+    if (dispatch && view)
+      chooseFromLibrary(host, true, chosen => addPictures(view, host, chosen, view.state.selection.to, true));
+    return true;
+  };
+  const download: Command = (_, dispatch, view) => {
+    if (dispatch && view) chooseDocument(view, host);
     return true;
   };
   const entry = (name: Icon, command: Command, hint?: string): Entry => ({ name, icon: name, command, hint });
@@ -47,6 +53,7 @@ export function listInsertEntries(host: TextHost): Entry[] {
     entry('picture', pictures(false)),
     entry('gallery', pictures(true)),
     entry('library', library),
+    { ...entry('document', download), isInline: true },
     entry('heading', toggleHeading(2), '##'),
     entry('subheading', toggleHeading(3), '###'),
     entry('bulletList', wrapInList(nodes.bulletList), '-'),

@@ -1,7 +1,8 @@
 import type { Node } from 'prosemirror-model';
 import type { Picture } from './media';
 import { numberNotes } from './notes';
-import { findPart, getText } from './parts';
+import { findPart } from './parts';
+import { listInText, writePictures } from './pictures';
 import { markNodes, parseInert, readBlocks } from './readHtml';
 import { panelFields, schema } from './schema';
 import { writeNode } from './writeHtml';
@@ -56,7 +57,7 @@ export function serializeArticle(doc: Node, base: Article = noArticle): Article 
   }
   const blocks = writeBlocks(doc);
   if (blocks.join('') !== original.blocks.join('')) article.body = writeBody(blocks, original, base);
-  const pictures = writePictures(doc, original.doc, base.pictures ?? []);
+  const pictures = writePictures(doc, original.doc, base.pictures ?? [], base.source?.address ? location.origin : '');
   if (!isSame(pictures, base.pictures ?? [])) article.pictures = pictures;
   return article;
 }
@@ -67,7 +68,7 @@ function readOriginal(article: Article): Original {
   const pictures = article.pictures ?? [];
   const sources = new Map<Node, string>();
   const body = schema.node('body', null, readBody(article.body ?? '', pictures, sources));
-  const inText = listAddresses(body);
+  const inText = new Set<unknown>(listInText(body).keys());
   const photos = pictures
     .filter(picture => !inText.has(picture.address))
     .map(({ caption, credit, alt, ...picture }) =>
@@ -135,31 +136,4 @@ function writeBody(blocks: string[], original: Original, base: Article): string 
   const html = blocks.flatMap(block => unused.get(block)?.shift() ?? (block || [])).join('\n');
   // The API resolves relative URLs against the original's, if the article has one.
   return base.source?.address ? html.replace(/<(img src|a href)="(?=\/(?!\/))/g, `$&${location.origin}`) : html;
-}
-
-function listAddresses(body: Node): Set<unknown> {
-  const addresses = new Set<unknown>();
-  body.descendants(node => {
-    if (node.attrs.src) addresses.add(node.attrs.src);
-  });
-  return addresses;
-}
-
-function writePictures(doc: Node, original: Node, listed: Picture[]): Picture[] {
-  const [wasInText, isInText] = [original, doc].map(one => listAddresses(findPart(one, 'body').node));
-  // The site would show a picture that was deleted from the text as the lead.
-  const kept = listed.filter(({ address }) => !wasInText?.has(address) || isInText?.has(address));
-  const photos = writePhotos(doc);
-  return isSame(photos, writePhotos(original))
-    ? kept
-    : [...photos, ...kept.filter(({ address }) => wasInText?.has(address))];
-}
-
-function writePhotos(doc: Node): Picture[] {
-  return findPart(doc, 'lead').node.children.map(photo => {
-    const [caption, credit] = photo.children.map(text => text.textContent.trim());
-    const alt = getText(photo, 'alt');
-    const picture = photo.attrs.picture as Picture;
-    return { ...picture, ...(caption && { caption }), ...(credit && { credit }), ...(alt !== null && { alt }) };
-  });
 }

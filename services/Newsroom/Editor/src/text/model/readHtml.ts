@@ -88,6 +88,9 @@ function markImage(image: HTMLImageElement, pictures: Picture[]) {
   const mediaId = /\/media\/([0-9a-f]{32})(\/|$)/.exec(src)?.[1];
   const [width, height, alt] = [image.getAttribute('width'), image.getAttribute('height'), image.getAttribute('alt')];
   const isInFigure = image.parentElement?.dataset.node === 'figure';
+  // Many sources have the same words in the figure's caption and in the list.
+  const said = image.parentElement?.lastElementChild?.textContent ?? '';
+  const keepIfNew = (words?: string | null) => (!words || !isInFigure ? null : said.includes(words) ? '' : words);
   image.replaceWith(
     create(image, isInFigure ? 'div' : 'span', isInFigure ? 'picture' : 'image', {
       src,
@@ -97,6 +100,8 @@ function markImage(image: HTMLImageElement, pictures: Picture[]) {
       height,
       media: findCopy(listed?.mediaId ? listed : { mediaId, width: Number(width) }),
       href: image.dataset.href ?? null,
+      caption: keepIfNew(listed?.caption),
+      credit: keepIfNew(listed?.credit),
     }),
   );
 }

@@ -15,6 +15,13 @@ export const panelFields = [
   'urgency',
   'videos',
   'audio',
+  'unpublishAt',
+  'metaTitle',
+  'metaDescription',
+  'sharePicture',
+  'canonicalUrl',
+  'noIndex',
+  'translationOf',
 ] as const;
 
 const direction = ['dir', 'lang'];
@@ -146,7 +153,8 @@ const nodes = {
     draggable: true,
     allowGapCursor: false,
   }),
-  picture: marked('div', 'picture', [...pictureAttributes, 'href'], { selectable: false }),
+  // Its caption and credit are stored in the article's `pictures`: see `writePictures`.
+  picture: marked('div', 'picture', [...pictureAttributes, 'href', 'caption', 'credit'], { selectable: false }),
   caption: marked('div', 'caption', direction, { content: 'block+', isolating: true }),
 
   // The table commands expect only rows in a table, so its caption stands beside it.

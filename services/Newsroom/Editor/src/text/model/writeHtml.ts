@@ -97,7 +97,7 @@ function writeEmbed(node: Node): string {
 
 function writePicture(node: Node): string {
   if (!node.attrs.src) return '';
-  const image = startTag('img', { ...node.attrs, media: null, href: null });
+  const image = startTag('img', { ...node.attrs, media: null, href: null, caption: null, credit: null });
   const href = getText(node, 'href');
   return href ? wrap('a', { href }, image) : image;
 }

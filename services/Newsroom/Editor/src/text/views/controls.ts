@@ -54,12 +54,12 @@ function setAttribute(owner: Owner, name: string, value: string | null): void {
   withNode(owner, (_, pos) => owner.view.dispatch(owner.view.state.tr.setNodeAttribute(pos, name, value)));
 }
 
-/** A field for a text attribute, which is null while the field is empty. Enter goes on in the text. */
-export function createField(owner: Owner, name: string, label: string, maxLength: number) {
+/** A field for a text attribute, which becomes `empty` when the field is cleared. Enter goes on in the text. */
+export function createField(owner: Owner, name: string, label: string, maxLength: number, empty: '' | null = null) {
   const dom = create('input', { type: 'text', dir: 'auto', 'aria-label': label, maxlength: `${maxLength}` });
   dom.placeholder = label;
   const read = () => (dom.value.trim() ? dom.value : null);
-  dom.addEventListener('input', () => setAttribute(owner, name, read()));
+  dom.addEventListener('input', () => setAttribute(owner, name, read() ?? empty));
   dom.addEventListener('keydown', event => {
     if (isComposing(event) || (event.key !== 'Enter' && event.key !== 'Escape')) return;
     event.preventDefault();

@@ -77,7 +77,7 @@ function leadView({ view, host }: Owner): MediaView {
     choosePictures(view, false, files => setLead(view, host, files)),
   );
   const pick = createButton({ class: 'text-button' }, [createIcon('library'), host.t('text.library')], () =>
-    chooseFromLibrary(host, one => setLead(view, host, one)),
+    chooseFromLibrary(host, false, one => setLead(view, host, one)),
   );
   const invitation = create('div', fixed('text-add-lead'), add, pick);
   const dom = create('div', { class: 'text-lead' }, invitation, contentDOM);
@@ -142,10 +142,15 @@ function pictureView(owner: Owner, first: Node): MediaView {
     );
   }
   const dom = create(isInFigure ? 'div' : 'span', fixed('text-picture'), frame.dom, alt.dom, tools);
+  const words = [
+    createField(owner, 'caption', host.t('text.pictureCaption'), 2000, ''),
+    createField(owner, 'credit', host.t('text.pictureCredit'), 300, ''),
+  ];
+  if (isInFigure) alt.dom.after(create('span', { class: 'text-words' }, ...words.map(field => field.dom)));
   const show = (node: Node) => {
     const size = { width: Number(node.attrs.width), height: Number(node.attrs.height) };
     frame.show(getText(node, 'media'), { address: getText(node, 'src'), ...size });
-    alt.update(node);
+    for (const field of [alt, ...words]) field.update(node);
   };
   return { dom, show };
 }

@@ -1,7 +1,7 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>The article that a translation was made from.</summary>
-public sealed record Original
+public sealed record OriginalLink
 {
     /// <summary>The <c>originalChange</c> of a translation whose original has other words, or a new note.</summary>
     public const string Corrected = "corrected";

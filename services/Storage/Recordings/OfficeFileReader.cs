@@ -4,7 +4,7 @@ using Broadsheet.Contracts;
 namespace Broadsheet.Storage.Recordings;
 
 /// <summary>Recognises PDF and office documents. Their content is never shown, so it is not read further.</summary>
-internal static class DocumentReader
+internal static class OfficeFileReader
 {
     // Readers of PDF look this far for its header (ISO 32000-1, annex H).
     private const int PdfHeaderLimit = 1_024;
@@ -20,7 +20,7 @@ internal static class DocumentReader
     /// <summary>The answer to a file of another kind.</summary>
     public static Problem Unsupported { get; } =
         new(
-            "The file is not a PDF, or a Word, Excel, PowerPoint or OpenDocument file without macros. Export it as PDF.",
+            "This is not a PDF, or a Word, Excel, PowerPoint or OpenDocument file without macros. Export it as PDF.",
             StatusCodes.Status415UnsupportedMediaType
         );
 

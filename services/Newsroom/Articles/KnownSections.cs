@@ -1,0 +1,21 @@
+using Broadsheet.Clients.Ingestion;
+using Broadsheet.Site;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Newsroom.Articles;
+
+/// <summary>Tells a section that the site has from a typo.</summary>
+internal sealed class KnownSections(IngestionClient api, IOptions<SiteOptions> site)
+{
+    /// <summary>Whether the site has no section with these names. False if that cannot be told now.</summary>
+    public async Task<bool> IsNewAsync(IEnumerable<string> names)
+    {
+        var path = SectionLimit.ToPath(
+            site.Value.GetTaxonomy().Resolve(TermKind.Section, [.. names.Select(name => name.Trim())])
+        );
+        // Articles without a section go to News, so it always exists.
+        return path is not ("" or "news")
+            && (await api.Terms(TermKind.Section).FindAsync(TermReport.ToId(path))).Problem?.Status
+                == StatusCodes.Status404NotFound;
+    }
+}

@@ -1,0 +1,29 @@
+using System.Globalization;
+using Broadsheet.Site;
+
+namespace Broadsheet.Newsroom.Articles;
+
+/// <summary>The languages into which an article can be translated.</summary>
+internal static class Translations
+{
+    /// <summary>The languages of the site's editions.</summary>
+    public static IEnumerable<string> ListLanguages(SiteOptions site) =>
+        site.Editions.Select(edition => edition.Language).Prepend(site.Language);
+
+    /// <summary>Those of the editions other than the one that has articles in a language.</summary>
+    public static IEnumerable<string> ListLanguages(SiteOptions site, string? from) =>
+        ListLanguages(site).Where(language => site.EditionFor(language) != site.EditionFor(from ?? ""));
+
+    /// <summary>A language's own name for itself.</summary>
+    public static string Name(string language)
+    {
+        try
+        {
+            return CultureInfo.GetCultureInfo(language).NativeName;
+        }
+        catch (CultureNotFoundException)
+        {
+            return language;
+        }
+    }
+}

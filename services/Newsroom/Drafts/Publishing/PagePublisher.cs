@@ -1,0 +1,94 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Broadsheet.Clients.Ingestion;
+using Broadsheet.Contracts;
+using Broadsheet.Newsroom.Access;
+using Broadsheet.Newsroom.Audit;
+
+namespace Broadsheet.Newsroom.Drafts.Publishing;
+
+/// <summary>Compares the draft of a static page with the page, and sends the edited fields to it.</summary>
+internal sealed class PagePublisher(
+    PageDrafts pages,
+    DraftStore store,
+    IngestionClient api,
+    Actor actor,
+    AuditLog audit,
+    TimeProvider time
+)
+{
+    /// <summary>The check with what publishing changes. A page that is gone is created again.</summary>
+    public async Task<Result<PublishCheck>> CompareAsync(PublishCheck check, Draft draft)
+    {
+        var (page, problem) = await pages.FindPageAsync(draft);
+        if (problem is not null)
+            return problem;
+        if (page is null)
+            return check;
+        var merge = DraftMerge.ForArticle(draft, draft.Origin!, PageDrafts.ToContent(page));
+        return check with
+        {
+            Page = page,
+            Patch = merge.Patch,
+            IsChanged = page.IsDraft || merge.Patch.Count > 0,
+            Conflicts = merge.Conflicts,
+            Difference = page.IsDraft ? null : DraftArticle.Compare(draft.Origin!.Article, draft.Article, default),
+        };
+    }
+
+    public async Task<Result<PublishReport>> PublishAsync(Draft draft, PublishCheck check, PublishOrder order)
+    {
+        var request = CreateRequest(check.Patch) with { IsDraft = false, IsHidden = !order.IsInFooter };
+        var saved = await api.Pages.SaveAsync(check.Page?.Id, request, check.Page?.Version ?? 0);
+        if (saved.Value is not { } page)
+            return saved.Problem!;
+        // The page has changed, so the rest is not cancelled with the request.
+        var recorded = await store.ChangeAsync(
+            draft.Id,
+            now =>
+                DraftRules.Move(
+                    now with
+                    {
+                        PageId = page.Id,
+                        Origin = new(draft.Article, DraftArticle.Hash(PageDrafts.ToContent(page))),
+                        SectionPath = pages.GetSectionPath(page),
+                        ShareSecret = null,
+                        ShareExpires = null,
+                    },
+                    // Somebody may have typed on meanwhile.
+                    now.Article == draft.Article
+                        ? DraftState.Published
+                        : DraftState.Draft,
+                    actor,
+                    time.Now()
+                ),
+            CancellationToken.None
+        );
+        if (recorded.Ok)
+            await pages.RefreshAsync(recorded.Value, page, CancellationToken.None);
+        await audit.RecordAsync(actor, "page.published", page.Title, draft.GetUrl());
+        return new PublishReport(null, page.Title, "published", null, ChangeReport.JoinNotices(page.Changes ?? []))
+        {
+            PageId = page.Id,
+            Url = page.Url,
+        };
+    }
+
+    // In a request, null keeps a field and an empty value clears it.
+    private static PageRequest CreateRequest(JsonObject patch)
+    {
+        return new()
+        {
+            Path = Read("slug"),
+            Title = Read("headline"),
+            Standfirst = Read("standfirst"),
+            Body = Read("body"),
+            Language = Read("language"),
+            Pictures = patch.ContainsKey("pictures")
+                ? patch["pictures"].Deserialize<List<Picture>>(JsonDefaults.Options) ?? []
+                : null,
+        };
+
+        string? Read(string name) => patch.ContainsKey(name) ? DraftArticle.GetText(patch[name]) ?? "" : null;
+    }
+}

@@ -1,0 +1,130 @@
+using System.Text.Json.Nodes;
+using Broadsheet.Tests.EndToEnd.Shapes;
+using Xunit;
+using static Broadsheet.Tests.EndToEnd.Guarantees.ApiCall;
+
+namespace Broadsheet.Tests.EndToEnd.Desk;
+
+/// <summary>A translation is linked to its original, and flagged when that changes.</summary>
+public sealed class TranslationTests(TranslationTests.BilingualSite fixture)
+    : IClassFixture<TranslationTests.BilingualSite>
+{
+    private readonly OneProcessSite site = fixture.Site;
+    private readonly TestStory story = new(fixture.Site);
+
+    [Fact]
+    public async Task One_action_makes_one_draft_whose_page_and_the_original_link_to_each_other()
+    {
+        using var editor = await NewsroomClient.CreateAsync(site);
+        var draft = await TranslateAsync();
+        Assert.Equal(draft.Id, (await TestDraft.CreateAsync(site, Order("es"))).Id);
+        Assert.Equal(400, (await SendAsync(site, "POST /api/drafts", Order("en"))).Status);
+        Assert.Contains(story.Marker[..9], await editor.GetPageAsync($"/newsroom/api/drafts/{draft.Id}/original"));
+
+        var id = (await draft.PublishAsync())["articleId"]!;
+
+        Assert.Matches($"hreflang=\"es\" href=\"[^\"]*/es/[^\"]*{id}", await site.GetArticlePageAsync(story.Id));
+        Assert.Matches($"hreflang=\"en\" href=\"[^\"]*{story.Id}", await site.GetArticlePageAsync(id));
+        Assert.Null((await SendAsync(site, $"GET /api/articles/{id}"))["originalChange"]);
+        Assert.Equal(draft.Id, (await TestDraft.CreateAsync(site, Order("es"))).Id);
+        Assert.Contains(id, await editor.GetPageAsync($"/newsroom/articles/{story.Id}/kill"));
+    }
+
+    [Theory]
+    [InlineData("PATCH", """{"headline":"Other words"}""", "corrected")]
+    [InlineData("POST /notes", """{"kind":"Correction","text":"It was wrong."}""", "corrected")]
+    [InlineData("PATCH", """{"status":"Withdrawn"}""", "withdrawn")]
+    [InlineData("POST /kill", """{"reason":"Libel"}""", "killed")]
+    [InlineData("PATCH", """{"topics":["Bins"]}""", null)]
+    public async Task A_change_of_the_original_flags_the_translation(string line, string change, string? flag)
+    {
+        using var editor = await NewsroomClient.CreateAsync(site);
+        var id = (await (await TranslateAsync()).PublishAsync())["articleId"]!;
+
+        await story.SendAsync(line, change);
+
+        await site.SettleAsync();
+        Assert.Equal(flag, (await SendAsync(site, $"GET /api/articles/{id}"))["originalChange"]);
+        Assert.Equal(flag is not null, (await editor.GetPageAsync("/newsroom?view=outdated")).Contains(id));
+    }
+
+    [Fact]
+    public async Task The_flag_ends_when_the_translation_names_the_current_version()
+    {
+        var draft = await TranslateAsync();
+        var id = (await draft.PublishAsync())["articleId"]!;
+        var version = int.Parse((await story.SendAsync("PATCH", new { headline = "Other" }))["article.version"]!, null);
+
+        await draft.EditAsync("translationOf", new JsonObject { ["id"] = story.Id, ["version"] = version });
+        await draft.PublishAsync();
+
+        Assert.Null((await SendAsync(site, $"GET /api/articles/{id}"))["originalChange"]);
+    }
+
+    [Fact]
+    public async Task An_unpublished_translation_is_held_by_a_kill_and_deleted_by_an_erasure()
+    {
+        var draft = await TranslateAsync();
+
+        await story.SendAsync("POST /kill", new { reason = "Libel" });
+        Assert.Equal(422, (await draft.SendAsync("POST /publish")).Status);
+
+        await story.SendAsync("POST /erase");
+        Assert.Equal(404, (await draft.SendAsync("GET")).Status);
+    }
+
+    [Fact]
+    public async Task Interface_text_is_changed_and_a_language_added_in_the_settings()
+    {
+        using var administrator = await NewsroomClient.CreateAsync(site, "administrator");
+        Assert.Contains("Saltar al contenido", await site.Reader.GetStringAsync("/es"));
+        var version = (await SendAsync(site, "GET /api/site/settings"))["version"]!;
+
+        await administrator.SubmitAsync(
+            "/newsroom/settings/text?language=cy",
+            ("version", version),
+            ("text.skip", "Neidio <i'r> cynnwys")
+        );
+
+        await site.SettleAsync();
+        Assert.Matches("(?s)<html lang=\"cy\".*Neidio &lt;i.*>Topics<", await site.Reader.GetStringAsync("/cy"));
+        Assert.Contains("Skip to content", await site.Reader.GetStringAsync("/"));
+    }
+
+    [Theory]
+    [InlineData("skipp", "Skip")]
+    [InlineData("by", "By {nams}")]
+    [InlineData("digits", "123")]
+    [InlineData("months", "May, June")]
+    [InlineData("skip", "")]
+    public async Task Interface_text_that_cannot_work_is_rejected_by_name(string key, string text)
+    {
+        var interfaceText = new { cy = new Dictionary<string, string> { [key] = text } };
+
+        var reply = await SendAsync(site, "PATCH /api/site/settings", new { interfaceText });
+
+        Assert.Equal(400, reply.Status);
+        Assert.Contains($"cy, {key}:", reply["detail"]);
+    }
+
+    private object Order(string language) => new { articleId = story.Id, translateTo = language };
+
+    private async Task<TestDraft> TranslateAsync()
+    {
+        await story.PostAsync();
+        var draft = await TestDraft.CreateAsync(site, Order("es"));
+        await draft.EditAsync("headline", "Primero");
+        await draft.EditAsync("body", $"<p>Palabras {story.Marker}.</p>");
+        return draft;
+    }
+
+    public sealed class BilingualSite : IAsyncLifetime
+    {
+        public OneProcessSite Site { get; } =
+            new() { Settings = { ["Site__Editions__0__Language"] = "es", ["Site__Editions__1__Language"] = "cy" } };
+
+        public ValueTask InitializeAsync() => Site.InitializeAsync();
+
+        public ValueTask DisposeAsync() => Site.DisposeAsync();
+    }
+}

@@ -1,0 +1,8 @@
+using Broadsheet.Tests.EndToEnd.Library;
+using Broadsheet.Tests.EndToEnd.Shapes;
+using Xunit;
+
+namespace Broadsheet.Tests.EndToEnd.OneProcess;
+
+/// <inheritdoc />
+public sealed class OneProcessDocumentTests(OneProcessSite site) : DocumentTests(site), IClassFixture<OneProcessSite>;
