@@ -83,6 +83,7 @@ public sealed class EditorSafetyTests(BrowserFixture browser) : IClassFixture<Br
         await editor.PublishAsync();
         await page.ReloadAsync();
         await page.ClickAsync("#toggle-panel");
+        await page.ClickAsync("#tab-actions");
         await page.ClickAsync("#unpublish");
         await page.Locator("dialog[open] .primary").ClickAsync();
         await Expect(page.Locator("#toast")).ToContainTextAsync("off the site");
@@ -107,6 +108,7 @@ public sealed class EditorSafetyTests(BrowserFixture browser) : IClassFixture<Br
         await editor.MoveAfterAsync("wall.");
         await editor.TypeAsync("{Control+a}x");
         await page.ClickAsync("#toggle-panel");
+        await page.ClickAsync("#tab-actions");
         await page.ClickAsync("#versions");
         await page.GetByText("Compare").Last.ClickAsync();
         await Expect(page.Locator(".diff ins")).ToContainTextAsync(Words);
@@ -126,6 +128,7 @@ public sealed class EditorSafetyTests(BrowserFixture browser) : IClassFixture<Br
         await editor.Tab.CheckAsync("new-section");
         await PressAsync("Keep editing");
         var original = page.Url;
+        await page.ClickAsync("#tab-actions");
         await PressAsync("Duplicate");
         await page.WaitForURLAsync(url => url != original);
         await Expect(page.Locator(".text-body")).ToHaveTextAsync(Words);
@@ -157,6 +160,28 @@ public sealed class EditorSafetyTests(BrowserFixture browser) : IClassFixture<Br
         await page.FillAsync("[name=topics]", "東京");
         await page.Locator("[name=topics]").DispatchEventAsync("keydown", new { key = "Enter", keyCode = 229 });
         await Expect(page.Locator("[name=topics]")).ToHaveValueAsync("東京");
+    }
+
+    [Fact]
+    public async Task Without_its_database_the_device_keeps_offline_text_and_the_desk_names_the_draft()
+    {
+        await using var editor = await TextEditorPage.OpenAsync(browser, "<p>Start</p>", "Start");
+        page = editor.Page;
+        await page.RouteAsync("**/sync", route => route.AbortAsync());
+        await page.EvaluateAsync("() => { IDBDatabase.prototype.transaction = () => { throw new Error('Lost'); }; }");
+        await editor.TypeAsync("s");
+        await Expect(page.Locator("#status")).ToHaveAttributeAsync("data-status", "device");
+        page.Dialog += (_, dialog) => dialog.AcceptAsync();
+
+        await page.GotoAsync("/newsroom");
+        await Expect(page.Locator("#unsent")).ToContainTextAsync("Ferry");
+        await editor.Tab.CheckAsync("unsent");
+        await page.UnrouteAllAsync();
+        await page.ClickAsync("#unsent a");
+
+        await Expect(page.Locator(".text-body")).ToHaveTextAsync("Starts");
+        Assert.Equal("<p>Starts</p>", await editor.ReadBodyAsync());
+        await page.WaitForFunctionAsync("() => !Object.keys(localStorage).some(name => name.includes('journal'))");
     }
 
     [Fact]

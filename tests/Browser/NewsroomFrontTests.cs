@@ -23,6 +23,7 @@ public sealed class NewsroomFrontTests(BrowserFixture browser) : IClassFixture<B
         await editor.CheckAsync("fronts");
         await page.GetByRole(AriaRole.Link, new() { Name = front.Section }).PressAsync("Enter");
         await Assertions.Expect(page.Locator("#front-rows .automatic")).ToHaveCountAsync(6);
+        await ExpectRowOnStoryAsync(ids[1]);
 
         await PressAsync("Add “Story 7”", "is now in place 1");
         await PressAsync("Pin “Story 1”", "is now in place 3");
@@ -32,16 +33,11 @@ public sealed class NewsroomFrontTests(BrowserFixture browser) : IClassFixture<B
         await Assertions.Expect(FindButton("Move “Story 1” up")).ToBeFocusedAsync();
         await ExpectDraftAsync(ids[1], ids[7]);
 
-        await FindRow(ids[2])
-            .DragToAsync(
-                FindRow(ids[7]),
-                new()
-                {
-                    TargetPosition = new() { X = 200, Y = 5 },
-                }
-            );
+        await FindRow(ids[2]).DragToAsync(FindRow(ids[7]));
         await ExpectStatusAsync("is now in place 2");
         await ExpectDraftAsync(ids[1], ids[2], ids[7]);
+        await ExpectRowOnStoryAsync(ids[2]);
+        await editor.CheckAsync("front");
 
         await page.GetByRole(AriaRole.Link, new() { Name = "Edit the slot of “Story 1”" }).PressAsync("Enter");
         await page.GetByLabel("Headline on this front").FillAsync("Our own words");
@@ -72,6 +68,37 @@ public sealed class NewsroomFrontTests(BrowserFixture browser) : IClassFixture<B
         await PressAsync("Cancel launch", "is cancelled");
         await PressAsync("Undo launch", "The launch is undone");
         await front.WaitForOrderAsync(ids);
+    }
+
+    [Fact]
+    public async Task A_story_is_moved_in_its_place_by_touch()
+    {
+        var ids = await front.PublishAsync(3);
+        await using var editor = await NewsroomPage.OpenAsync(
+            browser,
+            path: "/newsroom/fronts/" + front.Id,
+            width: 390,
+            touch: true
+        );
+        page = editor.Page;
+        await ExpectRowOnStoryAsync(ids[1]);
+
+        await FindRow(ids[1]).TapAsync();
+        await FindButton("Move “Story 1” up").TapAsync();
+
+        await ExpectStatusAsync("is now in place 1");
+        await ExpectRowOnStoryAsync(ids[1]);
+        await ExpectDraftAsync(ids[1]);
+        await editor.CheckAsync("front-touch");
+    }
+
+    private async Task ExpectRowOnStoryAsync(string id)
+    {
+        await FindRow(id).WaitForAsync();
+        var row = (await FindRow(id).BoundingBoxAsync())!;
+        var story = (await page.FrameLocator("iframe").Locator($".card:has([href$='{id}'])").First.BoundingBoxAsync())!;
+        Assert.Equal(story.X + story.Width / 2, row.X + row.Width / 2, 4.0);
+        Assert.Equal(story.Y + story.Height / 2, row.Y + row.Height / 2, 4.0);
     }
 
     private ILocator FindButton(string name) => page.GetByRole(AriaRole.Button, new() { Name = name, Exact = true });

@@ -13,39 +13,38 @@ public sealed class NewsroomUrlTests(BrowserFixture browser) : IClassFixture<Bro
     [Fact]
     public async Task A_static_page_is_written_renamed_ordered_and_merged()
     {
-        await using var editor = await NewsroomPage.OpenAsync(browser, path: "/newsroom/pages/new", width: 1360);
+        await using var editor = await NewsroomPage.OpenAsync(browser, path: "/newsroom/pages", width: 1360);
         page = editor.Page;
         await WriteAsync("Our team", "We are four.");
-        await page.GetByLabel("Path").FillAsync("search");
-        await SaveAsync("the site itself uses /search");
+        await page.ReloadAsync();
         await Expect(page.Locator(".text-body")).ToHaveTextAsync("We are four.");
+        await page.ClickAsync("#toggle-panel");
+        await page.GetByLabel("Path").FillAsync("search");
+        await ClickAsync("Publish");
+        await ClickAsync("Publish now");
+        await Expect(page.Locator("#publish [role=alert]")).ToContainTextAsync("the site itself uses /search");
+        await CheckAsync(editor, "page-publish");
+        await ClickAsync("Keep editing");
         await page.GetByLabel("Path").FillAsync("paper/team");
-        await SaveAsync("Saved as a draft");
-        Assert.Equal(HttpStatusCode.NotFound, (await browser.Site.Reader.GetAsync("/paper/team")).StatusCode);
-        await page.GetByLabel("Status").SelectOptionAsync("published");
-        await SaveAsync("Saved and published");
-
-        using var theirs = new StringContent("""{ "title": "Theirs" }""", null, "application/json");
-        (await browser.Site.Operator.PatchAsync("/api/site/pages/paper.team", theirs)).EnsureSuccessStatusCode();
+        await PublishAsync("Publish", "Publish now");
         await page.GetByLabel("Path").FillAsync("staff");
-        await SaveAsync("Somebody has changed this page");
-        await SaveAsync("Saved and published");
-        await page.GetByText("Delete this page").ClickAsync();
+        await PublishAsync("Update", "Publish changes");
         await CheckAsync(editor, "page-editor");
+        await browser.Site.SettleAsync();
         await page.GotoAsync("/paper/team");
         await Expect(page.Locator("article")).ToHaveTextAsync("Our team We are four.");
         Assert.EndsWith("/staff", page.Url);
 
-        await page.GotoAsync("/newsroom/pages/new");
+        await page.GotoAsync("/newsroom/pages");
         await WriteAsync("Jobs", "None today.");
-        await SaveAsync("Saved as a draft");
+        await PublishAsync("Publish", "Publish now");
         await page.GotoAsync("/newsroom/pages");
         await ClickAsync("Move Jobs up");
         await Expect(page.GetByLabel("Move Jobs down")).ToBeFocusedAsync();
         await CheckAsync(editor, "pages");
-        await page.GetByRole(AriaRole.Link, new() { Name = "Jobs" }).ClickAsync();
-        await page.GetByText("Merge into another page").ClickAsync();
-        await page.GetByLabel("Page to keep").SelectOptionAsync("staff");
+        await page.GetByRole(AriaRole.Link, new() { Name = "Remove… Jobs" }).ClickAsync();
+        await CheckAsync(editor, "page-removal");
+        await page.GetByLabel("Page to keep").SelectOptionAsync(new SelectOptionValue { Label = "Our team (/staff)" });
         await ClickAsync("Merge pages");
         await ExpectNoticeAsync("The pages are merged.");
     }
@@ -98,8 +97,10 @@ public sealed class NewsroomUrlTests(BrowserFixture browser) : IClassFixture<Bro
 
     private async Task WriteAsync(string title, string text)
     {
-        await Expect(page.GetByRole(AriaRole.Textbox, new() { Name = "Text of the page" })).ToBeFocusedAsync();
+        await ClickAsync("New page");
+        await Expect(page.Locator(".text-page")).ToBeFocusedAsync();
         await page.Keyboard.TypeAsync($"{title}\n\n{text}");
+        await OpenDraft.WaitUntilSavedAsync(page);
     }
 
     private async Task AddAsync(string from, string to, string notice)
@@ -110,11 +111,12 @@ public sealed class NewsroomUrlTests(BrowserFixture browser) : IClassFixture<Bro
         await ExpectNoticeAsync(notice);
     }
 
-    private async Task SaveAsync(string notice)
+    private async Task PublishAsync(string open, string confirm)
     {
-        await ClickAsync("Save");
-        await ExpectNoticeAsync(notice);
-        await page.Locator(".text-page").WaitForAsync();
+        await ClickAsync(open);
+        await ClickAsync(confirm);
+        await Expect(page.GetByRole(AriaRole.Link, new() { Name = "View on the site" })).ToBeVisibleAsync();
+        await ClickAsync("Keep editing");
     }
 
     private Task ClickAsync(string button) =>

@@ -95,6 +95,64 @@ public sealed class TextPictureTests(BrowserFixture browser) : IClassFixture<Bro
         Assert.Equal("<p>A new first line</p><p>Here</p><p>Last</p>", await editor.ReadBodyAsync());
     }
 
+    [Fact]
+    public async Task Each_picture_of_a_gallery_keeps_its_words_when_it_is_edited_after_publishing()
+    {
+        await using var editor = await TextEditorPage.OpenAsync(browser, "<p>Text</p>", "Text");
+        await editor.ChoosePicturesAsync("{Enter}/gal{Enter}", "light-1.webp", "light-2.webp");
+        foreach (var index in (int[])[0, 1])
+        {
+            var fields = editor.Page.Locator(".text-figure .text-picture").Nth(index).Locator("[type=text]");
+            await fields.Nth(0).FillAsync("Light " + index);
+            await fields.Nth(1).FillAsync("Caption " + index);
+            await fields.Nth(2).FillAsync("<Author> " + index);
+        }
+        var page = await editor.OpenPublishedAsync();
+        await Expect(page.Locator(".shots figcaption"))
+            .ToHaveTextAsync(["Caption 0 Picture: <Author> 0", "Caption 1 Picture: <Author> 1"]);
+
+        await editor.Page.BringToFrontAsync();
+        await editor.Page.ReloadAsync();
+        await editor.Page.GetByLabel("Credit", new() { Exact = true }).First.FillAsync("");
+        await editor.Page.GetByLabel("Caption of this picture").Last.FillAsync("Another");
+        await editor.PublishAsync();
+        await browser.Site.SettleAsync();
+        await page.ReloadAsync();
+
+        await Expect(page.Locator(".shots figcaption")).ToHaveTextAsync(["Caption 0", "Another Picture: <Author> 1"]);
+    }
+
+    // Chromium has no HEIC decoder. It knows a picture by its content, so this file takes the path that Safari's do.
+    [Fact]
+    public async Task A_HEIC_photo_that_the_browser_can_read_is_sent_as_a_JPEG()
+    {
+        await using var editor = await TextEditorPage.OpenAsync(browser, "<p>Text</p>", "Text");
+        var content = Convert.ToBase64String(await File.ReadAllBytesAsync(TextEditorPage.GetPicturePath("owls.webp")));
+
+        var upload = await editor.Page.RunAndWaitForResponseAsync(
+            () => editor.Page.Locator(".text-body > p").EvaluateAsync(SendFile, new[] { "drop", "IMG.HEIC", content }),
+            "**/newsroom/api/media?*"
+        );
+
+        Assert.True(upload.Ok);
+        Assert.EndsWith("name=IMG.jpg", upload.Url);
+        Assert.Equal("image/jpeg", await upload.Request.HeaderValueAsync("Content-Type"));
+    }
+
+    [Fact]
+    public async Task A_dropped_document_becomes_a_link_with_its_type_and_size()
+    {
+        await using var editor = await TextEditorPage.OpenAsync(browser, "<p>See:</p>", "See:");
+        var content = Convert.ToBase64String([.. "%PDF-1.4\n"u8, .. new byte[1_234_000]]);
+
+        await editor.Page.Locator(".text-body > p").EvaluateAsync(SendFile, new[] { "drop", "Town_plan.pdf", content });
+
+        Assert.Matches(
+            @"^<p>See:<a href=""[^""]+/town-plan\.pdf"">Town plan \(PDF, 1\.2 MB\)</a></p>$",
+            await editor.ReadBodyAsync()
+        );
+    }
+
     // NewsroomPage fails the test at a request to another host.
     [Fact]
     public async Task A_body_loads_nothing_from_its_hosts_and_runs_no_script()
