@@ -190,11 +190,11 @@ public sealed class ArticleLifeTests(BrowserFixture browser) : IClassFixture<Bro
     {
         await (isTouch ? page.TapAsync(".text-headline") : FocusAsync(page.Locator(".text-page"), "Tab"));
         await page.Keyboard.PressAsync("End");
-        await page.Keyboard.TypeAsync(" today");
+        await page.Keyboard.TypeAsync(" forthwith");
         await ExpectAsync("#state", "Unpublished edits");
-        Assert.DoesNotContain(" today", await browser.Site.GetTextAsync(path));
+        Assert.DoesNotContain("forthwith", await browser.Site.GetTextAsync(path));
         await PressAsync(Find("Update"), "Shift+Tab");
-        await ExpectAsync(".publish-diff ins", "today");
+        await ExpectAsync(".publish-diff ins", "forthwith");
         await PressAsync(page.GetByText("Add a note for readers"));
         await FillAsync(page.GetByLabel("Text of the note"), "We left out the day.");
         await tab.CheckAsync("changes");
@@ -204,6 +204,7 @@ public sealed class ArticleLifeTests(BrowserFixture browser) : IClassFixture<Bro
         await browser.Site.ExpectAsync("the correction", async () =>
             (await browser.Site.GetTextAsync(path)).Contains("We left out the day.")
         );
+        Assert.Contains("forthwith", await browser.Site.GetTextAsync(path));
         await PressAsync(Find("Keep editing"));
     }
 
@@ -211,12 +212,12 @@ public sealed class ArticleLifeTests(BrowserFixture browser) : IClassFixture<Bro
     {
         await PressAsync(page.Locator("#toggle-panel"));
         if (isTouch)
-            await page.TapAsync("#tab-details");
+            await page.TapAsync("#tab-actions");
         else
-            await page.Keyboard.PressAsync("ArrowLeft");
+            await page.Keyboard.PressAsync("ArrowRight");
         await PressAsync(page.GetByRole(AriaRole.Link, new() { Name = "History and takedown" }));
         await PressAsync(page.GetByRole(AriaRole.Link, new() { Name = "Changes in version 2" }));
-        await ExpectAsync(".diff", "today");
+        await ExpectAsync(".diff", "forthwith");
         await PressAsync(page.Locator("main header a"));
         await PressAsync(page.GetByRole(AriaRole.Link, new() { Name = "Kill…" }));
         await FillAsync(page.Locator("[name=reason]"), "It was never true.");

@@ -58,7 +58,7 @@ public sealed class FrontPageTests(BrowserFixture browser) : IClassFixture<Brows
             const loaded = +/\/(\d+)(-16x9)?\.\w+$/.exec(image.currentSrc)[1];
             const shown = image.getBoundingClientRect().width * Math.min(devicePixelRatio, 2);
             const card = image.closest('.card, figure').className;
-            const band = image.closest('.cards, .front, .story').className;
+            const band = image.closest('.cards, .front, .few, .story').className;
             return shown > 0 && (loaded < .9 * shown || loaded > 1.6 * shown)
               ? [`${band} ${card}: ${loaded} for ${Math.round(shown)}`]
               : [];

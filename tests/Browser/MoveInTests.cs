@@ -49,7 +49,7 @@ public sealed class MoveInTests
                 width
             );
             await Expect(reader.Page.Locator(".masthead .name")).ToHaveTextAsync("The Lowmere Bell");
-            await Expect(reader.Page.Locator(".front h3").First).ToHaveTextAsync("Our first regatta");
+            await Expect(reader.Page.Locator("main .lead h3").First).ToHaveTextAsync("Our first regatta");
             await reader.CheckAsync("move-in-home");
             await reader.Page.GotoAsync(export.GetPermalink(1));
             await Expect(reader.Page.Locator("main h1")).ToContainTextAsync("Race 1");
@@ -97,6 +97,7 @@ public sealed class MoveInTests
         await FollowAsync("/newsroom/fronts");
         await page.GetByRole(AriaRole.Link, new() { Name = "Home page" }).ClickAsync();
         await PressAsync($"Add “Race 1 {export.Run}”", "is now in place 1");
+        await page.Locator(".fronts-row.slot.is-placed").First.HoverAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Edit the slot of “Race 1" }).ClickAsync();
         await page.GetByLabel("Headline on this front").FillAsync("Our first regatta");
         await PressAsync("Save to the draft", "The slot is saved");

@@ -119,6 +119,9 @@ public sealed class NewsroomPeopleTests(NewsroomPeopleTests.Fixture fixture)
         await Expect(page.Locator("#sections")).ToHaveValueAsync(Markup + ", *");
         await page.FillAsync("#sections", "Sport, News/Local");
         await ClickAsync(page, "Create invitation link");
+        await Expect(page.Locator("#problem")).ToContainTextAsync("The site has no section “Sport”");
+        await page.CheckAsync("#invite [name=newSection]");
+        await ClickAsync(page, "Create invitation link");
         await page.Context.GrantPermissionsAsync(["clipboard-read", "clipboard-write"]);
         await ClickAsync(page, "Copy link");
         await Expect(page.Locator("#copy-link")).ToHaveTextAsync("Copied");

@@ -98,7 +98,16 @@ public sealed class TextPictureTests(BrowserFixture browser) : IClassFixture<Bro
     [Fact]
     public async Task Each_picture_of_a_gallery_keeps_its_words_when_it_is_edited_after_publishing()
     {
-        await using var editor = await TextEditorPage.OpenAsync(browser, "<p>Text</p>", "Text");
+        await using var editor = await TextEditorPage.OpenAsync(
+            browser,
+            new
+            {
+                headline = $"Ferry {Guid.NewGuid():N}",
+                body = "<p>Text</p>",
+                language = "en",
+            }
+        );
+        await editor.MoveAfterAsync("Text");
         await editor.ChoosePicturesAsync("{Enter}/gal{Enter}", "light-1.webp", "light-2.webp");
         foreach (var index in (int[])[0, 1])
         {

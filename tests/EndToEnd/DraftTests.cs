@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
+using Broadsheet.Tests.EndToEnd.Library;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Xunit;
 
@@ -11,6 +12,16 @@ public abstract class DraftTests(TestSite site)
 {
     private readonly TestStory story = new(site);
     private string url = "";
+
+    [Fact]
+    public async Task A_picture_that_only_a_draft_has_cannot_be_deleted()
+    {
+        var picture = await TestPicture.UploadAsync(site);
+        await CreateAsync(new { pictures = new[] { new { mediaId = picture.Id } } });
+
+        Assert.Equal(409, (await picture.SendAsync("DELETE")).Status);
+        Assert.Equal(200, await picture.GetStatusAsync());
+    }
 
     [Fact]
     public async Task A_draft_is_unseen_until_it_is_published_and_publishing_twice_makes_one_version()

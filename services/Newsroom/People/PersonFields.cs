@@ -40,12 +40,7 @@ internal sealed class PersonFields(UiText text)
             return new Problem(text["people.badRole"]);
         if (sections is null)
             return new Grant(role, null);
-        // An empty list could mean no section as well as all.
-        if (
-            sections.Count == 0
-            || sections.Sum(section => section?.Length) > MaxSections
-            || sections.Any(section => section?.Split('/').All(name => Slug.Create(name) != "") is not true)
-        )
+        if (!AreSections(sections))
             return new Problem(text["people.badSections", MaxSections]);
         // An administrator could lift the limit anyway.
         if (role == Role.Administrator)
@@ -53,4 +48,10 @@ internal sealed class PersonFields(UiText text)
         var paths = sections.Select(section => SectionLimit.ToPath(section!.Split('/'))).Distinct();
         return new Grant(role, string.Join(' ', paths));
     }
+
+    /// <summary>Whether a list is a well-formed limit. An empty one could mean no section as well as all.</summary>
+    public static bool AreSections(IReadOnlyList<string?> sections) =>
+        sections.Count > 0
+        && sections.Sum(section => section?.Length) <= MaxSections
+        && sections.All(section => section?.Split('/').All(name => Slug.Create(name) != "") is true);
 }

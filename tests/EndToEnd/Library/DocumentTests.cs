@@ -88,25 +88,15 @@ public abstract class DocumentTests(TestSite site)
     [Fact]
     public async Task A_file_is_deleted_only_while_nothing_uses_it_and_can_be_uploaded_again()
     {
-        var (unused, published, drafted) = (
-            await TestPicture.UploadAsync(site),
-            await TestPicture.UploadAsync(site),
-            await TestPicture.UploadAsync(site)
-        );
+        var (unused, published) = (await TestPicture.UploadAsync(site), await TestPicture.UploadAsync(site));
         await published.PublishAsync();
-        await SendAsync(
-            site,
-            "POST /api/drafts",
-            new { article = new { pictures = new[] { new { mediaId = drafted.Id } } } }
-        );
 
         Assert.Equal(409, (await published.SendAsync("DELETE")).Status);
-        Assert.Equal(409, (await drafted.SendAsync("DELETE")).Status);
         Assert.Equal(204, (await unused.SendAsync("DELETE")).Status);
 
         await site.SettleAsync();
         Assert.Equal((404, 404), (await unused.GetStatusAsync(), (await unused.SendAsync("DELETE")).Status));
-        Assert.Equal((200, 200), (await published.GetStatusAsync(), await drafted.GetStatusAsync()));
+        Assert.Equal(200, await published.GetStatusAsync());
         Assert.Equal(
             201,
             (await SendAsync(site, "POST /api/media", TestPicture.CreateFile("Ferry " + unused.Word))).Status

@@ -61,9 +61,10 @@ internal static class PeopleForms
     // A limit to a mistyped section would give its person an empty desk.
     private static async Task<Problem?> CheckSectionsAsync(IFormCollection form, KnownSections sections, UiText text)
     {
-        if (form.ContainsKey("newSection") || form.GetText("sections").Length > PersonFields.MaxSections)
+        var names = form.GetList("sections") ?? [];
+        if (form.ContainsKey("newSection") || !PersonFields.AreSections(names))
             return null;
-        foreach (var name in form.GetList("sections") ?? [])
+        foreach (var name in names.Except(form.GetList("formerSections") ?? []))
             if (await sections.IsNewAsync(name.Split('/')))
                 return new(text["people.newSection", name], StatusCodes.Status409Conflict);
         return null;
