@@ -184,21 +184,27 @@ public sealed class EditorSafetyTests(BrowserFixture browser) : IClassFixture<Br
         await page.WaitForFunctionAsync("() => !Object.keys(localStorage).some(name => name.includes('journal'))");
     }
 
-    [Fact]
-    public async Task The_first_desk_proposes_the_time_zone_of_the_browser()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_first_desk_or_draft_proposes_the_time_zone_of_the_browser(bool isDraft)
     {
         await using var own = new BrowserFixture { Site = new() };
         await own.InitializeAsync();
         using var person = await NewsroomClient.CreateAsync(own.Site, "administrator");
-        await using var tab = await NewsroomPage.OpenAsync(own, person, width: 390);
+        var path = isDraft
+            ? $"/newsroom/drafts/{(await person.PostJsonAsync("/newsroom/api/drafts", new { article = new { headline = "Bins" } }))["id"]}"
+            : "/newsroom";
+        await using var tab = await NewsroomPage.OpenAsync(own, person, path, 390);
         page = tab.Page;
         var session = await page.Context.NewCDPSessionAsync(page);
         await session.SendAsync("Emulation.setTimezoneOverride", new() { ["timezoneId"] = "America/New_York" });
         await page.ReloadAsync();
-        await tab.CheckAsync("time-zone");
+        await tab.CheckAsync(isDraft ? "time-zone-draft" : "time-zone");
         await PressAsync("Use America/New_York");
 
         await Expect(page.Locator("#zone-proposal")).ToHaveCountAsync(0);
+        Assert.EndsWith(path, page.Url);
         Assert.Contains("America/New_York", await own.Site.Operator.GetStringAsync("/api/site/settings"));
     }
 

@@ -84,6 +84,17 @@ public sealed class EverydayWritingTests(BrowserFixture browser) : IClassFixture
     }
 
     [Fact]
+    public async Task A_Markdown_file_pasted_into_the_headline_keeps_its_formatting()
+    {
+        await using var editor = await TextEditorPage.OpenAsync(browser);
+
+        await editor.PasteAsync("", "# Harbour vote\n\nIt is **put off**.\n\n## Why");
+
+        Assert.Equal("Harbour vote", (string?)(await editor.ReadSavedAsync())["headline"]);
+        Assert.Equal("<p>It is <strong>put off</strong>.</p><h2>Why</h2>", await editor.ReadBodyAsync());
+    }
+
+    [Fact]
     public async Task Typed_links_lists_tables_and_signs_come_out_as_meant()
     {
         await using var editor = await TextEditorPage.OpenAsync(browser, "<p>x</p>", "x");

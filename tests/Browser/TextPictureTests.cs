@@ -131,6 +131,27 @@ public sealed class TextPictureTests(BrowserFixture browser) : IClassFixture<Bro
         await Expect(page.Locator(".shots figcaption")).ToHaveTextAsync(["Caption 0", "Another Picture: <Author> 1"]);
     }
 
+    // Merging a colleague's change gives the text the stored URLs, while the list keeps those of the editor.
+    [Fact]
+    public async Task An_upload_is_the_same_picture_with_and_without_the_host_in_its_URL()
+    {
+        var address = "/media/" + new string('a', 32);
+        await using var editor = await TextEditorPage.OpenAsync(
+            browser,
+            new
+            {
+                body = $"<figure><img src=\"https://paper.example{address}\" alt=\"Ferry\"></figure><p>Text</p>",
+                pictures = new[] { new { address, credit = "Ann" } },
+            }
+        );
+
+        var credit = editor.Page.GetByLabel("Credit", new() { Exact = true });
+        await Expect(editor.Page.Locator(".text-figure").GetByLabel("Credit")).ToHaveValueAsync("Ann");
+        await credit.FillAsync("Bob");
+
+        Assert.Equal("Bob", (string?)Assert.Single((await editor.ReadSavedAsync())["pictures"]!.AsArray())!["credit"]);
+    }
+
     // Chromium has no HEIC decoder. It knows a picture by its content, so this file takes the path that Safari's do.
     [Fact]
     public async Task A_HEIC_photo_that_the_browser_can_read_is_sent_as_a_JPEG()

@@ -40,6 +40,9 @@ public sealed record Draft : IDocument
     /// <summary>Id of the article that it translates, copied from <see cref="Article"/>.</summary>
     public string? OriginalId { get; init; }
 
+    /// <summary>Id of the article of which it began as a duplicate.</summary>
+    public string? CopiedArticleId { get; init; }
+
     public DraftState State { get; init; }
 
     /// <summary>Number of saves. A save is accepted only on top of the newest one.</summary>

@@ -26,11 +26,11 @@ internal sealed class DraftSchedule(PageDrafts pages, IngestionClient api, Actor
         if (article.State == ArticleStates.Embargoed)
             return new ScheduleState(article.State, article.Version, article.ReadArticle()!.Embargo);
         var plans = draft.Origin?.PlanId is null ? Array.Empty<ListedPlan>() : await api.Articles.ListPlansAsync(id);
-        return plans.Then<ScheduleState>(all => new ScheduleState(
-            article.State,
-            article.Version,
-            all.FirstOrDefault(plan => plan.Id == draft.Origin!.PlanId && plan.Problem is null)?.Time
-        ));
+        return plans.Then<ScheduleState>(all =>
+            all.FirstOrDefault(plan => plan.Id == draft.Origin!.PlanId) is var plan && plan?.Problem is null
+                ? new ScheduleState(article.State, article.Version, plan?.Time)
+                : new ScheduleState(article.State, article.Version, null, plan.Time)
+        );
     }
 
     /// <summary>Takes a draft off the schedule, if it is on it.</summary>
@@ -98,6 +98,11 @@ internal sealed class DraftSchedule(PageDrafts pages, IngestionClient api, Actor
         return sent.Problem;
     }
 
-    /// <summary>The state and version of an article, and the time of its draft's schedule.</summary>
-    internal sealed record ScheduleState(string? State, int Version, DateTimeOffset? Time);
+    /// <summary>The state and version of an article, and the time of its draft's running or stopped schedule.</summary>
+    internal sealed record ScheduleState(
+        string? State,
+        int Version,
+        DateTimeOffset? Time,
+        DateTimeOffset? StoppedTime = null
+    );
 }

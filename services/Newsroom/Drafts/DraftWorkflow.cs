@@ -22,7 +22,8 @@ internal sealed class DraftWorkflow(
     public async Task<Result<Draft>> CreateAsync(
         JsonObject article,
         CancellationToken cancellation,
-        bool isPage = false
+        bool isPage = false,
+        string? copiedArticleId = null
     )
     {
         var empty = new Draft
@@ -31,6 +32,7 @@ internal sealed class DraftWorkflow(
             OwnerId = actor.Id,
             OwnerName = actor.Name,
             IsPage = isPage,
+            CopiedArticleId = copiedArticleId,
             SectionPath = actor.Sections?.Split(' ')[0]
                 ?? (isPage ? PageDrafts.NoSection : DraftArticle.DefaultSectionPath),
         };
@@ -52,7 +54,12 @@ internal sealed class DraftWorkflow(
         var article = DraftArticle.Parse(original.Value.Article);
         foreach (var name in DraftArticle.OwnFields)
             article.Remove(name);
-        return await CreateAsync(article, cancellation, original.Value.IsPage);
+        return await CreateAsync(
+            article,
+            cancellation,
+            original.Value.IsPage,
+            original.Value.ArticleId ?? original.Value.CopiedArticleId
+        );
     }
 
     /// <summary>Replaces the content. Open editors follow. With a version, 412 if the draft has another.</summary>

@@ -39,7 +39,9 @@ internal static class SetupEndpoints
         if (!changed.Ok)
             return PageResults.Error(changed.Problem);
         await audit.RecordAsync(actor, "settings.changed", null, "/newsroom/settings/history");
-        return Results.Redirect("/newsroom");
+        return Results.Redirect(
+            form.GetText("draft") is { Length: > 0 } id ? $"/newsroom/drafts/{Uri.EscapeDataString(id)}" : "/newsroom"
+        );
     }
 
     private static async Task<IResult> AddSourceAsync(

@@ -15,6 +15,10 @@ public sealed record ChangeReport
     /// <summary>Effects that the sender may not expect, in sentences; null if there are none.</summary>
     public string? Notice { get; init; }
 
+    /// <summary>The notice about a plan that a change has stopped.</summary>
+    public static string DescribeStopped(string planId, DateTimeOffset time, string reason) =>
+        $"The plan {planId} for {time:u} is stopped. {reason}";
+
     /// <summary>Joins the notices that are not null; null if all are.</summary>
     public static string? JoinNotices(params IEnumerable<string?> notices) =>
         string.Join(' ', notices.OfType<string>()) is { Length: > 0 } joined ? joined : null;

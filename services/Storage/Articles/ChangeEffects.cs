@@ -50,10 +50,14 @@ internal static class ChangeEffects
         StoredArticle after,
         Article sent,
         bool isWhole,
-        DateTimeOffset now
+        DateTimeOffset now,
+        bool mergesPlans = false
     )
     {
-        var plan = after.Plans.FirstOrDefault(plan => !before.Plans.Any(old => ReferenceEquals(old.To, plan.To)));
+        // A plan that has taken the change in has another text, and is not new.
+        var plan = after.Plans.FirstOrDefault(plan =>
+            !before.Plans.Any(old => ReferenceEquals(old.To, plan.To) || (mergesPlans && old.Id == plan.Id))
+        );
         List<string> cleared = isWhole ? [.. FindCleared(before.Article, sent)] : [];
         if (isWhole && !(sent.Embargo > now) && (before.Article.Embargo > now || PublishesPlannedText(before, after)))
             cleared.Add(ArticleMerge.Embargo);
@@ -123,7 +127,7 @@ internal static class ChangeEffects
         if (before.Plans.FirstOrDefault(old => old.Id == plan?.Id && old.Problem is null) is { } replaced)
             yield return $"This text replaces the one that was planned for {replaced.Time:u}.";
         foreach (var stopped in FindStoppedPlans(before, after))
-            yield return $"The plan {stopped.Id} for {stopped.Time:u} is stopped. {stopped.Problem}";
+            yield return ChangeReport.DescribeStopped(stopped.Id, stopped.Time, stopped.Problem!);
         if (sent.UnpublishAt <= now)
             yield return $"Its unpublishAt was {sent.UnpublishAt:u}, so readers do not get the article.";
         if (after.IsRecalled && !before.IsRecalled)

@@ -112,7 +112,7 @@ internal static class DeskRoutes
         if (!edited.Ok)
             return ToResult(edited.Problem);
         var (before, after) = edited.Value;
-        var report = ChangeEffects.Describe(before, after, edit.Article, edit.IsWhole, time.Now());
+        var report = ChangeEffects.Describe(before, after, edit.Article, edit.IsWhole, time.Now(), edit.MergesPlans);
         return TypedResults.Ok(
             ToState(after, time.Now()) with
             {

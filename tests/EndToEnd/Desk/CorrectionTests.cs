@@ -18,8 +18,9 @@ public sealed class CorrectionTests(OneProcessSite site) : IClassFixture<OneProc
         if (isScheduled)
             await draft.PublishAsync(new { time });
 
-        await FixAsync("body", Body("Thursday"));
+        var report = await FixAsync("body", Body("Thursday"));
 
+        Assert.Equal(("published", null), (report["outcome"], report["notice"]));
         var page = await site.GetArticlePageAsync(story.Id);
         Assert.Contains("Thursday", page);
         Assert.DoesNotContain("Later words", page);
@@ -34,10 +35,26 @@ public sealed class CorrectionTests(OneProcessSite site) : IClassFixture<OneProc
         await draft.EditAsync("body", Body("Thrusday and Sunday"));
         await draft.PublishAsync(new { time = site.Now.AddDays(300) });
 
-        var report = await FixAsync("body", Body("Thursday"));
+        var fix = await BeginFixAsync("body", Body("Thursday"));
 
-        Assert.Contains("stopped", report["notice"]);
+        Assert.Contains("stops that schedule", (await fix.SendAsync("GET /check")).Text);
+        Assert.Contains("stopped", (await fix.PublishAsync())["notice"]);
+        using var editor = await NewsroomClient.CreateAsync(site);
+        Assert.NotNull((await editor.GetJsonAsync($"/newsroom/api/drafts/{draft.Id}/schedule"))["stoppedTime"]);
         Assert.Equal("1", (await story.ReadAsync())["stoppedPlans"]);
+    }
+
+    [Fact]
+    public async Task Bringing_a_scheduled_change_forward_reports_no_stopped_schedule()
+    {
+        var draft = await PublishAsync();
+        await draft.EditAsync("body", Body("Friday"));
+        await draft.PublishAsync(new { time = site.Now.AddDays(300) });
+        await draft.EditAsync("body", Body("Sunday"));
+
+        var report = await draft.PublishAsync(new { liftsEmbargo = true });
+
+        Assert.Equal(("published", null), (report["outcome"], report["notice"]));
     }
 
     [Fact]
@@ -104,10 +121,13 @@ public sealed class CorrectionTests(OneProcessSite site) : IClassFixture<OneProc
         return await TestDraft.CreateAsync(site, new { articleId = story.Id });
     }
 
-    private async Task<TestStory.Reply> FixAsync(string field, string value)
+    private async Task<TestStory.Reply> FixAsync(string field, string value) =>
+        await (await BeginFixAsync(field, value)).PublishAsync();
+
+    private async Task<TestDraft> BeginFixAsync(string field, string value)
     {
         var fix = await TestDraft.CreateAsync(site, new { articleId = story.Id, isQuickFix = true });
         await fix.EditAsync(field, value);
-        return await fix.PublishAsync();
+        return fix;
     }
 }

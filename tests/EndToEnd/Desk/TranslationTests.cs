@@ -73,6 +73,17 @@ public sealed class TranslationTests(TranslationTests.BilingualSite fixture)
         Assert.Equal(404, (await draft.SendAsync("GET")).Status);
     }
 
+    [Theory]
+    [InlineData(false, "scheduled")]
+    [InlineData(true, "published")]
+    public async Task A_translation_waits_for_the_embargo_of_its_original(bool liftsEmbargo, string outcome)
+    {
+        await story.PostAsync(new { embargo = site.Now.AddDays(1) });
+        var draft = await TestDraft.CreateAsync(site, Order("es"));
+
+        Assert.Equal(outcome, (await draft.PublishAsync(new { liftsEmbargo }))["outcome"]);
+    }
+
     [Fact]
     public async Task Interface_text_is_changed_and_a_language_added_in_the_settings()
     {

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Broadsheet.Stores.Documents;
+using Broadsheet.Tests.EndToEnd.Desk;
 using Broadsheet.Tests.EndToEnd.Library;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Xunit;
@@ -128,6 +129,23 @@ public sealed class EndingCopyTests(OneProcessSite site) : IClassFixture<OneProc
             ["settings.changed", "article.erased", "article.killed"],
             Enumerable.Range(0, 3).Select(index => log[$"entries.{index}.action"])
         );
+    }
+
+    [Fact]
+    public async Task An_erasure_deletes_a_mere_duplicate_and_an_edited_one_does_not_bring_its_files_back()
+    {
+        var (picture, original) = (await TestPicture.UploadAsync(site), new TestStory(site));
+        await original.PostAsync(new { pictures = new[] { new { mediaId = picture.Id } } });
+        var draft = await TestDraft.CreateAsync(site, new { articleId = original.Id });
+        var untouched = new TestDraft(site, (await draft.SendAsync("POST /copy"))["id"]!);
+        var edited = new TestDraft(site, (await draft.SendAsync("POST /copy"))["id"]!);
+        await edited.EditAsync("headline", "Next week");
+
+        await original.SendAsync("POST /kill", new { reason = "Libel" });
+        await original.SendAsync("POST /erase");
+
+        Assert.Equal((404, 404), (await picture.GetStatusAsync(), (await untouched.SendAsync("GET")).Status));
+        Assert.Contains("has been killed", (await edited.SendAsync("GET /check")).Text);
     }
 
     [Fact]

@@ -30,11 +30,19 @@ internal sealed class DraftEraser(
 
     public override async Task<IEnumerable<string>> EraseAsync(DraftErasure erasure, CancellationToken cancellation)
     {
-        // A translation begins with the words of its original.
+        var duplicates = await drafts.ListAsync(
+            new(
+                (nameof(Draft.ArticleId), Comparison.Equal, null),
+                (nameof(Draft.CopiedArticleId), Comparison.In, erasure.ArticleIds)
+            ),
+            cancellation
+        );
+        // A translation begins with the words of its original. A duplicate that was edited may be another story.
         List<Draft> erased =
         [
             .. await drafts.ListAsync(SelectDrafts(erasure.ArticleIds), cancellation),
             .. await drafts.ListAsync(DraftTranslator.SelectUnpublished(erasure.ArticleIds), cancellation),
+            .. duplicates.Where(draft => draft.Version == 0),
         ];
         // First, because only the drafts tell which entries are about them.
         await audit.EraseSubjectsAsync(
@@ -62,7 +70,8 @@ internal sealed class DraftEraser(
                 ),
             cancellation
         );
-        await foreach (var draft in others)
+        // A file that stayed for a duplicate would be served again, although it came from the erased article.
+        await foreach (var draft in others.Where(draft => !duplicates.Any(duplicate => duplicate.Id == draft.Id)))
             used.UnionWith(
                 erasure.Media.Where(id =>
                     draft.Article.Contains(id, StringComparison.Ordinal)

@@ -11,6 +11,7 @@ internal sealed class DraftChecker(
     IngestionClient api,
     SiteChecklist siteChecklist,
     PagePublisher pages,
+    QuickFixes fixes,
     Actor actor,
     UiText text,
     TimeProvider time
@@ -24,12 +25,14 @@ internal sealed class DraftChecker(
             [
                 .. DraftChecklist.Check(draft, actor, text),
                 .. siteChecklist.Check(draft),
+                .. await siteChecklist.CheckCopyAsync(draft),
                 .. await siteChecklist.CheckTranslationsAsync(draft),
             ],
             IsChanged: true
         )
         {
             Patch = DraftArticle.Parse(draft.Article),
+            Time = await siteChecklist.FindOriginalEmbargoAsync(draft),
         };
         if (draft.IsPage)
         {
@@ -50,6 +53,11 @@ internal sealed class DraftChecker(
                 result = check.Current.Article!.DeepClone().AsObject();
             foreach (var (name, value) in check.Patch)
                 result[name] = value?.DeepClone();
+            if (draft.IsQuickFix && check.Current.Plans > 0)
+                check = check with
+                {
+                    Checklist = [.. await fixes.CheckAsync(check.Current.Id, result), .. check.Checklist],
+                };
         }
         if (draft.State == DraftState.Binned)
             return check with { Checklist = [new(text["check.binned"], null, true)] };

@@ -46,7 +46,8 @@ internal sealed class DraftPublisher(
                 ? await pages.PublishAsync(draft, check, order)
                 : new Problem(text["publish.error.page"]);
         // The draft's text includes that of its scheduled change, which must not come out early by accident.
-        if (draft.Origin?.PlanId is not null && !order.LiftsEmbargo)
+        // Nor must the translation of an article under embargo.
+        if ((draft.Origin?.PlanId is not null || check.Current is null) && !order.LiftsEmbargo)
             time ??= check.Time;
         if (siteChecklist.ReadExpiry(draft) <= (time ?? (order.LiftsEmbargo ? null : check.Time)))
             return new Problem(text["publish.error.expiry"]);
@@ -123,8 +124,9 @@ internal sealed class DraftPublisher(
     {
         var before = check.Current;
         var (articleId, planId) = (before?.Id ?? response.Id!, response.Plan);
-        if (draft.Origin?.PlanId is { } replaced)
-            await api.Articles.CancelPlanAsync(articleId, replaced);
+        var notice = draft.Origin?.PlanId is { } replaced
+            ? await CancelPlanAsync(articleId, replaced, response.Notice)
+            : response.Notice;
         if (draft.Origin?.ProposalId is { } proposal)
             await api.Articles.IgnoreProposalAsync(articleId, proposal);
         var after = (await api.Articles.FindAsync(articleId)).Value is { Waiting: 0, Article: not null } stored
@@ -190,8 +192,20 @@ internal sealed class DraftPublisher(
             recorded.Value?.Headline ?? draft.Headline,
             outcome,
             outcome == "scheduled" ? time ?? after!.ReadArticle()!.Embargo : null,
-            ChangeReport.JoinNotices([response.Notice, .. response.Changes ?? []])
+            ChangeReport.JoinNotices([notice, .. response.Changes ?? []])
         );
+    }
+
+    // The draft has replaced its own plan, so the notice need not say that the plan was stopped.
+    private async Task<string?> CancelPlanAsync(string articleId, string planId, string? notice)
+    {
+        var plans = notice is null ? null : (await api.Articles.ListPlansAsync(articleId)).Value;
+        await api.Articles.CancelPlanAsync(articleId, planId);
+        return plans?.FirstOrDefault(plan => plan.Id == planId) is { Problem: { } reason } stopped
+            ? notice!
+                .Replace(ChangeReport.DescribeStopped(planId, stopped.Time, reason), "", StringComparison.Ordinal)
+                .Trim()
+            : notice;
     }
 
     // A field in which others' changes were kept is outdated in the draft. Its old hash says so.

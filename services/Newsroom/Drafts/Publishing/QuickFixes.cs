@@ -1,20 +1,38 @@
+using System.Text.Json.Nodes;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Newsroom.Access;
+using Broadsheet.Newsroom.Layout;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Newsroom.Drafts.Publishing;
 
-/// <summary>Takes a published quick fix into the article's shared draft, so that it is not undone.</summary>
-internal sealed class QuickFixes(DocumentCollection<Draft> drafts, DraftStore store, Actor actor)
+/// <summary>Reconciles a quick fix with the article's shared draft and its schedule.</summary>
+internal sealed class QuickFixes(
+    DocumentCollection<Draft> drafts,
+    DraftStore store,
+    IngestionClient api,
+    Actor actor,
+    UiText text
+)
 {
-    /// <summary>A draft in which somebody is typing is left alone. Publishing it merges the fix as well.</summary>
+    /// <summary>Warns of the schedule that a fix would stop, because both change the same field or paragraph.</summary>
+    public async Task<List<ChecklistItem>> CheckAsync(string articleId, JsonObject fixedArticle)
+    {
+        var plans = (await api.Articles.ListPlansAsync(articleId)).Value ?? [];
+        return
+        [
+            .. from draft in await ListSharedAsync(articleId)
+            join plan in plans on draft.Origin?.PlanId equals plan.Id
+            where plan.Problem is null && DraftMerge.ForArticle(draft, draft.Origin!, fixedArticle).Conflicts.Count > 0
+            select new ChecklistItem(text["check.stopsSchedule", text.FormatTime(plan.Time)], null, false),
+        ];
+    }
+
+    /// <summary>Takes a published fix into the shared draft, so that it is not undone.</summary>
+    /// <remarks>A draft in which somebody is typing is left alone. Publishing it merges the fix as well.</remarks>
     public async Task ShareAsync(ArticleDetails fixedArticle)
     {
-        var all = await drafts.ListAsync(
-            new((nameof(Draft.ArticleId), Comparison.Equal, fixedArticle.Id)),
-            CancellationToken.None
-        );
-        foreach (var draft in all.Where(draft => draft is { IsQuickFix: false, State: not DraftState.Binned }))
+        foreach (var draft in await ListSharedAsync(fixedArticle.Id))
             if (draft.Origin is { ReviewTag: null } origin && origin.Article != draft.Article)
             {
                 var (json, rebased) = DraftMerge.Rebase(draft.Article, origin, fixedArticle.Article!);
@@ -32,4 +50,9 @@ internal sealed class QuickFixes(DocumentCollection<Draft> drafts, DraftStore st
                 );
             }
     }
+
+    private async Task<IEnumerable<Draft>> ListSharedAsync(string articleId) =>
+        (
+            await drafts.ListAsync(new((nameof(Draft.ArticleId), Comparison.Equal, articleId)), CancellationToken.None)
+        ).Where(draft => draft is { IsQuickFix: false, State: not DraftState.Binned });
 }

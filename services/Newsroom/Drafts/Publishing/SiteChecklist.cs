@@ -66,6 +66,22 @@ internal sealed class SiteChecklist(
             ? WallTime.Parse(typed, site.Value.FindZone())
             : null;
 
+    /// <summary>The embargo of the article that a new draft translates; null if there is none.</summary>
+    public async Task<DateTimeOffset?> FindOriginalEmbargoAsync(Draft draft) =>
+        draft is { ArticleId: null, IsPage: false, OriginalId: { } id }
+        && (await api.Articles.FindAsync(id)).Value is { State: ArticleStates.Embargoed } original
+            ? original.ReadArticle()!.Embargo
+            : null;
+
+    /// <summary>Warns a duplicate that it may have the words of an article that was killed or erased since.</summary>
+    public async Task<List<ChecklistItem>> CheckCopyAsync(Draft draft) =>
+        draft is { ArticleId: null, CopiedArticleId: { } id }
+        && await api.Articles.FindAsync(id)
+            is { Value.State: ArticleStates.Killed }
+                or { Problem.Status: StatusCodes.Status404NotFound }
+            ? [new(text["check.copyOfKilled"], null, false)]
+            : [];
+
     /// <summary>Names a change of the draft's original, and the translations that the draft outdates.</summary>
     public async Task<List<ChecklistItem>> CheckTranslationsAsync(Draft draft)
     {

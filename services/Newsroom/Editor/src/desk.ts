@@ -2,6 +2,7 @@
 import { showUnsent } from './draft/unsent';
 import { find } from './page/dom';
 import { t } from './page/text';
+import { proposeTimeZone } from './page/zone';
 
 const storageKey = 'newsroom-letter-keys';
 
@@ -14,12 +15,7 @@ if (form) {
 const unsent = document.querySelector<HTMLElement>('#unsent');
 if (unsent) void showUnsent(unsent);
 
-const proposal = document.querySelector<HTMLElement>('#zone-proposal');
-const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
-if (proposal && !/UTC$|GMT$|Unknown$/.test(timeZone)) {
-  Object.assign(find('button', proposal), { value: timeZone, textContent: t('setup.useZone', timeZone) });
-  proposal.hidden = false;
-}
+proposeTimeZone();
 
 /** Shows the number of selected rows, and only the actions that fit one of them. */
 function followSelection(form: HTMLFormElement): void {

@@ -25,6 +25,7 @@ import { transfer } from './library/transfer';
 import { find } from './page/dom';
 import { request } from './page/request';
 import { t } from './page/text';
+import { proposeTimeZone } from './page/zone';
 import { openPalette } from './palette';
 import { countWords, createTextEditor, type Download, focusTarget, isPending } from './text';
 
@@ -36,6 +37,7 @@ const pageTexts: Record<string, string | undefined> = {
 
 async function openEditor(): Promise<void> {
   const start = JSON.parse(find('#page').dataset['start'] ?? '') as Start;
+  proposeTimeZone();
   const tab = createId();
   const journal = await Journal.open(start.personId, start.draft.id, tab);
   const leftovers = await journal.listOthers();

@@ -62,7 +62,7 @@ export class Bar {
     show(state === 'Draft' && storedId ? 'draft.edits' : `state.${state}`, tones[state]);
     if (!storedId) return;
     const path = articleId ? `/articles/${articleId}` : `${this.session.path}/schedule`;
-    request<{ state?: string; plans?: number }>('GET', path).then(
+    request<{ state?: string; plans?: number; stoppedPlans?: number }>('GET', path).then(
       article => {
         if (shown !== this.shownState || !article.state) return;
         const isOnSite = article.state === 'published' || article.state === 'embargoed';
@@ -70,7 +70,8 @@ export class Bar {
           setText(find('#open-publish'), t(isOnSite ? 'publish.update' : 'publish.open'));
         // The step of the review matters more, unless readers do not get the article.
         if (state !== 'Published' && (state !== 'Draft' || isOnSite)) return;
-        if (article.state === 'published' && article.plans) show('draft.article.planned', 'info');
+        const isPlanned = (article.plans ?? 0) > (article.stoppedPlans ?? 0);
+        if (article.state === 'published' && isPlanned) show('draft.article.planned', 'info');
         else show(`draft.article.${article.state}`, tones[article.state]);
       },
       // The draft's own state stays, which is true too.

@@ -9,6 +9,7 @@ import { attempt, notify, type Session } from './session';
 interface ScheduleState {
   state?: string;
   time?: string;
+  stoppedTime?: string;
 }
 
 // A colleague may change the schedule, and its time may come.
@@ -64,7 +65,7 @@ export class Schedule {
     return schedule;
   }
 
-  private show({ state, time }: ScheduleState, draft: Draft): void {
+  private show({ state, time, stoppedTime }: ScheduleState, draft: Draft): void {
     const { mayPublish } = this.session.start;
     this.unpublish.hidden = !mayPublish || state !== 'published';
     this.quickFix.hidden = state !== 'published' || !draft.articleId || draft.isQuickFix === true;
@@ -74,14 +75,15 @@ export class Schedule {
     // Edits that were here before may be a colleague's. Those of this visit need no notice.
     if (draft.state === 'Published') this.hasEarlierEdits = false;
     const pending = this.hasEarlierEdits && !this.quickFix.hidden ? t('draft.schedule.pending') : '';
-    const message = time ? `${t(key, this.session.formatTime(time))} ${edits}` : pending;
+    const stopped = stoppedTime && t('draft.schedule.stopped', this.session.formatTime(stoppedTime));
+    const message = time ? `${t(key, this.session.formatTime(time))} ${edits}` : (stopped ?? pending);
     if (this.shown === (this.shown = message)) return;
     const onclick = () => attempt(() => this.takeBack('unschedule', 'draft.unscheduled'));
     const actions = [
       mayPublish && time ? h('button', { onclick }, t('draft.unschedule')) : '',
       this.quickFix.hidden ? '' : h('a', { className: 'button', href: this.quickFix.href }, t('draft.quickFix')),
     ];
-    const notice = h('div', { className: 'notice row' }, h('span', {}, message), ...actions);
+    const notice = h('div', { className: stopped ? 'notice warn row' : 'notice row' }, h('span', {}, message), ...actions);
     this.notice.replaceChildren(message && notice);
   }
 

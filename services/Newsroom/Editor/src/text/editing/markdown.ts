@@ -68,7 +68,7 @@ export function markdownShortcuts(): Plugin {
       blockRule(/^[-*+]\s$/, (tr, pos) => wrap(tr, pos, nodes.bulletList)),
       // Other numbers begin sentences, such as German dates, unless they resume a list.
       blockRule(/^[1۱١][.)]\s$/, (tr, pos) => wrap(tr, pos, nodes.orderedList)),
-            blockRule(/^(\d{1,3})[.)]\s$/, (tr, pos, start) =>
+      blockRule(/^(\d{1,3})[.)]\s$/, (tr, pos, start) =>
         Number(start) === findNextNumber(tr.doc, pos) ? wrap(tr, pos, nodes.orderedList, { start }) : null,
       ),
       blockRule(/^```$/, (tr, pos) => tr.setBlockType(pos, pos, nodes.codeBlock)),
@@ -82,7 +82,7 @@ export function markdownShortcuts(): Plugin {
       markRule(/(~~)([^~]+)~~$/, marks.strike),
       markRule(/(`)([^`]+)`$/, marks.code),
       markRule(/(\[)([^[\]]+)\]\((\S+)\)$/, marks.link),
-            typedUrl,
+      typedUrl,
       ...typography,
     ],
   });

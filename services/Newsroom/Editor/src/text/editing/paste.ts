@@ -83,12 +83,16 @@ function receive(view: EditorView, host: TextHost, data: DataTransfer, isLiteral
   }
   const [first = '', ...rest] = splitParagraphs(text);
   // Two short lines are a headline that was broken; more is a story.
-  if ($from.parent.type === nodes.headline && rest.length > 0 && text.length > longestHeadline) {
+  const isStory = rest.length > 0 && (text.length > longestHeadline || first.startsWith('# '));
+  if ($from.parent.type === nodes.headline && isStory) {
+    const remainder = text.trimStart().replace(/^.*\s*/, '');
+    const isFormatted = !html && !isLiteral && isMarkdown(remainder) && text.trimStart().startsWith(first);
     const tr = state.tr.insertText(first.replace(/^# /, ''));
     const { start, node } = findPart(tr.doc, 'body');
-    const paragraphs = rest.map(createParagraph);
+    const paragraphs = isFormatted ? [createParagraph('')] : rest.map(createParagraph);
     const end = node.childCount === 1 && isEmptyParagraph(node.firstChild) ? start + node.content.size : start;
     dispatch(moveCursor(tr.replaceWith(start, end, paragraphs), start + Fragment.from(paragraphs).size, -1));
+    if (isFormatted) pasteForeign(view, host, null, remainder);
     return true;
   }
   if (!isInBody($from)) {

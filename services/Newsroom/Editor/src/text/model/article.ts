@@ -1,5 +1,5 @@
 import type { Node } from 'prosemirror-model';
-import type { Picture } from './media';
+import { type Picture, toPictureKey } from './media';
 import { numberNotes } from './notes';
 import { findPart } from './parts';
 import { listInText, writePictures } from './pictures';
@@ -68,9 +68,9 @@ function readOriginal(article: Article): Original {
   const pictures = article.pictures ?? [];
   const sources = new Map<Node, string>();
   const body = schema.node('body', null, readBody(article.body ?? '', pictures, sources));
-  const inText = new Set<unknown>(listInText(body).keys());
+  const inText = listInText(body);
   const photos = pictures
-    .filter(picture => !inText.has(picture.address))
+    .filter(picture => !inText.has(toPictureKey(picture.address)))
     .map(({ caption, credit, alt, ...picture }) =>
       schema.node('photo', { picture, alt: alt ?? null }, [line('photoCaption', caption), line('photoCredit', credit)]),
     );

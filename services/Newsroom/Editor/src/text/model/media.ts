@@ -19,6 +19,11 @@ export function findCopy({ mediaId, width }: Picture): string | null {
   return `/media/${mediaId}/${renditionWidths.find(named => named >= (width ?? 0)) ?? 1280}.webp`;
 }
 
+/** Identifies a picture by its URL. The editor writes an upload without the site's host, and the API with it. */
+export function toPictureKey(address: string | null | undefined): string {
+  return (address ?? '').replace(/^https?:\/\/[^/]+(?=\/media\/[0-9a-f]{32})/, '');
+}
+
 /** Whether the editor may load a URL. Another host would learn who works on what. */
 export function isCopy(url: string | null): url is string {
   return /^\/media\/[0-9a-f]{32}\/\d+\.webp$/.test(url ?? '');

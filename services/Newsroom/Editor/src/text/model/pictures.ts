@@ -1,10 +1,11 @@
 import type { Node } from 'prosemirror-model';
-import type { Picture } from './media';
+import { type Picture, toPictureKey } from './media';
 import { findPart, getText } from './parts';
 import { schema } from './schema';
 
 /** The words of a picture in the text. Null leaves the listed ones; empty means that it has none of its own. */
 interface Words {
+  address: string;
   caption: string | null;
   credit: string | null;
   /** The caption of its figure. */
@@ -15,14 +16,15 @@ const isSame = (one: unknown, other: unknown) => JSON.stringify(one) === JSON.st
 const resolve = (address: string, origin: string) => (/^\/(?!\/)/.test(address) ? origin + address : address);
 const hasWords = (words: Picture | Words | undefined) => Boolean(words?.caption) || Boolean(words?.credit);
 
-/** The pictures of a body by their URLs, in order. */
+/** The pictures of a body by their keys, in order. */
 export function listInText(body: Node, origin = ''): Map<string, Words> {
   const found = new Map<string, Words>();
   body.descendants((node, _, parent) => {
     const address = resolve(getText(node, 'src') ?? '', origin);
-    if (!address || hasWords(found.get(address))) return;
+    if (!address || hasWords(found.get(toPictureKey(address)))) return;
     const said = node.type === schema.nodes.picture ? (parent?.lastChild?.textContent ?? '') : '';
-    found.set(address, { caption: getText(node, 'caption'), credit: getText(node, 'credit'), said });
+    const [caption, credit] = [getText(node, 'caption'), getText(node, 'credit')];
+    found.set(toPictureKey(address), { address, caption, credit, said });
   });
   return found;
 }
@@ -34,7 +36,7 @@ export function listInText(body: Node, origin = ''): Map<string, Words> {
 export function writePictures(doc: Node, original: Node, listed: Picture[], origin: string): Picture[] {
   const before = listInText(findPart(original, 'body').node, origin);
   const after = listInText(findPart(doc, 'body').node, origin);
-  const getKey = ({ address }: Picture) => resolve(address ?? '', origin);
+  const getKey = ({ address }: Picture) => toPictureKey(resolve(address ?? '', origin));
   // The site would show a picture that was deleted from the text as the lead.
   const kept = listed
     .filter(picture => !before.has(getKey(picture)) || after.has(getKey(picture)))
@@ -43,8 +45,8 @@ export function writePictures(doc: Node, original: Node, listed: Picture[], orig
       return words && !isSame(words, before.get(getKey(picture))) ? withWords(picture, words) : picture;
     });
   const unlisted = [...after]
-    .filter(([address]) => !listed.some(picture => getKey(picture) === address))
-    .map(([address, words]) => withWords({ address }, words));
+    .filter(([key]) => !listed.some(picture => getKey(picture) === key))
+    .map(([, words]) => withWords({ address: words.address }, words));
   // The first of the list stands for the article on fronts, so none is left out.
   const added = unlisted.some(hasWords) ? unlisted : [];
   const photos = writePhotos(doc);

@@ -1,5 +1,5 @@
 import { DOMParser as SchemaParser, type Fragment } from 'prosemirror-model';
-import { findCopy, type Picture } from './media';
+import { findCopy, type Picture, toPictureKey } from './media';
 import { schema } from './schema';
 
 export const embedSign = '▶ ';
@@ -84,7 +84,7 @@ function markFigure(figure: HTMLElement) {
 function markImage(image: HTMLImageElement, pictures: Picture[]) {
   const src = image.getAttribute('src') ?? '';
   if (!/^(https?:)?\//i.test(src)) return image.remove();
-  const listed = pictures.find(picture => picture.address === src);
+  const listed = pictures.find(picture => toPictureKey(picture.address) === toPictureKey(src));
   const mediaId = /\/media\/([0-9a-f]{32})(\/|$)/.exec(src)?.[1];
   const [width, height, alt] = [image.getAttribute('width'), image.getAttribute('height'), image.getAttribute('alt')];
   const isInFigure = image.parentElement?.dataset.node === 'figure';
