@@ -2,6 +2,7 @@ using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
+using Broadsheet.Newsroom.Drafts.Publishing;
 using Broadsheet.Newsroom.Layout;
 
 namespace Broadsheet.Newsroom.Drafts;
@@ -39,13 +40,44 @@ internal sealed class DraftSchedule(PageDrafts pages, IngestionClient api, Actor
         var found = await FindAsync(draft);
         if (found.Value is not { Time: not null } state)
             return found.Problem;
-        return await (
-            state.State == ArticleStates.Embargoed
-                ? SendAsync(draft, "unscheduled", () => api.Articles.UnscheduleAsync(draft.ArticleId!, state.Version))
-                : SendAsync(draft, "planCancelled", () =>
-                    api.Articles.CancelPlanAsync(draft.ArticleId!, draft.Origin!.PlanId!)
-                )
-        );
+        if (state.State != ArticleStates.Embargoed)
+            return await SendAsync(draft, "planCancelled", () =>
+                api.Articles.CancelPlanAsync(draft.ArticleId!, draft.Origin!.PlanId!)
+            );
+        return await HoldTranslationsAsync(draft.ArticleId!, state.Time.Value, null)
+            ?? await SendAsync(draft, "unscheduled", () =>
+                api.Articles.UnscheduleAsync(draft.ArticleId!, state.Version)
+            );
+    }
+
+    /// <summary>Keeps the translations that wait for an article from overtaking it. Call it before the article moves.</summary>
+    /// <param name="articleId">Id of the original.</param>
+    /// <param name="embargo">Its embargo so far. A translation with an earlier one was meant to be first.</param>
+    /// <param name="later">Its new embargo; null if it is unscheduled.</param>
+    public async Task<Problem?> HoldTranslationsAsync(string articleId, DateTimeOffset embargo, DateTimeOffset? later)
+    {
+        var listed = await api.Articles.ListAsync(new(SiteChecklist.MaxTranslations) { TranslationOf = articleId });
+        foreach (
+            var (id, version) in (listed.Value?.Articles ?? [])
+                .Where(one => one.State == ArticleStates.Embargoed)
+                .Select(one => (one.Id, one.Version))
+        )
+        {
+            var read = await api.Articles.FindAsync(id);
+            var problem =
+                read.Value?.ReadArticle()?.Embargo is not { } own || own < embargo || own >= later
+                    ? read.Problem
+                    : (
+                        await (
+                            later is null
+                                ? api.Articles.UnscheduleAsync(id, version)
+                                : api.Articles.ChangeAsync(id, new() { ["embargo"] = later }, version)
+                        )
+                    ).Problem;
+            if (problem is not null)
+                return problem;
+        }
+        return listed.Problem;
     }
 
     /// <summary>Takes a draft's article or page off the site, and the draft off the schedule.</summary>

@@ -85,6 +85,38 @@ public sealed class TranslationTests(TranslationTests.BilingualSite fixture)
     }
 
     [Fact]
+    public async Task A_scheduled_translation_is_postponed_and_unscheduled_with_its_original()
+    {
+        await story.PostAsync(new { embargo = site.Now.AddDays(1) });
+        var id = (await (await TestDraft.CreateAsync(site, Order("es"))).PublishAsync())["articleId"]!;
+        var original = await TestDraft.CreateAsync(site, new { articleId = story.Id });
+
+        await original.PublishAsync(new { time = site.Now.AddDays(9) });
+        Assert.Equal(
+            (await story.ReadAsync())["article.embargo"],
+            (await SendAsync(site, $"GET /api/articles/{id}"))["article.embargo"]
+        );
+
+        using var editor = await NewsroomClient.CreateAsync(site);
+        await editor.PostJsonAsync($"/newsroom/api/drafts/{original.Id}/unschedule", new { });
+        await site.SettleAsync();
+        Assert.Equal("withdrawn", (await SendAsync(site, $"GET /api/articles/{id}"))["state"]);
+    }
+
+    [Fact]
+    public async Task The_script_gets_a_whole_date_also_if_the_site_has_changed_only_one_pattern()
+    {
+        await SendAsync(
+            site,
+            "PATCH /api/site/settings",
+            new { interfaceText = new { en = new { date = "{month} {day}, {year}" } } }
+        );
+        await site.SettleAsync();
+
+        Assert.Contains("data-moment=\"{date}, {time}\"", await site.Reader.GetStringAsync("/"));
+    }
+
+    [Fact]
     public async Task Interface_text_is_changed_and_a_language_added_in_the_settings()
     {
         using var administrator = await NewsroomClient.CreateAsync(site, "administrator");

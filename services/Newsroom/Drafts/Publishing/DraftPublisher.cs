@@ -19,6 +19,7 @@ internal sealed class DraftPublisher(
     DraftOpener opener,
     PagePublisher pages,
     QuickFixes fixes,
+    DraftSchedule schedule,
     SiteChecklist siteChecklist,
     IngestionClient api,
     Actor actor,
@@ -59,6 +60,12 @@ internal sealed class DraftPublisher(
                 return new Problem(text["publish.error.dated"]);
             check.Patch["firstPublished"] = date;
         }
+        if (
+            check is { Current.State: ArticleStates.Embargoed, Time: { } embargo }
+            && time > embargo
+            && await schedule.HoldTranslationsAsync(check.Current.Id, embargo, time) is { } unheld
+        )
+            return unheld;
         var sent = await SendAsync(draft, check, order, time);
         return sent.Ok ? await RecordAsync(draft, check, sent.Value, time) : sent.Problem;
     }
@@ -124,9 +131,9 @@ internal sealed class DraftPublisher(
     {
         var before = check.Current;
         var (articleId, planId) = (before?.Id ?? response.Id!, response.Plan);
-        var notice = draft.Origin?.PlanId is { } replaced
-            ? await CancelPlanAsync(articleId, replaced, response.Notice)
-            : response.Notice;
+        var notice = await RewordAsync(response.Notice, draft);
+        if (draft.Origin?.PlanId is { } replaced)
+            await api.Articles.CancelPlanAsync(articleId, replaced);
         if (draft.Origin?.ProposalId is { } proposal)
             await api.Articles.IgnoreProposalAsync(articleId, proposal);
         var after = (await api.Articles.FindAsync(articleId)).Value is { Waiting: 0, Article: not null } stored
@@ -196,17 +203,20 @@ internal sealed class DraftPublisher(
         );
     }
 
-    // The draft has replaced its own plan, so the notice need not say that the plan was stopped.
-    private async Task<string?> CancelPlanAsync(string articleId, string planId, string? notice)
-    {
-        var plans = notice is null ? null : (await api.Articles.ListPlansAsync(articleId)).Value;
-        await api.Articles.CancelPlanAsync(articleId, planId);
-        return plans?.FirstOrDefault(plan => plan.Id == planId) is { Problem: { } reason } stopped
-            ? notice!
-                .Replace(ChangeReport.DescribeStopped(planId, stopped.Time, reason), "", StringComparison.Ordinal)
-                .Trim()
-            : notice;
-    }
+    // The API names a stopped plan by its id. The draft's own needs no word, because the draft replaces it.
+    private async Task<string?> RewordAsync(string? notice, Draft draft) =>
+        notice is null || draft.ArticleId is null
+            ? notice
+            : ((await api.Articles.ListPlansAsync(draft.ArticleId)).Value ?? [])
+                .Where(plan => plan.Problem is not null)
+                .Aggregate(notice, (words, plan) =>
+                    words.Replace(
+                        ChangeReport.DescribeStopped(plan.Id, plan.Time, plan.Problem!),
+                        plan.Id == draft.Origin?.PlanId ? "" : text["publish.stopped", text.FormatTime(plan.Time)],
+                        StringComparison.Ordinal
+                    )
+                )
+                .Trim();
 
     // A field in which others' changes were kept is outdated in the draft. Its old hash says so.
     private static Dictionary<string, string> KeepUnseenChanges(

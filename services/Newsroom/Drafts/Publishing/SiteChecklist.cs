@@ -21,7 +21,7 @@ internal sealed class SiteChecklist(
     TimeProvider time
 )
 {
-    private const int MaxTranslations = 30;
+    public const int MaxTranslations = 30;
 
     public IEnumerable<ChecklistItem> Check(Draft draft)
     {
@@ -115,7 +115,16 @@ internal sealed class SiteChecklist(
         {
             var translations = await api.Articles.ListAsync(new(MaxTranslations) { TranslationOf = draft.ArticleId });
             foreach (var translation in translations.Value?.Articles ?? [])
-                items.Add(new(text["translate.outdates", translation.Headline], null, false));
+                items.Add(
+                    new(
+                        text[
+                            translation.State == ArticleStates.Embargoed ? "translate.waits" : "translate.outdates",
+                            translation.Headline
+                        ],
+                        null,
+                        false
+                    )
+                );
         }
         return items;
     }
