@@ -45,7 +45,7 @@ public static class GatewayService
         AddCdn(builder);
         AddLiveUpdates(builder.Services);
         builder.Services.AddSingleton<SiteHosts>();
-        builder.Services.AddSingleton<OwnRequests>();
+        builder.Services.AddSingleton<OwnRequests>().AddSingleton<NewsroomHost>();
         builder.AddStateReplica<MirrorReplica>("ingestion");
         builder.AddApiRoutes();
     }
@@ -97,7 +97,7 @@ public static class GatewayService
         builder.Services.AddSingleton<ServiceOutages>();
         builder.Services.AddSingleton<WarmPages>();
         builder.Services.AddHostedService(services => services.GetRequiredService<WarmPages>());
-        builder.Services.AddSingleton<ReadCounter>().AddSingleton<DailyReadCounter>();
+        builder.Services.AddSingleton<ReadCounter>().AddSingleton<DailyReadCounter>().AddSingleton<VisitCounter>();
         builder.Services.AddJob<ReadReporter>();
         builder.Services.AddSingleton<FirstPageCheck>();
         builder.AddReadiness("pages", (services, cancellation) =>

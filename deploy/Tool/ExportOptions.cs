@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Broadsheet.Contracts;
 
 namespace Broadsheet.Tool;
 
@@ -33,9 +34,15 @@ internal sealed class ExportOptions
         HelpName = "NAMES",
     };
 
+    private readonly Option<string?> routes = new("--routes")
+    {
+        Description = "Ghost's routes.yaml, or the pattern of its posts' URLs, like /blog/{slug}/",
+        HelpName = "FILE",
+    };
+
     public void AddTo(Command command)
     {
-        foreach (var option in new Option[] { dryRun, media, download, oldSite, harmless })
+        foreach (var option in new Option[] { dryRun, media, download, oldSite, harmless, routes })
             command.Options.Add(option);
     }
 
@@ -47,11 +54,31 @@ internal sealed class ExportOptions
                 parsed.GetValue(media),
                 parsed.GetValue(download),
                 parsed.GetValue(oldSite),
-                parsed.GetValue(harmless)
+                parsed.GetValue(harmless),
+                parsed.GetValue(routes) is { } given ? ReadRoutes(given) : null
             );
 
-    internal sealed record Choices(bool IsDryRun, string? Media, bool? Downloads, string? OldSite, string? Harmless)
+    private static string ReadRoutes(string given)
     {
-        public bool IsAnyGiven => IsDryRun || Downloads is not null || (Media ?? OldSite ?? Harmless) is not null;
+        var text =
+            File.Exists(given) ? File.ReadAllText(given)
+            : given.Contains('{', StringComparison.Ordinal) ? given
+            : throw new CommandException($"--routes: there is no file {given}.");
+        return RoutesParameter.Create(text) is var routes && routes.Ok
+            ? routes.Value
+            : throw new CommandException("--" + routes.Problem!.Detail);
+    }
+
+    internal sealed record Choices(
+        bool IsDryRun,
+        string? Media,
+        bool? Downloads,
+        string? OldSite,
+        string? Harmless,
+        string? Routes = null
+    )
+    {
+        public bool IsAnyGiven =>
+            IsDryRun || Downloads is not null || (Media ?? OldSite ?? Harmless ?? Routes) is not null;
     }
 }

@@ -62,6 +62,10 @@ internal sealed class ExportSender(SiteClient site, ExportOptions.Choices choice
             foreach (var note in notes)
                 output.Text.WriteLine(note.ToLine());
         }
+        foreach (var doubt in job.Doubts)
+            output.Text.WriteLine(
+                $"If {doubt.Name} hides nothing, add it to --harmless. It holds {Output.Count(doubt.Posts, "post")}. {doubt.Sample}".TrimEnd()
+            );
         output.Text.WriteLine(job.Summarize());
         if (choices.IsDryRun)
             output.Text.WriteLine("This was a dry run. Nothing was changed.");
@@ -85,6 +89,7 @@ internal sealed class ExportSender(SiteClient site, ExportOptions.Choices choice
             $"/api/imports?dryRun=true&name={Uri.EscapeDataString(Path.GetFileName(path))}"
                 + $"&siteUrl={Uri.EscapeDataString(choices.OldSite ?? "")}"
                 + $"&harmless={Uri.EscapeDataString(choices.Harmless ?? "")}"
+                + (choices.Routes is null ? "" : $"&routes={Uri.EscapeDataString(choices.Routes)}")
                 + (upload is null ? "" : $"&upload={upload}"),
             upload is null ? new StreamContent(file) : null,
             cancellation

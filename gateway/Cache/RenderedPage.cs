@@ -83,6 +83,7 @@ internal sealed class RenderedPage
             JoinHeader(PageHeaderNames.InlineFrames),
             JoinHeader(PageHeaderNames.InlineScripts)
         );
+        SecurityPolicy = SecurityHeaders.AllowScriptHosts(SecurityPolicy, JoinHeader(PageHeaderNames.ScriptHosts));
         Tags = response.Headers.TryGetValues(PageHeaderNames.CacheTag, out var tags)
             ?
             [
@@ -98,12 +99,8 @@ internal sealed class RenderedPage
             && int.TryParse(number, CultureInfo.InvariantCulture, out var parsed)
                 ? new ArticleTagVersion(article, parsed)
                 : null;
-        ArticleId =
-            Status == StatusCodes.Status200OK
-            && MainArticle?.Tag.Split(':') is [_, var id]
-            && response.Content.Headers.ContentType?.MediaType == "text/html"
-                ? id
-                : null;
+        IsWebPage = Status == StatusCodes.Status200OK && response.Content.Headers.ContentType?.MediaType == "text/html";
+        ArticleId = IsWebPage && MainArticle?.Tag.Split(':') is [_, var id] ? id : null;
         LastModified = response.Content.Headers.LastModified;
         RenderingETag = response.Headers.ETag;
         Expires = kind == ContentKind.Picture ? response.Content.Headers.Expires : null;
@@ -151,6 +148,9 @@ internal sealed class RenderedPage
     /// gone.
     /// </summary>
     public ArticleTagVersion? MainArticle { get; }
+
+    /// <summary>Whether it is a page for people, and no error, feed or file.</summary>
+    public bool IsWebPage { get; }
 
     /// <summary>Id of the article whose text this page shows; null for all other pages.</summary>
     public string? ArticleId { get; }

@@ -22,6 +22,8 @@ internal ref struct FastPathRequest
         IfModifiedSince,
         ForwardedProto,
         ForwardedHost,
+        Referer,
+        UserAgent,
     }
 
     // Headers of browsers, feed readers and proxies that do not change the page. Grouped by length for fast lookup.
@@ -34,6 +36,8 @@ internal ref struct FastPathRequest
             ("If-Modified-Since", HeaderKind.IfModifiedSince),
             ("X-Forwarded-Proto", HeaderKind.ForwardedProto),
             ("X-Forwarded-Host", HeaderKind.ForwardedHost),
+            ("Referer", HeaderKind.Referer),
+            ("User-Agent", HeaderKind.UserAgent),
         ],
         [
             "Accept",
@@ -55,7 +59,6 @@ internal ref struct FastPathRequest
             "Pragma",
             "Priority",
             "Purpose",
-            "Referer",
             "Save-Data",
             "Sec-CH-UA",
             "Sec-CH-UA-Mobile",
@@ -67,7 +70,6 @@ internal ref struct FastPathRequest
             "Sec-GPC",
             "Sec-Purpose",
             "Upgrade-Insecure-Requests",
-            "User-Agent",
             "Via",
             "X-Forwarded-For",
             "X-Forwarded-Port",
@@ -106,6 +108,12 @@ internal ref struct FastPathRequest
 
     /// <summary>The value of <c>X-Forwarded-Proto</c>, not checked for trust.</summary>
     public ReadOnlySpan<byte> ForwardedProto;
+
+    /// <summary>The value of <c>Referer</c>.</summary>
+    public ReadOnlySpan<byte> Referer;
+
+    /// <summary>The value of <c>User-Agent</c>.</summary>
+    public ReadOnlySpan<byte> UserAgent;
 
     /// <summary>
     /// Parses the head at the start of <paramref name="bytes"/>. False if it is incomplete or unusual.
@@ -164,6 +172,12 @@ internal ref struct FastPathRequest
                     break;
                 case HeaderKind.ForwardedProto:
                     request.ForwardedProto = value;
+                    break;
+                case HeaderKind.Referer:
+                    request.Referer = value;
+                    break;
+                case HeaderKind.UserAgent:
+                    request.UserAgent = value;
                     break;
                 case HeaderKind.ForwardedHost:
                     forwardedHost = value;

@@ -20,6 +20,7 @@ internal sealed class FastPathResponder(
     SiteHosts hosts,
     HttpsPolicy https,
     ReadCounter reads,
+    VisitCounter visits,
     PageHeaders headers,
     ShutdownDrain drain,
     TimeProvider time
@@ -27,6 +28,7 @@ internal sealed class FastPathResponder(
 {
     // Maximum length of a header value or address. Longer ones take the ordinary path.
     private const int MaxValueLength = 512;
+    private const int MaxReferrerLength = 128;
 
     private static readonly SearchValues<byte> HostNameBytes = SearchValues.Create(
         "-.0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"u8
@@ -102,10 +104,20 @@ internal sealed class FastPathResponder(
         {
             body = response!.Body;
             reads.Count(page);
+            if (page.IsWebPage && !request.UserAgent.IsEmpty)
+                CountVisit(request, buffer);
         }
         PageMetrics.CountResponse(result.State, status, start, isFastPath: true, page.Kind);
         return request.Length;
     }
+
+    // A referrer's start has its host, and the rest is not needed.
+    private void CountVisit(FastPathRequest request, Span<char> buffer) =>
+        visits.Count(
+            DecodeAscii(request.Host, stackalloc char[request.Host.Length]),
+            DecodeAscii(request.Referer, stackalloc char[MaxReferrerLength]),
+            DecodeAscii(request.UserAgent, buffer)
+        );
 
     private bool TryServe(ReadOnlySpan<char> target, out CacheResult result) =>
         pictures.TryServe(target, out result) || cache.TryServe(target, out result);

@@ -20,7 +20,7 @@ internal sealed partial class HostFilterMiddleware(
         var host = context.Request.Headers.Host.ToString();
         switch (hosts.Table.GetKind(host))
         {
-            case HostKind.Main or HostKind.Mirror:
+            case HostKind.Main or HostKind.Mirror or HostKind.Newsroom:
                 return next(context);
             // Health checks reach this process under any internal name or address.
             case var _ when context.Request.Path.StartsWithSegments("/health"):

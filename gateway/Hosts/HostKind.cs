@@ -9,6 +9,9 @@ internal enum HostKind
     /// <summary>The main address.</summary>
     Main,
 
+    /// <summary>The newsroom's own host name, which serves no readers' pages.</summary>
+    Newsroom,
+
     /// <summary>An enabled mirror.</summary>
     Mirror,
 

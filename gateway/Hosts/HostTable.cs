@@ -31,6 +31,13 @@ internal sealed class HostTable
                     new SiteHost(GetMirrorKind(mirrorStates, mirror.Key), SecureAddressOf(mirror.Value))
                 )
             );
+        if (site.NewsroomAddress is { } own && new Uri(own) is var newsroom)
+            mirrors = mirrors.Append(
+                KeyValuePair.Create(
+                    SiteOptions.HostOf(newsroom),
+                    new SiteHost(HostKind.Newsroom, SecureAddressOf(newsroom))
+                )
+            );
         var address = new Uri(site.Address);
         var (name, main) = (SiteOptions.HostOf(address), new SiteHost(HostKind.Main, SecureAddressOf(address)));
         names = mirrors.Prepend(KeyValuePair.Create(name, main)).ToFrozenDictionary(StringComparer.OrdinalIgnoreCase);

@@ -6,7 +6,7 @@ using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Gateway.Reads;
 
-/// <summary>Counts the requests for each article by the day in the publication's time zone.</summary>
+/// <summary>Counts the requests for each article, and readers' arrivals, by the day in the publication's time zone.</summary>
 internal sealed class DailyReadCounter(IOptions<SiteOptions> site, TimeProvider time)
 {
     // Crawlers request every article of an archive. Beyond this number, the least requested are forgotten.
@@ -21,13 +21,24 @@ internal sealed class DailyReadCounter(IOptions<SiteOptions> site, TimeProvider 
 
     public void Count(string articleId)
     {
-        var now = time.GetUtcNow();
-        if (current is not { } quarter || quarter.Number != now.UtcTicks / QuarterTicks)
-            current = quarter = new(now.UtcTicks / QuarterTicks, days.GetOrAdd(GetDay(now), static _ => new()));
-        Interlocked.Increment(ref quarter.Counts.Articles.GetOrAdd(articleId, static _ => new()).Value);
+        var today = GetToday();
+        Interlocked.Increment(ref today.Articles.GetOrAdd(articleId, static _ => new()).Value);
         // Last, so that the report with a day's final total has all its articles' requests.
-        Interlocked.Increment(ref quarter.Counts.Total.Value);
+        Interlocked.Increment(ref today.Total.Value);
     }
+
+    /// <summary>Counts an arrival. <paramref name="referrer"/> is empty if the referring site is not named.</summary>
+    public void CountVisit(bool isDirect, ReadOnlySpan<char> referrer)
+    {
+        var today = GetToday();
+        if (isDirect)
+            Interlocked.Increment(ref today.Direct.Value);
+        else if (!referrer.IsEmpty)
+            today.Sites.Count(referrer);
+        Interlocked.Increment(ref today.Visits.Value);
+    }
+
+    public void CountCampaign(string name) => GetToday().Campaigns.Count(name);
 
     /// <summary>The counts of today and of yesterday. Must not be called concurrently.</summary>
     public IReadOnlyList<DailyReads> Report()
@@ -38,6 +49,14 @@ internal sealed class DailyReadCounter(IOptions<SiteOptions> site, TimeProvider 
         foreach (var day in days.Keys.Where(day => day < yesterday))
             days.TryRemove(day, out _);
         return [.. days.Select(day => Summarize(day.Key, day.Value))];
+    }
+
+    private Counts GetToday()
+    {
+        var now = time.GetUtcNow();
+        if (current is not { } quarter || quarter.Number != now.UtcTicks / QuarterTicks)
+            current = quarter = new(now.UtcTicks / QuarterTicks, days.GetOrAdd(GetDay(now), static _ => new()));
+        return quarter.Counts;
     }
 
     private static DailyReads Summarize(DateOnly day, Counts counts)
@@ -54,6 +73,12 @@ internal sealed class DailyReadCounter(IOptions<SiteOptions> site, TimeProvider 
         {
             Day = day,
             Total = total,
+            Visits = new(
+                Volatile.Read(ref counts.Visits.Value),
+                Volatile.Read(ref counts.Direct.Value),
+                counts.Sites.Report(),
+                counts.Campaigns.Report()
+            ),
             Requests = articles.Take(DailyReads.MaxArticles).ToDictionary(),
         };
     }
@@ -66,6 +91,10 @@ internal sealed class DailyReadCounter(IOptions<SiteOptions> site, TimeProvider 
     private sealed class Counts
     {
         public StrongBox<long> Total { get; } = new();
+        public StrongBox<long> Visits { get; } = new();
+        public StrongBox<long> Direct { get; } = new();
+        public NameCounts Sites { get; } = new();
+        public NameCounts Campaigns { get; } = new();
 
         public ConcurrentDictionary<string, StrongBox<long>> Articles { get; } = new(StringComparer.Ordinal);
     }

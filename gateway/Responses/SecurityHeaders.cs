@@ -17,6 +17,8 @@ internal static partial class SecurityHeaders
     // One year. Sent over HTTPS only (RFC 6797 section 7.2).
     private const string StrictTransportSecurity = "max-age=31536000";
 
+    private static readonly string[] ScriptDirectives = ["script-src", "connect-src", "img-src"];
+
     private static readonly KeyValuePair<string, StringValues>[] CommonHeaders =
     [
         new("X-Content-Type-Options", "nosniff"),
@@ -60,6 +62,14 @@ internal static partial class SecurityHeaders
         Volatile.Write(ref latestPolicy, new(hashes, policy));
         return policy;
     }
+
+    /// <summary>Lets a reader's page load scripts from some origins, and report to them. Ignores other values.</summary>
+    public static string AllowScriptHosts(string policy, string origins) =>
+        origins.Length > 0 && Origins().IsMatch(origins)
+            ? ScriptDirectives.Aggregate(policy, (allowing, directive) =>
+                allowing.Replace($"{directive} 'self'", $"{directive} 'self' {origins}", StringComparison.Ordinal)
+            )
+            : policy;
 
     /// <summary>
     /// Lets a page show the site's pages in frames. If <paramref name="mayBeFramed"/>, they may show it in turn.
@@ -147,4 +157,11 @@ internal static partial class SecurityHeaders
         RegexTimeout.Milliseconds
     )]
     private static partial Regex Frames();
+
+    [GeneratedRegex(
+        @"\A(?:https?://(?:\*\.)?[a-z0-9.-]+(?::[0-9]+)?(?: |\z))+\z",
+        RegexOptions.None,
+        RegexTimeout.Milliseconds
+    )]
+    private static partial Regex Origins();
 }

@@ -130,6 +130,11 @@ internal static class ApiRoutes
                 StatusCodes.Status404NotFound,
                 $"{(isNewsroom ? "The newsroom is" : "The operators' pages are")} at the site's main URL only."
             );
+        if (
+            (NewsroomRequests.Contains(request.Path) || request.Path.StartsWithSegments("/ops"))
+            && context.RequestServices.GetRequiredService<NewsroomHost>().RedirectStaffPage(context) is { } elsewhere
+        )
+            return elsewhere;
         if (request.Path.StartsWithSegments("/api/search") && !QueryText.IsUtf8(request.QueryString.Value))
             return GatewayResponses.WriteProblemAsync(
                 context,

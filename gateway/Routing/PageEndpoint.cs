@@ -1,5 +1,6 @@
 using System.Globalization;
 using Broadsheet.Gateway.Cache;
+using Broadsheet.Gateway.Hosts;
 using Broadsheet.Gateway.Limits;
 using Broadsheet.Gateway.Reads;
 using Broadsheet.Gateway.Responses;
@@ -16,6 +17,8 @@ internal sealed class PageEndpoint(
     PageHeaders headers,
     ClientLimits limits,
     ReadCounter reads,
+    VisitCounter visits,
+    NewsroomHost newsroom,
     IOptions<SiteOptions> site
 )
 {
@@ -46,6 +49,14 @@ internal sealed class PageEndpoint(
             );
             return;
         }
+        if (newsroom.RedirectReaderPage(context) is { } elsewhere)
+        {
+            await elsewhere;
+            return;
+        }
+        // Counted before a redirect, which drops the query.
+        if (HttpMethods.IsGet(request.Method))
+            visits.CountCampaign(request);
         if (route.Kind == RequestRouteKind.UnreadableSearch)
         {
             await GatewayResponses.WriteUnreadableSearchPageAsync(context, site.Value);
@@ -175,6 +186,12 @@ internal sealed class PageEndpoint(
             response.Headers.RetryAfter = GatewayResponses.RetryAfterSeconds;
         if (HttpMethods.IsGet(request.Method))
             reads.Count(page);
+        if (HttpMethods.IsGet(request.Method) && page.IsWebPage)
+            visits.Count(
+                request.Headers.Host.ToString(),
+                request.Headers.Referer.ToString(),
+                request.Headers.UserAgent.ToString()
+            );
         if (isNotModified)
             return;
         if (

@@ -37,6 +37,10 @@ internal sealed partial class SiteRecordStore(
             ? row.ToRecord()
             : null;
 
+    /// <summary>Whether a key has a record, or had one that was deleted.</summary>
+    public async Task<bool> WasUsedAsync(string kind, string key, CancellationToken cancellation) =>
+        await rows.FindAsync(SiteRecord.CreateId(kind, key), cancellation) is not null;
+
     /// <summary>Lists the records of a kind by their keys, after one key. Deleted ones are left out.</summary>
     public async Task<IReadOnlyList<SiteRecord>> ListAsync(
         string kind,

@@ -21,6 +21,7 @@ public sealed class NewsroomImportTests
             export.Post(1, "Regatta &lt; June", more: TestExport.Meta("_thumbnail_id", 11) + export.Comment),
             export.Post(2, "Members", status: "private"),
             export.Post(3, "Unfinished", status: "draft"),
+            export.Post(4, "Framed", "[frame]Words &lt; all[/frame]", slug: "latest"),
             export.Attachment(11, "zipped.webp"),
             export.Attachment(12, "loose.webp"),
             export.Attachment(13, "absent.webp")
@@ -38,6 +39,15 @@ public sealed class NewsroomImportTests
         await Expect(page.GetByText("The dry run has ended")).ToBeVisibleAsync();
         await Expect(page.Locator(".import-notes").Filter(new() { HasText = "Not public" }))
             .ToContainTextAsync("Members");
+
+        await Expect(page.Locator("#import-doubts")).ToContainTextAsync("Words < all");
+        await tab.CheckAsync("import-doubts");
+        await page.SetViewportSizeAsync(390, 844);
+        await tab.CheckAsync("import-doubts");
+        await page.SetViewportSizeAsync(1280, 900);
+        await page.GetByLabel("frame").CheckAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Mark as harmless" }).ClickAsync();
+        await Expect(page.Locator(".import-notes").First).ToContainTextAsync("/latest/ shows something else");
 
         var folder = TestEnvironment.CreateFolder("uploads");
         Directory.CreateDirectory(Path.GetDirectoryName(folder + export.GetUploadPath(""))!);
@@ -62,7 +72,7 @@ public sealed class NewsroomImportTests
         }
 
         await page.GetByRole(AriaRole.Button, new() { Name = "Start the import" }).ClickAsync();
-        await Expect(page.GetByText("The import is complete.")).ToContainTextAsync("added: 3");
+        await Expect(page.GetByText("The import is complete.")).ToContainTextAsync("added: 4");
         await Expect(page.GetByText("The import is complete.")).ToContainTextAsync("Media files stored: 2");
         await tab.CheckAsync("import-done");
         Assert.Contains("absent.webp is missing", await tab.Person.GetPageAsync(page.Url + "/report"));

@@ -1,5 +1,6 @@
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Microsoft.Playwright;
 using Xunit;
@@ -21,14 +22,29 @@ public sealed class NewsroomOverviewTests
         var story = new TestStory(browser.Site);
         await story.PostAsync(new { headline = "Ferry runs again" });
         await browser.Site.Reader.GetStringAsync(await browser.Site.WaitForPathAsync(story.Id));
-        await browser.Site.ExpectAsync("the read", async () =>
-            (int)(await browser.Site.Operator.GetFromJsonAsync<JsonNode>("/api/reads"))!["total"]! == 1
+        // The second request for a page is answered by the fast path.
+        foreach (var url in (string[])["/", "/", "/?utm_source=letter&utm_campaign=may"])
+        {
+            using var reader = new HttpClient(new SocketsHttpHandler { UseProxy = false })
+            {
+                BaseAddress = browser.Site.Address,
+            };
+            reader.DefaultRequestHeaders.Add("User-Agent", "Mozilla/5.0 Firefox/140.0");
+            reader.DefaultRequestHeaders.Referrer = url == "/" ? new("https://www.search.example/?q=ferry") : null;
+            await reader.GetStringAsync(url);
+        }
+        await browser.Site.ExpectAsync("the visits", async () =>
+            (int)(await browser.Site.Operator.GetFromJsonAsync<JsonNode>("/api/reads"))!["visits"]!["total"]! == 3
         );
         await using var tab = await NewsroomPage.OpenAsync(browser, "administrator", "/newsroom/overview");
         var page = tab.Page;
 
         await OpenAsync("7 days");
         await Expect(page.Locator(".chart rect")).ToBeVisibleAsync();
+        await Expect(page.Locator("#reads"))
+            .ToContainTextAsync(
+                new Regex(@"search\.example\s*2\s*Direct, apps and mail\s*1.*letter / may\s*1", RegexOptions.Singleline)
+            );
         await page.GetByText("Show as a table").ClickAsync();
         await Expect(page.Locator("details td")).ToHaveTextAsync(["1", "0", "0", "0", "0", "0", "0"]);
         await tab.CheckAsync("overview");

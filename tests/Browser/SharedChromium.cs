@@ -45,7 +45,7 @@ public sealed class SharedChromium : IAsyncLifetime
                 Args =
                 [
                     // A page that wrongly loads an embed must not reach its provider.
-                    "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1",
+                    "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE *.localhost, EXCLUDE 127.0.0.1",
                     "--no-proxy-server",
                     "--disable-gpu",
                     "--disable-quic",

@@ -1,5 +1,5 @@
-# Copies Site__Address and Site__Mirrors__0 to 9 from the settings into Ingresses, from which cert-manager makes the
-# certificates. An overlay of ../production that changes those settings must list this component again.
+# Copies Site__Address, Site__NewsroomAddress and Site__Mirrors__0 to 9 from the settings into Ingresses, from which
+# cert-manager makes the certificates. An overlay of ../production that changes them must list this component again.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:

@@ -43,3 +43,8 @@ items:
     kind: Ingress
     metadata: { name: mirror-9, labels: { app.kubernetes.io/component: mirror } }
     spec: { rules: [{ host: /unused }], tls: [{ hosts: [name], secretName: mirror-9-certificate }] }
+  # The newsroom's own host name is optional in the same way.
+  - apiVersion: networking.k8s.io/v1
+    kind: Ingress
+    metadata: { name: newsroom, labels: { app.kubernetes.io/component: mirror } }
+    spec: { rules: [{ host: /unused }], tls: [{ hosts: [name], secretName: newsroom-host-certificate }] }

@@ -30,6 +30,7 @@ configMapGenerator:
       - Site__Mirrors__7=
       - Site__Mirrors__8=
       - Site__Mirrors__9=
+      - Site__NewsroomAddress=
   - name: settings
     behavior: merge
     envs: [settings.env]

@@ -64,7 +64,7 @@ internal sealed class ExportIntake(
             .ToListAsync(cancellation);
         // An export may hold only pages or drafts.
         var first = articles.FirstOrDefault()
-            ?? new(job.Id, site.Value.AddressOf($"/newsroom/imports/{job.Id}"), $"/api/imports/{job.Id}");
+            ?? new(job.Id, site.Value.NewsroomAddressOf($"/newsroom/imports/{job.Id}"), $"/api/imports/{job.Id}");
         return new AcceptedDocument(first.Id, first.Page, first.Receipts, articles, dropped)
         {
             State = first.State,

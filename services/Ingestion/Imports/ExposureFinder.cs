@@ -2,11 +2,8 @@ using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Review;
-using Broadsheet.Publication;
-using Broadsheet.Publication.Pages;
 using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
-using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Ingestion.Imports;
 
@@ -17,9 +14,7 @@ namespace Broadsheet.Ingestion.Imports;
 internal sealed class ExposureFinder(
     IAcceptanceStore acceptances,
     DocumentCollection<ReviewItem> reviews,
-    StorageClient storage,
-    SiteRecordStore records,
-    IOptions<SiteOptions> site
+    StorageClient storage
 )
 {
     /// <summary>A note for each such post or page, by the id of its article.</summary>
@@ -31,7 +26,11 @@ internal sealed class ExposureFinder(
         var notes = new Dictionary<string, ImportNote>();
         foreach (var post in posts.Where(post => post.Target is not (ImportTarget.Article or ImportTarget.Page)))
         {
-            var path = await (post.IsPage() ? FindPageAsync(post, cancellation) : FindArticleAsync(post, cancellation));
+            var path = post.Place is { } page
+                ? page.IsLive
+                    ? StaticPage.GetUrl(page.Key)
+                    : null
+                : await FindArticleAsync(post, cancellation);
             if (path is not null)
                 notes[post.Article.Id] = new(
                     ImportNote.Exposed,
@@ -41,12 +40,6 @@ internal sealed class ExposureFinder(
         }
         return notes;
     }
-
-    private async Task<string?> FindPageAsync(ImportPost post, CancellationToken cancellation) =>
-        PageKeys.Create(post.PagePath!, post.Article.Language, site.Value, evadesReserved: true).Value is { } key
-        && (await records.FindAsync(SiteRecordKinds.Page, key, cancellation))?.Read<StaticPage>() is { IsDraft: false }
-            ? StaticPage.GetUrl(key)
-            : null;
 
     private async Task<string?> FindArticleAsync(ImportPost post, CancellationToken cancellation)
     {

@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Formats.Archives;
 
 namespace Broadsheet.Ingestion.Imports;
@@ -10,4 +11,10 @@ internal sealed record ImportBatch
 
     /// <summary>Old URLs of the home page, if the old site stood in a folder of its host.</summary>
     public List<string> HomeUrls { get; init; } = [];
+
+    /// <summary>The lines of the report that belong to none of its posts.</summary>
+    public List<ImportNote> Notes { get; init; } = [];
+
+    /// <summary>Number of its old URLs that the dry run expects to fail.</summary>
+    public int FailingUrls { get; init; }
 }

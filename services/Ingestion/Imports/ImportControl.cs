@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Stores.Documents;
+using Broadsheet.Text;
 
 namespace Broadsheet.Ingestion.Imports;
 
@@ -14,6 +15,7 @@ internal sealed class ImportControl(
 {
     private const int MaxListed = 50;
     private const int FilesPerPage = 500;
+    private const int MaxHarmless = 1_000;
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
     private static readonly Problem NotFound = new(
@@ -60,6 +62,47 @@ internal sealed class ImportControl(
         return job is null ? NotFound
             : job.Status.State is ArchiveImport.Running or ArchiveImport.Done ? job.Status
             : DescribeNotReady(job);
+    }
+
+    /// <summary>Declares more names harmless after a dry run, and repeats it.</summary>
+    public async Task<Result<ArchiveImport>> AllowAsync(
+        string id,
+        IReadOnlyList<string> names,
+        CancellationToken cancellation
+    )
+    {
+        if (names.Count is 0 or > MaxHarmless)
+            return new Problem("names: give some names of the import's doubts, with commas between them.");
+        Problem? problem = NotFound;
+        var job = await jobs.ChangeAsync(
+            id,
+            known =>
+            {
+                problem =
+                    known is not { Status.State: ArchiveImport.Ready, IsSpooled: true } ? DescribeNotReady(known)
+                    : names
+                        .Except(
+                            known.Status.Doubts.Select(doubt => doubt.Name).Concat(known.Order.HarmlessNames),
+                            StringComparer.OrdinalIgnoreCase
+                        )
+                        .FirstOrDefault()
+                        is { } other
+                        ? new(
+                            $"names: {PlainText.Truncate(other, 80)} holds no post of this import. Its doubts list the names that do."
+                        )
+                    : null;
+                return problem is not null
+                    ? known
+                    : known with
+                    {
+                        Order = known.Order with { HarmlessNames = [.. known.Order.HarmlessNames.Union(names)] },
+                        Status = known.Status with { State = ArchiveImport.Reading },
+                    };
+            },
+            cancellation
+        );
+        worker.Wake();
+        return problem is null ? job!.Status : problem;
     }
 
     /// <summary>Stops a job. What it has imported stays.</summary>

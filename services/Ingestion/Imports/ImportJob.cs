@@ -28,7 +28,19 @@ internal sealed record ImportJob(string Id, ArchiveImport Status, ImportOrder Or
     /// <summary>Number of spooled entries.</summary>
     public int Entries { get; init; }
 
+    /// <summary>Whether the export is read to its end, so that any process can make the dry run from the spool.</summary>
+    public bool IsSpooled { get; init; }
+
+    /// <summary>Numbers of the report's lines by kind that the dry run has forecast, and the import finds out anew.</summary>
+    public IReadOnlyDictionary<string, int> Forecast { get; init; } = new Dictionary<string, int>();
+
     public int NextBatch { get; init; }
+
+    /// <summary>The first batch whose old URLs are not checked yet.</summary>
+    public int NextCheckedBatch { get; init; }
+
+    /// <summary>Id of the last media file whose old URLs are checked.</summary>
+    public string? LastCheckedMedium { get; init; }
 
     /// <summary>Id of the last media file that is finished.</summary>
     public string? LastMedium { get; init; }
@@ -50,14 +62,33 @@ internal sealed record ImportJob(string Id, ArchiveImport Status, ImportOrder Or
                 State = ArchiveImport.Running,
                 Started = now,
                 Progress = 0,
-                Total = Entries + Status.Counts.Media,
+                Total = Entries + Status.Counts.Media + Batches,
+                Doubts = [],
             },
         };
 
     public ImportJob End(string state, DateTimeOffset now, string? error = null) =>
         this with
         {
-            Status = Status with { State = state, Ended = now, Error = error },
+            Status = Status with { State = state, Ended = now, Error = error, Doubts = [] },
+        };
+
+    /// <summary>The job after its dry run.</summary>
+    public ImportJob FinishDryRun(DateTimeOffset now) =>
+        Order.IsDryRun ? this with { Status = Status with { State = ArchiveImport.Ready } } : Start(now);
+
+    /// <summary>The job without the counts of its <see cref="Forecast"/>.</summary>
+    public ImportJob DropForecast() =>
+        this with
+        {
+            Forecast = new Dictionary<string, int>(),
+            Status = Status with
+            {
+                Notes = Status
+                    .Notes.Select(kind => (kind.Key, Count: kind.Value - Forecast.GetValueOrDefault(kind.Key)))
+                    .Where(kind => kind.Count > 0)
+                    .ToDictionary(),
+            },
         };
 
     /// <summary>The job after a step, with the step's counts and the number of its notes.</summary>
@@ -69,10 +100,16 @@ internal sealed record ImportJob(string Id, ArchiveImport Status, ImportOrder Or
                 Progress = Status.Progress + progress,
                 Error = null,
                 Counts = count(Status.Counts),
-                Notes = Status
-                    .Notes.Concat(notes.CountBy(note => note.Kind))
-                    .AggregateBy(kind => kind.Key, 0, (sum, kind) => sum + kind.Value)
-                    .ToDictionary(),
+                Notes = AddCounts(Status.Notes, notes),
             },
         };
+
+    public static Dictionary<string, int> AddCounts(
+        IReadOnlyDictionary<string, int> counts,
+        IEnumerable<ImportNote> notes
+    ) =>
+        counts
+            .Concat(notes.CountBy(note => note.Kind))
+            .AggregateBy(kind => kind.Key, 0, (sum, kind) => sum + kind.Value)
+            .ToDictionary();
 }

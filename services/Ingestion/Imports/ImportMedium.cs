@@ -23,12 +23,18 @@ internal sealed record ImportMedium(string Id, string Url, IReadOnlyList<string>
     /// <summary>Whether it is a video or an audio file.</summary>
     public bool IsRecording { get; init; }
 
+    /// <summary>Its id in the old site's library, by which posts in other files of the export may name it.</summary>
+    public string? AttachmentId { get; init; }
+
     public string? Caption { get; init; }
     public string? Alt { get; init; }
     public string? Credit { get; init; }
 
     /// <summary>Old URLs that shall redirect to it; empty if only texts that are not public use it.</summary>
     public IReadOnlyList<string> OldUrls { get; init; } = [];
+
+    /// <summary>Those URLs while only such texts use it.</summary>
+    public IReadOnlyList<string> HeldUrls { get; init; } = [];
 
     /// <summary>Headline of the first post that uses it, for the report.</summary>
     public string? UsedBy { get; init; }
@@ -43,6 +49,15 @@ internal sealed record ImportMedium(string Id, string Url, IReadOnlyList<string>
 
     public static string GetKey(string url) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(url)), 0, 12);
+
+    public static bool IsDocument(string url) =>
+        Recording.DocumentTypes.ContainsKey(
+            Path.GetExtension(new Uri(url).AbsolutePath).TrimStart('.').ToLowerInvariant()
+        );
+
+    public static bool IsUpload(Uri url) => Array.Exists(Roots, url.AbsolutePath.Contains);
+
+    public bool IsPicture() => !IsRecording && !IsDocument(Url);
 
     public string GetFileName() => Uri.UnescapeDataString(new Uri(Url).Segments[^1]);
 

@@ -1,3 +1,5 @@
+using Broadsheet.Formats.Archives.Ghost;
+
 namespace Broadsheet.Ingestion.Imports;
 
 /// <summary>The choices and the rights of the sender of an export.</summary>
@@ -8,6 +10,9 @@ internal sealed record ImportOrder(string By)
     public string? Name { get; init; }
 
     public Uri? SiteUrl { get; init; }
+
+    /// <summary>The permalinks of a Ghost site; null if they are not given.</summary>
+    public GhostRoutes? Routes { get; init; }
 
     /// <summary>Whether the import waits to be started once the export is read.</summary>
     public bool IsDryRun { get; init; }

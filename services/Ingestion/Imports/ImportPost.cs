@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Formats.Archives;
 
 namespace Broadsheet.Ingestion.Imports;
 
@@ -13,6 +14,21 @@ internal sealed record ImportPost(Article Article, ImportTarget Target)
 
     /// <summary>Path of a page: <c>about/contact</c>.</summary>
     public string? PagePath { get; init; }
+
+    /// <summary>The place that the dry run has found for a page.</summary>
+    public PagePlace? Place { get; init; }
+
+    /// <summary>The lines of the report that its conversion has made.</summary>
+    public IReadOnlyList<ImportNote> Notes { get; init; } = [];
+
+    /// <summary>Those that need no action, and are counted instead of listed.</summary>
+    public IReadOnlyList<string> RoutineNotes { get; init; } = [];
+
+    /// <inheritdoc cref="ArchivePost.UnknownNames"/>
+    public IReadOnlyList<UnknownName> UnknownNames { get; init; } = [];
+
+    /// <summary>The post and its withheld passages as they are if all those names are harmless.</summary>
+    public IReadOnlyList<ImportPost> IfHarmless { get; init; } = [];
 
     /// <summary>URLs of the media files that it shows or links to.</summary>
     public IReadOnlyList<string> Media { get; init; } = [];

@@ -16,11 +16,17 @@ internal static class ImportRegistration
         services.AddDocuments(ServiceOptions.IngestionName, ImportMedium.Schema);
         services.AddDocuments(ServiceOptions.IngestionName, ImportedItem.Schema);
         services.AddSingleton<ImportStore>().AddSingleton<ImportControl>().AddJob<ImportWorker>();
-        services.AddSingleton<MediaKeeper>().AddSingleton<PostImporter>().AddSingleton<ListImporter>();
+        services
+            .AddSingleton<MediaKeeper>()
+            .AddSingleton<PostImporter>()
+            .AddSingleton<ListImporter>()
+            .AddSingleton<PagePlacer>();
         services.AddSingleton<IExportIntake, ExportIntake>();
         // A scope is one job.
         services
             .AddScoped<ExportSpooler>()
+            .AddScoped<DryRun>()
+            .AddScoped<OldUrlChecker>()
             .AddScoped<ExposureFinder>()
             .AddScoped<ImportRun>()
             .AddScoped<ImportPace>()

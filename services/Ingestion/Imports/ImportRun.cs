@@ -7,12 +7,14 @@ using Microsoft.Extensions.Options;
 namespace Broadsheet.Ingestion.Imports;
 
 /// <summary>
-/// Brings the spool of one job onto the site: first the media, then the batches. Every step can be repeated, and the
-/// job notes each one that is finished.
+/// Brings the spool of one job onto the site: first the media, then the batches. Then it checks the old URLs. Every
+/// step can be repeated, and the job notes each one that is finished.
 /// </summary>
 internal sealed partial class ImportRun(
     ImportStore store,
     MediaDownloader downloader,
+    MediaKeeper keeper,
+    OldUrlChecker urls,
     ListImporter lists,
     PostImporter posts,
     ImportPace pace,
@@ -22,6 +24,7 @@ internal sealed partial class ImportRun(
 )
 {
     private const int MediaPerStep = 25;
+    private const int MediaPerCheck = 200;
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(5);
 
     /// <summary>Runs a job to its end. While a service or the database is down it waits, and says why.</summary>
@@ -30,6 +33,7 @@ internal sealed partial class ImportRun(
         while (lease.Record.IsActive())
             try
             {
+                await DropForecastAsync(lease);
                 while (await ImportMediaAsync(lease)) { }
                 while (lease.Record.NextBatch < lease.Record.Batches)
                     if (await pace.WaitForRoomAsync(lease.Token))
@@ -37,6 +41,7 @@ internal sealed partial class ImportRun(
                     else
                         await ReportWaitAsync(lease, "Storage has not confirmed the last articles.");
                 await pace.WaitForReadersAsync(0, lease.Token);
+                await CheckUrlsAsync(lease);
                 await lease.ChangeAsync(job => job.End(ArchiveImport.Done, time.Now()));
             }
             catch (Exception exception) when (!lease.Token.IsCancellationRequested)
@@ -49,6 +54,47 @@ internal sealed partial class ImportRun(
 
     private static Task ReportWaitAsync(RecordLease<ImportJob> lease, string reason) =>
         lease.ChangeAsync(job => job with { Status = job.Status with { Error = reason } });
+
+    private async Task DropForecastAsync(RecordLease<ImportJob> lease)
+    {
+        if (lease.Record.Forecast.Count == 0)
+            return;
+        await store.RemoveNotesAsync(lease.Record.Id, ImportStore.ForecastStep, lease.Token);
+        await lease.ChangeAsync(job => job.DropForecast());
+    }
+
+    private async Task CheckUrlsAsync(RecordLease<ImportJob> lease)
+    {
+        while (lease.Record is var job && job.NextCheckedBatch < job.Batches)
+        {
+            var notes = await urls.CheckAsync(
+                await store.ReadBatchAsync(job.Id, job.NextCheckedBatch, lease.Token),
+                job.Language,
+                lease.Token
+            );
+            await store.SetNotesAsync(job.Id, $"u{job.NextCheckedBatch:D7}", notes, lease.Token);
+            await lease.ChangeAsync(known =>
+                known.Advance(1, counts => counts, notes) with
+                {
+                    NextCheckedBatch = job.NextCheckedBatch + 1,
+                }
+            );
+        }
+        while (
+            await store.ListMediaAsync(lease.Record.Id, lease.Record.LastCheckedMedium, MediaPerCheck, lease.Token)
+                is [_, ..] files
+        )
+        {
+            var (notes, last) = (await urls.CheckAsync(files, lease.Token), ImportMedium.GetKey(files[^1].Url));
+            await store.SetNotesAsync(lease.Record.Id, "v" + last, notes, lease.Token);
+            await lease.ChangeAsync(known =>
+                known.Advance(0, counts => counts, notes) with
+                {
+                    LastCheckedMedium = last,
+                }
+            );
+        }
+    }
 
     private async Task<bool> ImportMediaAsync(RecordLease<ImportJob> lease)
     {
@@ -66,10 +112,11 @@ internal sealed partial class ImportRun(
                 .Select(file => new ImportNote(
                     ImportNote.Missing,
                     file.UsedBy,
-                    $"The {(file.IsRecording ? "recording" : "picture")} {file.Url} is missing. {file.Error}"
+                    $"The {(file.IsRecording ? "recording" : file.IsPicture() ? "picture" : "document")} {file.Url} is missing. {file.Error}"
                 )),
-            .. await lists.RedirectAsync(stored.Select(file => (file.OldUrls, file.Stored!.Path)), lease.Token),
         ];
+        await lists.RedirectAsync(stored.Select(file => (file.OldUrls, file.Stored!.Path)), lease.Token);
+        await keeper.RememberAttachmentsAsync(job.Status.SiteUrl, stored, lease.Token);
         var last = ImportMedium.GetKey(files[^1].Url);
         await store.SetNotesAsync(job.Id, "c" + last, notes, lease.Token);
         await lease.ChangeAsync(known =>
@@ -88,8 +135,7 @@ internal sealed partial class ImportRun(
     private async Task ImportBatchAsync(RecordLease<ImportJob> lease)
     {
         var (job, tally) = (lease.Record, new ImportTally());
-        var batch = await store.FindBatchAsync(job.Id, job.NextBatch, lease.Token)
-            ?? throw new InvalidOperationException("A part of the export is lost. Cancel, and send the export again.");
+        var batch = await store.ReadBatchAsync(job.Id, job.NextBatch, lease.Token);
         var photos = batch.Terms.Select(term => WebAddress.ResolveToText(term.PictureUrl)).OfType<string>();
         var media = await store.FindMediaAsync(
             job.Id,
@@ -99,9 +145,9 @@ internal sealed partial class ImportRun(
         var isPage = batch
             .Posts.Select(post => PostMedia.Attach(post, media, site.Value))
             .ToLookup(post => post.IsPage());
-        await lists.AddTermsAsync(batch, job.Language, media, tally, lease.Token);
-        await lists.AddPagesAsync([.. isPage[true]], tally, lease.Token);
-        if (await posts.ImportAsync(job, [.. isPage[false]], tally, lease.Token) is { } last)
+        await lists.AddTermsAsync(batch, job.Language, media, lease.Token);
+        await lists.AddPagesAsync([.. isPage[true]], tally, isDryRun: false, lease.Token);
+        if (await posts.ImportAsync(job, [.. isPage[false]], tally, isDryRun: false, lease.Token) is { } last)
             pace.Add(last);
         await store.SetNotesAsync(job.Id, $"d{job.NextBatch:D7}", tally.Notes, lease.Token);
         await lease.ChangeAsync(known =>

@@ -14,16 +14,24 @@ internal sealed class ImportStore(
     DocumentCollection<ImportMedium> media
 )
 {
+    /// <summary>Begins the steps of the notes that are a forecast.</summary>
+    public const string ForecastStep = "forecast";
+
     private const int NotesPerPage = 500;
     private const int PartsPerRead = 20;
     private const int RemovedAtOnce = 50;
 
-    public Task AddBatchAsync(string jobId, int number, ImportBatch batch, CancellationToken cancellation) =>
+    public Task SetBatchAsync(string jobId, int number, ImportBatch batch, CancellationToken cancellation) =>
         parts.SetAsync(ImportPart.Create(GetBatchId(jobId, number), batch), cancellation);
 
     /// <summary>A batch of the spool; null if the job has ended meanwhile.</summary>
     public async Task<ImportBatch?> FindBatchAsync(string jobId, int number, CancellationToken cancellation) =>
         (await parts.FindAsync(GetBatchId(jobId, number), cancellation))?.Read<ImportBatch>();
+
+    /// <summary>A batch of a job that has not ended.</summary>
+    public async Task<ImportBatch> ReadBatchAsync(string jobId, int number, CancellationToken cancellation) =>
+        await FindBatchAsync(jobId, number, cancellation)
+        ?? throw new InvalidOperationException("A part of the export is lost. Cancel, and send the export again.");
 
     /// <summary>Stores the notes of a step, in place of those of an earlier attempt at it.</summary>
     public Task SetNotesAsync(
@@ -42,6 +50,13 @@ internal sealed class ImportStore(
                     )
                 )
         );
+
+    /// <summary>Deletes the notes of the steps that begin with a text.</summary>
+    public async Task RemoveNotesAsync(string jobId, string step, CancellationToken cancellation)
+    {
+        foreach (var kind in ImportNote.Kinds)
+            await parts.RemoveAsync(Select(GetNotesPrefix(jobId, kind) + step), cancellation);
+    }
 
     /// <summary>Some notes of one kind, or of all kinds if that is null.</summary>
     public async Task<ImportNotePage> ListNotesAsync(
@@ -131,8 +146,11 @@ internal sealed class ImportStore(
 
     private static string GetBatchId(string jobId, int number) => $"{jobId}/batch/{number:D7}";
 
+    // The ids sort in the order of the kinds. Stored reports have the numbers of all kinds but that of URLs.
     private static string GetNotesPrefix(string jobId, string? kind) =>
-        kind is null ? $"{jobId}/notes/" : $"{jobId}/notes/{ImportNote.Kinds.TakeWhile(one => one != kind).Count()}-";
+        kind is null ? $"{jobId}/notes/"
+        : kind == ImportNote.Url ? $"{jobId}/notes/0u-"
+        : $"{jobId}/notes/{ImportNote.Kinds.Except([ImportNote.Url]).TakeWhile(one => one != kind).Count()}-";
 
     private static DocumentQuery Select(string prefix, string? after = null, int limit = int.MaxValue) =>
         new(

@@ -112,11 +112,10 @@ internal sealed partial class ImportWorker(
             );
             var outcome = (complete is null ? null : await complete(lease.Token)) ?? await SpoolAsync(file, lease);
             await file.DisposeAsync();
-            await lease.ChangeAsync(read =>
-                outcome is not null ? read.End(ArchiveImport.Failed, time.Now(), outcome.Detail)
-                : read.Order.IsDryRun ? read with { Status = read.Status with { State = ArchiveImport.Ready } }
-                : read.Start(time.Now())
-            );
+            if (outcome is null)
+                await MakeDryRunAsync(lease);
+            else
+                await lease.ChangeAsync(read => read.End(ArchiveImport.Failed, time.Now(), outcome.Detail));
             problem = outcome;
         });
         work.TryRemove(job.Id, out _);
@@ -144,6 +143,12 @@ internal sealed partial class ImportWorker(
         }
     }
 
+    private async Task MakeDryRunAsync(RecordLease<ImportJob> lease)
+    {
+        await using var scope = scopes.CreateAsyncScope();
+        await scope.ServiceProvider.GetRequiredService<DryRun>().RunAsync(lease);
+    }
+
     public override async Task RunAsync(CancellationToken stopping)
     {
         foreach (var ended in work.Where(one => one.Value.IsCompleted))
@@ -156,7 +161,7 @@ internal sealed partial class ImportWorker(
                 continue;
             if (job.HasEnded())
                 await store.RemoveSpoolAsync(job, stopping);
-            else if (job.Status.State == ArchiveImport.Reading)
+            else if (job is { Status.State: ArchiveImport.Reading, IsSpooled: false })
                 await ChangeAsync(job, known => known.End(ArchiveImport.Failed, now, Interrupted), stopping);
             else if (job.Status.State == ArchiveImport.Ready && now - job.Status.Created > DryRunRetention)
                 await ChangeAsync(job, known => known.End(ArchiveImport.Cancelled, now), stopping);
@@ -170,6 +175,10 @@ internal sealed partial class ImportWorker(
         await GuardAsync(job.Id, async () =>
         {
             await using var lease = new RecordLease<ImportJob>(job, jobs, LeaseTerms, time, stopping);
+            if (job.Status.State == ArchiveImport.Reading)
+                await MakeDryRunAsync(lease);
+            if (lease.Record.Status.State != ArchiveImport.Running)
+                return;
             await using var scope = scopes.CreateAsyncScope();
             await scope.ServiceProvider.GetRequiredService<ImportRun>().RunAsync(lease);
             var counts = lease.Record.Status.Counts;

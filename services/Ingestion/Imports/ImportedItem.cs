@@ -4,10 +4,10 @@ using Broadsheet.Stores.Documents;
 namespace Broadsheet.Ingestion.Imports;
 
 /// <summary>
-/// Remembers a draft or media file that an import has brought. A later import then neither revives the deleted draft
+/// Remembers a draft, page or media file that an import has brought. A later import then neither revives the deleted draft
 /// nor needs the file again. Articles are remembered by their receipts.
 /// </summary>
-/// <param name="Id">Id of the draft, or <see cref="ImportMedium.GetKey"/> of the file's old URL.</param>
+/// <param name="Id">Id of the draft, or <see cref="ImportMedium.GetKey"/> of the file's old URL, or as below.</param>
 internal sealed record ImportedItem(string Id) : IDocument
 {
     public static readonly DocumentSchema<ImportedItem> Schema = new("imported_items")
@@ -16,13 +16,20 @@ internal sealed record ImportedItem(string Id) : IDocument
         IsJournaled = true,
     };
 
+    /// <summary>The id of a record whose <see cref="Path"/> is the key of a page.</summary>
+    public static string GetPageId(string postId) => "page-" + postId;
+
+    /// <summary>The id of a record whose <see cref="Path"/> is the old URL of a file in an old site's library.</summary>
+    public static string GetAttachmentId(string? siteUrl, string id) =>
+        "attachment-" + ImportMedium.GetKey($"{siteUrl} {id}");
+
     /// <summary>Id of the file in the media library.</summary>
     public string? MediaId { get; init; }
 
     /// <summary>Path at which this site serves the file.</summary>
     public string? Path { get; init; }
 
-    /// <summary>Null for a video or an audio file.</summary>
+    /// <summary>Null for a video, an audio file or a document.</summary>
     public Medium? Picture { get; init; }
 
     /// <summary>Media type of a video or an audio file.</summary>

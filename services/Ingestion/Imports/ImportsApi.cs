@@ -2,6 +2,8 @@ using Broadsheet.Api;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Agency;
+using Broadsheet.Formats.Archives;
+using Broadsheet.Formats.Archives.Ghost;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Ingestion.Intake;
 using Broadsheet.Text;
@@ -35,6 +37,7 @@ internal static class ImportsApi
                     + "nothing changes until the import is started. siteUrl is the old site's URL, which Ghost does "
                     + "not export. download=false fetches no media. harmless names unknown shortcodes and blocks "
                     + "that guard no text, with commas between them. name is the file's name, for lists. "
+                    + "routes is the text of Ghost's routes.yaml, or a pattern like /blog/{slug}/. "
                     + "upload takes a file from /api/uploads instead of the body."
             )
             .ProducesProblem(400)
@@ -66,6 +69,14 @@ internal static class ImportsApi
             )
             .WithSummary("Start an import after its dry run; download=false fetches no media")
             .ProducesProblem(409);
+        one.MapPost("/harmless", (string id, string? names, ImportControl imports, CancellationToken cancellation) =>
+                RespondAsync(imports.AllowAsync(id, SplitNames(names), cancellation))
+            )
+            .WithSummary(
+                "Declare names of a dry run's doubts harmless, with commas between them, and repeat the dry run"
+            )
+            .ProducesProblem(400)
+            .ProducesProblem(409);
         one.MapPost("/cancel", (string id, ImportControl imports, CancellationToken cancellation) =>
                 RespondAsync(imports.CancelAsync(id, cancellation))
             )
@@ -79,6 +90,7 @@ internal static class ImportsApi
         string? siteUrl,
         bool? download,
         string? harmless,
+        string? routes,
         string? name,
         string? upload,
         UploadClient uploads,
@@ -99,35 +111,43 @@ internal static class ImportsApi
             return file.Problem.ToHttpResult();
         // Checked after the upload, because its sender reads no response before.
         var (format, oldSite) = (ExportFile.Detect(file.Value), ParseSite(siteUrl?.Trim() ?? ""));
-        if (format is null || oldSite is null && !string.IsNullOrWhiteSpace(siteUrl))
+        var permalinks = GhostRoutes.Parse(routes);
+        var problem =
+            format is null
+                ? new("This is no export of WordPress (XML) or Ghost (JSON). If it is a ZIP file, unpack it.")
+            : oldSite is null && !string.IsNullOrWhiteSpace(siteUrl)
+                ? new("siteUrl: give the old site's URL, like https://example.org.")
+            : format != ArchiveFormat.Ghost && !string.IsNullOrWhiteSpace(routes)
+                ? new("routes: leave it out. An export of WordPress has its permalinks.")
+            : permalinks.Problem;
+        if (problem is not null)
         {
             await file.Value.DisposeAsync();
-            return new Problem(
-                format is null
-                    ? "This is no export of WordPress (XML) or Ghost (JSON). If it is a ZIP file, unpack it."
-                    : "siteUrl: give the old site's URL, like https://example.org."
-            ).ToHttpResult();
+            return problem.ToHttpResult();
         }
         var reviewsAll = RequestActor.GetPolicy(request).Policy == SourcePolicy.ReviewAll;
         var order = new ImportOrder(RequestActor.GetName(request))
         {
             Name = PlainText.ToLine(name, MaxName),
             SiteUrl = oldSite,
+            Routes = permalinks.Value,
             IsDryRun = dryRun ?? false,
             Downloads = download ?? true,
-            HarmlessNames = harmless?.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
-                ?? [],
+            HarmlessNames = SplitNames(harmless),
             ReviewsAll = reviewsAll,
             IsArticlesOnly = reviewsAll,
         };
         var (job, _) = await worker.AddAsync(
             file.Value,
-            format.Value,
+            format!.Value,
             order,
             upload is null ? null : stopping => ExportFile.CompleteAsync(uploads, upload, file.Value, stopping)
         );
         return TypedResults.Accepted($"/api/imports/{job.Id}", job.Status);
     }
+
+    private static string[] SplitNames(string? names) =>
+        names?.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) ?? [];
 
     // People leave out the scheme.
     private static Uri? ParseSite(string text) =>

@@ -16,6 +16,7 @@ namespace Broadsheet.Ingestion.Imports;
 internal sealed class ListImporter(
     TermImporter terms,
     PageImporter pages,
+    PagePlacer placer,
     RedirectImporter redirects,
     MediaClient storage,
     IOptions<SiteOptions> site
@@ -28,11 +29,10 @@ internal sealed class ListImporter(
         ImportBatch batch,
         string? language,
         IReadOnlyDictionary<string, ImportMedium> media,
-        ImportTally tally,
         CancellationToken cancellation
     )
     {
-        tally.Notes.AddRange(await RedirectAsync([(batch.HomeUrls, "/")], cancellation));
+        await RedirectAsync([(batch.HomeUrls, "/")], cancellation);
         if (batch.Terms.Count == 0)
             return;
         var byKind = batch.Terms.ToLookup(GetKind);
@@ -48,16 +48,22 @@ internal sealed class ListImporter(
             authors,
             cancellation
         );
-        language = LanguageTags.ToCanonical(language) ?? site.Value.Language;
         var lists = batch.Terms.Where(term => term.IsInUse).Select(term => (term.OldUrls, GetPath(term, language)));
-        tally.Notes.AddRange(await RedirectAsync(lists, cancellation));
+        await RedirectAsync(lists, cancellation);
     }
 
-    public async Task AddPagesAsync(IReadOnlyList<ImportPost> posts, ImportTally tally, CancellationToken cancellation)
+    public async Task AddPagesAsync(
+        IReadOnlyList<ImportPost> posts,
+        ImportTally tally,
+        bool isDryRun,
+        CancellationToken cancellation
+    )
     {
         if (posts.Count == 0)
             return;
-        var results = await pages.AddMissingAsync([.. posts.Select(ToRequest)], cancellation);
+        var results = await pages.AddMissingAsync([.. posts.Select(ToRequest)], isDryRun, cancellation);
+        if (!isDryRun)
+            await placer.RememberAsync(posts.Where((_, at) => results[at].Ok), cancellation);
         foreach (var (post, result) in posts.Zip(results))
             if (result.Problem is { Status: StatusCodes.Status503ServiceUnavailable } outage)
                 throw new HttpRequestException(outage.Detail);
@@ -69,13 +75,16 @@ internal sealed class ListImporter(
             {
                 tally.Added++;
                 tally.Notes.AddRange(
-                    result.Value.Changes.Select(text => new ImportNote(ImportNote.Changed, post.Article.Headline, text))
+                    result
+                        .Value.Changes.Prepend(post.Place?.Notice)
+                        .OfType<string>()
+                        .Select(text => new ImportNote(ImportNote.Changed, post.Article.Headline, text))
                 );
             }
     }
 
-    /// <summary>Redirects old URLs to paths of this site. Returns a note for each that was rejected.</summary>
-    public async Task<IEnumerable<ImportNote>> RedirectAsync(
+    /// <summary>Redirects old URLs to paths of this site. <see cref="OldUrlChecker"/> reports those that fail.</summary>
+    public async Task RedirectAsync(
         IEnumerable<(IReadOnlyList<string> From, string? To)> moves,
         CancellationToken cancellation
     )
@@ -84,19 +93,14 @@ internal sealed class ListImporter(
             .Where(move => move.To is not null)
             .SelectMany(move => move.From.Select(from => new RedirectRequest { From = from, To = move.To }))
             .ToList();
-        return rules.Count == 0
-            ? []
-            : (await redirects.AddMissingAsync(rules, cancellation)).Rejected.Select(rule => new ImportNote(
-                ImportNote.Lost,
-                rule.From,
-                $"This old URL does not redirect. {rule.Reason}"
-            ));
+        if (rules.Count > 0)
+            await redirects.AddMissingAsync(rules, cancellation);
     }
 
     private static PageRequest ToRequest(ImportPost post) =>
         new()
         {
-            Path = post.PagePath,
+            Path = post.Place?.Key ?? post.PagePath,
             Title = post.Article.Headline,
             Body = post.Article.Body + LinkRecordings(post.Article),
             Language = post.Article.Language,
@@ -106,6 +110,10 @@ internal sealed class ListImporter(
                 post.PagePath!.Contains('/') || post.Article is { Body: "", Pictures: [], Videos: [], Audio: [] },
             Pictures = post.Article.Pictures,
             FormerUrls = post.Article.FormerUrls,
+            MetaTitle = post.Article.MetaTitle,
+            MetaDescription = post.Article.MetaDescription,
+            CanonicalUrl = post.Article.CanonicalUrl,
+            NoIndex = post.Article.NoIndex,
         };
 
     // A page has no player.
@@ -120,13 +128,26 @@ internal sealed class ListImporter(
 
     private static string[] GetNames(ArchiveTerm category) => [.. category.Parents, category.Name];
 
-    private string? GetPath(ArchiveTerm term, string language) =>
-        GetKind(term) switch
+    /// <summary>The path of the list that a term of a site in this language becomes.</summary>
+    public string? GetPath(ArchiveTerm term, string? siteLanguage)
+    {
+        var language = LanguageTags.ToCanonical(siteLanguage) ?? site.Value.Language;
+        return GetKind(term) switch
         {
             ArchiveTermKind.Category => terms.GetSectionPath(GetNames(term), language),
             ArchiveTermKind.Tag => terms.GetTopicPath(term.Name, language),
             _ => terms.GetAuthorPath(term.Name, language),
         };
+    }
+
+    /// <summary>The paths of the lists that have an article once it is published.</summary>
+    public IEnumerable<string> ListPaths(Article article) =>
+        article
+            .Section.Select((_, depth) => terms.GetSectionPath([.. article.Section.Take(depth + 1)], article.Language))
+            .Concat(article.Topics.Select(name => terms.GetTopicPath(name, article.Language)))
+            .Concat(article.Bylines.Select(byline => terms.GetAuthorPath(byline.Name, article.Language)))
+            .Append($"/{site.Value.EditionFor(article.Language)?.Segment}/{ReservedPaths.Latest}")
+            .OfType<string>();
 
     private async Task<byte[]?> ReadPhotoAsync(ImportedItem? photo, CancellationToken cancellation) =>
         photo?.Picture is null ? null : await storage.ReadRenditionAsync(photo.Path, cancellation);

@@ -18,7 +18,7 @@ internal sealed class MediaDownloader(Fetcher fetcher, MediaKeeper keeper) : IDi
     private const int MaxFailuresInRow = 6;
 
     private static readonly FetchProfile PictureProfile = FetchProfile.ForPicture(MediaKeeper.MaxPictureBytes);
-    private static readonly FetchProfile RecordingProfile = new("recording", MaxRecordingBytes, "*/*");
+    private static readonly FetchProfile RecordingProfile = new("file", MaxRecordingBytes, "*/*");
 
     private readonly ConcurrentDictionary<string, int> failuresByHost = [];
     private readonly SemaphoreSlim recordingSlot = new(1);
@@ -49,7 +49,7 @@ internal sealed class MediaDownloader(Fetcher fetcher, MediaKeeper keeper) : IDi
             return file;
         if (!downloads)
             return file with { Error = file.Error ?? "It is not among the files that were given." };
-        if (!file.IsRecording)
+        if (file.IsPicture())
             return await DownloadAsync(file, PictureProfile, cancellation);
         await recordingSlot.WaitAsync(cancellation);
         try

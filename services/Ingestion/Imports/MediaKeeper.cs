@@ -1,8 +1,10 @@
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Formats.Archives;
 using Broadsheet.Publication.Library;
 using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
+using Broadsheet.Text;
 
 namespace Broadsheet.Ingestion.Imports;
 
@@ -44,14 +46,71 @@ internal sealed class MediaKeeper(
             };
     }
 
+    /// <summary>The files with the copies of earlier imports, without asking Storage whether it still has them.</summary>
+    public async Task<Dictionary<string, ImportMedium>> AddRememberedAsync(
+        Dictionary<string, ImportMedium> files,
+        CancellationToken cancellation
+    )
+    {
+        var keys = files.Keys.Select(ImportMedium.GetKey).ToList();
+        var items = (
+            keys is [] ? [] : await imported.ListAsync(new((nameof(IDocument.Id), Comparison.In, keys)), cancellation)
+        ).ToDictionary(item => item.Id);
+        return files.ToDictionary(
+            file => file.Key,
+            file =>
+                file.Value with
+                {
+                    Stored = file.Value.Stored ?? items.GetValueOrDefault(ImportMedium.GetKey(file.Key)),
+                }
+        );
+    }
+
+    /// <summary>Remembers the stored files by their ids in the library of the old site.</summary>
+    public Task RememberAttachmentsAsync(
+        string? siteUrl,
+        IEnumerable<ImportMedium> stored,
+        CancellationToken cancellation
+    ) =>
+        Task.WhenAll(
+            stored
+                .Where(file => file.AttachmentId is not null)
+                .Select(file =>
+                    imported.SetAsync(
+                        new(ImportedItem.GetAttachmentId(siteUrl, file.AttachmentId!)) { Path = file.Url },
+                        cancellation
+                    )
+                )
+        );
+
+    /// <summary>The attachment that another file of the export has brought; null if none has.</summary>
+    public async Task<ArchiveAttachment?> FindAttachmentAsync(
+        string? siteUrl,
+        long id,
+        CancellationToken cancellation
+    ) =>
+        await imported.FindAsync(ImportedItem.GetAttachmentId(siteUrl, $"{id}"), cancellation) is { Path: { } url }
+        && await imported.FindAsync(ImportMedium.GetKey(url), cancellation) is { MediaId: { } mediaId } item
+        && await catalog.FindAsync(mediaId, cancellation) is { } entry
+            ? new()
+            {
+                Id = $"{id}",
+                Url = url,
+                Type = item.Type,
+                Caption = entry.Caption,
+                Alt = entry.Alt,
+                Credit = entry.Credit,
+            }
+            : null;
+
     /// <summary>The file with its copy, or with the reason why its content is rejected.</summary>
     public async Task<ImportMedium> StoreAsync(ImportMedium file, Stream content, CancellationToken cancellation)
     {
         if (await FindEarlierAsync(file, cancellation) is { IsKilled: true } killed)
             return killed;
-        var stored = file.IsRecording
-            ? await StoreRecordingAsync(file, content, cancellation)
-            : await StorePictureAsync(file, content, cancellation);
+        var stored = file.IsPicture()
+            ? await StorePictureAsync(file, content, cancellation)
+            : await StoreRecordingAsync(file, content, cancellation);
         if (stored.Problem is { Status: StatusCodes.Status503ServiceUnavailable } outage)
             throw new HttpRequestException(outage.Detail);
         if (!stored.Ok)
@@ -103,13 +162,19 @@ internal sealed class MediaKeeper(
         CancellationToken cancellation
     )
     {
-        var uploaded = await storage.UploadRecordingAsync(content, cancellation);
+        var document = file.IsRecording ? null : PlainText.ToLine(file.GetFileName(), MediaEntry.MaxName);
+        var uploaded = await storage.UploadRecordingAsync(content, cancellation, document);
         if (uploaded.Value is not { } recording)
             return uploaded.Problem!;
+        if (Slug.Create(Path.GetFileNameWithoutExtension(document ?? "")) is { Length: > 0 } words)
+            recording = recording with { Name = words };
         var entry = new MediaEntry
         {
             Id = recording.Id,
-            Kind = recording.Type.StartsWith("video/", StringComparison.Ordinal) ? MediaKind.Video : MediaKind.Audio,
+            Kind =
+                document is not null ? MediaKind.Document
+                : recording.Type.StartsWith("video/", StringComparison.Ordinal) ? MediaKind.Video
+                : MediaKind.Audio,
             Url = recording.Url,
             Type = recording.Type,
             Size = recording.Size,

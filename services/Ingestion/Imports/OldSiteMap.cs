@@ -26,6 +26,9 @@ internal sealed class OldSiteMap(Archive archive, SiteOptions site, ImportJob jo
     // Whether a public text uses a file. Files that no text uses are missing.
     private readonly Dictionary<string, bool> uses = [];
 
+    // Files that do not move, and are reported once.
+    private readonly HashSet<string> left = [];
+
     public int MediaCount => media.Count;
 
     /// <summary>Path of the old home page.</summary>
@@ -39,21 +42,21 @@ internal sealed class OldSiteMap(Archive archive, SiteOptions site, ImportJob jo
             Use(photo, isRecording: false, term.IsInUse, term.Name);
     }
 
-    /// <summary>Notes a file of the old site. Returns a note if this site cannot store it.</summary>
+    /// <summary>Notes a file of the old site. Returns a note if it does not simply move.</summary>
     public ImportNote? AddAttachment(ArchiveAttachment file)
     {
         var isRecording = RecordingTypes.Contains(file.Type);
         // Picture services have URLs without an extension.
         var isPicture =
             PictureTypes.Contains(file.Type) || !Path.HasExtension(WebAddress.Resolve(file.Url)?.AbsolutePath);
-        if (WebAddress.ResolveToText(file.Url) is not { } url || !isRecording && !isPicture)
-            return new(
-                ImportNote.Lost,
-                file.Url,
-                "Only JPEG, PNG, WebP, GIF, AVIF, MP4, WebM and MP3 files move. Links to this file are not changed."
-            );
+        if (
+            WebAddress.ResolveToText(file.Url) is not { } url
+            || !isRecording && !isPicture && !ImportMedium.IsDocument(url)
+        )
+            return Leave(file.Url);
         media[url] = Create(url, isRecording) with
         {
+            AttachmentId = file.Id.All(char.IsAsciiDigit) ? file.Id : null,
             Caption = file.Caption,
             Alt = file.Alt,
             Credit = file.Credit,
@@ -61,16 +64,29 @@ internal sealed class OldSiteMap(Archive archive, SiteOptions site, ImportJob jo
         };
         foreach (var key in file.OldUrls.Select(FormerUrl.ToKey).OfType<string>())
             mediaUrlsByKey.TryAdd(key, url);
-        return null;
+        if (!file.MayBePrivate || !ImportMedium.IsDocument(url))
+            return null;
+        uses.TryAdd(url, false);
+        return new(
+            ImportNote.Changed,
+            file.Url,
+            "Its post is not public or not in this file, so its old URL redirects only if a public post links to it."
+        );
     }
 
     /// <summary>The post with its links leading to this site, and with the list of its media files.</summary>
-    public ImportPost Resolve(ImportPost post)
+    public ImportPost Resolve(ImportPost post, List<ImportNote> notes) =>
+        Resolve(post, post.IsPublic(), notes) with
+        {
+            IfHarmless = [.. post.IfHarmless.Select(other => Resolve(other, isPublic: false, notes))],
+        };
+
+    private ImportPost Resolve(ImportPost post, bool isPublic, List<ImportNote> notes)
     {
         var (article, urls) = (post.Article, new HashSet<string>());
         var body = BodyUrls.Replace(article.Body, (url, isPicture) => isPicture ? Add(url, isRecording: false)
-            : FindAttachment(url) is { } file ? Add(file, isRecording: false)
-            : FindTarget(url));
+            : FindAttachment(url) is { } file ? Add(file, isRecording: false) + GetPageFragment(url)
+            : FindTarget(url) ?? Report(url));
         var stills = article.Videos.Select(video => video.Poster);
         foreach (var url in article.Pictures.Select(picture => picture.Address).Concat(stills).OfType<string>())
             Add(url, isRecording: false);
@@ -80,10 +96,17 @@ internal sealed class OldSiteMap(Archive archive, SiteOptions site, ImportJob jo
                 Add(url, isRecording: true);
         return post with { Article = article with { Body = body }, Media = [.. urls] };
 
+        string? Report(string url)
+        {
+            if (IsUnsupportedUpload(url) && Leave(url) is { } note)
+                notes.Add(note);
+            return null;
+        }
+
         string Add(string url, bool isRecording)
         {
             urls.Add(url);
-            Use(url, isRecording, post.IsPublic(), article.Headline);
+            Use(url, isRecording, isPublic, article.Headline);
             return url;
         }
     }
@@ -91,8 +114,28 @@ internal sealed class OldSiteMap(Archive archive, SiteOptions site, ImportJob jo
     /// <summary>All media files. The old URL of one that only private texts use must not reveal it.</summary>
     public IEnumerable<ImportMedium> ListMedia() =>
         media.Values.Select(file =>
-            uses.GetValueOrDefault(file.Url, true) && !job.Order.IsArticlesOnly ? file : file with { OldUrls = [] }
+            job.Order.IsArticlesOnly ? file with { OldUrls = [] }
+            : uses.GetValueOrDefault(file.Url, true) ? file
+            : file with { OldUrls = [], HeldUrls = file.OldUrls }
         );
+
+    private ImportNote? Leave(string url) =>
+        left.Add(url)
+            ? new(
+                ImportNote.Lost,
+                url,
+                "Only JPEG, PNG, WebP, GIF, AVIF, MP4, WebM and MP3 files, PDFs and office documents move. "
+                    + "Links to this file are not changed."
+            )
+            : null;
+
+    private bool IsUnsupportedUpload(string url) =>
+        WebAddress.Resolve(url) is { } link
+        && IsOld(link)
+        && ImportMedium.IsUpload(link)
+        && Archive.GetMediaType(url) is var type
+        && !PictureTypes.Contains(type)
+        && !RecordingTypes.Contains(type);
 
     private void Use(string url, bool isRecording, bool isPublic, string title)
     {
@@ -110,10 +153,12 @@ internal sealed class OldSiteMap(Archive archive, SiteOptions site, ImportJob jo
                 Uri.TryCreate(url, UriKind.Absolute, out var parsed) && IsOld(parsed) ? [parsed.PathAndQuery] : [],
         };
 
+    // A document may be linked although the export does not list it.
     private string? FindAttachment(string url) =>
         media.ContainsKey(url) ? url
-        : WebAddress.Resolve(url) is { } link && IsOld(link) && FormerUrl.ToKey(url) is { } key
+        : WebAddress.Resolve(url) is { } link && IsOld(link) && FormerUrl.ToKey(link.AbsoluteUri) is { } key
             ? mediaUrlsByKey.GetValueOrDefault(key)
+                ?? (ImportMedium.IsDocument(url) ? link.GetLeftPart(UriPartial.Path) : null)
         : null;
 
     // Pages and lists keep their old path, which redirects. Unknown URLs may be served by the old host for ever.
@@ -130,6 +175,10 @@ internal sealed class OldSiteMap(Archive archive, SiteOptions site, ImportJob jo
             ? site.AddressOf(link.PathAndQuery + link.Fragment)
             : null;
     }
+
+    // Links into long documents name a page.
+    private static string GetPageFragment(string url) =>
+        url.IndexOf("#page=", StringComparison.Ordinal) is >= 0 and var at ? url[at..] : "";
 
     private bool IsOld(Uri url) => WebAddress.GetCanonicalHost(url) == WebAddress.GetCanonicalHost(home);
 }

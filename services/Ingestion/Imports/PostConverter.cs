@@ -20,6 +20,7 @@ internal sealed class PostConverter(
 )
 {
     private const int MaxHeadline = 500;
+    private const string NewSlug = "The new URL spells the slug differently. The old URL redirects.";
 
     // Generous, because nobody can send the post again in another form.
     private static readonly TimeSpan Budget = TimeSpan.FromSeconds(20);
@@ -39,8 +40,36 @@ internal sealed class PostConverter(
     public static string DeriveId(string id, string purpose) =>
         ArticleIdentity.GetId("api", $"{id} {purpose}", null, "", "");
 
-    /// <summary>The post, and its withheld passages if it has any. Adds what the report says of them.</summary>
-    public IEnumerable<ImportPost> Convert(ArchivePost post, List<ImportNote> notes)
+    /// <summary>The post and its withheld passages. <paramref name="lost"/> gets the notes if it does not move.</summary>
+    public List<ImportPost> Convert(ArchivePost post, List<ImportNote> lost)
+    {
+        var isRoutine = post.Notes.ToLookup(note => note.IsRoutine);
+        var notes = isRoutine[false].Select(note => ToNote(note, post.Draft.Headline)).ToList();
+        var posts = ListParts(post, notes).ToList();
+        if (posts.Count == 0)
+        {
+            lost.AddRange(notes);
+            return posts;
+        }
+        var renamed = notes.RemoveAll(note => note.Text.StartsWith("slug:", StringComparison.Ordinal));
+        posts[0] = posts[0] with
+        {
+            Notes = notes,
+            RoutineNotes =
+            [
+                .. isRoutine[true].Select(note => note.Text),
+                .. renamed > 0 ? [NewSlug] : Array.Empty<string>(),
+            ],
+            UnknownNames = post.IfHarmless is null ? [] : post.UnknownNames,
+            IfHarmless = post.IfHarmless is { } open ? Convert(open, []) : [],
+        };
+        return posts;
+    }
+
+    public static ImportNote ToNote(ArchiveNote note, string? title) =>
+        new(note.IsLoss ? ImportNote.Lost : ImportNote.Changed, title, note.Text);
+
+    private IEnumerable<ImportPost> ListParts(ArchivePost post, List<ImportNote> notes)
     {
         var (id, title) = (GetId(post), PlainText.ToLine(post.Draft.Headline, MaxHeadline));
         if (post.IsPage && order.IsArticlesOnly)
@@ -66,7 +95,9 @@ internal sealed class PostConverter(
         if (post.WithheldHtml is null)
             yield break;
         var passages = draft with { Body = post.WithheldHtml, Pictures = [], Videos = [], Audio = [], FormerUrls = [] };
-        const string Withheld = "These passages were for members or for mail only. The post is imported without them.";
+        const string Withheld =
+            "These passages were for members or for mail only, or stood in the settings of a plugin. "
+            + "The post is imported without them.";
         passages = passages with { Headline = PlainText.ToLine($"Withheld passages: {title}", MaxHeadline) };
         if (Clean(DeriveId(id, "withheld"), passages, ImportTarget.Review, Withheld, notes) is { } withheld)
             yield return withheld;
@@ -114,6 +145,13 @@ internal sealed class PostConverter(
             notes.Add(new(ImportNote.Lost, draft.Headline, cleaned.Problem.Detail));
             return null;
         }
+        // A picture alone is a post too, unless the rest was lost.
+        if (
+            target == ImportTarget.Article
+            && cleaned.Value is { Body: "", Videos: [], Audio: [] } empty
+            && (empty.Pictures.Count == 0 || notes.Exists(note => note.Kind == ImportNote.Lost))
+        )
+            (target, reason) = (ImportTarget.Review, "It would be published without any text.");
         var post = new ImportPost(cleaned.Value with { Id = id, Names = [] }, target)
         {
             Reason = reason,

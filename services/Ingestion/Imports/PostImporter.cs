@@ -26,11 +26,12 @@ internal sealed class PostImporter(
     // A fingerprint ends with the version that the import wrote. Any higher version is somebody's change.
     private const string VersionMark = " import ";
 
-    /// <summary>Imports posts. Returns the last article that readers will get; null if there is none.</summary>
+    /// <summary>Imports posts, or only decides. Returns the last article that readers will get, if any.</summary>
     public async Task<Article?> ImportAsync(
         ImportJob job,
         IReadOnlyList<ImportPost> posts,
         ImportTally tally,
+        bool isDryRun,
         CancellationToken cancellation
     )
     {
@@ -50,6 +51,8 @@ internal sealed class PostImporter(
             else if (Decide(job, post, known, item, tally) is { } article)
                 pending.Add(article);
         }
+        if (isDryRun)
+            return null;
         await SendDraftsAsync(drafts, tally, cancellation);
         await intake.AcceptAsync(pending, cancellation);
         return pending.FindLast(one => one.Doubts.Count == 0 && one.Article.Embargo is null)?.Article;

@@ -24,7 +24,10 @@ internal static class PostMedia
         var article = ArticlePictures.Remove(post.Article, picture => removed.Contains(picture.Address ?? ""));
         article = article with
         {
-            Body = BodyUrls.Replace(removed.Aggregate(article.Body, BodyPictures.Remove), (url, _) => Move(url)),
+            Body = BodyUrls.Replace(removed.Aggregate(article.Body, BodyPictures.Remove), (url, _) =>
+                Move(url)
+                ?? (url.Split('#', 2) is [var file, var place] && Move(file) is { } moved ? $"{moved}#{place}" : null)
+            ),
             Pictures = [.. article.Pictures.Select(one => one with { Address = Move(one.Address) ?? one.Address })],
             Videos = [.. article.Videos.Select(MoveVideo)],
             Audio = [.. article.Audio.Select(MoveAudio)],

@@ -36,6 +36,10 @@ internal sealed class PageDrafts(
                     ["pictures"] = JsonSerializer.SerializeToNode(page.Pictures, JsonDefaults.Options),
                     ["language"] = page.Language,
                     ["slug"] = page.Path,
+                    ["metaTitle"] = page.MetaTitle,
+                    ["metaDescription"] = page.MetaDescription,
+                    ["canonicalUrl"] = page.CanonicalUrl,
+                    ["noIndex"] = page.NoIndex,
                 }
             )
         );

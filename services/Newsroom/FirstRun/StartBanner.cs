@@ -72,7 +72,8 @@ internal sealed partial class StartBanner(
             return;
         }
         await WaitForOthersAsync(stopping);
-        var banner = $"\n  Your site   {site.Value.Address}\n  Newsroom    {site.Value.AddressOf("/newsroom")}\n";
+        var banner =
+            $"\n  Your site   {site.Value.Address}\n  Newsroom    {site.Value.NewsroomAddressOf("/newsroom")}\n";
         if (File.Exists(KeyFile))
             banner += $"  API key     in {KeyFile}\n";
         if (isFirst)

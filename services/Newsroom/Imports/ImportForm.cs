@@ -11,11 +11,13 @@ namespace Broadsheet.Newsroom.Imports;
 public sealed record ImportForm
 {
     private const int MaxFields = 8;
-    private const int MaxFieldBytes = 4_000;
+    private const int MaxFieldBytes = 64_000;
     private const int BufferSize = 128 * 1024;
 
     public string? SiteUrl { get; init; }
     public string? Harmless { get; init; }
+    public string? Routes { get; init; }
+
     public string? FileName { get; init; }
 
     /// <summary>Id of a file that the page's script has sent in parts. The form's own file is then empty.</summary>
@@ -48,6 +50,7 @@ public sealed record ImportForm
                 {
                     "siteUrl" => form with { SiteUrl = value },
                     "harmless" => form with { Harmless = value },
+                    "routes" => form with { Routes = value },
                     "upload" => form with { Upload = value },
                     _ => form,
                 };

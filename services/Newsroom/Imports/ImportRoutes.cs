@@ -33,6 +33,20 @@ internal static class ImportRoutes
         pages.MapPost("/imports/{id}/cancel", (string id, IngestionClient api, Actor actor, AuditLog audit) =>
             ChangeAsync(id, api.Imports.CancelAsync(id), "import.cancelled", api, actor, audit)
         );
+        pages.MapPost(
+            "/imports/{id}/harmless",
+            (string id, IFormCollection form, IngestionClient api, Actor actor, AuditLog audit, UiText text) =>
+                form["name"].Count == 0
+                    ? ShowAsync(id, api, new(text["import.error.noNames"]))
+                    : ChangeAsync(
+                        id,
+                        api.Imports.AllowAsync(id, form["name"].ToString()),
+                        "import.harmless",
+                        api,
+                        actor,
+                        audit
+                    )
+        );
         pages.MapPut("/imports/{id}/media/{file}", PutFileAsync).WithMetadata(anySize);
         pages.MapGet("/api/imports/{id}", async (string id, IngestionClient api) =>
             (await api.Imports.FindAsync(id)).ToResult()
@@ -73,7 +87,17 @@ internal static class ImportRoutes
         var form = await ImportForm.ReadAsync(request);
         if (form?.File is null)
             return await ShowListAsync(api, new(text["import.error.noFile"]), form);
-        var job = await api.Imports.UploadAsync(form.File, form.FileName, form.SiteUrl, form.Harmless, form.Upload);
+        var routes = RoutesParameter.Create(form.Routes);
+        var job = routes.Ok
+            ? await api.Imports.UploadAsync(
+                form.File,
+                form.FileName,
+                form.SiteUrl,
+                form.Harmless,
+                routes.Value,
+                form.Upload
+            )
+            : routes.Problem;
         if (!job.Ok)
             return await ShowListAsync(api, job.Problem, form);
         await audit.RecordAsync(actor, "import.uploaded", job.Value.Name, $"/newsroom/imports/{job.Value.Id}");

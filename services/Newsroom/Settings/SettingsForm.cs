@@ -24,10 +24,26 @@ internal static class SettingsForm
             Icon = form.ContainsKey("icon.remove") ? "" : form.GetText("icon"),
             Colour = new() { Light = ReadCell(form, "colour.light", 0), Dark = ReadCell(form, "colour.dark", 0) },
             Typeface = form.GetText("typeface"),
-            Css = form.GetText("css").Replace("\r\n", "\n", StringComparison.Ordinal),
-            Footer = form.GetText("footer").Replace("\r\n", "\n", StringComparison.Ordinal),
+            Css = ReadLines(form, "css"),
+            Footer = ReadLines(form, "footer"),
             Rights = form.GetText("rights"),
             AiTraining = form.ContainsKey("aiTraining"),
+            AdsTxt = ReadLines(form, "adsTxt"),
+            Verification = ReadLines(form, "verification"),
+            Analytics = ReadLines(form, "analytics"),
+            AnalyticsHosts = ReadHosts(form, "analyticsHosts"),
+            EmbedHosts = ReadHosts(form, "embedHosts"),
+            Files =
+            [
+                .. Enumerable
+                    .Range(0, form["files.name"].Count)
+                    .Select(row => new RootFileOptions
+                    {
+                        Name = ReadCell(form, "files.name", row)?.TrimStart('/') ?? "",
+                        Content = ReadCell(form, "files.content", row)?.ReplaceLineEndings("\n") ?? "",
+                    })
+                    .Where(file => file is not { Name: "", Content: "" }),
+            ],
             Menu = ReadLinks(form, "menu"),
             Links = ReadLinks(form, "links"),
             Editions =
@@ -83,6 +99,19 @@ internal static class SettingsForm
 
     private static JsonObject ToJson(SiteSettings settings) =>
         JsonSerializer.SerializeToNode(settings, JsonDefaults.Options)!.AsObject();
+
+    private static string ReadLines(IFormCollection form, string name) =>
+        form.GetText(name).Replace("\r\n", "\n", StringComparison.Ordinal);
+
+    // People paste whole URLs.
+    private static string[] ReadHosts(IFormCollection form, string name) =>
+        [
+            .. form.GetText(name)
+                .ToLowerInvariant()
+                .Split([' ', ',', '\r', '\n'], StringSplitOptions.RemoveEmptyEntries)
+                .Select(entry => entry.Split("://")[^1].Split('/')[0])
+                .Distinct(),
+        ];
 
     private static List<LinkOptions> ReadLinks(IFormCollection form, string list)
     {

@@ -41,6 +41,16 @@ internal sealed class PageCleaner(
             : (request.Language is null ? current?.Language : null) ?? PageKeys.GetLanguage(key, site.Value);
         if (language is null)
             return new Problem("language: give a BCP 47 tag like en, en-GB or fa, or leave it out.");
+        var metadata = new ArticleDraft
+        {
+            MetaTitle = request.MetaTitle ?? current?.MetaTitle,
+            MetaDescription = request.MetaDescription ?? current?.MetaDescription,
+            CanonicalUrl = request.CanonicalUrl ?? current?.CanonicalUrl,
+            NoIndex = request.NoIndex ?? current?.NoIndex,
+        };
+        if (ArticleMetadata.ListFaults(metadata).ToList() is [var (field, remedy), ..])
+            return new Problem($"{field}: {remedy}");
+        metadata = ArticleMetadata.Clean(metadata, changes);
         var isDraft = request.IsDraft ?? current?.IsDraft ?? false;
         var page = (
             current
@@ -58,6 +68,10 @@ internal sealed class PageCleaner(
             WasPublished = !isDraft || current?.WasPublished == true,
             IsHidden = request.IsHidden ?? current?.IsHidden ?? false,
             Order = request.Order ?? current?.Order ?? 0,
+            MetaTitle = metadata.MetaTitle,
+            MetaDescription = metadata.MetaDescription,
+            CanonicalUrl = metadata.CanonicalUrl,
+            NoIndex = metadata.NoIndex,
             FormerUrls = FormerUrl.Clean(
                 [.. current?.FormerUrls ?? [], .. request.FormerUrls?.OfType<string>() ?? []],
                 changes

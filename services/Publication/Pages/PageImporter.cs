@@ -15,9 +15,10 @@ internal sealed class PageImporter(
     IOptions<SiteOptions> site
 )
 {
-    /// <summary>Adds pages, and returns the outcomes in their order.</summary>
+    /// <summary>Adds pages, and returns the outcomes in their order. A dry run stores nothing.</summary>
     public async Task<IReadOnlyList<Result<ImportedPage>>> AddMissingAsync(
         IReadOnlyList<PageRequest> pages,
+        bool isDryRun,
         CancellationToken cancellation
     )
     {
@@ -28,7 +29,13 @@ internal sealed class PageImporter(
             var key = PageKeys.Create(page.Path ?? page.Title ?? "", page.Language, site.Value, evadesReserved: true);
             outcomes.Add(
                 key.Ok
-                    ? await AddAsync(key.Value, page, files.Exists(file => file.Path == key.Value), cancellation)
+                    ? await AddAsync(
+                        key.Value,
+                        page,
+                        files.Exists(file => file.Path == key.Value),
+                        isDryRun,
+                        cancellation
+                    )
                     : key.Problem
             );
         }
@@ -53,6 +60,7 @@ internal sealed class PageImporter(
         string key,
         PageRequest request,
         bool hasFile,
+        bool isDryRun,
         CancellationToken cancellation
     )
     {
@@ -65,13 +73,13 @@ internal sealed class PageImporter(
                 return cleaned.Problem;
             page = cleaned.Value.IsDraft ? cleaned.Value : cleaned.Value with { FormerUrls = null };
             var added = new Dictionary<string, StaticPage> { [key] = page };
-            isAdded = await store.AddMissingAsync(SiteRecordKinds.Page, added, cancellation) > 0;
+            isAdded = isDryRun
+                ? !await store.WasUsedAsync(SiteRecordKinds.Page, key, cancellation)
+                : await store.AddMissingAsync(SiteRecordKinds.Page, added, cancellation) > 0;
         }
         // Also for a known page: the run that added it may have ended here.
-        if (!page.IsDraft && request.IsDraft != true)
-            changes.AddRange(await AddRedirectsAsync(key, request.FormerUrls, cancellation));
-        if (isAdded && !PageKeys.Create(request.Path ?? key, request.Language, site.Value).Ok)
-            changes.Add($"The site itself uses /{request.Path}, so the page is at /{key}.");
+        if (!isDryRun && !page.IsDraft && request.IsDraft != true)
+            await AddRedirectsAsync(key, request.FormerUrls, cancellation);
         if (hasFile)
             changes.Add($"Readers get a Markdown file at /{key}. Rename the page, or remove the file.");
         return new ImportedPage(StaticPage.GetUrl(key), isAdded, changes);

@@ -244,6 +244,10 @@ internal sealed class StaticPageEditor(
             IsDraft = page.IsDraft,
             IsHidden = page.IsHidden,
             Order = page.Order,
+            MetaTitle = page.MetaTitle,
+            MetaDescription = page.MetaDescription,
+            CanonicalUrl = page.CanonicalUrl,
+            NoIndex = page.NoIndex,
             Version = record.Version,
             Updated = page.Updated,
         };

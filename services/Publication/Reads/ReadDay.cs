@@ -44,13 +44,22 @@ internal sealed record ReadDay : IDocument
     /// <summary>The day with a gateway's report. It is the same instance if the report brings nothing new.</summary>
     public ReadDay Apply(ReadShare report)
     {
-        if (IsClosed || Shares.Any(share => share.Gateway == report.Gateway && share.Total >= report.Total))
+        if (IsClosed || Shares.Any(share => share.Gateway == report.Gateway && share.Includes(report)))
             return this;
         var shares = Shares
             .Where(share => share.Gateway != report.Gateway)
             .Append(report)
             .OrderByDescending(share => share.Total)
-            .Select((share, rank) => rank < MaxDetailedShares ? share : share with { Articles = [] });
+            .Select(
+                (share, rank) =>
+                    rank < MaxDetailedShares
+                        ? share
+                        : share with
+                        {
+                            Articles = [],
+                            Visits = VisitCounts.Sum([share.Visits], limit: 0),
+                        }
+            );
         return this with { Shares = [.. shares] };
     }
 
@@ -58,7 +67,13 @@ internal sealed record ReadDay : IDocument
         this with
         {
             IsClosed = true,
-            Shares = [new("", Count(), Rank(Shares).Take(DailyReads.MaxArticles).ToDictionary())],
+            Shares =
+            [
+                new("", Count(), Rank(Shares).Take(DailyReads.MaxArticles).ToDictionary())
+                {
+                    Visits = VisitCounts.Sum(Shares.Select(share => share.Visits)),
+                },
+            ],
         };
 
     // A closed day no longer tells its gateways, so adding to it could count them twice.

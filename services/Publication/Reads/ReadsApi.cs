@@ -37,9 +37,13 @@ internal sealed class ReadsApi(ReadStore reads, StorageClient storage, IOptions<
             );
         group
             .MapGet("/reads", (HttpRequest request, ReadsApi reads) => reads.GetAsync(request, null))
-            .WithSummary("Count the reads of each day, and list the most read articles")
+            .WithSummary("Count the reads of each day, and list the most read articles and where readers came from")
             .WithMetadata(
-                new ApiParameter("limit", $"Number of articles, 0 to {MaxArticles}; 10 by default.", IsInteger: true)
+                new ApiParameter(
+                    "limit",
+                    $"Number of articles, sites and campaigns, 0 to {MaxArticles}; 10 by default.",
+                    IsInteger: true
+                )
             );
         group
             .MapGet("/articles/{id}/reads", (string id, HttpRequest request, ReadsApi reads) =>
@@ -83,7 +87,16 @@ internal sealed class ReadsApi(ReadStore reads, StorageClient storage, IOptions<
             return report;
         var ranked = ReadDay.Rank(stored.Values.SelectMany(day => day.Shares));
         var articles = await DescribeAsync(ranked, limit, RequestActor.GetSections(request), cancellation);
-        return articles.Then<ReadReport>(found => report with { Articles = found });
+        return articles.Then<ReadReport>(found =>
+            report with
+            {
+                Articles = found,
+                Visits = VisitCounts.Sum(
+                    stored.Values.SelectMany(day => day.Shares).Select(share => share.Visits),
+                    limit
+                ),
+            }
+        );
     }
 
     // Headlines are not stored with the counts, where a correction or an erasure would not reach them.

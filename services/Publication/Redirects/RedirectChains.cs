@@ -23,11 +23,14 @@ internal sealed class RedirectChains(SiteRecordStore store, RenderingProbe? prob
     public async Task<RedirectRule?> FindAsync(string key, CancellationToken cancellation) =>
         known.TryGetValue(key, out var rule)
             ? rule
-            : known[key] = (await store.FindAsync(SiteRecordKinds.Redirect, key, cancellation))?.Read<RedirectRule>();
+            : known[key] = (await store.FindAsync(KeyedRule.GetKind(key), key, cancellation))?.Read<RedirectRule>();
 
     /// <summary>The problem of a rule that would close a loop; null if its chain ends.</summary>
     public async Task<Problem?> CheckAsync(KeyedRule added, CancellationToken cancellation)
     {
+        // Rendering ends a loop through a pattern with 404.
+        if (RedirectPattern.IsPattern(added.Key))
+            return null;
         List<string> steps = [added.Key];
         for (var target = added.Rule.To; target is ['/', ..] && FormerUrl.ToKey(target) is { } key; )
         {

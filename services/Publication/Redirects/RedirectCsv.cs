@@ -1,6 +1,7 @@
 using System.Globalization;
 using Broadsheet.Contracts;
 using Broadsheet.Site;
+using Broadsheet.Text;
 using Microsoft.VisualBasic.FileIO;
 
 namespace Broadsheet.Publication.Redirects;
@@ -8,52 +9,54 @@ namespace Broadsheet.Publication.Redirects;
 /// <summary>Redirects as CSV (RFC 4180), with the columns from, to and status.</summary>
 internal static class RedirectCsv
 {
-    public const int MaxRows = 50_000;
     public const string Header = "from,to,status\r\n";
 
-    /// <summary>A line. Both URLs begin with a slash or with http, so no spreadsheet takes them for formulas.</summary>
+    private const int MaxNamed = 10;
+    private const int MaxName = 60;
+
+    private static readonly string[] OwnColumns = ["from", "to", "status"];
+    private static readonly string[] PluginColumns = ["from", "to", "regex", "code", "type", "hits", "title", "status"];
+
+    /// <summary>A line. Its URLs begin with /, ^ or http, so no spreadsheet takes them for formulas.</summary>
     public static string WriteRow(string from, RedirectRule rule) =>
         string.Create(CultureInfo.InvariantCulture, $"{Quote(from)},{Quote(rule.To)},{rule.Status}\r\n");
 
     /// <summary>
-    /// Reads the rows. A header may give the columns in another order, and may call them source, target and code, as
-    /// the Redirection plugin of WordPress does. Spreadsheets separate them by semicolons in many languages.
+    /// Reads the rows. A header may give the columns in another order, and may name them as the plugins of WordPress
+    /// do. Spreadsheets separate them by semicolons in many languages.
     /// </summary>
-    public static Result<List<RedirectRequest>> Read(string text)
+    public static Result<RedirectFile> Read(string text)
     {
         using var parser = new TextFieldParser(new StringReader(text));
         parser.SetDelimiters(FindDelimiter(text));
-        var (rows, columns) = (new List<RedirectRequest>(), (From: 0, To: 1, Status: 2));
+        var (rows, unknown, header) = (new List<RedirectRequest>(), new List<string>(), (string?[]?)null);
         try
         {
-            for (var isFirst = true; parser.ReadFields() is { } fields; isFirst = false)
-            {
-                if (isFirst && !fields.Any(field => FormerUrl.ToKey(field) is not null))
+            while (rows.Count <= RedirectFile.MaxRules && parser.ReadFields() is { } fields)
+                if (fields.All(field => field.Length == 0))
+                    continue;
+                else if (header is null && rows.Count == 0 && !fields.Any(IsUrl))
                 {
-                    var named = (
-                        From: Find("from", "source"),
-                        To: Find("to", "target"),
-                        Status: Find("status", "code")
+                    header = Array.ConvertAll(fields, FindColumn);
+                    unknown.AddRange(
+                        fields
+                            .Where(name => name.Length > 0 && FindColumn(name) is null)
+                            .Take(MaxNamed)
+                            .Select(name => PlainText.Truncate(name, MaxName))
                     );
-                    // The plugin's own column "status" says whether a rule is active.
-                    if (named is { From: >= 0, To: >= 0 })
-                        columns = named with { Status = Find("code") is >= 0 and var code ? code : named.Status };
+                    if (!header.Contains("from") || !header.Contains("to"))
+                        return new Problem(
+                            (
+                                unknown is []
+                                    ? "The header lacks a column."
+                                    : $"The header has unknown columns: {string.Join(", ", unknown)}."
+                            ) + " Call the old URL from, and the new one to. Nothing was imported."
+                        );
                 }
-                else if (fields.Any(field => field.Length > 0))
+                else
                     rows.Add(
-                        new()
-                        {
-                            From = fields.ElementAtOrDefault(columns.From),
-                            To = fields.ElementAtOrDefault(columns.To),
-                            Status = ParseStatus(fields.ElementAtOrDefault(columns.Status)),
-                        }
+                        ReadRow(fields, header ?? (fields is [_, _, "0" or "1", ..] ? PluginColumns : OwnColumns))
                     );
-                if (rows.Count > MaxRows)
-                    return new Problem($"The file has over {MaxRows:N0} redirects. Split it.", 413);
-
-                int Find(params string[] names) =>
-                    Array.FindIndex(fields, field => names.Contains(field, StringComparer.OrdinalIgnoreCase));
-            }
         }
         catch (MalformedLineException exception)
         {
@@ -61,7 +64,46 @@ internal static class RedirectCsv
                 $"Line {exception.LineNumber} has a stray or missing quotation mark. Nothing was imported."
             );
         }
-        return rows.Count > 0 ? rows : new Problem("The file has no redirects. Give lines like /old,/new,301.");
+        return new RedirectFile(rows, unknown);
+    }
+
+    private static bool IsUrl(string field) => FormerUrl.ToKey(field) is not null || RedirectPattern.IsPattern(field);
+
+    private static string? FindColumn(string name) =>
+        string.Concat(name.ToLowerInvariant().Where(char.IsLetter)).Replace("url", "", StringComparison.Ordinal) switch
+        {
+            "from" or "source" or "old" or "origin" or "request" or "redirectfrom" or "oldpath" => "from",
+            "to" or "target" or "new" or "destination" or "redirectto" or "newpath" => "to",
+            "code" or "statuscode" or "httpcode" => "code",
+            "enabled" or "active" => "enabled",
+            "regex" or "format" => "regex",
+            ("status" or "type" or "hits" or "title") and var known => known,
+            _ => null,
+        };
+
+    private static RedirectRequest ReadRow(string[] fields, string?[] columns)
+    {
+        var (from, to, status, type) = (Find("from"), Find("to"), Find("status")?.ToLowerInvariant(), Find("type"));
+        // In the Redirection plugin's file, the status says whether a rule is on, and the type what it does.
+        var isState = status is "active" or "enabled" or "disabled" or "inactive";
+        return new()
+        {
+            From =
+                from is not null && Find("regex")?.ToLowerInvariant() is "1" or "1.0" or "true" or "regex"
+                    ? RedirectRequest.Anchor(from)
+                    : from,
+            To = to,
+            Status = ParseStatus(Find("code") ?? (isState ? null : status) ?? (ParseStatus(type) > 0 ? type : null)),
+            Objection =
+                status is "disabled" or "inactive" || Find("enabled")?.ToLowerInvariant() is "0" or "false" or "no"
+                    ? "The rule is switched off in the file, so it was not imported. One that this site has already stays."
+                : columns.Contains("regex") && (to == "/unknown" || type is "error" or "pass" or "random" or "nothing")
+                    ? "The plugin's rule has a condition or an action that a redirect cannot have."
+                : null,
+        };
+
+        string? Find(string column) =>
+            fields.ElementAtOrDefault(Array.IndexOf(columns, column)) is { Length: > 0 } value ? value : null;
     }
 
     // A comma may be part of a URL, so a semicolon or tab in the first line counts unless a URL follows a comma.
@@ -78,7 +120,10 @@ internal static class RedirectCsv
     // 0 is rejected with its row.
     private static int? ParseStatus(string? text) =>
         string.IsNullOrEmpty(text) ? null
-        : int.TryParse(text, CultureInfo.InvariantCulture, out var status) ? status
+        : decimal.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var status)
+        && status < 1000
+        && decimal.IsInteger(status)
+            ? (int)status
         : 0;
 
     private static string Quote(string field) =>

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
 using Broadsheet.Text;
 using Microsoft.Extensions.Options;
@@ -10,11 +11,11 @@ internal sealed class RedirectImporter(
     SiteRecordStore store,
     RedirectTable table,
     RenderingProbe probe,
+    SiteRecords records,
     IOptions<SiteOptions> site,
     TimeProvider time
 )
 {
-    private const string Kind = SiteRecordKinds.Redirect;
     private const int BatchSize = 400;
     private const int MaxProbed = 200;
     private const int MaxQuoted = 200;
@@ -42,7 +43,7 @@ internal sealed class RedirectImporter(
             rules
                 .Take(MaxProbed)
                 .Where((_, index) => !rejected.Contains(index))
-                .Select(rule => FormerUrl.ToKey(rule.From!)!),
+                .Select(rule => rule.Parse(site.Value).Value!.Key),
             cancellation
         );
         return report with { Shadowed = [.. shadows.Where(shadow => shadow.Value).Select(shadow => shadow.Key)] };
@@ -60,7 +61,8 @@ internal sealed class RedirectImporter(
             0,
             0
         );
-        var (start, done) = (time.GetTimestamp(), 0);
+        var (start, done, rank) = (time.GetTimestamp(), 0, 0);
+        var patterns = records.List<RedirectRule>(SiteRecordKinds.RedirectPattern).Count;
         foreach (var batch in rules.Index().Chunk(BatchSize))
         {
             if (overwrites && time.GetElapsedTime(start) > MaxFileTime)
@@ -88,7 +90,9 @@ internal sealed class RedirectImporter(
                 if ((parsed.Problem ?? await PlanAsync(parsed.Value!)) is { } problem)
                     rejected.Add(new(index + 1, PlainText.ToLine(request.From, MaxQuoted) ?? "", problem.Detail));
             }
-            var count = await store.AddMissingAsync(Kind, fresh, cancellation);
+            var count = 0;
+            foreach (var kind in fresh.GroupBy(rule => KeyedRule.GetKind(rule.Key)))
+                count += await store.AddMissingAsync(kind.Key, kind.ToDictionary(), cancellation);
             if (!overwrites)
                 return (count, 0);
             // The others were deleted once, and the editor brings them back.
@@ -98,9 +102,13 @@ internal sealed class RedirectImporter(
             async Task<Problem?> PlanAsync(KeyedRule next)
             {
                 var (key, rule) = next;
+                if (RedirectPattern.IsPattern(key))
+                    rule = rule with { Rank = earlier.GetValueOrDefault(key)?.Rank ?? ++rank };
                 if (overwrites && earlier.TryGetValue(key, out var first) && first != rule)
                     return new("An earlier row has the same old URL.");
                 var stored = await chains.FindAsync(key, cancellation);
+                if (rule.Rank is not null && stored is null && ++patterns > RedirectPattern.MaxCount)
+                    return RedirectTable.TooManyPatterns;
                 if (
                     overwrites
                         ? stored == rule
@@ -120,7 +128,7 @@ internal sealed class RedirectImporter(
 
         Task OverwriteAsync(KeyValuePair<string, RedirectRule> rule) =>
             store.ChangeAsync<RedirectRule>(
-                Kind,
+                KeyedRule.GetKind(rule.Key),
                 rule.Key,
                 stored => stored == rule.Value ? stored : rule.Value,
                 null,

@@ -1,40 +1,77 @@
+using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
 using Broadsheet.Site;
 
 namespace Broadsheet.Publication.Redirects;
 
 /// <summary>A redirect as a client sends it.</summary>
-internal sealed record RedirectRequest
+internal sealed partial record RedirectRequest
 {
     private static readonly Uri Root = new("http://site.invalid/");
 
     /// <summary>The old URL: a path with an optional query. The host of a whole URL is ignored.</summary>
+    /// <remarks>It may have wildcards (<c>*</c>), or be a regular expression that begins with <c>^</c>.</remarks>
     public string? From { get; init; }
 
-    /// <summary>A path on this site, or an http(s) URL.</summary>
+    /// <summary>A path on this site, or an http(s) URL. <c>$1</c> stands for the first wildcard or group.</summary>
     public string? To { get; init; }
 
-    /// <summary>301 (permanent) or 302 (temporary); 301 if left out.</summary>
+    /// <summary>301 (permanent) or 302 (temporary); 301 if left out. 308 and 307 count as these.</summary>
     public int? Status { get; init; }
+
+    /// <summary>The reason why a row of a file must not be stored, whatever its URLs are.</summary>
+    internal string? Objection { get; init; }
 
     /// <summary>The rule under its key, or what is wrong with it.</summary>
     public Result<KeyedRule> Parse(SiteOptions site)
     {
-        if (FormerUrl.ToKey(From ?? "") is not { Length: <= FormerUrl.MaxLength } key)
+        if (Objection is not null)
+            return new Problem(Objection);
+        var (from, to) = (From?.Trim() ?? "", To?.Trim() ?? "");
+        if (from.Contains("(.*)", StringComparison.Ordinal) || from.Contains("(.+)", StringComparison.Ordinal))
+            from = Anchor(from);
+        else if (from.Contains('*', StringComparison.Ordinal) && FormerUrl.ToKey(from) is { } wild)
+        {
+            var group = 0;
+            from = $"^{string.Join("(.*)", wild.Split('*').Select(Regex.Escape))}$";
+            to = string.Concat(to.Select(sign => sign == '*' ? $"${++group}" : $"{sign}"));
+        }
+        if (RedirectPattern.IsPattern(from) && !to.Contains('$', StringComparison.Ordinal))
+            from = RedirectPattern.FindOnlyUrl(from) ?? from;
+        var isPattern = RedirectPattern.IsPattern(from);
+        if (
+            (isPattern ? from : FormerUrl.ToKey(from)) is not { Length: <= FormerUrl.MaxLength } key
+            || key.Any(char.IsControl)
+        )
             return new Problem($"from: give a path like /old/page, of at most {FormerUrl.MaxLength:N0} characters.");
-        if (key == "/" || IsReserved(FormerUrl.Split(key).Path))
+        if (!isPattern && (key == "/" || IsReserved(FormerUrl.Split(key).Path)))
             return new Problem($"from: the site itself uses {key}, so a redirect there would never apply.", 409);
-        if (ParseTarget(To?.Trim() ?? "", site) is not { } target)
+        if (ParseTarget(isPattern ? SeparateGroups(to) : to, site) is not { } target)
             return new Problem(
                 $"to: give a path like /news, or an http(s) URL, of at most {FormerUrl.MaxLength:N0} characters."
             );
-        return Status is null or 301 or 302
-            ? new KeyedRule(key, new(target, Status ?? 301))
+        if (isPattern && new RedirectPattern(key).FindProblem(target) is { } problem)
+            return new Problem(problem);
+        // Pages are only read, so keeping the method makes no difference.
+        return Status is null or 301 or 308 or 302 or 303 or 307
+            ? new KeyedRule(key, new(target, Status is null or 301 or 308 ? 301 : 302))
             : new Problem("status: give 301 for a permanent redirect, or 302 for a temporary one.");
     }
 
-    // The gateway does not ask Rendering for these.
-    private static bool IsReserved(string path) =>
+    /// <summary>A regular expression of another system in the form of <see cref="RedirectPattern"/>.</summary>
+    public static string Anchor(string expression) =>
+        Origin().Replace(expression.TrimStart('^'), "") is var path
+        && path is [var first, ..]
+        && char.IsLetterOrDigit(first)
+            ? "^/" + path
+            : "^" + path;
+
+    // A slash before the first group keeps a reader's URL from choosing the host.
+    private static string SeparateGroups(string target) =>
+        GroupInOrigin().Replace(BracedGroup().Replace(target, "$$$1"), "$1/");
+
+    /// <summary>Whether the gateway never asks Rendering for a path.</summary>
+    public static bool IsReserved(string path) =>
         path.ToLowerInvariant().Split('/') switch
         {
             [_, "api" or "health" or "ops" or ReservedPaths.Newsroom, ..] => true,
@@ -72,4 +109,13 @@ internal sealed record RedirectRequest
             return null;
         }
     }
+
+    [GeneratedRegex(@"\Ahttps?\??:(?:\\?/){2}[^/]*?(?=\\?/)", RegexOptions.IgnoreCase, RegexTimeout.Milliseconds)]
+    private static partial Regex Origin();
+
+    [GeneratedRegex(@"\$\{([0-9])\}", RegexOptions.None, RegexTimeout.Milliseconds)]
+    private static partial Regex BracedGroup();
+
+    [GeneratedRegex(@"\A(https?://[^/$]*[^/$.-]|)(?=\$[0-9])", RegexOptions.IgnoreCase, RegexTimeout.Milliseconds)]
+    private static partial Regex GroupInOrigin();
 }

@@ -1,6 +1,7 @@
 using System.Buffers.Text;
 using System.Text;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
 using Microsoft.Extensions.Options;
 
@@ -10,10 +11,16 @@ namespace Broadsheet.Publication.Redirects;
 internal sealed class RedirectTable(
     SiteRecordStore store,
     RenderingProbe probe,
+    SiteRecords replica,
     IOptions<SiteOptions> site,
     TimeProvider time
 ) : IDisposable
 {
+    public static readonly Problem TooManyPatterns = new(
+        $"A site can have {RedirectPattern.MaxCount:N0} patterns. Delete one first.",
+        409
+    );
+
     private const string Kind = SiteRecordKinds.Redirect;
     private const int ScanSize = 2_000;
 
@@ -60,7 +67,12 @@ internal sealed class RedirectTable(
         var isComplete = false;
         while (!isComplete && found.Count <= limit && time.GetElapsedTime(start) < MaxSearchTime)
         {
-            var records = await store.ListAsync(Kind, position, size, cancellation);
+            // The keys of patterns sort after all others.
+            List<SiteRecord> records = [.. await store.ListAsync(Kind, position, size, cancellation)];
+            if (records.Count < size)
+                records.AddRange(
+                    await store.ListAsync(SiteRecordKinds.RedirectPattern, position, size - records.Count, cancellation)
+                );
             found.AddRange(records.Where(Matches).Select(Describe));
             (isComplete, position) = (records.Count < size, records.Count > 0 ? records[^1].Key : position);
         }
@@ -95,7 +107,7 @@ internal sealed class RedirectTable(
 
     public async Task<Problem?> DeleteAsync(string id, int? version, CancellationToken cancellation) =>
         await FindRecordAsync(id, cancellation) is { } record
-            ? (await store.ChangeAsync<RedirectRule>(Kind, record.Key, _ => null, version, cancellation)).Problem
+            ? (await store.ChangeAsync<RedirectRule>(record.Kind, record.Key, _ => null, version, cancellation)).Problem
             : Missing;
 
     /// <summary>
@@ -153,20 +165,28 @@ internal sealed class RedirectTable(
             chains.Assume(old.Key, null);
         if (await chains.CheckAsync(parsed.Value, cancellation) is { } loop)
             return loop;
+        if (RedirectPattern.IsPattern(key))
+        {
+            var patterns = replica.List<RedirectRule>(SiteRecordKinds.RedirectPattern);
+            var rank = old?.Read<RedirectRule>()!.Rank;
+            if (rank is null && patterns.Count >= RedirectPattern.MaxCount)
+                return TooManyPatterns;
+            rule = rule with { Rank = rank ?? patterns.Values.Max(other => other.Rank) + 1 ?? 1 };
+        }
         var saved = await store.ChangeAsync<RedirectRule>(
-            Kind,
+            KeyedRule.GetKind(key),
             key,
             stored => stored == rule ? stored : rule,
             key == old?.Key ? version : 0,
             cancellation
         );
         if (saved.Ok && old is not null && key != old.Key)
-            await store.ChangeAsync<RedirectRule>(Kind, old.Key, _ => null, null, CancellationToken.None);
+            await store.ChangeAsync<RedirectRule>(old.Kind, old.Key, _ => null, null, CancellationToken.None);
         return saved;
     }
 
     private async Task<SiteRecord?> FindRecordAsync(string id, CancellationToken cancellation) =>
-        ToKey(id) is { } key ? await store.FindAsync(Kind, key, cancellation) : null;
+        ToKey(id) is { } key ? await store.FindAsync(KeyedRule.GetKind(key), key, cancellation) : null;
 
     private async Task<List<ListedRedirect>> AddShadowsAsync(List<ListedRedirect> rules, CancellationToken cancellation)
     {

@@ -36,7 +36,7 @@ internal static class RedirectsApi
         redirects.MapGet("/csv", ExportAsync).WithSummary("Export all redirects as CSV").Produces<string>(200, Csv);
         redirects
             .MapPost("/csv", ImportAsync)
-            .WithSummary("Add or replace redirects from CSV with the columns from, to and status")
+            .WithSummary("Add or replace redirects from CSV, or from Ghost's redirects.yaml or redirects.json")
             .Accepts<string>(Csv, "*/*")
             .Produces<RedirectImportReport>()
             .ProducesProblem(400)
@@ -113,15 +113,23 @@ internal static class RedirectsApi
             );
             records = await store.ListAsync(SiteRecordKinds.Redirect, records[^1].Key, ExportPageSize, cancellation);
         }
+        var patterns = await store.ListAsync(SiteRecordKinds.RedirectPattern, "", int.MaxValue, cancellation);
+        foreach (var record in patterns.OrderBy(record => record.Read<RedirectRule>()!.Rank))
+            await response.WriteAsync(RedirectCsv.WriteRow(record.Key, record.Read<RedirectRule>()!), cancellation);
     }
 
     private static async Task<IResult> ImportAsync(HttpRequest request, RedirectImporter importer)
     {
         var rules = (await LimitedBody.ReadAsync(request, MaxFileBytes, "Split the file.")).Then(file =>
-            RedirectCsv.Read(DocumentDecoder.Decode(file, request.ContentType))
+            RedirectFile.Read(DocumentDecoder.Decode(file, request.ContentType))
         );
         return rules.Ok
-            ? TypedResults.Ok(await importer.ReplaceAsync(rules.Value, request.HttpContext.RequestAborted))
+            ? TypedResults.Ok(
+                await importer.ReplaceAsync(rules.Value.Rules, request.HttpContext.RequestAborted) with
+                {
+                    IgnoredColumns = rules.Value.IgnoredColumns,
+                }
+            )
             : rules.Problem.ToHttpResult();
     }
 

@@ -45,7 +45,7 @@ internal sealed class RenderingProbe(RenderingServiceClient rendering, TimeProvi
 
         // The gateway looks such a query up before it serves the page at the path.
         async Task<bool?> IsShadowedAsync(string key) =>
-            FormerUrl.NamesPage(string.Join('&', FormerUrl.Split(key).Parameters))
+            RedirectPattern.IsPattern(key) || FormerUrl.NamesPage(string.Join('&', FormerUrl.Split(key).Parameters))
                 ? false
                 : (await FindStateAsync(key, cancellation))?.IsLive;
     }
@@ -53,6 +53,10 @@ internal sealed class RenderingProbe(RenderingServiceClient rendering, TimeProvi
     /// <inheritdoc cref="RenderingServiceClient.ListTakenAsync"/>
     public Task<List<string>?> ListTakenAsync(UrlClaim claim, CancellationToken cancellation) =>
         AskAsync(limit => rendering.ListTakenAsync(claim, limit), cancellation);
+
+    /// <inheritdoc cref="RenderingServiceClient.ListTargetsAsync"/>
+    public Task<List<UrlTarget>?> ListTargetsAsync(IReadOnlyList<string> keys, CancellationToken cancellation) =>
+        AskAsync(limit => rendering.ListTargetsAsync(keys, limit), cancellation);
 
     /// <summary>Refuses former URLs that lead to an article beyond a caller's section limit.</summary>
     public async Task<Problem?> CheckFormerUrlsAsync(

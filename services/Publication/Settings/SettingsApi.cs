@@ -21,7 +21,8 @@ internal static class SettingsApi
         builder.Services.AddDocuments(ServiceOptions.IngestionName, UploadedLogo.Schema);
         builder.Services.AddSingleton(services => new SettingsRules(
             SiteSettings.FromOptions(builder.Configuration.GetSection("Site").Get<SiteOptions>() ?? new()),
-            services.GetRequiredService<FixedSettings>()
+            services.GetRequiredService<FixedSettings>(),
+            !string.IsNullOrWhiteSpace(builder.Configuration["Site:NewsroomAddress"])
         ));
         builder.Services.AddSingleton<LogoStore>().AddSingleton<SettingsEditor>();
     }

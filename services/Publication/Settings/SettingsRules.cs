@@ -9,7 +9,8 @@ namespace Broadsheet.Publication.Settings;
 /// <summary>Decides changes of settings, as pure functions of the configuration.</summary>
 /// <param name="configured">The values that apply where editors have set none.</param>
 /// <param name="fixedSettings">The settings that editors cannot change.</param>
-internal sealed class SettingsRules(SiteSettings configured, FixedSettings fixedSettings)
+/// <param name="hasNewsroomHost">Whether the newsroom has a host name of its own.</param>
+internal sealed class SettingsRules(SiteSettings configured, FixedSettings fixedSettings, bool hasNewsroomHost = false)
 {
     private static readonly JsonSerializerOptions Strict = new(JsonDefaults.Options)
     {
@@ -62,6 +63,12 @@ internal sealed class SettingsRules(SiteSettings configured, FixedSettings fixed
                 return new Problem(
                     $"{field}: {(source == PublicationFile.FileName ? source : "the " + source)} fixes this setting. "
                         + "Change it there, or remove it there and restart to change it here.",
+                    StatusCodes.Status409Conflict
+                );
+            else if (field == "analytics" && !hasNewsroomHost && (string?)value != "")
+                return new Problem(
+                    "analytics: such a script could act as a signed-in editor. First give the newsroom a host name of its own, "
+                        + "with the setting Site__NewsroomAddress.",
                     StatusCodes.Status409Conflict
                 );
             else

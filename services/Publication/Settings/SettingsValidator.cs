@@ -31,6 +31,7 @@ internal static class SettingsValidator
         ?? Label("footer", CheckText(own.Footer, MaxText, hasLines: true))
         ?? Label("rights", CheckText(own.Rights, MaxSentence))
         ?? Label("interfaceText", CheckInterfaceText(own.InterfaceText))
+        ?? OutsideServices.FindProblem(own)
         ?? CheckList("menu", own.Menu, CheckLink)
         ?? CheckList("links", own.Links, CheckLink)
         ?? CheckList("editions", own.Editions, CheckEdition)

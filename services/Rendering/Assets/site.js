@@ -174,8 +174,19 @@
       Object.assign(frame, { title: button.name, className: button.className, src: button.dataset.frame });
       button.replaceWith(frame);
       frame.focus();
+      // Charts tell their height, each in its provider's way.
+      addEventListener('message', ({ source, data }) => {
+        if (source !== frame.contentWindow) return;
+        if (data?.[0] === '{') data = JSON.parse(data);
+        const height = data?.context === 'iframe.resize' ? data.height : Object.values(data?.['datawrapper-height'] ?? 0)[0];
+        if (height >= 50) Object.assign(frame.style, { aspectRatio: 'auto', blockSize: Math.min(height, 9000) + 'px' });
+      });
     };
   });
+
+  // Mirrors have the same pages, and their readers must not be reported to another site.
+  for (const analytics of all('template[data-origin]'))
+    if (analytics.dataset.origin === location.origin) body.append(document.importNode(analytics.content, true));
 
   // Saved articles. Each has a cache of its own with its pictures and the list, so that newer pages do not displace it.
   const save = document.querySelector('[data-save]'),

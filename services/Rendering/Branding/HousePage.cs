@@ -1,4 +1,5 @@
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Site;
 
 namespace Broadsheet.Rendering.Branding;
 
@@ -17,6 +18,9 @@ internal sealed record HousePage(Edition Edition, string Path, string Title, Saf
 
     /// <summary>Whether the footer leaves it out.</summary>
     public bool IsHidden { get; init; }
+
+    /// <summary>Its record; null for a Markdown file.</summary>
+    public StaticPage? Stored { get; init; }
 
     /// <summary>Time of the last change; null for a Markdown file.</summary>
     public DateTimeOffset? Updated { get; init; }

@@ -84,7 +84,16 @@ internal sealed class PublicationProfile
             if (CreateAuthor(author) is not { Role: null, About: null, Photo: null } and var profile)
                 authors.Add(key, profile);
         Pages = Disk.Read("pages", site.Pages, () => HousePageReader.Read(site.Pages, Editions));
-        RootFiles = Disk.Read("root", site.RootFiles, () => RootFileReader.Read(site.RootFiles, site.Language));
+        RootFiles =
+        [
+            .. RootFileReader
+                .FromSettings(site)
+                .UnionBy(
+                    Disk.Read("root", site.RootFiles, () => RootFileReader.Read(site.RootFiles, site.Language)),
+                    file => file.Path
+                ),
+        ];
+        OutsideTags = new(site);
         Logo = ChoosePicture("logo", site.Logo, site.GetUploads().Logo);
         var ownIcon = ChoosePicture("icon", site.Icon, site.GetUploads().Icon)?.File;
         Icon = ownIcon ?? EmbeddedAssets.Icon;
@@ -133,6 +142,9 @@ internal sealed class PublicationProfile
 
     /// <summary>The publication's own files for the root of the site.</summary>
     public IReadOnlyList<Asset> RootFiles { get; }
+
+    /// <summary>Verification tags and analytics.</summary>
+    public OutsideTags OutsideTags { get; }
 
     /// <summary>The author with this name in bylines; null if the publication says nothing about them.</summary>
     public AuthorProfile? FindAuthor(string name) =>

@@ -1,5 +1,6 @@
 using System.Text;
 using Broadsheet.Hosting.Disk;
+using Broadsheet.Site;
 
 namespace Broadsheet.Rendering.Branding;
 
@@ -31,6 +32,33 @@ internal static class RootFileReader
             ]
             : [];
 
+    /// <summary>The files that the settings have.</summary>
+    public static IEnumerable<Asset> FromSettings(SiteOptions site) =>
+        site
+            .Files.Concat(
+                string.IsNullOrWhiteSpace(site.AdsTxt)
+                    ? []
+                    : [new() { Name = "ads.txt", Content = site.AdsTxt.TrimEnd() + "\n" }]
+            )
+            .Select(file => (file.Name, Content: Encoding.UTF8.GetBytes(file.Content)))
+            .Select(file => new Asset(
+                "/" + file.Name,
+                FindType(file.Name, file.Content, isWellKnown: true)!,
+                file.Content
+            ));
+
+    private static string? FindType(string file, byte[] content, bool isWellKnown) =>
+        Path.GetExtension(file).ToLowerInvariant() switch
+        {
+            ".txt" => PlainText,
+            ".html" => "text/html; charset=utf-8",
+            ".xml" => "application/xml; charset=utf-8",
+            ".json" => Json,
+            // Most well-known URLs have no extension.
+            _ when isWellKnown => content is [(byte)'{', ..] ? Json : PlainText,
+            _ => null,
+        };
+
     private static IEnumerable<string> FindFiles(string folder) =>
         (Directory.Exists(folder) ? Directory.EnumerateFiles(folder) : [])
             .Where(file => !Path.GetFileName(file).StartsWith('.'))
@@ -42,16 +70,8 @@ internal static class RootFileReader
         if (new FileInfo(file).Length > MaxBytes)
             throw new InvalidDataException($"{file}: a file at the root may have at most {MaxBytes / 1024} KB.");
         var (extension, content) = (Path.GetExtension(file).ToLowerInvariant(), File.ReadAllBytes(file));
-        var mediaType = extension switch
-        {
-            ".txt" => PlainText,
-            ".html" => "text/html; charset=utf-8",
-            ".xml" => "application/xml; charset=utf-8",
-            ".json" => Json,
-            // Most well-known URLs have no extension.
-            _ when parent != "/" => content is [(byte)'{', ..] ? Json : PlainText,
-            _ => throw new InvalidDataException($"{file}: only .txt, .html, .xml and .json files can be at the root."),
-        };
+        var mediaType = FindType(file, content, parent != "/")
+            ?? throw new InvalidDataException($"{file}: only .txt, .html, .xml and .json files can be at the root.");
         return new Asset(
             parent + Path.GetFileName(file),
             mediaType,

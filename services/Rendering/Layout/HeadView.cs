@@ -76,11 +76,10 @@ internal static class HeadView
 
     private static SafeHtml Identity(SiteOptions site, WebPage page, string path)
     {
-        var article = (page.Subject as PageSubject.ArticlePage)?.Article;
-        var robots = article?.NoIndex is true ? "noindex" : "max-image-preview:large";
+        var robots = page.NoIndex ? "noindex" : "max-image-preview:large";
         return SafeHtml.Format(
             $"""
-            <link rel="canonical" href="{SafeUrl.RequireHttp(article?.CanonicalUrl) ?? site.AddressOf(path)}">
+            <link rel="canonical" href="{SafeUrl.RequireHttp(page.CanonicalUrl) ?? site.AddressOf(path)}">
             {Translations(site, page.Translations)}<meta name="robots" content="{robots}">
 
             """

@@ -42,6 +42,9 @@ internal sealed record PageContext(SiteOptions Site, IReadOnlyList<Section> Navi
     public IReadOnlyDictionary<string, DateTimeOffset> LiveUpdates { get; init; } =
         ReadOnlyDictionary<string, DateTimeOffset>.Empty;
 
+    /// <summary>The tags of other services; null in a preview, of which those must learn nothing.</summary>
+    public OutsideTags? OutsideTags => IsPreview ? null : Publication.OutsideTags;
+
     /// <summary>Texts in the edition's language.</summary>
     public UiStrings Strings => Edition.Strings;
 

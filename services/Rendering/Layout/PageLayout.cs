@@ -9,6 +9,7 @@ internal static class PageLayout
         var (edition, strings) = (context.Edition, page.Strings);
         var title = page.Title is null ? edition.Name : $"{page.Title} | {edition.Name}";
         var colourClass = page.Section is null ? null : context.Publication.ColourClassOf(page.Section);
+        var verification = (page.IsHome ? context.OutsideTags?.Verification : null) ?? SafeHtml.None;
         return SafeHtml.FormatUtf8(
             $"""
             <!doctype html>
@@ -23,7 +24,7 @@ internal static class PageLayout
             {SelectStyle(context, page).Element}{page.Style?.Element
                 ?? SafeHtml.None}{context.Publication.OwnStyle?.Element
                 ?? SafeHtml.None}<link rel="icon" href="{context.Publication.Icon.Path}" type="{context.Publication.Icon.MediaType}">
-            {HeadView.Render(context, page)}{page.Head}</head>
+            {HeadView.Render(context, page)}{page.Head}{verification}{context.OutsideTags?.Analytics ?? SafeHtml.None}</head>
             <body{SafeHtml.Attribute("class", page.IsHome ? "front-page" : colourClass)}>
             <a class="skip" href="#main">{strings.Skip}</a>
             {MastheadView.Render(context, page)}

@@ -323,7 +323,16 @@ internal sealed record UiStrings
     /// </summary>
     [JsonIgnore]
     public string DateAndTime =>
-        Moment.Replace(Date, "{date}", StringComparison.Ordinal).Replace("{zone}", "", StringComparison.Ordinal).Trim();
+        (
+            Moment.Contains(Date, StringComparison.Ordinal)
+                ? Moment.Replace(Date, "{date}", StringComparison.Ordinal)
+                : Moment
+        )
+            is var pattern
+        // A site that changes only one of the two patterns leaves parts of a date, which the script does not fill in.
+        && new[] { "{day}", "{month}", "{year}" }.Any(pattern.Contains)
+            ? "{date}, {time}"
+            : pattern.Replace("{zone}", "", StringComparison.Ordinal).Trim();
 
     /// <summary>Joins names: "A, B and C".</summary>
     public SafeHtml JoinNames(IReadOnlyList<SafeHtml> names) =>

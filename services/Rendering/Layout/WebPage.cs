@@ -14,6 +14,12 @@ internal sealed record WebPage
     /// </summary>
     public string? Path { get; init; }
 
+    /// <summary>The URL that search engines should prefer to its own.</summary>
+    public string? CanonicalUrl { get; init; }
+
+    /// <summary>Whether search engines should leave it out.</summary>
+    public bool NoIndex { get; init; }
+
     /// <summary>Address of its feed below the site, if it is not the edition's.</summary>
     public string? Feed { get; init; }
 

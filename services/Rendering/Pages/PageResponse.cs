@@ -51,12 +51,20 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
     /// <summary>Frames that the page may load: see <see cref="WebPage.Frames"/>.</summary>
     public IReadOnlyList<string> Frames { get; init; } = [];
 
+    /// <summary>Origins of analytics that the page may call.</summary>
+    public IReadOnlyList<string> ScriptHosts { get; init; } = [];
+
     /// <summary>Renders a whole page.</summary>
     public static PageResponse FromPage(PageContext context, WebPage page, int status = StatusCodes.Status200OK) =>
         new(status, "text/html; charset=utf-8", PageLayout.Render(context, page))
         {
             Frames = page.Frames,
-            Scripts = BreakingView.FindArticle(context, page) is null ? [] : [BreakingView.ScriptHash],
+            Scripts =
+            [
+                .. BreakingView.FindArticle(context, page) is null ? Array.Empty<string>() : [BreakingView.ScriptHash],
+                .. context.OutsideTags?.Hashes ?? [],
+            ],
+            ScriptHosts = context.OutsideTags?.Hosts ?? [],
             FrameTags =
             [
                 PageTags.Navigation,
@@ -91,6 +99,8 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
             response.Headers[PageHeaderNames.InlineScripts] = string.Join(' ', Scripts);
         if (Frames.Count > 0)
             response.Headers[PageHeaderNames.InlineFrames] = string.Join(' ', Frames);
+        if (ScriptHosts.Count > 0)
+            response.Headers[PageHeaderNames.ScriptHosts] = string.Join(' ', ScriptHosts);
         if (Location is not null)
             response.Headers.Location = Location;
         if (RetryAfter is { } seconds)

@@ -77,6 +77,7 @@ internal sealed class StaticPageCatalog(
                 Language = record.Value.Language,
                 IsHidden = record.Value.IsHidden,
                 Updated = record.Value.Updated,
+                Stored = record.Value,
             });
         List<HousePage> pages = [.. publication.Pages.UnionBy(published, page => page.Path)];
         return listing = new(publication, stored, pages, pages.ToDictionary(page => Uri.UnescapeDataString(page.Path)));

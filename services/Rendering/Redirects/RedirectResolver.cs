@@ -10,10 +10,18 @@ namespace Broadsheet.Rendering.Redirects;
 /// Finds where an old URL leads: by the redirect table, else by the former URLs of articles. Both are read from disk,
 /// and no response may be cached, so a change counts at once.
 /// </summary>
-internal sealed class RedirectResolver(IReadModel model, SiteRecords records, SitePages site, MessagePages messages)
+internal sealed class RedirectResolver(
+    IReadModel model,
+    SiteRecords records,
+    RedirectPatterns patterns,
+    ArchivePages archives,
+    SitePages site,
+    MessagePages messages
+)
 {
     // The browser asks for the rest of a longer chain.
     private const int MaxSteps = 50;
+    private const int MaxPatternSteps = 5;
 
     // WordPress gives the old slug of one post to another.
     private const int MaxClaims = 5;
@@ -33,7 +41,74 @@ internal sealed class RedirectResolver(IReadModel model, SiteRecords records, Si
             ? FormerUrl.ListCandidates(key).Where(other => !hasQuery || other.Contains('?', StringComparison.Ordinal))
             : [key];
         return await FollowAsync(candidates, cancellation)
-            ?? (variant is null ? null : await FollowVariantAsync(key, variant, cancellation));
+            ?? (variant is null ? null : await FollowVariantAsync(key, variant, cancellation))
+            ?? FormerSitemaps.Find(key)
+            ?? await archives.FindFormerAsync(variant?.Key ?? key, isOwnUrlFormer: variant is not null, cancellation)
+            ?? await FollowPatternsAsync(key, cancellation);
+    }
+
+    /// <summary>Follows a key as the gateway and the routes do for a reader.</summary>
+    public async Task<UrlTarget> FindTargetAsync(string key, CancellationToken cancellation)
+    {
+        var (path, parameters) = FormerUrl.Split(key);
+        var namesPage = FormerUrl.NamesPage(string.Join('&', parameters));
+        // No page has a dot in its path.
+        var found =
+            namesPage || path.Contains('.', StringComparison.Ordinal) ? await ResolveAsync(key, cancellation) : null;
+        var step = await FindStepAsync([key], cancellation);
+        var isTaken = step is { Article: null };
+        if (found is null && !(namesPage && path == "/"))
+        {
+            var page = await ProbeAsync(path, cancellation);
+            isTaken |= !namesPage && !GivesWay(page);
+            found = !GivesWay(page)
+                ? page
+                : (parameters is [] || namesPage ? null : await ResolveAsync(key, cancellation))
+                    ?? await (
+                        page.Status == StatusCodes.Status404NotFound
+                            ? ResolveAsync(path, cancellation)
+                            : FollowAsync([path], cancellation)
+                    )
+                    ?? page;
+        }
+        // A rule may lead to a list without articles. Files are not this service's to find.
+        if (found is { Article: null, Location: ['/', ..] next } && !next.Contains('.', StringComparison.Ordinal))
+        {
+            (path, found) = (next, await ProbeAsync(next, cancellation));
+            if (found.Status == StatusCodes.Status404NotFound)
+                return new(null, null) { IsTaken = isTaken, EmptyPath = path };
+        }
+        return new(found?.Location ?? (found?.Status == StatusCodes.Status200OK ? path : null), found?.Article?.Id)
+        {
+            IsTaken = isTaken,
+            Claim = step is { Location: not null, Article: { } holder } ? FormerUrl.RankClaim(holder, key) : null,
+        };
+    }
+
+    // A pattern may match its own target, so that a browser would never arrive.
+    private async Task<PageResponse?> FollowPatternsAsync(string key, CancellationToken cancellation)
+    {
+        var found = patterns.Find(key);
+        for (var step = 0; found is { Location: ['/', ..] location }; step++)
+        {
+            if (step == MaxPatternSteps || FormerUrl.ToKey(location) is not { } next)
+                return null;
+            if ((await ProbeAsync(next, cancellation)).Status != StatusCodes.Status404NotFound)
+                break;
+            var known = await FollowAsync(FormerUrl.ListCandidates(next), cancellation);
+            if ((known ?? patterns.Find(next)) is not { } further)
+                break;
+            found =
+                further.Location is not null && found.Status == StatusCodes.Status302Found
+                    ? further with
+                    {
+                        Status = found.Status,
+                    }
+                    : further;
+            if (known is not null)
+                break;
+        }
+        return found;
     }
 
     /// <summary>The URLs of a claim that are live, gone, or redirect to another page.</summary>
@@ -98,10 +173,7 @@ internal sealed class RedirectResolver(IReadModel model, SiteRecords records, Si
                 cancellation
             );
             var article = claims.MinBy(claim =>
-                (
-                    claim.Status != ArticleStatus.Published,
-                    claim.FormerUrls?.TakeWhile(url => FormerUrl.ToKey(url) != key).Count()
-                )
+                (claim.Status != ArticleStatus.Published, FormerUrl.RankClaim(claim, key))
             );
             if (article is not null)
                 return article.Status == ArticleStatus.Published

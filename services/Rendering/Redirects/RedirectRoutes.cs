@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Site;
+using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Rendering.Redirects;
 
@@ -15,6 +16,24 @@ internal static class RedirectRoutes
         pages.MapPost(UrlClaim.CheckPath, (UrlClaim claim, RedirectResolver resolver, CancellationToken cancellation) =>
             resolver.ListTakenAsync(claim, cancellation)
         );
+        pages.MapPost(UrlTarget.ListPath, ListTargetsAsync);
+    }
+
+    private static async Task<List<UrlTarget>> ListTargetsAsync(
+        string[] keys,
+        RedirectResolver resolver,
+        IOptions<SiteOptions> site,
+        CancellationToken cancellation
+    )
+    {
+        var targets = new List<UrlTarget>();
+        foreach (var key in keys)
+            targets.Add(
+                PageRoutes.FindSearchEdition(site.Value, key) is null
+                    ? await resolver.FindTargetAsync(key, cancellation)
+                    : new(key, null) { IsTaken = true }
+            );
+        return targets;
     }
 
     private static async ValueTask<object?> RedirectAsync(
@@ -38,6 +57,11 @@ internal static class RedirectRoutes
             page.Status == StatusCodes.Status404NotFound
                 ? await resolver.ResolveAsync(key, context.RequestAborted)
                 : await resolver.FollowAsync([key], context.RequestAborted);
+        // Archives come last, so that a section, a page or a redirect with a year as its name keeps its URL.
+        if (found is null && page.Status == StatusCodes.Status404NotFound)
+            found = await context
+                .RequestServices.GetRequiredService<ArchivePages>()
+                .FindAsync(key, context.Request.Query, context.RequestAborted);
         // The gateway learns of a withdrawal from this header too.
         return found is null ? page : found with { Article = found.Article ?? page.Article };
     }

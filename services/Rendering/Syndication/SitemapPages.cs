@@ -139,7 +139,13 @@ internal sealed partial class SitemapPages(
             }
         return
         [
-            .. found.UnionBy(staticPages.List().Select(page => (page.Path, Changed: page.Updated)), page => page.Path),
+            .. found.UnionBy(
+                staticPages
+                    .List()
+                    .Where(page => page.Stored is null or { NoIndex: null, CanonicalUrl: null })
+                    .Select(page => (page.Path, Changed: page.Updated)),
+                page => page.Path
+            ),
         ];
     }
 

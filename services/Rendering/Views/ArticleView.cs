@@ -27,7 +27,8 @@ internal static class ArticleView
         var leadsWithVideo = article.Videos.Count > 0 && article.Body.Length < TextOfVideo;
         var embeds = new EmbedView(
             strings,
-            [.. article.Pictures, .. article.Videos.Select(video => video.Still).OfType<Picture>()]
+            [.. article.Pictures, .. article.Videos.Select(video => video.Still).OfType<Picture>()],
+            context.Site.EmbedHosts
         );
         // The first picture leads. If a video leads and has no still of its own, it is shown in the player.
         var place =
@@ -57,6 +58,8 @@ internal static class ArticleView
             Strings = strings,
             Frames = embeds.Frames,
             Title = article.MetaTitle ?? article.Headline,
+            CanonicalUrl = article.CanonicalUrl,
+            NoIndex = article.NoIndex is true,
             Description = article.MetaDescription
                 ?? BodyView.Truncate(
                     article.Standfirst is { Length: > 0 } standfirst ? standfirst : BodyView.Excerpt(article.Body, 200),

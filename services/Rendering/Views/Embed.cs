@@ -21,6 +21,20 @@ internal sealed record Embed(string Provider, string Address, string Frame)
     /// <summary>A text rather than a film: it needs more height than width.</summary>
     public bool IsPost { get; init; }
 
+    /// <summary>A chart or a document: it needs height too, and may say how much.</summary>
+    public bool IsTall { get; init; }
+
+    /// <summary>The source that a Content-Security-Policy must allow.</summary>
+    public string Source { get; init; } = new Uri(Frame).GetLeftPart(UriPartial.Path);
+
+    /// <summary>The frame at an address of one of the hosts that the publication has added; otherwise null.</summary>
+    public static Embed? Find(string address, IEnumerable<string> hosts) =>
+        Uri.TryCreate(address, UriKind.Absolute, out var uri)
+        && uri is { Scheme: "https", IsDefaultPort: true, UserInfo: "" }
+        && hosts.Contains(uri.IdnHost, StringComparer.OrdinalIgnoreCase)
+            ? new(uri.Host, uri.AbsoluteUri, uri.AbsoluteUri) { IsTall = true, Source = $"https://{uri.IdnHost}/" }
+            : null;
+
     /// <summary>
     /// Recognises an address, of the page or of the frame. Null for all sites that are not known here: their frames are
     /// never shown.
@@ -83,10 +97,8 @@ internal sealed record Embed(string Provider, string Address, string Frame)
                 $"https://datawrapper.dwcdn.net/{id}/",
                 uri
             ),
-            ("flo.uri.sh", [var kind, var id, "embed"]) when IsId(kind) && IsNumber(id) => Chart(
-                "Flourish",
-                $"https://flo.uri.sh/{kind}/{id}/embed",
-                uri
+            ("flo.uri.sh", [var kind, var id, "embed"]) when IsId(kind) && IsNumber(id) => Flourish(
+                Chart("Flourish", $"https://flo.uri.sh/{kind}/{id}/embed", uri)
             ),
             ("x.com" or "twitter.com", [var name, "status", var id, ..]) when IsId(name) && IsNumber(id) => new(
                 "X",
@@ -251,7 +263,16 @@ internal sealed record Embed(string Provider, string Address, string Frame)
 
     // The author of a chart names its parameters, so all of them are kept.
     private static Embed Chart(string provider, string address, Uri uri) =>
-        new(provider, address + uri.Query + uri.Fragment, address + uri.Query + uri.Fragment);
+        new(provider, address + uri.Query + uri.Fragment, address + uri.Query + uri.Fragment) { IsTall = true };
+
+    // It tells its height only if it is asked to.
+    private static Embed Flourish(Embed chart) =>
+        FindParameter(new Uri(chart.Frame).Query, "auto") is null
+            ? chart with
+            {
+                Frame = Build(chart.Frame, ("auto", "1")),
+            }
+            : chart;
 
     // Only parameters that choose the content are kept. Others track readers or start a player.
     private static (string Name, string? Value) Keep(Uri uri, string name) =>

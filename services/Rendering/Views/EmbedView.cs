@@ -11,10 +11,12 @@ namespace Broadsheet.Rendering.Views;
 /// </summary>
 /// <param name="strings">Texts of the page.</param>
 /// <param name="stills">Pictures of the article and of its videos.</param>
-internal sealed partial class EmbedView(UiStrings strings, IReadOnlyList<Picture> stills)
+/// <param name="hosts">The hosts whose frames the publication has allowed, besides the known providers.</param>
+internal sealed partial class EmbedView(UiStrings strings, IReadOnlyList<Picture> stills, IEnumerable<string> hosts)
 {
     // A Content-Security-Policy with more would not fit in the headers that proxies accept. Further cards are links.
     private const int MaxFrames = 30;
+    private const string Mark = "▶ ";
 
     private readonly List<string> frames = [];
 
@@ -41,7 +43,7 @@ internal sealed partial class EmbedView(UiStrings strings, IReadOnlyList<Picture
     /// <summary>The button that shows a quoted post as its site does.</summary>
     public SafeHtml Button(Embed embed)
     {
-        var source = new Uri(embed.Frame).GetLeftPart(UriPartial.Path);
+        var source = embed.Source;
         if (!frames.Contains(source))
         {
             if (frames.Count == MaxFrames)
@@ -49,12 +51,12 @@ internal sealed partial class EmbedView(UiStrings strings, IReadOnlyList<Picture
             frames.Add(source);
         }
         return SafeHtml.Format(
-            $"<button type=\"button\"{SafeHtml.Attribute("class", embed.IsPost ? "quoted" : null)} name=\"{embed.Provider}\" data-frame=\"{embed.Frame}\"{PageLayout.LangAttributes(strings.Language)} hidden>{strings.LoadFrom.Replace("{provider}", embed.Provider, StringComparison.Ordinal)}</button>"
+            $"<button type=\"button\"{SafeHtml.Attribute("class", embed.IsPost || embed.IsTall ? "quoted" : null)} name=\"{embed.Provider}\" data-frame=\"{embed.Frame}\"{PageLayout.LangAttributes(strings.Language)} hidden>{strings.LoadFrom.Replace("{provider}", embed.Provider, StringComparison.Ordinal)}</button>"
         );
     }
 
     /// <summary>
-    /// Replaces a paragraph that is nothing but a link to something embedded; null if it is any other.
+    /// Replaces a paragraph that is nothing but links to something embedded; null if it is any other.
     /// </summary>
     /// <param name="body">The sanitised body.</param>
     /// <param name="start">Index behind the paragraph's start tag.</param>
@@ -65,20 +67,36 @@ internal sealed partial class EmbedView(UiStrings strings, IReadOnlyList<Picture
             || Link().Match(body, start) is not { Success: true } link
         )
             return null;
-        var (address, text) = (Decode(link.Groups[1]), Decode(link.Groups[2]));
+        var links = link.Groups[1]
+            .Captures.Zip(link.Groups[2].Captures, (address, text) => (Address: Decode(address), Text: Decode(text)))
+            .ToList();
+        // Frames that stood side by side share a paragraph. Links with words of their own are a sentence.
+        if (
+            links.Count > 1
+            && !links.TrueForAll(one =>
+                SafeUrl.RequireHttp(one.Address) is not null && one.Text.StartsWith(Mark, StringComparison.Ordinal)
+            )
+        )
+            return null;
+        var cards = links.ConvertAll(one => ToCard(one.Address, one.Text));
+        return cards[0].IsEmpty ? null : (SafeHtml.Join(cards), link.Index + link.Length);
+
+        static string Decode(Capture capture) => WebUtility.HtmlDecode(capture.Value);
+    }
+
+    private SafeHtml ToCard(string address, string text)
+    {
         // Ingestion marks links that stand for a frame or player in this way.
-        var isMarked = text.StartsWith("▶ ", StringComparison.Ordinal);
+        var isMarked = text.StartsWith(Mark, StringComparison.Ordinal);
         var title = isMarked ? text[2..] : text;
         // A frame without a title is called by its host.
         if (Uri.TryCreate(address, UriKind.Absolute, out var uri) && uri.Host.EndsWith(title, StringComparison.Ordinal))
             title = null;
-        if (Embed.Find(address) is { } embed)
-            return (Card(embed, title), link.Index + link.Length);
+        if ((Embed.Find(address) ?? (isMarked ? Embed.Find(address, hosts) : null)) is { } embed)
+            return Card(embed, title);
         return isMarked && SafeUrl.RequireHttp(address) is { } known
-            ? (Card(new Uri(known).Host, known, title, SafeHtml.None, SafeHtml.None), link.Index + link.Length)
-            : null;
-
-        static string Decode(Group group) => WebUtility.HtmlDecode(group.Value);
+            ? Card(new Uri(known).Host, known, title, SafeHtml.None, SafeHtml.None)
+            : SafeHtml.None;
     }
 
     private static SafeHtml Card(string provider, string address, string? title, SafeHtml still, SafeHtml button)
@@ -91,6 +109,10 @@ internal sealed partial class EmbedView(UiStrings strings, IReadOnlyList<Picture
         );
     }
 
-    [GeneratedRegex("\\G<a href=\"([^\"]*)\"[^<>]*>([^<>]*)</a></p>", RegexOptions.None, RegexTimeout.Milliseconds)]
+    [GeneratedRegex(
+        "\\G(?:<a href=\"([^\"]*)\"[^<>]*>([^<>]*)</a>(?: |<br>)*)+</p>",
+        RegexOptions.None,
+        RegexTimeout.Milliseconds
+    )]
     private static partial Regex Link();
 }

@@ -15,10 +15,15 @@ internal static class HousePageView
         new()
         {
             Strings = context.Strings,
-            Title = page.Title,
-            Description = page.Standfirst is { } summary
-                ? BodyView.Truncate(summary, DescriptionLength)
-                : BodyView.Excerpt(page.Body.ToString(), DescriptionLength),
+            Title = page.Stored?.MetaTitle ?? page.Title,
+            CanonicalUrl = page.Stored?.CanonicalUrl,
+            NoIndex = page.Stored?.NoIndex is true,
+            Description = page.Stored?.MetaDescription
+                ?? (
+                    page.Standfirst is { } summary
+                        ? BodyView.Truncate(summary, DescriptionLength)
+                        : BodyView.Excerpt(page.Body.ToString(), DescriptionLength)
+                ),
             Frames = page.Frames,
             Path = page.Path,
             Translations = FindTranslations(context, page),
@@ -37,7 +42,7 @@ internal static class HousePageView
     public static HousePage AddContent(HousePage page, StaticPage stored, SiteOptions site, bool isAlone)
     {
         var strings = page.Edition.Strings;
-        var embeds = isAlone ? new EmbedView(strings, stored.Pictures) : null;
+        var embeds = isAlone ? new EmbedView(strings, stored.Pictures, site.EmbedHosts) : null;
         var body = BodyView.Render(
             BodyView.WithRelativeLinks(stored.Body, site),
             strings,

@@ -68,7 +68,7 @@ internal static class ListView
                     number is null ? SafeHtml.None : SafeHtml.Format($"<p class=\"meta\">{number}</p>")
                 )}
                 </header>
-                {introduction}{Lead(leading, further, chosen > 0, context)}{Days(rest, list, context)}
+                {introduction}{Lead(leading, further, chosen > 0, context)}{Days(rest, list.Section is not null, context)}
                 {PageLinks(leaf.NewerAddress(list.Path), leaf.OlderAddress(list.Path), strings.Newer, strings.Older, strings)}
                 """
             ),
@@ -130,10 +130,11 @@ internal static class ListView
         );
     }
 
-    private static SafeHtml Days(List<Article> articles, ListPage list, PageContext context)
+    /// <summary>Rows of articles, under the headings of their days if those have several.</summary>
+    public static SafeHtml Days(IReadOnlyList<Article> articles, bool isSection, PageContext context)
     {
         var days = articles.GroupBy(article => context.Strings.FormatDay(article.FirstPublished)).ToList();
-        var section = list.Section is null ? CardParts.SectionBeside : CardParts.Headline;
+        var section = isSection ? CardParts.Headline : CardParts.SectionBeside;
         if (days.Count * FewestInDay <= articles.Count)
             return SafeHtml.Join(
                 days.Select(day => Rows(SafeHtml.Format($"<h2 class=\"day\">{day.Key}</h2>"), day, CardParts.Clock))

@@ -57,6 +57,9 @@ public sealed record ArchiveImport
     /// <summary>Number of the report's lines, by their kind.</summary>
     public IReadOnlyDictionary<string, int> Notes { get; init; } = new Dictionary<string, int>();
 
+    /// <summary>After a dry run, the names that hold the most posts for review.</summary>
+    public IReadOnlyList<ImportDoubt> Doubts { get; init; } = [];
+
     /// <summary>The counts in a few sentences, for a terminal or a text file.</summary>
     public string Summarize()
     {

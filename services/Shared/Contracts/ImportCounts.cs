@@ -20,7 +20,7 @@ public sealed record ImportCounts
     public int Topics { get; init; }
     public int Authors { get; init; }
 
-    /// <summary>Pictures, videos and audio files that the site can store.</summary>
+    /// <summary>Pictures, videos, audio files and documents that the site can store.</summary>
     public int Media { get; init; }
 
     /// <summary>Posts and pages that were added.</summary>

@@ -1,13 +1,16 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>A line of an import's report.</summary>
-/// <param name="Kind">One of exposed, lost, review, missing, changed and skipped.</param>
+/// <param name="Kind">One of exposed, url, lost, review, missing, changed and skipped.</param>
 /// <param name="Title">Headline of the post, or name of the file or term; null if it is about the whole export.</param>
 /// <param name="Text">One or two sentences.</param>
 public sealed record ImportNote(string Kind, string? Title, string Text)
 {
     /// <summary>A text is not public in the export, but readers of this site get it.</summary>
     public const string Exposed = "exposed";
+
+    /// <summary>An old URL does not lead to its post, page, list or file.</summary>
+    public const string Url = "url";
 
     /// <summary>Something does not move.</summary>
     public const string Lost = "lost";
@@ -25,7 +28,7 @@ public sealed record ImportNote(string Kind, string? Title, string Text)
     public const string Skipped = "skipped";
 
     /// <summary>All kinds, the most important first.</summary>
-    public static readonly IReadOnlyList<string> Kinds = [Exposed, Lost, Review, Missing, Changed, Skipped];
+    public static readonly IReadOnlyList<string> Kinds = [Exposed, Url, Lost, Review, Missing, Changed, Skipped];
 
     /// <summary>The note as a line of a text file.</summary>
     public string ToLine() => Title is null ? $"{Kind}: {Text}" : $"{Kind}: “{Title}”: {Text}";

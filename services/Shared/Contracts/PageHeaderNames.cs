@@ -18,6 +18,9 @@ public static class PageHeaderNames
     /// <summary>Frames of other sites that a reader can open on the page, for the Content-Security-Policy.</summary>
     public const string InlineFrames = "Inline-Frames";
 
+    /// <summary>Origins of the analytics on a reader's page, for the Content-Security-Policy.</summary>
+    public const string ScriptHosts = "Script-Hosts";
+
     /// <summary>In a service's request: asks for the state of a URL as JSON, apart from all redirect rules.</summary>
     public const string WithoutRedirects = "Without-Redirects";
 

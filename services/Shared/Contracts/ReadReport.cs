@@ -10,4 +10,8 @@ public sealed record ReadReport(
     long Total,
     IReadOnlyList<DayReadCount> Days,
     IReadOnlyList<ArticleReadCount>? Articles
-);
+)
+{
+    /// <summary>Where the readers of these days came from; null in the report of one article.</summary>
+    public VisitCounts? Visits { get; init; }
+}

@@ -18,6 +18,9 @@ public sealed record RedirectImportReport
     /// <summary>The rules that were not stored.</summary>
     public IReadOnlyList<RedirectNote> Rejected { get; init; } = [];
 
+    /// <summary>Names in the header of a CSV file that mean nothing here.</summary>
+    public IReadOnlyList<string> IgnoredColumns { get; init; } = [];
+
     /// <summary>Old URLs at which a live page answers. Only the first 200 rules of a file are checked.</summary>
     public IReadOnlyList<string> Shadowed { get; init; } = [];
 }

@@ -22,7 +22,10 @@ public static class SiteRecordKinds
     /// <summary>The only kind that is not kept in memory: an archive brings hundreds of thousands.</summary>
     public const string Redirect = "redirect";
 
+    /// <summary>A redirect whose old URL is a regular expression.</summary>
+    public const string RedirectPattern = "redirectPattern";
+
     /// <summary>The kinds that every process keeps in memory.</summary>
     public static IReadOnlyList<string> InMemory { get; } =
-    [Settings, Section, Topic, Author, Page, Front, Picture, ReusedSection];
+    [Settings, Section, Topic, Author, Page, Front, Picture, ReusedSection, RedirectPattern];
 }

@@ -34,7 +34,12 @@ public static partial class FormerUrl
     {
         var names = PageParameters.GetAlternateLookup<ReadOnlySpan<char>>();
         foreach (var pair in new QueryStringEnumerable(query))
-            if (!pair.EncodedValue.IsEmpty && names.Contains(pair.EncodedName.Span))
+            // WordPress names a month by m=202605, and Blogger marks links for phones by m=1.
+            if (
+                pair.EncodedName.Span is "m"
+                    ? pair.EncodedValue.Length >= 4
+                    : !pair.EncodedValue.IsEmpty && names.Contains(pair.EncodedName.Span)
+            )
                 return true;
         return false;
     }
@@ -88,6 +93,11 @@ public static partial class FormerUrl
             .Where(candidate => candidate != "/")
             .Distinct();
     }
+
+    /// <summary>Of the articles that had a URL, the lowest gets it: a permalink before a former slug, then the newest.</summary>
+    public static long RankClaim(Article article, string key) =>
+        ((long)(article.FormerUrls ?? []).TakeWhile(url => ToKey(url) != key).Count() << 50)
+        - article.FirstPublished.ToUnixTimeMilliseconds();
 
     /// <summary>The former URLs of an article without hosts and repetitions; null if there are none.</summary>
     /// <param name="urls">Paths or http(s) URLs.</param>

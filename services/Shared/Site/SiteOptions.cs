@@ -25,6 +25,16 @@ public sealed partial class SiteOptions : IValidatableObject
     }
 
     /// <summary>
+    /// URL of the newsroom and the operators' pages, if they have a host name of their own: scheme and host. Scripts of
+    /// other sites are allowed on readers' pages only then.
+    /// </summary>
+    public string? NewsroomAddress
+    {
+        get;
+        set => field = string.IsNullOrWhiteSpace(value) ? null : value;
+    }
+
+    /// <summary>
     /// Port of this machine at which readers reach the site. Used until <see cref="Address"/> is set.
     /// </summary>
     [Range(1, 65_535)]
@@ -120,6 +130,24 @@ public sealed partial class SiteOptions : IValidatableObject
     /// </summary>
     public Dictionary<string, Dictionary<string, string>> InterfaceText { get; set; } = [];
 
+    /// <summary>The text of <c>/ads.txt</c>, which names the sellers of the site's advertising.</summary>
+    public string? AdsTxt { get; set; }
+
+    /// <summary>The <c>meta</c> tags by which other services verify the owner. They stand on home pages.</summary>
+    public string? Verification { get; set; }
+
+    /// <summary>Small text files at the root of the site, each with <c>Name</c> and <c>Content</c>.</summary>
+    public List<RootFileOptions> Files { get; set; } = [];
+
+    /// <summary>Further hosts whose frames readers can load in articles and pages.</summary>
+    public List<string> EmbedHosts { get; set; } = [];
+
+    /// <summary>The <c>script</c> elements of an analytics service. They are used only with a <c>NewsroomAddress</c>.</summary>
+    public string? Analytics { get; set; }
+
+    /// <summary>Further hosts that those scripts may call, such as <c>*.example.org</c>.</summary>
+    public List<string> AnalyticsHosts { get; set; } = [];
+
     internal (SitePicture? Logo, SitePicture? Icon) Uploads { get; set; }
 
     internal IReadOnlyList<string> FormerNames { get; set; } = [];
@@ -159,6 +187,9 @@ public sealed partial class SiteOptions : IValidatableObject
 
     /// <summary>The absolute address of a path below the site.</summary>
     public string AddressOf(string path) => Address.TrimEnd('/') + path;
+
+    /// <summary>The absolute address of a path of the newsroom or the operators' pages.</summary>
+    public string NewsroomAddressOf(string path) => (NewsroomAddress ?? Address).TrimEnd('/') + path;
 
     /// <summary>
     /// The edition for articles in a language. Null for the first edition, which also takes languages without one.
@@ -250,6 +281,24 @@ public sealed partial class SiteOptions : IValidatableObject
                     $"'{mirror}' in Site:Mirrors has the host of Site:Address; name only other hosts.",
                     [nameof(Mirrors)]
                 );
+        if (OutsideServices.FindProblem(SiteSettings.FromOptions(this)) is { } outside)
+            yield return new(outside);
+        // Browsers share cookies among the ports of a host.
+        if (
+            NewsroomAddress is not null
+            && (
+                !Uri.TryCreate(NewsroomAddress, UriKind.Absolute, out var newsroom)
+                || newsroom is not { Scheme: "http" or "https", PathAndQuery: "/", UserInfo: "" }
+                || Mirrors
+                    .Append(Address)
+                    .Any(other =>
+                        Uri.TryCreate(other, UriKind.Absolute, out var url) && HostOf(url) == HostOf(newsroom)
+                    )
+            )
+        )
+            yield return new(
+                "NewsroomAddress: give a URL like https://desk.news.example, whose host name is not the site's or a mirror's."
+            );
         if (!TimeZoneInfo.TryFindSystemTimeZoneById(TimeZone, out _))
             yield return new($"TimeZone: there is no {TimeZone}; give a name like Europe/Paris.");
     }

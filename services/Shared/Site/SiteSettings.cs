@@ -54,6 +54,24 @@ public sealed record SiteSettings
     /// <summary>The publication's own interface text for readers, by language and key.</summary>
     public Dictionary<string, Dictionary<string, string>>? InterfaceText { get; init; }
 
+    /// <summary>The text of <c>/ads.txt</c>, which names the sellers of the site's advertising.</summary>
+    public string? AdsTxt { get; init; }
+
+    /// <summary>The <c>meta</c> tags by which other services verify the owner. They stand on home pages.</summary>
+    public string? Verification { get; init; }
+
+    /// <summary>Small text files at the root of the site, each with <c>Name</c> and <c>Content</c>.</summary>
+    public IReadOnlyList<RootFileOptions>? Files { get; init; }
+
+    /// <summary>Further hosts whose frames readers can load in articles and pages.</summary>
+    public IReadOnlyList<string>? EmbedHosts { get; init; }
+
+    /// <summary>The <c>script</c> elements of an analytics service. They are used only with a <c>NewsroomAddress</c>.</summary>
+    public string? Analytics { get; init; }
+
+    /// <summary>Further hosts that those scripts may call, such as <c>*.example.org</c>.</summary>
+    public IReadOnlyList<string>? AnalyticsHosts { get; init; }
+
     /// <summary>The values of options, none of them null.</summary>
     public static SiteSettings FromOptions(SiteOptions site) =>
         new()
@@ -74,5 +92,11 @@ public sealed record SiteSettings
             Links = site.Links,
             AiTraining = site.AiTraining,
             InterfaceText = site.InterfaceText,
+            AdsTxt = site.AdsTxt ?? "",
+            Verification = site.Verification ?? "",
+            Files = site.Files,
+            EmbedHosts = site.EmbedHosts,
+            Analytics = site.Analytics ?? "",
+            AnalyticsHosts = site.AnalyticsHosts,
         };
 }

@@ -37,6 +37,18 @@ public sealed record StaticPage
     /// <summary>Its place in the footer; lower numbers come first.</summary>
     public int Order { get; init; }
 
+    /// <summary>The title for search engines and link previews, if it is not the heading.</summary>
+    public string? MetaTitle { get; init; }
+
+    /// <summary>The description for search engines and link previews, if it is not the standfirst.</summary>
+    public string? MetaDescription { get; init; }
+
+    /// <summary>The URL that search engines should prefer to its own.</summary>
+    public string? CanonicalUrl { get; init; }
+
+    /// <summary>Whether search engines should leave it out.</summary>
+    public bool? NoIndex { get; init; }
+
     /// <summary>Old URLs of a draft. They become redirects when it is published, and reveal nothing before.</summary>
     public IReadOnlyList<string>? FormerUrls { get; init; }
 

@@ -44,6 +44,12 @@ public sealed record StoredSettings(SiteSettings Values)
         site.Rights = ChooseText(values.Rights, site.Rights);
         site.AiTraining = values.AiTraining ?? site.AiTraining;
         site.InterfaceText = values.InterfaceText ?? site.InterfaceText;
+        site.AdsTxt = ChooseText(values.AdsTxt, site.AdsTxt);
+        site.Verification = ChooseText(values.Verification, site.Verification);
+        site.Files = values.Files?.ToList() ?? site.Files;
+        site.EmbedHosts = values.EmbedHosts?.ToList() ?? site.EmbedHosts;
+        site.Analytics = ChooseText(values.Analytics, site.Analytics);
+        site.AnalyticsHosts = values.AnalyticsHosts?.ToList() ?? site.AnalyticsHosts;
         site.Menu = values.Menu?.Select(CopyLink).ToList() ?? site.Menu;
         site.Links = values.Links?.Select(CopyLink).ToList() ?? site.Links;
         site.Uploads = (values.Logo is null ? null : Logo, values.Icon is null ? null : Icon);

@@ -47,6 +47,31 @@ public sealed class PageDraftTests(OneProcessSite site) : IClassFixture<OneProce
     }
 
     [Fact]
+    public async Task The_fields_for_search_engines_are_shown_in_the_draft_and_can_be_cleared()
+    {
+        await OpenAsync();
+        await PatchAsync(new { metaTitle = "Who we are", noIndex = true });
+        var draft = await OpenAsync(isNew: false);
+        Assert.Contains("Who we are", (await draft.SendAsync("GET"))["article"]);
+
+        await draft.SendAsync(
+            "PUT /article",
+            new
+            {
+                headline = "Team",
+                body = "<p>Four.</p>",
+                slug = path,
+                metaDescription = "The four of us",
+            }
+        );
+        await draft.PublishAsync();
+
+        var page = await site.Reader.GetStringAsync("/" + path);
+        Assert.Contains("content=\"The four of us\"", page);
+        Assert.DoesNotMatch("Who we are|noindex", page);
+    }
+
+    [Fact]
     public async Task Another_change_of_the_page_is_taken_in_kept_or_asked_about()
     {
         var draft = await OpenAsync();

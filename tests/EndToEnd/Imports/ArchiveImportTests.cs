@@ -38,7 +38,7 @@ public abstract class ArchiveImportTests(TestSite site) : WebServerTestBase(site
             export.Attachment(11, "0.webp"),
             export.Attachment(12, "1.webp"),
             export.Attachment(13, "gone.webp"),
-            export.Attachment(14, "minutes.pdf")
+            export.Attachment(14, "minutes.zip")
         );
         var id = await site.UploadExportAsync(file, "?dryRun=true");
 
@@ -47,7 +47,7 @@ public abstract class ArchiveImportTests(TestSite site) : WebServerTestBase(site
         var hasNewsroom = site is not HostedDistributedSite;
         Assert.Equal((3, 1, 2), (counts.Published, counts.Scheduled, counts.Pages));
         Assert.Equal(hasNewsroom ? (1, 1) : (0, 2), (counts.Drafts, counts.Review));
-        Assert.Matches("lost: .*minutes.pdf", await site.ReadReportAsync(id));
+        Assert.Matches("lost: .*minutes.zip", await site.ReadReportAsync(id));
         Assert.Contains("review: “Private", await site.ReadReportAsync(id));
         Assert.Empty(await site.ListArticlesAsync(export, "published"));
         Assert.Empty(await site.ListArticlesAsync(export, "review"));
@@ -173,7 +173,11 @@ public abstract class ArchiveImportTests(TestSite site) : WebServerTestBase(site
         var report = await site.ReadReportAsync(id);
         Assert.Equal(
             ["exposed: “Binned", "exposed: “Closed", "exposed: “Rates", "review: “Down", "review: “Private"],
-            report.Split('\n').Select(line => line.Split(" " + export.Run)[0]).Order()
+            report
+                .Split('\n')
+                .Where(line => line.Split(':')[0] is "exposed" or "review")
+                .Select(line => line.Split(" " + export.Run)[0])
+                .Order()
         );
         Assert.Contains($"readers get it at {await site.WaitForPathAsync(articles["Closed"])}.", report);
 

@@ -15,6 +15,9 @@ public sealed class TestExport(string origin)
 
     public string Origin => origin;
 
+    /// <summary>Added to the ids of its items, so that their short links are its own.</summary>
+    public int FirstId { get; init; }
+
     /// <summary>A small picture; each number gives another.</summary>
     public static byte[] GetPicture(int number) =>
         File.ReadAllBytes(
@@ -35,13 +38,17 @@ public sealed class TestExport(string origin)
         string status = "publish",
         string type = "post",
         DateTime? time = null,
-        string more = ""
+        string more = "",
+        string? slug = null
     ) =>
         $"""
-            <item><title>{title} {Run}</title><link>{origin}{GetPermalink(id)}</link><dc:creator>editor</dc:creator>
+            <item><title>{title} {Run}</title><link>{origin}{(
+                slug is null ? GetPermalink(id) : $"/{slug}/"
+            )}</link><dc:creator>editor</dc:creator>
             <guid isPermaLink="false">{origin}/{Run}/?p={id}</guid>
             <content:encoded><![CDATA[{body ?? $"<p>Report number {id}.</p>"}]]></content:encoded>
-            <wp:post_id>{id}</wp:post_id><wp:post_name>{Run}-{id}</wp:post_name><wp:status>{status}</wp:status>
+            <wp:post_id>{FirstId + id}</wp:post_id><wp:post_name>{slug
+                ?? $"{Run}-{id}"}</wp:post_name><wp:status>{status}</wp:status>
             <wp:post_date>{time ?? new DateTime(2012, 5, 4):yyyy-MM-dd HH:mm:ss}</wp:post_date>
             <wp:post_date_gmt>{time ?? new DateTime(2012, 5, 4):yyyy-MM-dd HH:mm:ss}</wp:post_date_gmt>
             <wp:post_type>{type}</wp:post_type><category domain="category" nicename="rowing-{Run}">Rowing</category>

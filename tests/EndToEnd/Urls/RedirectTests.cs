@@ -12,6 +12,64 @@ public abstract class RedirectTests(TestSite site)
     private readonly int number = Random.Shared.Next(1_000, int.MaxValue);
 
     [Fact]
+    public async Task Patterns_apply_in_the_order_of_their_file_and_only_where_nothing_else_does()
+    {
+        var story = new TestStory(site);
+        await story.PostAsync(new { formerUrls = new[] { $"/{name}/kept" } });
+        var file = $"""
+            301:
+              ^/{name}/(\d+)/(.*)/$: /{name}/$2
+              ^/{name}/loop(.*): /{name}/loop/x$1
+              ^/{name}/([^/]+)/?$: https://old.example/$1
+              ^/{name}/rule/?$: /latest
+              ^/{name}-all(.*): /$1
+            """;
+
+        await site.CallAsync(200, $"POST {Api}/csv", file, type: "text/yaml");
+
+        await site.ExpectAsync(
+            "301 https://old.example/%C3%BC",
+            $"/{name}/%C3%BC/",
+            $"/{name}/2020/%C3%BC?utm_source=a"
+        );
+        await site.ExpectAsync("301 " + await site.WaitForPathAsync(story.Id), $"/{name}/kept", $"/{name}/2020/kept/");
+        await site.ExpectAsync("301 /latest", $"/{name}/rule");
+        await site.ExpectAsync("301 /other.example", $"/{name}-all/other.example");
+        await site.ExpectAsync("404", $"/{name}/loop");
+        Assert.Matches(
+            $"(?s){name}/\\(\\\\d.*{name}/loop.*{name}-all",
+            await site.Operator.GetStringAsync(Api + "/csv")
+        );
+        var id = (await site.CallAsync(200, $"GET {Api}?q={name}-all"))["redirects.0.id"];
+        await site.CallAsync(204, $"DELETE {Api}/{id}");
+        await site.ExpectAsync("404", $"/{name}-all/other.example");
+    }
+
+    [Fact]
+    public async Task Old_sitemaps_and_archives_lead_to_this_sites_and_a_rule_keeps_its_year()
+    {
+        var story = new TestStory(site);
+        await site.CallAsync(201, $"POST {Api}", new { from = "/1987", to = "/latest" });
+        await story.PostAsync(new { firstPublished = "1987-05-04T12:00:00Z" });
+
+        await site.ExpectAsync("301 /1987/05", "/1987/05/", "/?m=198705", "/1987/05/page/2/", "/date/1987/5");
+        await site.ExpectAsync(
+            "301 /sitemap.xml",
+            "/sitemap_index.xml",
+            "/wp-sitemap.xml",
+            "/post-sitemap2.xml",
+            "/sitemap-posts.xml"
+        );
+        await site.ExpectAsync("301 /latest", "/1987");
+        await site.ExpectAsync("404", "/1987/06", "/1987/02/30", "/1987/05?page=2");
+        await site.ExpectAsync("200", "/?m=1");
+        Assert.Matches($"(?s)<h1>May 1987</h1>.*href=\"/1987/05/04\".*{story.Id}", await site.GetTextAsync("/1987/05"));
+        await site.ExpectTextAsync("/1987/05/04", story.Id);
+        await story.SendAsync("POST /kill", new { reason = "Libel" });
+        await site.ExpectAsync("404", "/1987/05/04");
+    }
+
+    [Fact]
     public async Task Former_urls_lead_to_the_article_in_one_step_through_all_its_changes()
     {
         var (story, permalink, shortLink) = (new TestStory(site), $"/2023/05/{name}/", $"/?p={number}");

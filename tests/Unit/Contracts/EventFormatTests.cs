@@ -372,6 +372,12 @@ public sealed class EventFormatTests
                         Day = new(2026, 5, 3),
                         Total = 9,
                         Requests = new Dictionary<string, long> { [Article.Id] = 7 },
+                        Visits = new(
+                            5,
+                            2,
+                            new Dictionary<string, long> { ["search.example"] = 3 },
+                            new Dictionary<string, long> { ["letter"] = 1 }
+                        ),
                     },
                 ],
             },

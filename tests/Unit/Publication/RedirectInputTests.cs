@@ -81,14 +81,14 @@ public sealed class RedirectInputTests
                 To = "/c",
                 Status = 302,
             },
-            Assert.Single(RedirectCsv.Read(file).Value!)
+            Assert.Single(RedirectFile.Read(file).Value!.Rules)
         );
 
     [Theory]
     [InlineData("/a,/b\n\"/c,/d\n", "Line 2")]
     [InlineData("from,to\n", "no redirects")]
     public void An_unreadable_csv_file_is_rejected(string file, string words) =>
-        Assert.Contains(words, RedirectCsv.Read(file).Problem?.Detail);
+        Assert.Contains(words, RedirectFile.Read(file).Problem?.Detail);
 
     [Theory]
     [InlineData("/About Us/Team/", null, "about-us/team")]

@@ -2,6 +2,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Gateway.Responses;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Views;
+using Broadsheet.Text.Html;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Rendering;
@@ -88,7 +89,7 @@ public sealed class EmbedTests
     [InlineData(
         "https://flo.uri.sh/story/5/embed#slide-2",
         "https://flo.uri.sh/story/5/embed#slide-2",
-        "https://flo.uri.sh/story/5/embed#slide-2"
+        "https://flo.uri.sh/story/5/embed?auto=1#slide-2"
     )]
     [InlineData("https://www.youtube.com/embed/videoseries", null, null)]
     public void Link_and_frame_keep_the_parameters_that_choose_the_content(string given, string? link, string? frame) =>
@@ -111,7 +112,7 @@ public sealed class EmbedTests
             Width = 480,
             Height = 360,
         };
-        var embeds = new EmbedView(English, [still]);
+        var embeds = new EmbedView(English, [still], []);
         var html = Render(
             "<p>Before.</p><p><a href=\"https://www.youtube.com/embed/dQw4w9WgXcQ\">▶ The fall</a></p><p>After.</p>",
             embeds
@@ -135,7 +136,7 @@ public sealed class EmbedTests
     {
         const string Quote =
             "<blockquote><p>Words. <a href=\"https://t.co/x\">pic</a></p><p>— A (@a) <a href=\"https://twitter.com/a/status/20\">May 1</a></p>";
-        var embeds = new EmbedView(English, []);
+        var embeds = new EmbedView(English, [], []);
         var html = Render($"{Quote}</blockquote><blockquote><p>A plain quotation.</p></blockquote>", embeds);
         Assert.StartsWith(Quote + "<button type=\"button\" class=\"quoted\" name=\"X\"", html);
         Assert.EndsWith("</button></blockquote><blockquote><p>A plain quotation.</p></blockquote>", html);
@@ -145,7 +146,7 @@ public sealed class EmbedTests
     [Fact]
     public void Frames_of_other_sites_and_links_in_sentences_stay_links()
     {
-        var embeds = new EmbedView(English, []);
+        var embeds = new EmbedView(English, [], []);
         Assert.Equal(
             "<figure class=\"embed\"><p><b>player.example</b> <a href=\"https://player.example/7\" rel=\"external noopener\" dir=\"auto\">player.example/7</a></p></figure>",
             Render("<p><a href=\"https://player.example/7\">▶ player.example</a></p>", embeds)
@@ -176,4 +177,38 @@ public sealed class EmbedTests
 
     private static string Render(string body, EmbedView embeds) =>
         BodyView.Render(body, English, [], "en", embeds).ToString();
+
+    [Theory]
+    [InlineData(
+        "<iframe src='https://datawrapper.dwcdn.net/aB1/2/'></iframe>\n<iframe src='https://docs.example/a,b'></iframe>",
+        2,
+        "https://datawrapper.dwcdn.net/aB1/2/ https://docs.example/"
+    )]
+    [InlineData(
+        "<iframe src='https://other.example/a'></iframe><br><iframe src='http://docs.example/a'></iframe>",
+        2,
+        ""
+    )]
+    [InlineData("<p><a href='https://youtu.be/abc'>This</a> <a href='https://youtu.be/def'>film</a></p>", 0, "")]
+    [InlineData("<p><a href='https://docs.example/a'>A mere link</a></p>", 0, "")]
+    public void Each_frame_has_a_card_and_those_of_added_hosts_can_be_loaded(string html, int cards, string frames)
+    {
+        var embeds = new EmbedView(English, [], ["docs.example"]);
+
+        var page = BodyView.Render(HtmlCleaner.Clean(html, null).Value!.Html, English, [], embeds: embeds).ToString();
+
+        Assert.Equal(
+            (cards, frames),
+            (page.AsSpan().Count("<figure class=\"embed\">"), string.Join(' ', embeds.Frames))
+        );
+    }
+
+    [Theory]
+    [InlineData("noopener Sponsored nofollow", " rel=\"sponsored nofollow\"")]
+    [InlineData("noopener", "")]
+    public void A_paid_link_keeps_its_marks(string given, string kept) =>
+        Assert.Equal(
+            $"<p><a href=\"https://a.example/\"{kept}>Shop</a></p>",
+            HtmlCleaner.Clean($"<a rel='{given}' href='https://a.example/'>Shop</a>", null).Value!.Html
+        );
 }

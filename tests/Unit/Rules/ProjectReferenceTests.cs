@@ -17,7 +17,7 @@ public sealed class ProjectReferenceTests
     {
         ["services/Shared/Contracts"] = ("", ""),
         ["services/Shared/Text"] = ("Contracts", "AngleSharp DiffPlex HtmlSanitizer"),
-        ["services/Shared/Formats"] = ("Contracts Text", "AngleSharp MimeKit UTF.Unknown"),
+        ["services/Shared/Formats"] = ("Contracts Text", "AngleSharp MimeKit UTF.Unknown YamlDotNet"),
         ["services/Shared/Imaging"] = ("", "$(NativeVips) NetVips"),
         ["services/Shared/S3"] = ("Contracts", "AWSSDK.S3 AWSSDK.SecurityToken"),
         ["services/Shared/Hosting"] = (

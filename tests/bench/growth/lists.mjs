@@ -41,6 +41,9 @@ const pages = [
     page(`${name}, oldest page`, () => `${path}?page=1`),
   ]),
   page('feed, middle page', site => `/news/feed.xml?page=${Math.floor(site.count / 7 / 30 / 2)}`, '<item>'),
+  ...[['year', 4], ['month', 7], ['day', 10]].map(([name, length]) =>
+    page(`archive of a ${name}`, () => '/' + daysAgo(45).slice(0, length).replaceAll('-', '/')),
+  ),
   page('sitemap index', () => '/sitemap.xml', '<sitemap>'),
   page('sitemap of a month', () => `/sitemap-${daysAgo(45).slice(0, 7)}-3.xml`, '<url>'),
 ];

@@ -84,6 +84,10 @@ internal sealed class PagePublisher(
             Standfirst = Read("standfirst"),
             Body = Read("body"),
             Language = Read("language"),
+            MetaTitle = Read("metaTitle"),
+            MetaDescription = Read("metaDescription"),
+            CanonicalUrl = Read("canonicalUrl"),
+            NoIndex = patch.ContainsKey("noIndex") ? patch["noIndex"]?.GetValueKind() is JsonValueKind.True : null,
             Pictures = patch.ContainsKey("pictures")
                 ? patch["pictures"].Deserialize<List<Picture>>(JsonDefaults.Options) ?? []
                 : null,

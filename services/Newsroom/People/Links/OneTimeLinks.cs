@@ -28,7 +28,7 @@ internal sealed class OneTimeLinks(DocumentCollection<OneTimeLink> links, IOptio
         };
         await links.SetAsync(link, default);
         // Traces record the path of a request, but not the values of its query.
-        return new(site.Value.AddressOf("/newsroom/join?token=" + token), expires);
+        return new(site.Value.NewsroomAddressOf("/newsroom/join?token=" + token), expires);
     }
 
     public async Task<OneTimeLink?> FindAsync(string token) =>

@@ -1,5 +1,7 @@
 using Broadsheet.Contracts;
+using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
+using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Newsroom.People.Sessions;
 
@@ -12,15 +14,18 @@ internal sealed class SessionManager(
     DocumentCollection<Person> people,
     PeopleDirectory directory,
     HttpContext context,
+    IOptions<SiteOptions> site,
     TimeProvider time
 )
 {
-    private const string Cookie = "newsroom-session";
     private const int MaxUserAgent = 300;
 
     private static readonly TimeSpan IdleLimit = TimeSpan.FromDays(14);
     private static readonly TimeSpan Lifetime = TimeSpan.FromDays(90);
     private static readonly TimeSpan LastSeenPrecision = TimeSpan.FromMinutes(5);
+
+    // Browsers keep the cookies from before the newsroom got its own host, where readers' scripts could use them.
+    private string Cookie => site.Value.NewsroomAddress is null ? "newsroom-session" : "newsroom-host-session";
 
     /// <summary>The options of the newsroom's cookies. Their path keeps them away from readers' pages.</summary>
     public static CookieOptions CreateCookieOptions(HttpContext context, TimeSpan? maxAge) =>

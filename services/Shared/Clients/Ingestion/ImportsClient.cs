@@ -18,16 +18,20 @@ public sealed class ImportsClient(IngestionClient api)
         string? name,
         string? siteUrl,
         string? harmless,
+        string? routes,
         string? upload
     ) =>
         api.Within(UploadTimeout)
             .PostAsync<ArchiveImport>(
-                $"/api/imports?dryRun=true{name:name}{siteUrl:siteUrl}{harmless:harmless}{upload:upload}",
+                $"/api/imports?dryRun=true{name:name}{siteUrl:siteUrl}{harmless:harmless}{routes:routes}{upload:upload}",
                 new StreamContent(file)
             );
 
     public Task<Result<ArchiveImport>> StartAsync(string id, bool downloadsMedia) =>
         api.PostAsync<ArchiveImport>($"/api/imports/{id}/start{downloadsMedia:download}");
+
+    public Task<Result<ArchiveImport>> AllowAsync(string id, string names) =>
+        api.PostAsync<ArchiveImport>($"/api/imports/{id}/harmless{names:names}");
 
     public Task<Result<ArchiveImport>> CancelAsync(string id) =>
         api.PostAsync<ArchiveImport>($"/api/imports/{id}/cancel");

@@ -32,6 +32,18 @@ public sealed record PageRequest
     /// <summary>Its place in the footer; lower numbers come first. A new page is the last.</summary>
     public int? Order { get; init; }
 
+    /// <summary>The title for search engines and link previews, if it is not the heading.</summary>
+    public string? MetaTitle { get; init; }
+
+    /// <summary>The description for search engines and link previews, if it is not the standfirst.</summary>
+    public string? MetaDescription { get; init; }
+
+    /// <summary>The URL that search engines should prefer to its own.</summary>
+    public string? CanonicalUrl { get; init; }
+
+    /// <summary>Whether search engines should leave it out.</summary>
+    public bool? NoIndex { get; init; }
+
     /// <summary>Old URLs. Those without a redirect get one to the page, as soon as it is published.</summary>
     public IReadOnlyList<string>? FormerUrls { get; init; }
 }

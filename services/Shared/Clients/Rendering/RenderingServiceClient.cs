@@ -83,6 +83,10 @@ public sealed class RenderingServiceClient(IHttpClientFactory clients)
     public Task<Result<UrlState>> FindStateAsync(string path, CancellationToken cancellation) =>
         SendAsync<UrlState>(CreateGet(path, PageHeaderNames.WithoutRedirects), cancellation);
 
+    /// <summary>The places to which some keys of <see cref="FormerUrl"/> lead, in their order.</summary>
+    public Task<Result<List<UrlTarget>>> ListTargetsAsync(IReadOnlyList<string> keys, CancellationToken cancellation) =>
+        PostAsync<List<UrlTarget>>(UrlTarget.ListPath, keys, cancellation);
+
     /// <summary>The URLs of a claim that another page has or had.</summary>
     public Task<Result<List<string>>> ListTakenAsync(UrlClaim claim, CancellationToken cancellation) =>
         PostAsync<List<string>>(UrlClaim.CheckPath, claim, cancellation);

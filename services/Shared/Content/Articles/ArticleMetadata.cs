@@ -23,22 +23,15 @@ public static class ArticleMetadata
             yield return ("translationOf", "Give the id and the version of an article.");
     }
 
-    /// <summary>The article with the usable fields of a draft. <paramref name="changes"/> names the others.</summary>
-    internal static Article AddTo(Article article, ArticleDraft draft, List<string>? changes)
+    /// <summary>The draft with its fields for search engines cleaned. Static pages have these too.</summary>
+    public static ArticleDraft Clean(ArticleDraft draft, List<string>? changes)
     {
-        changes?.AddRange(ListFaults(draft).Select(fault => $"{fault.Field}: ignored. {fault.Remedy}"));
-        return article with
+        return draft with
         {
             MetaTitle = Cut("metaTitle", draft.MetaTitle, MaxTitle),
             MetaDescription = Cut("metaDescription", draft.MetaDescription, MaxDescription),
-            SharePicture =
-                draft.SharePicture is { } picture && Rendition.IsMediumId(picture.MediaId)
-                    ? new() { MediaId = picture.MediaId, Alt = PlainText.ToLine(picture.Alt, MaxAlt) }
-                    : null,
             CanonicalUrl = WebAddress.Resolve(draft.CanonicalUrl)?.AbsoluteUri,
             NoIndex = draft.NoIndex is true ? true : null,
-            UnpublishAt = draft.UnpublishAt?.TruncateToMilliseconds(),
-            TranslationOf = draft.TranslationOf is { } original && IsValid(original) ? original : null,
         };
 
         string? Cut(string field, string? text, int length)
@@ -47,6 +40,26 @@ public static class ArticleMetadata
                 changes?.Add($"{field}: cut to {length} characters.");
             return PlainText.ToLine(text, length);
         }
+    }
+
+    /// <summary>The article with the usable fields of a draft. <paramref name="changes"/> names the others.</summary>
+    internal static Article AddTo(Article article, ArticleDraft draft, List<string>? changes)
+    {
+        changes?.AddRange(ListFaults(draft).Select(fault => $"{fault.Field}: ignored. {fault.Remedy}"));
+        draft = Clean(draft, changes);
+        return article with
+        {
+            MetaTitle = draft.MetaTitle,
+            MetaDescription = draft.MetaDescription,
+            CanonicalUrl = draft.CanonicalUrl,
+            NoIndex = draft.NoIndex,
+            SharePicture =
+                draft.SharePicture is { } picture && Rendition.IsMediumId(picture.MediaId)
+                    ? new() { MediaId = picture.MediaId, Alt = PlainText.ToLine(picture.Alt, MaxAlt) }
+                    : null,
+            UnpublishAt = draft.UnpublishAt?.TruncateToMilliseconds(),
+            TranslationOf = draft.TranslationOf is { } original && IsValid(original) ? original : null,
+        };
     }
 
     private static bool IsValid(OriginalLink original) =>

@@ -35,6 +35,9 @@ public abstract partial class Archive
         return DetectText(new ArchiveFile(stream).ReadHead());
     }
 
+    /// <summary>The media type of a file by its extension; null if it is unknown.</summary>
+    public static string? GetMediaType(string url) => ArchiveUrl.GetMediaType(url);
+
     /// <summary>Checks and indexes a file. The problem of a truncated or malformed one names the line.</summary>
     /// <param name="stream">A seekable stream. It must stay open and unchanged while entries are read.</param>
     /// <param name="options">Facts that the export may lack.</param>
@@ -87,6 +90,9 @@ public abstract partial class Archive
     /// </summary>
     public abstract ArchivePost? FindPost(string url);
 
+    /// <summary>Adds an attachment that another file of the same export had. No entry may be read meanwhile.</summary>
+    public virtual void AddAttachment(long id, ArchiveAttachment attachment) { }
+
     /// <summary>URLs at which a file may be found, the best quality first. They include the given one.</summary>
     public abstract IReadOnlyList<string> ListSources(string mediaUrl);
 
@@ -114,7 +120,16 @@ public abstract partial class Archive
     private protected abstract ArchiveAttachment ReadAttachment(int place);
 
     /// <summary>Reads one of the pages and posts, pages first.</summary>
-    private protected abstract ArchivePost ReadPost(int place);
+    private protected abstract ArchivePost ReadPost(int place, IEnumerable<string> harmlessNames);
+
+    // The file is not kept, so the other outcome of a doubt is made now.
+    private ArchivePost ReadPost(int place) =>
+        ReadPost(place, []) is var post && post is { State: ArchiveState.Review, UnknownNames.Count: > 0 }
+            ? post with
+            {
+                IfHarmless = ReadPost(place, post.UnknownNames.Select(unknown => unknown.Name)),
+            }
+            : post;
 
     [GeneratedRegex(@"<[\w-]{1,30}:wxr_version\s*>", RegexOptions.None, RegexTimeout.Milliseconds)]
     private static partial Regex WxrVersion();

@@ -18,4 +18,7 @@ public sealed record ArchiveAttachment : ArchiveEntry
     public string? Credit { get; init; }
 
     public DateTimeOffset? Uploaded { get; init; }
+
+    /// <summary>Whether it was uploaded to a post that is not published, or that this file of the export lacks.</summary>
+    public bool MayBePrivate { get; init; }
 }

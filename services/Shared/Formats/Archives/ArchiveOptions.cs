@@ -1,3 +1,5 @@
+using Broadsheet.Formats.Archives.Ghost;
+
 namespace Broadsheet.Formats.Archives;
 
 /// <summary>Facts about the old site that its export may lack.</summary>
@@ -5,6 +7,9 @@ public sealed record ArchiveOptions
 {
     /// <summary>URL of the old site, used if the export names none. Ghost's never does.</summary>
     public Uri? SiteUrl { get; init; }
+
+    /// <summary>The permalinks of a Ghost site, which its export lacks.</summary>
+    public GhostRoutes Routes { get; init; } = GhostRoutes.None;
 
     /// <summary>Zone of local times, used if the export does not show their offset. Null for UTC.</summary>
     public TimeZoneInfo? TimeZone { get; init; }

@@ -24,6 +24,15 @@ public sealed record ArchivePost : ArchiveEntry
     /// </summary>
     public string? WithheldHtml { get; init; }
 
+    /// <summary>The names that hold it for review, unless they are harmless.</summary>
+    public IReadOnlyList<UnknownName> UnknownNames { get; init; } = [];
+
+    /// <summary>The post as it is if all of those are harmless; null if there are none.</summary>
+    public ArchivePost? IfHarmless { get; init; }
+
+    /// <summary>Ids of the attachments that it shows and the export lacks. See <see cref="Archive.AddAttachment"/>.</summary>
+    public IReadOnlyCollection<long> MissingAttachments { get; init; } = [];
+
     /// <summary>Decoded slugs of a page's ancestors and of the page itself: <c>about</c>, <c>contact</c>.</summary>
     public IReadOnlyList<string> PagePath { get; init; } = [];
 }

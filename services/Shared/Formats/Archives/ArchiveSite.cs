@@ -29,6 +29,6 @@ public sealed record ArchiveSite
     /// <summary>Old URLs of the feed of all posts, in the form of <see cref="ArchiveEntry.OldUrls"/>.</summary>
     public IReadOnlyList<string> OldFeedUrls { get; init; } = [];
 
-    /// <summary>Old URLs of the list of posts without a category, in the same form.</summary>
+    /// <summary>Old URLs of lists that the home page replaces, such as “Uncategorized”, in the same form.</summary>
     public IReadOnlyList<string> UncategorizedUrls { get; init; } = [];
 }

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using Broadsheet.Contracts;
 using Broadsheet.Text;
 
 namespace Broadsheet.Formats.Archives;
@@ -48,8 +49,7 @@ internal static class ArchiveUrl
             ".ogg" or ".oga" => "audio/ogg",
             ".wav" => "audio/wav",
             ".flac" => "audio/flac",
-            ".pdf" => "application/pdf",
-            _ => null,
+            var other => Recording.DocumentTypes.GetValueOrDefault(other.TrimStart('.')),
         };
 
     /// <summary>Whether a file is of a kind: <c>image</c>, <c>video</c> or <c>audio</c>.</summary>

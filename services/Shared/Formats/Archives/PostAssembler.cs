@@ -73,6 +73,8 @@ internal static partial class PostAssembler
             Reason = report.Reason,
             WithheldHtml = report.WithheldHtml,
             Notes = report.Notes,
+            UnknownNames = report.UnknownNames,
+            MissingAttachments = report.MissingAttachments,
             Draft = draft with
             {
                 Headline = headline ?? "Untitled",
@@ -116,6 +118,8 @@ internal static partial class PostAssembler
         var (videos, audio) = (draft.Videos.ToList(), draft.Audio.ToList());
         var body = MediaTag()
             .Replace(draft.Body ?? "", match => match.Groups["player"].Success ? ReplacePlayer(match)
+                : match.Groups["chart"].Success
+                    ? $"<p>{ArchiveHtml.Link($"https://flo.uri.sh/{match.Groups["chart"].Value}/embed")}</p>{match.Value}"
                 : match.Groups["script"].Success ? ReportScript(match.Value)
                 : ReplaceImage(match.Value));
         return draft with { Body = body, Videos = videos, Audio = audio };
@@ -125,7 +129,31 @@ internal static partial class PostAssembler
 
         string ReportScript(string tag)
         {
-            report.Lose("scripts and forms", "A script or form in its text does not move.");
+            var url = FindUrl(tag, "src");
+            if (url is { Host: "datawrapper.dwcdn.net", Segments: [_, _, .., "embed.js"] })
+                return $"<p>{ArchiveHtml.Link(new Uri(url, "./").AbsoluteUri)}</p>{tag}";
+            // Such a script only turns the element before it into a post or a chart, which a card does here.
+            if (
+                url?.Host
+                is "platform.twitter.com"
+                    or "platform.x.com"
+                    or "www.instagram.com"
+                    or "platform.instagram.com"
+                    or "www.tiktok.com"
+                    or "embed.bsky.app"
+                    or "public.flourish.studio"
+            )
+                report.Mention(
+                    "scripts of posts",
+                    "A quoted post or a chart loads only after a click, without its script."
+                );
+            else
+                report.Lose(
+                    "scripts and forms",
+                    tag[1] is 'f' or 'F' ? "A form in its text does not move."
+                        : url is null ? "A script in its text does not move."
+                        : $"A script from {url.Host} does not move. If it drew a chart, embed that by its URL."
+                );
             return tag;
         }
 
@@ -166,8 +194,9 @@ internal static partial class PostAssembler
     }
 
     [GeneratedRegex(
-        """<img\s(?>[^<>"]+|"[^"]*")*>|<(?<script>script|form)\b|<(?<player>video|audio)\b[^<>]*>"""
-            + @"(?:(?:(?!<(?:video|audio)\b).){0,3000}?</(?:video|audio)>)?",
+        """<img\s(?>[^<>"]+|"[^"]*")*>|<(?<script>script|form)\b[^<>]*|<(?<player>video|audio)\b[^<>]*>"""
+            + @"(?:(?:(?!<(?:video|audio)\b).){0,3000}?</(?:video|audio)>)?"
+            + """|<div\s(?=[^<>]*flourish-embed)[^<>]*data-src=["'](?<chart>(?:visualisation|story)/\d+)""",
         RegexOptions.IgnoreCase | RegexOptions.Singleline,
         RegexTimeout.Milliseconds
     )]

@@ -7,6 +7,7 @@ internal sealed class PostReport
 {
     private const int MaxNotes = 50;
     private const int MaxReasons = 5;
+    private const int SampleLength = 160;
 
     private readonly List<string> reasons = [];
     private readonly List<ArchiveNote> notes = [];
@@ -21,6 +22,33 @@ internal sealed class PostReport
     public IReadOnlyList<ArchiveNote> Notes => notes;
 
     public string? WithheldHtml => withheld.Length == 0 ? null : withheld.ToString();
+
+    /// <summary>The names that have caused doubts.</summary>
+    public List<UnknownName> UnknownNames { get; } = [];
+
+    /// <summary>Ids of attachments that the post shows, and that the export lacks.</summary>
+    public HashSet<long> MissingAttachments { get; } = [];
+
+    /// <summary>Holds the post for review because of a name that an editor may declare harmless.</summary>
+    public void Doubt(string name, string? html, string reason)
+    {
+        Hold(ArchiveState.Review, reason);
+        if (UnknownNames.Count < MaxNotes && !UnknownNames.Exists(known => known.Name == name))
+            UnknownNames.Add(new(name, html is null ? null : ArchiveHtml.ExtractStart(html, SampleLength)));
+    }
+
+    /// <summary>Reports an attachment that the export lacks, and another of its files may have.</summary>
+    public void Miss(long attachment, string subject, string text)
+    {
+        MissingAttachments.Add(attachment);
+        Lose(
+            subject,
+            text + " If the export has several files, import the one with the media and then this one again."
+        );
+    }
+
+    /// <summary>Notes something that needs no action.</summary>
+    public void Mention(string subject, string text) => Add(new ArchiveNote(subject, text) { IsRoutine = true });
 
     public void Schedule() => State = IsPublic ? ArchiveState.Scheduled : State;
 

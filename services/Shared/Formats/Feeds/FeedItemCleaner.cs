@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
+using Broadsheet.Formats.Archives.Ghost;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Text;
 using Broadsheet.Text;
@@ -45,7 +46,10 @@ internal static partial class FeedItemCleaner
                     {
                         // Notes of social networks have their whole text in the title.
                         Headline = isText ? PlainText.Truncate(headline!, 100) : headline,
-                        Body = isText && draft.Body is null ? HtmlCleaner.TextToHtml(headline!) : draft.Body,
+                        Body =
+                            isText && draft.Body is null
+                                ? HtmlCleaner.TextToHtml(headline!)
+                                : GhostCards.ConvertInFeed(draft.Body),
                         Language = CorrectLanguage(draft),
                     }
                 );

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
+using Broadsheet.Formats.Archives.WordPress;
 
 namespace Broadsheet.Formats.Feeds;
 
@@ -8,7 +9,7 @@ internal static partial class FeedShortcodes
 {
     /// <summary>
     /// Removes codes in square brackets, which WordPress replaces on its own pages only. A picture with a caption
-    /// becomes a figure.
+    /// becomes a figure, and a film a link.
     /// </summary>
     /// <param name="html">The text of a post.</param>
     /// <param name="removed">Receives the codes that were removed.</param>
@@ -16,7 +17,8 @@ internal static partial class FeedShortcodes
     {
         if (!html.Contains('['))
             return html;
-        html = Caption().Replace(html, "<figure>${picture}<figcaption>${text}</figcaption></figure>");
+        html = Caption()
+            .Replace(ShortcodeLinks.Replace(html), "<figure>${picture}<figcaption>${text}</figcaption></figure>");
         var closed = Shortcode().Matches(html).Select(code => code.Groups["closed"].Value).ToHashSet();
         return Shortcode()
             .Replace(html, code =>

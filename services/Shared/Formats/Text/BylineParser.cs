@@ -196,6 +196,16 @@ public static partial class BylineParser
         {
             if (names.Count >= MaxNames)
                 break;
+            // "Tom Ashby, Jr." is one name.
+            if (
+                names.Count > 0
+                && part is "Jr" or "Sr" or "Jnr" or "Snr" or "II" or "III" or "IV"
+                && names[^1] == parts[at - 1]
+            )
+            {
+                names[^1] += ", " + part + (text.Contains(part + ".", StringComparison.Ordinal) ? "." : "");
+                continue;
+            }
             // "Mara Velde, The Oster Tribune"
             if (names.Count > 0 && part.StartsWith("The ", StringComparison.Ordinal))
                 continue;

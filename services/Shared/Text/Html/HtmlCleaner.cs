@@ -81,6 +81,7 @@ public static partial class HtmlCleaner
             AllowedAttributes = new HashSet<string>(StringComparer.OrdinalIgnoreCase)
             {
                 "href",
+                "rel",
                 "src",
                 "alt",
                 "width",

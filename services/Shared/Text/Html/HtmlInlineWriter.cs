@@ -38,6 +38,8 @@ internal sealed partial class HtmlInlineWriter(Uri? page, HtmlStructure structur
         ["SAMP"] = "code",
     };
 
+    private static readonly string[] Relations = ["sponsored", "nofollow", "ugc"];
+
     // Ids of the notes in a text and of their references, by the names that its links use.
     private readonly Dictionary<string, string> noteIds = [];
     private readonly StringBuilder pendingAnchors = new();
@@ -253,6 +255,7 @@ internal sealed partial class HtmlInlineWriter(Uri? page, HtmlStructure structur
             pendingAnchors.Clear();
             if (TakeNoteId(element) is { } id)
                 attributes += FormatAttribute("id", id);
+            attributes += RelationAttribute(element);
         }
         // A deleted word and its replacement need a space between them.
         else if (name is "s" or "del" or "ins" && EndsWithRevision(into))
@@ -302,7 +305,12 @@ internal sealed partial class HtmlInlineWriter(Uri? page, HtmlStructure structur
         var picture = new StringBuilder();
         WriteImage(image, picture);
         if (picture.Length > 0 && link is not null && LinkAttribute(link) is { Length: > 0 } address)
-            into.Append("<a").Append(address).Append('>').Append(picture).Append("</a>");
+            into.Append("<a")
+                .Append(address)
+                .Append(RelationAttribute(link))
+                .Append('>')
+                .Append(picture)
+                .Append("</a>");
         else
             into.Append(picture);
     }
@@ -386,6 +394,14 @@ internal sealed partial class HtmlInlineWriter(Uri? page, HtmlStructure structur
         && text[^1] == '>'
         && text.ToString(text.Length - 6, 6) is var end
         && (end is "</del>" or "</ins>" || end.EndsWith("</s>", StringComparison.Ordinal));
+
+    // Search engines penalise a site for paid links without these marks.
+    private string RelationAttribute(IElement link) =>
+        !isForId
+        && link.GetAttribute("rel")?.ToLowerInvariant().Split([' ', ',', '\t', '\n']) is { } given
+        && Relations.Intersect(given).ToList() is [_, ..] kept
+            ? FormatAttribute("rel", string.Join(' ', kept))
+            : "";
 
     // Links between a text and its notes are kept.
     private string LinkAttribute(IElement link) =>

@@ -203,7 +203,7 @@ public sealed class GhostArchiveTests
     }
 
     [Fact]
-    public void Featured_posts_and_texts_for_search_engines_are_reported()
+    public void Featured_posts_and_texts_for_link_previews_are_reported_and_those_for_search_engines_move()
     {
         var archive = Open(
             """
@@ -216,7 +216,8 @@ public sealed class GhostArchiveTests
         );
         var posts = archive.List<ArchivePost>();
         Assert.Equal([true, false, false], posts.Select(post => post.Notes.Any(note => note.Subject == "featured")));
-        Assert.EndsWith("for search engines and link previews do not move (2).", Assert.Single(archive.Notes).Text);
+        Assert.Contains(posts, post => (post.Draft.MetaTitle ?? post.Draft.MetaDescription) is not null);
+        Assert.EndsWith("for link previews do not move (1).", Assert.Single(archive.Notes).Text);
     }
 
     private static ArchivePost Read(object post) => ReadPost(Ghost(new { posts = new[] { post } }));

@@ -227,14 +227,14 @@ public sealed class WordPressArchiveTests
             + Meta("_yoast_wpseo_metadesc", "");
         var archive = Open(
             Wxr(
-                Item(1, more: Wp("is_sticky", 1) + Meta("_yoast_wpseo_title", "Tides")),
+                Item(1, more: Wp("is_sticky", 1) + Meta("_yoast_wpseo_focuskw", "Tides")),
                 Item(2, more: Wp("is_sticky", 0) + known)
             )
         );
         var posts = archive.List<ArchivePost>();
         Assert.Equal(("sticky", true), (Assert.Single(posts[0].Notes).Subject, posts[0].Notes[0].IsLoss));
         Assert.Empty(posts[1].Notes);
-        Assert.EndsWith("do not move: _yoast_wpseo_title.", Assert.Single(archive.Notes).Text);
+        Assert.EndsWith("do not move: _yoast_wpseo_focuskw.", Assert.Single(archive.Notes).Text);
     }
 
     [Theory]
@@ -242,11 +242,8 @@ public sealed class WordPressArchiveTests
     [InlineData("_yoast_wpseo_meta-robots-noindex", "2", false)]
     [InlineData("rank_math_robots", """a:1:{i:0;s:7:"noindex";}""", true)]
     [InlineData("rank_math_robots", """a:1:{i:0;s:12:"noimageindex";}""", false)]
-    public void A_post_that_was_hidden_from_search_engines_is_reported(string key, string value, bool isHidden) =>
-        Assert.Equal(
-            isHidden,
-            ReadPost(Wxr(Item(1, more: Meta(key, value)))).Notes.Any(note => note.Subject == "noindex")
-        );
+    public void A_post_that_was_hidden_from_search_engines_stays_hidden(string key, string value, bool isHidden) =>
+        Assert.Equal(isHidden, ReadPost(Wxr(Item(1, more: Meta(key, value)))).Draft.NoIndex is true);
 
     private static string Category(int id, string slug, string name, string parent) =>
         Wp(

@@ -14,7 +14,7 @@ internal sealed partial class GhostArchive : Archive
     public GhostArchive(ArchiveFile file, ArchiveOptions options, CancellationToken cancellation)
     {
         var home = ArchiveUrl.ToHome(options.SiteUrl?.AbsoluteUri);
-        index = new GhostIndex(file, home ?? UnknownSite, cancellation);
+        index = new GhostIndex(file, home ?? UnknownSite, options.Routes, cancellation);
         terms = [.. MarkUsed(index.Tags, index.PostTags), .. MarkUsed(index.Authors, index.PostAuthors)];
         Counts = new(0, index.Tags.Count, index.Authors.Count, index.Files.Count, index.Pages.Count, index.Posts.Count);
         Site = new ArchiveSite
@@ -28,10 +28,25 @@ internal sealed partial class GhostArchive : Archive
             Colour = index.FindSetting("accent_color") is { } colour && Colour().IsMatch(colour) ? colour : null,
             Navigation = [.. ListNavigation()],
             OldFeedUrls = ArchiveUrl.ToPaths(index.Urls.Home, "rss/", "feed/"),
+            UncategorizedUrls = ArchiveUrl.ToPaths(
+                index.Urls.Home,
+                options.Routes.Collections.Select(path => path.TrimStart('/'))
+            ),
         };
         posts = new GhostPosts(index, Site, options);
         Notes =
         [
+            .. index.LinkedPermalinks.Select(pattern => new ArchiveNote(
+                "routes",
+                $"Links between the posts have the form {pattern}, so such URLs redirect too. If the site had other forms, upload the export with its routes.yaml."
+            )),
+            .. options
+                .Routes.Singles.Where(route => route.FindSlug() is null && route.Path != "/")
+                .Select(route => new ArchiveNote(
+                    "route " + route.Path,
+                    $"The route {PlainText.ToLine(route.Path, 200)} does not move, because a template of the theme made it. Add a redirect for it.",
+                    IsLoss: true
+                )),
             .. index
                 .Skipped.OrderBy(rows => rows.Key, StringComparer.Ordinal)
                 .Select(rows => new ArchiveNote(
@@ -80,8 +95,10 @@ internal sealed partial class GhostArchive : Archive
     private protected override ArchiveAttachment ReadAttachment(int place) =>
         index.Urls.ToAttachment(index.Files[place]);
 
-    private protected override ArchivePost ReadPost(int place) =>
-        posts.Read(place < Counts.Pages ? index.Pages[place] : index.Posts[place - Counts.Pages], withBody: true);
+    private protected override ArchivePost ReadPost(int place, IEnumerable<string> harmlessNames) =>
+        posts
+            .Allow(harmlessNames)
+            .Read(place < Counts.Pages ? index.Pages[place] : index.Posts[place - Counts.Pages], withBody: true);
 
     private IEnumerable<ArchiveTerm> MarkUsed(Dictionary<long, ArchiveTerm> all, RelationTable relation)
     {

@@ -9,6 +9,10 @@ namespace Broadsheet.Formats.Archives.Ghost;
 /// <summary>Cuts the cards for members from a post, and rewrites those that need Ghost's styles and scripts.</summary>
 internal static partial class GhostCards
 {
+    /// <summary>Converts the text of any feed's item. Only that of a Ghost site has cards.</summary>
+    public static string? ConvertInFeed(string? html) =>
+        html?.Contains("kg-card", StringComparison.Ordinal) == true ? Convert(html, new()) : html;
+
     public static string Convert(string html, PostReport report)
     {
         // A post that is closed as a whole keeps its whole text for the editor.

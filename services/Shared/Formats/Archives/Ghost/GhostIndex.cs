@@ -20,23 +20,35 @@ internal sealed partial class GhostIndex
 
     private static readonly string[] SearchFields =
     [
-        .. "meta_title meta_description og_title og_description og_image".Split(' '),
+        .. "og_title og_description og_image".Split(' '),
         .. "twitter_title twitter_description twitter_image".Split(' '),
     ];
 
     private readonly ArchiveFile file;
+    private readonly GhostRoutes routes;
+    private readonly GhostLinkPatterns links;
     private readonly HashSet<long> knownFiles = [];
 
-    public GhostIndex(ArchiveFile file, Uri home, CancellationToken cancellation)
+    public GhostIndex(ArchiveFile file, Uri home, GhostRoutes routes, CancellationToken cancellation)
     {
-        this.file = file;
+        (this.file, this.routes) = (file, routes);
         Urls = new GhostUrls(home);
+        links = new(Urls);
         GhostScanner.Scan(file, Add, cancellation);
+        var known = routes.Permalinks.Append(FindSetting("permalinks")).OfType<string>().ToList();
+        LinkedPermalinks = routes.Permalinks.Count > 0 ? [] : links.List(BySlug.ContainsKey);
+        Permalinks = [.. known, .. LinkedPermalinks];
         PostTags.Sort();
         PostAuthors.Sort();
     }
 
     public GhostUrls Urls { get; }
+
+    /// <summary>The patterns of posts' URLs, besides the slug alone.</summary>
+    public IReadOnlyList<string> Permalinks { get; }
+
+    /// <summary>Those of them that only links between the posts show.</summary>
+    public IReadOnlyList<string> LinkedPermalinks { get; }
 
     public List<FileRange> Pages { get; } = [];
 
@@ -149,6 +161,7 @@ internal sealed partial class GhostIndex
         if (post.Text("author_id") is not null)
             PostAuthors.Add(ToKey(post, "id"), int.MaxValue, ToKey(post, "author_id"));
         CountSearchTexts(post);
+        links.Add(post.Text("html"));
         AddFiles(post.Text("feature_image") ?? post.Text("image"));
         AddFiles(post.Text("html") ?? post.Text("lexical") ?? post.Text("mobiledoc") ?? post.Text("markdown"));
     }
@@ -178,7 +191,11 @@ internal sealed partial class GhostIndex
             PictureUrl =
                 picture?.Contains("gravatar.com/", StringComparison.Ordinal) == true ? null : Urls.ResolveFile(picture),
             Website = WebAddress.ResolveToText(row.Text("website")),
-            OldUrls = ArchiveUrl.ToPaths(Urls.Home, path),
+            OldUrls = ArchiveUrl.ToPaths(
+                Urls.Home,
+                (isTag ? routes.Tag : routes.Author) is { } own ? GhostRoutes.Fill(own, _ => slug) : null,
+                path
+            ),
             OldFeedUrls = ArchiveUrl.ToPaths(Urls.Home, path + "rss/"),
         };
     }
@@ -196,7 +213,7 @@ internal sealed partial class GhostIndex
     private void CountSearchTexts(JsonElement row)
     {
         if (Array.Exists(SearchFields, name => row.Text(name) is not null))
-            Skip("own titles, descriptions and pictures for search engines and link previews");
+            Skip("own titles, descriptions and pictures for link previews");
     }
 
     private void Skip(string what) => Skipped[what] = Skipped.GetValueOrDefault(what) + 1;

@@ -13,6 +13,10 @@ internal sealed class GhostPosts(GhostIndex index, ArchiveSite site, ArchiveOpti
         ? named
         : options.TimeZone ?? TimeZoneInfo.Utc;
 
+    /// <summary>A converter for which more names are harmless.</summary>
+    public GhostPosts Allow(IEnumerable<string> names) =>
+        new(index, site, options with { HarmlessNames = [.. options.HarmlessNames, .. names] });
+
     public ArchivePost Read(FileRange range, bool withBody)
     {
         var (post, report) = (index.Read(range), new PostReport());
@@ -75,7 +79,7 @@ internal sealed class GhostPosts(GhostIndex index, ArchiveSite site, ArchiveOpti
             index.FindSetting("is_private", "isPrivate") is "true" or "1"
             && !options.HarmlessNames.Contains("is_private")
         )
-            report.Hold(ArchiveState.Review, "The whole site is behind a password (“is_private”).");
+            report.Doubt("is_private", null, "The whole site is behind a password (“is_private”).");
     }
 
     private ArticleDraft AddContent(ArticleDraft draft, JsonElement post, JsonElement meta, PostReport report)
@@ -90,8 +94,18 @@ internal sealed class GhostPosts(GhostIndex index, ArchiveSite site, ArchiveOpti
             report.Lose("featured", "It was featured. To keep it at the top, pin it under Fronts.");
         if ((post.Text("codeinjection_head") ?? post.Text("codeinjection_foot")) is not null)
             report.Lose("code injection", "Its code injection does not move.");
-        if (index.Urls.Resolve(post.Text("canonical_url")) is { } canonical)
-            report.Lose("canonical URL", $"Its canonical URL {canonical.AbsoluteUri} does not move.");
+        var canonical = index.Urls.Resolve(post.Text("canonical_url"));
+        draft = draft with
+        {
+            MetaTitle = PlainText.ToLine(meta.Text("meta_title")),
+            MetaDescription = PlainText.ToLine(meta.Text("meta_description")),
+            CanonicalUrl =
+                canonical is null
+                || canonical.Host == Archive.UnknownSite.Host
+                || ArchiveUrl.ToKey(canonical) == ArchiveUrl.ToKey(draft.BodyBase!)
+                    ? null
+                    : canonical.AbsoluteUri,
+        };
         var html = post.Text("html");
         var source = new GhostSource(report);
         if (html is null)
@@ -118,7 +132,6 @@ internal sealed class GhostPosts(GhostIndex index, ArchiveSite site, ArchiveOpti
         long post
     ) => [.. relation.Find(post).Distinct().Select(id => terms.GetValueOrDefault(id)).OfType<ArchiveTerm>()];
 
-    // Since Ghost 2, other permalinks than /slug/ are in routes.yaml, which is not exported.
     private IEnumerable<string> ListPaths(
         JsonElement post,
         DateTimeOffset? published,
@@ -128,20 +141,23 @@ internal sealed class GhostPosts(GhostIndex index, ArchiveSite site, ArchiveOpti
     {
         if (post.Text("slug") is not { } slug)
             yield break;
-        if (!GhostIndex.IsPage(post) && published is { } time && index.FindSetting("permalinks") is { } pattern)
+        if (!GhostIndex.IsPage(post) && published is { } time)
         {
             var day = TimeZoneInfo.ConvertTime(time, zone);
-            yield return pattern
-                .TrimStart('/')
-                .Replace(":year", day.ToString("yyyy", CultureInfo.InvariantCulture))
-                .Replace(":month", day.ToString("MM", CultureInfo.InvariantCulture))
-                .Replace(":day", day.ToString("dd", CultureInfo.InvariantCulture))
-                .Replace(":id", post.Text("id"))
-                .Replace(":primary_tag", tags.FirstOrDefault()?.Slug ?? "all")
-                .Replace(":primary_author", authors.FirstOrDefault()?.Slug)
-                .Replace(":author", authors.FirstOrDefault()?.Slug)
-                .Replace(":slug", ArchiveUrl.Encode(slug));
+            foreach (var pattern in index.Permalinks)
+                yield return GhostRoutes.Fill(pattern, name => name switch
+                    {
+                        "year" => day.ToString("yyyy", CultureInfo.InvariantCulture),
+                        "month" => day.ToString("MM", CultureInfo.InvariantCulture),
+                        "day" => day.ToString("dd", CultureInfo.InvariantCulture),
+                        "id" => post.Text("id"),
+                        "primary_tag" => tags.FirstOrDefault()?.Slug ?? "all",
+                        "slug" => slug,
+                        _ => authors.FirstOrDefault()?.Slug,
+                    });
         }
         yield return ArchiveUrl.Encode(slug) + "/";
+        foreach (var route in options.Routes.Singles.Where(route => route.FindSlug() == slug))
+            yield return route.Path.TrimStart('/');
     }
 }

@@ -8,6 +8,8 @@ namespace Broadsheet.Formats.Archives.Ghost;
 /// <summary>Writes the HTML of a post that has only its editor's format: Lexical, Mobiledoc 0.3 or Markdown.</summary>
 internal sealed class GhostSource(PostReport report)
 {
+    private const int MaxGreeting = 300;
+
     // The bits of a Lexical text's format, from the lowest.
     private static readonly string[] Formats = ["strong", "em", "s", "u", "code", "sub", "sup", "mark"];
 
@@ -114,7 +116,16 @@ internal sealed class GhostSource(PostReport report)
 
     private string WriteCard(string? name, JsonElement card)
     {
-        if (IsMailOnly(name, card))
+        if (
+            IsMailOnly(name, card)
+            && card.Text("html") is { Length: < MaxGreeting } greeting
+            && greeting.Contains("{first_name", StringComparison.Ordinal)
+        )
+            report.Mention(
+                "greeting for mails",
+                $"A greeting for mail recipients is left out: {ArchiveHtml.ExtractStart(greeting, MaxGreeting)}"
+            );
+        else if (IsMailOnly(name, card))
             report.Withhold(
                 card.Text("html") ?? card.Text("textValue") ?? Wrap("pre", Escape(card.ToString())),
                 "card for mails",

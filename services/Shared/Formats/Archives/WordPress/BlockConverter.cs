@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
+using Broadsheet.Text;
 
 namespace Broadsheet.Formats.Archives.WordPress;
 
@@ -17,6 +18,8 @@ internal sealed partial class BlockConverter(
 )
 {
     private const int MaxReusable = 200;
+    private const int SampleLength = 2_000;
+    private const string Divi = "divi/";
 
     private readonly HashSet<long> expanding = [];
     private int expanded;
@@ -53,7 +56,14 @@ internal sealed partial class BlockConverter(
             )
                 report.Hold(ArchiveState.Review, $"The settings of the block “{name}” cannot be read.");
             if (json.EndsWith('/'))
-                html.Append(Judge(name, settings, hasContent: false) ? Mark(name) : WriteEmptyBlock(name, settings));
+            {
+                var text = name.StartsWith(Divi, StringComparison.Ordinal) ? BuilderTexts.FromDivi(settings) : "";
+                html.Append(
+                    Judge(name, settings, hasContent: text.Length > 0, text) ? Mark(name) + text
+                    : text.Length > 0 ? text
+                    : WriteEmptyBlock(name, settings)
+                );
+            }
             else
                 open.Push((name, settings, html.Length));
         }
@@ -71,8 +81,13 @@ internal sealed partial class BlockConverter(
 
         void Close((string Name, JsonElement Settings, int Start) block)
         {
-            if (Judge(block.Name, block.Settings, hasContent: true))
+            var sample = html.ToString(block.Start, Math.Min(SampleLength, html.Length - block.Start));
+            if (Judge(block.Name, block.Settings, hasContent: true, sample))
                 html.Insert(block.Start, Mark(block.Name)).Append(Mark("/" + block.Name));
+            else if (block.Name.StartsWith(Divi, StringComparison.Ordinal))
+                html.Insert(block.Start, BuilderTexts.FromDivi(block.Settings));
+            else if (block.Name == "tablepress/table" && string.IsNullOrWhiteSpace(sample))
+                html.Append(media.Tables.Write(block.Settings.Text("id")));
             else if (block.Name is "query" or "comments" or "jetpack/contact-form")
                 ReportLoss(block.Name);
             else if (
@@ -112,13 +127,14 @@ internal sealed partial class BlockConverter(
     // Shows an editor where a guard stood.
     private static string Mark(string name) => $"<p>&#91;{name}&#93;</p>";
 
-    private bool Judge(string name, JsonElement settings, bool hasContent) =>
+    private bool Judge(string name, JsonElement settings, bool hasContent, string? sample = null) =>
         access.Judge(
             name,
             $"block “{name}”",
-            hasContent && !Layout().IsMatch(name),
+            hasContent && !WordPressPlugins.LayoutBlocks.IsMatch(name),
             hasContent || name == "block" ? FindHidingSetting(settings) : null,
-            report
+            report,
+            sample
         );
 
     private string? FindHidingSetting(JsonElement settings)
@@ -146,12 +162,21 @@ internal sealed partial class BlockConverter(
             return WriteReusable(WxrElement.ParseNumber(settings.Text("ref")), settings.Get("content"));
         if (name == "gallery" || (name.EndsWith("gallery", StringComparison.Ordinal) && settings.List("ids").Any()))
             return media.WriteFiles(settings.List("ids").Select(id => id.ToString()));
+        if (name == "tablepress/table")
+            return media.Tables.Write(settings.Text("id"));
         if (name is "embed" or "social-link" || name.StartsWith("core-embed/", StringComparison.Ordinal))
             return settings.Text("url") is { } url ? $"<p>{ArchiveHtml.Link(url)}</p>" : "";
-        if (name is not ("footnotes" or "more" or "nextpage" or "spacer" or "separator" or "paragraph"))
+        var link =
+            WebAddress.ResolveToText(settings.Text("url") ?? settings.Text("src")) is { } address
+            && FindHidingSetting(settings) is null
+                ? ShortcodeLinks.Write(address)
+                : "";
+        if (link.Length > 0)
+            report.Warn($"block {name}", $"The block “{name}” became a link.");
+        else if (name is not ("footnotes" or "more" or "nextpage" or "spacer" or "separator" or "paragraph"))
             ReportLoss(name);
         report.WithholdProse(ListTexts(settings), $"block {name}");
-        return "";
+        return link;
     }
 
     private static IEnumerable<string> ListTexts(JsonElement value) =>
@@ -212,18 +237,4 @@ internal sealed partial class BlockConverter(
         RegexTimeout.Milliseconds
     )]
     private static partial Regex FileExtras();
-
-    // WordPress's own blocks, and the collections of layout blocks by their namespaces.
-    [GeneratedRegex(
-        @"\A(?:paragraph|heading|subhead|list|list-item|quote|pullquote|image|gallery|cover|cover-image|media-text"
-            + @"|video|audio|file|embed|table|details|code|preformatted|verse|html|freeform|shortcode|more|nextpage"
-            + @"|separator|spacer|group|columns?|text-columns|buttons?|social-links|math|footnotes|navigation.*"
-            + @"|accordion.*|tabs?|tab-.*|query.*|post-.*|comments?.*|terms?-.*|table-of-contents|playlist.*"
-            + @"|(?:core-embed|jetpack|videopress|a8c|coblocks|kadence|uagb|generateblocks|stackable|ugb|ub|yoast"
-            + @"|yoast-seo|rank-math|newspack-blocks|genesis-blocks|atomic-blocks|themeisle-blocks|essential-blocks"
-            + @"|advgb|getwid|greenshift-blocks|syntaxhighlighter|divi|tablepress|contact-form-7)/.+)\z",
-        RegexOptions.None,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex Layout();
 }

@@ -1,4 +1,3 @@
-using System.Net;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
 using Broadsheet.Text;
@@ -6,12 +5,19 @@ using Broadsheet.Text.Html;
 
 namespace Broadsheet.Formats.Archives.WordPress;
 
-/// <summary>Writes the shortcodes that stand for pictures, videos, audio and embeds of one post.</summary>
-internal sealed partial class MediaShortcodes(WordPressMedia media, long postId, PostReport report)
+/// <summary>Writes the shortcodes that stand for pictures, videos, audio, tables and embeds of one post.</summary>
+internal sealed partial class MediaShortcodes(
+    WordPressMedia media,
+    TablePressTables tables,
+    long postId,
+    PostReport report
+)
 {
     private const int MaxFiles = 1_000;
 
     private int files;
+
+    public TablePressTables Tables => tables;
 
     /// <summary>
     /// The HTML for the start and end tag, and the length of the content that it replaces. Null for other shortcodes
@@ -23,9 +29,15 @@ internal sealed partial class MediaShortcodes(WordPressMedia media, long postId,
         switch (code.Name)
         {
             case "caption" or "wp_caption" when code.Partner is not null:
-                var picture = CaptionedPicture().Match(content[..Math.Min(content.Length, 10_000)].ToString());
-                var older = code.Find("caption") is { } text ? text + " " : "";
-                return ($"<figure>{picture.Value}<figcaption>{older}", "</figcaption></figure>", picture.Length);
+                return WriteCaption(code, content[..Math.Min(content.Length, 10_000)].ToString());
+            case var name when code.Partner is not null && WordPressPlugins.Credits.IsMatch(name):
+                return (
+                    "<figure>",
+                    $"<figcaption>{HtmlCleaner.Escape(code.Find("name") ?? "")}</figcaption></figure>",
+                    0
+                );
+            case "table" when code.Partner is null && code.Find("id") is { } table:
+                return (tables.Write(table.TrimEnd('/')), "", 0);
             case "gallery" or "slideshow" or "vc_gallery" or "et_pb_gallery" when hasSettings || IsBare(code, isAlone):
                 return (WriteFiles(code, "image"), "", 0);
             case "playlist" when hasSettings || IsBare(code, isAlone):
@@ -36,12 +48,22 @@ internal sealed partial class MediaShortcodes(WordPressMedia media, long postId,
                 return (ArchiveHtml.Figure(ArchiveHtml.Image(source, code.Find("alt")), null), "", 0);
             case "vc_custom_heading" when code.Find("text") is { } heading:
                 return ($"<h2>{HtmlCleaner.Escape(heading)}</h2>", "", 0);
-            case "video" or "audio" when FindUrl(code, content) is var (url, consumed):
+            case "video" or "audio" when ShortcodeLinks.Find(code, content) is var (url, consumed):
                 return (WritePlayer(code, url), "", consumed);
             case "video" or "audio" when hasSettings || (IsBare(code, isAlone) && HasAttached(code.Name)):
                 return (WriteFiles(code, code.Name, limit: 1), "", 0);
-            case var name when Embed().IsMatch(name) && FindUrl(code, content) is var (url, consumed):
-                return ($"<p>{ArchiveHtml.Link(url)}</p>", "", consumed);
+            case var name
+                when WordPressPlugins.Embeds.IsMatch(name) && ShortcodeLinks.Find(code, content) is var (url, consumed):
+                return (
+                    ShortcodeLinks.Write(
+                        url,
+                        ArchiveUrl.GetFileName(url).EndsWith(".pdf", StringComparison.OrdinalIgnoreCase)
+                            ? code.Find("title")
+                            : null
+                    ),
+                    "",
+                    consumed
+                );
             default:
                 return null;
         }
@@ -54,13 +76,31 @@ internal sealed partial class MediaShortcodes(WordPressMedia media, long postId,
             {
                 var found = media.Find(WxrElement.ParseNumber(id));
                 if (found is null)
-                    report.Lose(
+                    report.Miss(
+                        WxrElement.ParseNumber(id),
                         "missing attachment",
                         $"The export lacks attachment {WxrElement.ParseNumber(id)}, which its text shows."
                     );
                 return found;
             })
         );
+
+    private static (string Start, string End, int Consumed) WriteCaption(Shortcode code, string content)
+    {
+        var older = code.Find("caption") is { } text ? text + " " : "";
+        if (
+            Shortcode.FindAll(content) is [{ IsEndTag: false, Partner: { } end } credit, ..]
+            && WordPressPlugins.Credits.IsMatch(credit.Name)
+            && content.AsSpan(0, credit.Start).IsWhiteSpace()
+        )
+            return (
+                $"<figure>{credit.GetContent(content)}<figcaption>{older}",
+                (credit.Find("name") is { } name ? $" ({HtmlCleaner.Escape(name)})" : "") + "</figcaption></figure>",
+                end.End
+            );
+        var picture = CaptionedPicture().Match(content);
+        return ($"<figure>{picture.Value}<figcaption>{older}", "</figcaption></figure>", picture.Length);
+    }
 
     private static bool IsBare(Shortcode code, bool isAlone) =>
         code.Arguments.Trim() is "" or "/" && (isAlone || code.Partner is not null) && char.IsLower(code.Markup[1]);
@@ -109,38 +149,6 @@ internal sealed partial class MediaShortcodes(WordPressMedia media, long postId,
             ? $"<p>{ArchiveHtml.Link(url)}</p>"
             : ArchiveHtml.Player(code.Name, url, code.Find("title"), code.Find("poster"));
 
-    private static (string Url, int Consumed)? FindUrl(Shortcode code, ReadOnlySpan<char> content)
-    {
-        if (content.Length < 2_000 && WebUtility.HtmlDecode(content.Trim().ToString()) is var inner && IsUrl(inner))
-            return (inner, content.Length);
-        var named = code.Find(
-            "src",
-            "mp4",
-            "m4v",
-            "webm",
-            "ogv",
-            "mp3",
-            "m4a",
-            "ogg",
-            "wav",
-            "flac",
-            "wmv",
-            "flv",
-            "url",
-            "link"
-        );
-        var first = WebUtility.HtmlDecode(code.Arguments.TrimStart(' ', '=', ':').Split(' ')[0]);
-        return named is not null && IsUrl(named) ? (named, 0)
-            : IsUrl(first) ? (first, 0)
-            : code.Name == "vimeo" && WxrElement.ParseNumber(first) is > 0 and var id ? ($"https://vimeo.com/{id}", 0)
-            : null;
-    }
-
-    private static bool IsUrl(string text) =>
-        (text.StartsWith("http", StringComparison.OrdinalIgnoreCase) || text.StartsWith('/'))
-        && text.Length > 1
-        && !text.AsSpan().ContainsAny("<\n\r[");
-
     private static string[] Split(string ids) =>
         ids.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 
@@ -150,12 +158,4 @@ internal sealed partial class MediaShortcodes(WordPressMedia media, long postId,
         RegexTimeout.Milliseconds
     )]
     private static partial Regex CaptionedPicture();
-
-    [GeneratedRegex(
-        @"\A(?:embed|embedyt|iframe|youtube|vimeo|dailymotion|soundcloud|spotify|tweet|instagram|facebook|googlemaps"
-            + @"|slideshare|gist|pdf-embedder|vc_video|et_pb_video|su_youtube|su_vimeo)\z",
-        RegexOptions.None,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex Embed();
 }

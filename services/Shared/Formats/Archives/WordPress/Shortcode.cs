@@ -46,6 +46,9 @@ internal sealed partial class Shortcode
             .Select(setting => setting.Value)
             .FirstOrDefault(value => value.Length > 0);
 
+    /// <summary>The HTML between a start tag and its end tag; empty if it has none.</summary>
+    public ReadOnlySpan<char> GetContent(string html) => Partner is null ? [] : html.AsSpan(End, Partner.Start - End);
+
     /// <summary>Finds the candidates of a text, and pairs each end tag with the nearest start tag.</summary>
     public static List<Shortcode> FindAll(string html)
     {

@@ -10,6 +10,8 @@ namespace Broadsheet.Formats.Archives.WordPress;
 /// <summary>Replaces the shortcodes of a post by HTML. Words in brackets that are no shortcode stay.</summary>
 internal sealed partial class ShortcodeConverter(MediaShortcodes media, WordPressAccess access, PostReport report)
 {
+    private const int SampleLength = 2_000;
+
     public string Convert(string html)
     {
         if (!html.Contains('['))
@@ -33,7 +35,7 @@ internal sealed partial class ShortcodeConverter(MediaShortcodes media, WordPres
                 written.Append(html, code.Start, end - code.Start);
                 at = end + 1;
             }
-            else if (code.Partner is { } last && code.Name is "code" or "sourcecode")
+            else if (code.Partner is { } last && WordPressPlugins.Code.IsMatch(code.Name))
             {
                 var source = WebUtility.HtmlDecode(html[code.End..last.Start]).Trim('\n', '\r');
                 // A guard inside it was at work all the same.
@@ -41,6 +43,16 @@ internal sealed partial class ShortcodeConverter(MediaShortcodes media, WordPres
                     access.Judge(inner.Name, $"shortcode [{inner.Name}]", false, null, report);
                 written.Append("<pre>").Append(HtmlCleaner.Escape(source)).Append("</pre>");
                 at = last.End;
+            }
+            else if (
+                WordPressPlugins.Forms.IsMatch(code.Name)
+                && (code.Partner is not null || IsCode(code, html) || code.IsAlone(html))
+            )
+            {
+                // The fields within it are shortcodes of their own, and other words stay.
+                report.Lose("scripts and forms", "A form in its text does not move.");
+                if (code.Partner is { } closing)
+                    endings[closing] = "";
             }
             else
             {
@@ -62,42 +74,80 @@ internal sealed partial class ShortcodeConverter(MediaShortcodes media, WordPres
     // The HTML for the start and end tag, and the position at which the text goes on.
     private (string Start, string End, int Next) ConvertStart(Shortcode code, string html)
     {
-        var content = code.Partner is { } partner ? html.AsSpan(code.End, partner.Start - code.End) : [];
+        var content = code.GetContent(html);
         if (media.Convert(code, content, code.IsAlone(html)) is var (start, end, consumed))
             return (start, end, code.End + consumed);
         if (code.Partner is null && !IsCode(code, html))
+        {
+            // "[laughter]" and "[newsletter]" look alike, so a person must tell.
+            if (code.IsAlone(html) && char.IsAsciiLetterLower(code.Markup[1]) && code.Settings.Count <= 1)
+                report.Warn(
+                    $"shortcode [{code.Name}]",
+                    $"{Describe(code)} stays as text. If it is a shortcode, remove it."
+                );
             return (code.Markup, "", code.End);
-        var (label, isLayout) = ($"shortcode [{code.Name}]", Layout().IsMatch(code.Name));
+        }
+        var (label, isLayout) = ($"shortcode [{code.Name}]", WordPressPlugins.LayoutShortcodes.IsMatch(code.Name));
         var setting = code.Settings.FirstOrDefault(one => access.IsHidingSetting(one.Name, one.Value)).Name;
         var isEmpty = content.IsWhiteSpace();
         // An editor must see where the guard stood, but its settings may hold a password.
-        if (access.Judge(code.Name, label, !isEmpty && !isLayout, isEmpty ? null : setting, report))
+        if (
+            access.Judge(
+                code.Name,
+                label,
+                !isEmpty && !isLayout,
+                isEmpty ? null : setting,
+                report,
+                content[..Math.Min(content.Length, SampleLength)].ToString()
+            )
+        )
             return ($"[{code.Name}]", $"[/{code.Name}]", code.End);
-        if (isEmpty && !Spacing().IsMatch(code.Name))
+        // The words of an element that may be hidden must not become public.
+        var (before, after) =
+            isLayout && setting is null || !isEmpty ? BuilderTexts.FromShortcode(code, report) : ("", "");
+        if (!isEmpty)
+        {
+            var (open, close) = Wrap(code, html, before, after);
+            return (open, close, code.End);
+        }
+        var link =
+            setting is null
+            && ShortcodeLinks.Find(code, []) is var (url, _)
+            && !SecretSetting().IsMatch(url.Split('?', 2).ElementAtOrDefault(1) ?? "")
+                ? ShortcodeLinks.Write(url, before.Length > 0 ? null : PlainText.ToLine(code.Find("title")))
+                : "";
+        if (link.Length > 0)
+            report.Warn(label, $"The {label} became a link.");
+        else if (before + after is "" && !Spacing().IsMatch(code.Name))
             report.Lose(label, $"The shortcode {Describe(code)} has no equivalent, and is not shown.");
-        if (isEmpty)
+        if (before + after is "")
             report.WithholdProse(code.Settings.Select(one => one.Value), label);
-        var (open, close) = isEmpty ? ("", "") : Wrap(code, html);
-        return (open, close, code.End);
+        return (before + after + link, "", code.End);
     }
 
-    private static (string Start, string End) Wrap(Shortcode code, string html)
+    // Before and after are blocks with the words of its settings.
+    private static (string Start, string End) Wrap(Shortcode code, string html, string before, string after)
     {
-        var title = code.Find("title") is { } text ? HtmlCleaner.Escape(text) : null;
+        var aside = HtmlCleaner.ExtractText(before + after) is { } words ? $" ({HtmlCleaner.Escape(words)})" : "";
         return code.Name.Split('_')[^1] switch
         {
             "button" when code.Find("url", "link", "href") is { } url => (
                 $"<a{ArchiveHtml.Attribute("href", url)}>",
                 "</a>"
             ),
-            "quote" or "blockquote" => ("<blockquote>", "</blockquote>"),
-            "pullquote" => ("<blockquote class=\"pullquote\">", "</blockquote>"),
-            "toggle" or "spoiler" when title is not null => ($"<details><summary>{title}</summary>", "</details>"),
+            "quote" or "blockquote" or "testimonial" => (before + "<blockquote>", after + "</blockquote>"),
+            "pullquote" => (before + "<blockquote class=\"pullquote\">", after + "</blockquote>"),
+            "toggle" or "spoiler" when code.Find("title") is { } title => (
+                $"<details><summary>{HtmlCleaner.Escape(title)}</summary>",
+                after + "</details>"
+            ),
             _ when code.Name is "footnote" or "efn_note" or "mfn" or "ref" => (" (", ")"),
-            "dropcap" or "highlight" or "tooltip" => ("", ""),
-            _ when title is not null => ($"<div><h3>{title}</h3>", "</div>"),
+            "dropcap" or "highlight" or "tooltip" => ("", aside),
             // Columns stand side by side, so their words must not be joined.
-            _ when code.BeginsLine(html) || html[code.Start - 1] == ']' => ("<div>", "</div>"),
+            _ when before + after is not "" || code.BeginsLine(html) || html[code.Start - 1] == ']' => (
+                "<div>" + before,
+                after + "</div>"
+            ),
             _ => ("", ""),
         };
     }
@@ -105,7 +155,9 @@ internal sealed partial class ShortcodeConverter(MediaShortcodes media, WordPres
     // Its start tag was not understood, so nobody knows what it enclosed.
     private string ConvertStrayEnd(Shortcode code)
     {
-        var isKnown = Layout().IsMatch(code.Name) || code.Name is "caption" or "embed" or "video" or "audio";
+        var isKnown =
+            WordPressPlugins.LayoutShortcodes.IsMatch(code.Name)
+            || code.Name is "caption" or "embed" or "video" or "audio";
         return access.Judge(code.Name, $"shortcode [{code.Name}]", !isKnown, null, report) ? code.Markup : "";
     }
 
@@ -116,7 +168,7 @@ internal sealed partial class ShortcodeConverter(MediaShortcodes media, WordPres
         if (code.Arguments.Trim() is "" or "/")
             return code.Arguments.Contains('/')
                 || (code.Name == "paywall" && !html.AsSpan(0, code.Start).EndsWith("</a> "))
-                || (isTechnical && (code.IsAlone(html) || Layout().IsMatch(code.Name)))
+                || (isTechnical && (code.IsAlone(html) || WordPressPlugins.LayoutShortcodes.IsMatch(code.Name)))
                 || (
                     WordPressAccess.SuggestsGuard(code.Name)
                     && (isTechnical || code.BeginsLine(html))
@@ -146,18 +198,6 @@ internal sealed partial class ShortcodeConverter(MediaShortcodes media, WordPres
 
     [GeneratedRegex("pass|pwd|key|token|secret", RegexOptions.None, RegexTimeout.Milliseconds)]
     private static partial Regex SecretSetting();
-
-    // Page builders by their prefixes, and the names that themes commonly give to columns, boxes and type.
-    [GeneratedRegex(
-        @"\A(?!vc_raw_|fusion_code)"
-            + @"(?:(?:vc|et_pb|fusion|av|su|mk|x|cs|ux|td|tdb|tdm)_.+|(?:one|two|three|four|five)[_-](?:half|third"
-            + @"|fourth|fifth|sixth|quarter)s?(?:[_-]last)?|row|col|columns?|section|container|tabs?|accordion"
-            + @"|toggles?|dropcap|highlight|button|(?:pull|block)?quote|(?:info|fact)?box|callout|alert|center"
-            + @"|list|tooltip|footnote|efn_note|mfn|ref|spoiler|b|i|u|raw|latex)\z",
-        RegexOptions.None,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex Layout();
 
     [GeneratedRegex(
         @"(?:\A|_)(?:row|column|col|section|container|divider|separator|spacer?|clear|gap)(?:_inner)?\z",

@@ -22,6 +22,9 @@ internal sealed partial class WordPressAccess(IEnumerable<string> harmlessNames)
         StringComparison.OrdinalIgnoreCase
     );
 
+    /// <summary>The same rules, with more names that are harmless.</summary>
+    public WordPressAccess Allow(IEnumerable<string> names) => new(harmless.Concat(names));
+
     public bool IsHarmless(string name) => harmless.Contains(name);
 
     /// <summary>Whether the name of a shortcode, block or taxonomy speaks of access.</summary>
@@ -43,14 +46,22 @@ internal sealed partial class WordPressAccess(IEnumerable<string> harmlessNames)
     /// <param name="isUnknownWrapper">Whether it encloses content and is not known as layout.</param>
     /// <param name="setting">The name of a setting that may hide it.</param>
     /// <param name="report">Receives the verdict.</param>
-    public bool Judge(string name, string label, bool isUnknownWrapper, string? setting, PostReport report)
+    /// <param name="sample">The HTML that it encloses.</param>
+    public bool Judge(
+        string name,
+        string label,
+        bool isUnknownWrapper,
+        string? setting,
+        PostReport report,
+        string? sample = null
+    )
     {
-        if (KnownGuard().IsMatch(name))
+        if (WordPressPlugins.Guards.IsMatch(name))
             report.Hold(ArchiveState.Restricted, $"The {label} keeps text from the public.");
         else if (setting is not null)
-            report.Hold(ArchiveState.Review, $"The setting “{Cut(setting)}” of the {label} may hide text.");
+            report.Doubt(setting, sample, $"The setting “{Cut(setting)}” of the {label} may hide text.");
         else if ((isUnknownWrapper || SuggestsGuard(name)) && !IsHarmless(name))
-            report.Hold(ArchiveState.Review, $"The unknown {label} may keep text from the public.");
+            report.Doubt(name, sample, $"The unknown {label} may keep text from the public.");
         else
             return false;
         return true;
@@ -61,15 +72,15 @@ internal sealed partial class WordPressAccess(IEnumerable<string> harmlessNames)
     {
         foreach (var key in post.Fields.Select(field => field.Key))
         {
-            if (KnownField().IsMatch(key))
+            if (WordPressPlugins.GuardFields.IsMatch(key))
             {
                 if (post.ListValues(key).Any(value => !IsOff(value) && !OpenValue().IsMatch(value)))
                     report.Hold(ArchiveState.Restricted, $"The custom field “{key}” limits it to members.");
             }
             else if (!IsHarmless(key) && IsAccessName(key) && post.ListValues(key).Any(value => IsClosed(key, value)))
-                report.Hold(ArchiveState.Review, $"The custom field “{Cut(key)}” may limit who reads it.");
+                report.Doubt(key, null, $"The custom field “{Cut(key)}” may limit who reads it.");
             else if (!IsHarmless(key) && post.ListValues(key).Any(HasClosedOption))
-                report.Hold(ArchiveState.Review, $"An option in the custom field “{Cut(key)}” may limit who reads it.");
+                report.Doubt(key, null, $"An option in the custom field “{Cut(key)}” may limit who reads it.");
         }
         foreach (var (taxonomy, slug, _) in post.Terms)
             if (
@@ -81,7 +92,7 @@ internal sealed partial class WordPressAccess(IEnumerable<string> harmlessNames)
                     || (taxonomy is not ("category" or "post_tag") && IsClosed(taxonomy, slug))
                 )
             )
-                report.Hold(ArchiveState.Review, $"The term “{Cut(slug)}” ({Cut(taxonomy)}) may limit who reads it.");
+                report.Doubt(slug, null, $"The term “{Cut(slug)}” ({Cut(taxonomy)}) may limit who reads it.");
     }
 
     /// <summary>Judges comments and classes, by which themes and plugins also mark closed text.</summary>
@@ -91,7 +102,7 @@ internal sealed partial class WordPressAccess(IEnumerable<string> harmlessNames)
             return;
         foreach (Match mark in ClosingMark().Matches(html))
             if (mark.Groups["name"].Value is var name && !IsHarmless(name))
-                report.Hold(ArchiveState.Review, $"The mark “{name}” in its HTML may keep text from the public.");
+                report.Doubt(name, null, $"The mark “{name}” in its HTML may keep text from the public.");
     }
 
     // Themes keep all options of a post in one field, as PHP serialises them.
@@ -208,21 +219,4 @@ internal sealed partial class WordPressAccess(IEnumerable<string> harmlessNames)
         RegexTimeout.Milliseconds
     )]
     private static partial Regex ClosedTerm();
-
-    [GeneratedRegex(
-        @"\A(?:restrict|private|members?|members[_-]only|membership|paywall|is_paid|mepr-(?:active|show|hide|rule)"
-            + @"|_*s2If|wcm_restrict|wpmem_logged_in|um_loggedin|groups_member|pms-restrict|su_(?:members|private)"
-            + @"|jetpack/paywall|premium-content/.*|pmpro/membership|memberpress/protected-content)\z",
-        RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex KnownGuard();
-
-    [GeneratedRegex(
-        @"\A(?:_jetpack_newsletter_(?:access|tier_id)|_jetpack_memberships_contains_pa(?:id|ywalled)_content|_is_paid"
-            + @"|_members_access_role|rcp_(?:access|subscription|user)_level|_wpmem_block|patreon-level)\z",
-        RegexOptions.None,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex KnownField();
 }

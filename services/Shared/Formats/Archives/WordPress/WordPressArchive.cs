@@ -70,6 +70,8 @@ internal sealed class WordPressArchive : Archive
             : null;
     }
 
+    public override void AddAttachment(long id, ArchiveAttachment attachment) => index.Media.Others[id] = attachment;
+
     public override IReadOnlyList<string> ListSources(string mediaUrl) => index.Media.ListSources(mediaUrl);
 
     private protected override ArchiveTerm ReadTerm(int place) =>
@@ -78,8 +80,10 @@ internal sealed class WordPressArchive : Archive
     private protected override ArchiveAttachment ReadAttachment(int place) =>
         index.Media.Read(place, withOldUrls: true);
 
-    private protected override ArchivePost ReadPost(int place) =>
-        posts.Read(place < Counts.Pages ? index.Pages[place] : index.Posts[place - Counts.Pages], withBody: true);
+    private protected override ArchivePost ReadPost(int place, IEnumerable<string> harmlessNames) =>
+        posts
+            .Allow(harmlessNames)
+            .Read(place < Counts.Pages ? index.Pages[place] : index.Posts[place - Counts.Pages], withBody: true);
 
     private IEnumerable<ArchiveNote> ListNotes()
     {
@@ -96,8 +100,7 @@ internal sealed class WordPressArchive : Archive
         if (index.UnusedHiddenFields.Count > 0)
             yield return new(
                 "fields of plugins",
-                "Fields of plugins and themes, such as titles for search engines, do not move: "
-                    + $"{string.Join(", ", index.UnusedHiddenFields)}.",
+                $"Fields of plugins and themes do not move: {string.Join(", ", index.UnusedHiddenFields)}.",
                 IsLoss: true
             );
         foreach (var (type, count) in index.Skipped)

@@ -32,7 +32,7 @@ internal sealed class WordPressIndex
             )
                 Channel.TryAdd(element.Name, TitleText.Read(element.Text));
         }
-        Media.Complete(Home ?? Archive.UnknownSite, id => ById.TryGetValue(id, out var post) && !post.IsPublished);
+        Media.Complete(Home ?? Archive.UnknownSite, id => ById.TryGetValue(id, out var post) ? post.IsPublished : null);
         days = [.. offsets.Keys.Order()];
     }
 
@@ -59,6 +59,9 @@ internal sealed class WordPressIndex
     public Dictionary<long, FileRange> ByUrl { get; } = [];
 
     public Dictionary<long, FileRange> ReusableBlocks { get; } = [];
+
+    /// <summary>The tables of TablePress, by the ids that posts give.</summary>
+    public Dictionary<string, FileRange> Tables { get; } = [];
 
     /// <summary>Numbers of the items that are no entries, by their type.</summary>
     public Dictionary<string, int> Skipped { get; } = [];
@@ -117,7 +120,10 @@ internal sealed class WordPressIndex
             Authors.DeclareGuest(item);
         else if (item.Type == "nav_menu_item")
             Menu.Add(item);
-        else if (WordPressTypes.IsSkipped(item.Type))
+        else if (item.Type == "tablepress_table")
+            foreach (var id in item.ListValues("_tablepress_export_table_id"))
+                Tables[id] = range;
+        else if (WordPressPlugins.AccessRules.Contains(item.Type) || WordPressPlugins.Records.IsMatch(item.Type))
             Skip(item.Type);
         else if (item.Status == "auto-draft" && item.Element.Find("content:encoded") is null)
             Skip("empty automatic draft");

@@ -8,24 +8,15 @@ namespace Broadsheet.Formats.Archives.WordPress;
 /// <summary>The attachments of an export, by id, by post and by the URL of any of their sizes.</summary>
 internal sealed partial class WordPressMedia(WxrParser parser)
 {
-    private static readonly string[] CreditFields =
-    [
-        "_media_credit",
-        "media_credit",
-        "_wp_attachment_source_name",
-        "isc_image_source",
-        "photo_credit",
-        "image_credit",
-        "credit",
-        "photographer",
-    ];
-
     private readonly List<FileRange> ranges = [];
     private readonly Dictionary<long, int> byId = [];
     private readonly Dictionary<long, int> byUrl = [];
     private readonly RelationTable byParent = new();
     private Uri home = Archive.UnknownSite;
-    private Func<long, bool> isClosed = _ => false;
+    private Func<long, bool?> isPublished = _ => null;
+
+    /// <summary>Attachments from other files of the same export, by their ids.</summary>
+    public Dictionary<long, ArchiveAttachment> Others { get; } = [];
 
     public int Count => ranges.Count;
 
@@ -48,14 +39,15 @@ internal sealed partial class WordPressMedia(WxrParser parser)
 
     /// <summary>Ends the indexing.</summary>
     /// <param name="site">The home page.</param>
-    /// <param name="isClosedPost">Tells by its id whether a post is not published.</param>
-    public void Complete(Uri site, Func<long, bool> isClosedPost)
+    /// <param name="isPublishedPost">Tells by its id whether a post is published; null if the file lacks it.</param>
+    public void Complete(Uri site, Func<long, bool?> isPublishedPost)
     {
-        (home, isClosed) = (site, isClosedPost);
+        (home, isPublished) = (site, isPublishedPost);
         byParent.Sort();
     }
 
-    public ArchiveAttachment? Find(long id) => byId.TryGetValue(id, out var index) ? Read(index) : null;
+    public ArchiveAttachment? Find(long id) =>
+        byId.TryGetValue(id, out var index) ? Read(index) : Others.GetValueOrDefault(id);
 
     public IEnumerable<ArchiveAttachment> ListAttached(long post) =>
         byParent.Find(post).Select(index => Read((int)index));
@@ -101,9 +93,10 @@ internal sealed partial class WordPressMedia(WxrParser parser)
             Caption = item.Element.FindLine("excerpt:encoded"),
             Alt = TitleText.Read(item.FindValue("_wp_attachment_image_alt")),
             Credit = TitleText.Read(
-                item.FindValue(CreditFields) ?? ListSerialized(embedded, "credit").FirstOrDefault()
+                item.FindValue(WordPressPlugins.CreditFields) ?? ListSerialized(embedded, "credit").FirstOrDefault()
             ),
             Uploaded = item.FindTime("wp:post_date_gmt") is { } time ? new DateTimeOffset(time, TimeSpan.Zero) : null,
+            MayBePrivate = item.Parent != 0 && isPublished(item.Parent) is not true,
             OldUrls = withOldUrls ? ListOldUrls(item, file, url, embedded) : [],
         };
     }
@@ -115,7 +108,7 @@ internal sealed partial class WordPressMedia(WxrParser parser)
             .Select(name => ToSibling(file, name).AbsoluteUri);
         // Anybody can count through ids, so they must not lead to the files of closed posts.
         string?[] pages =
-            item.Status is "private" or "trash" || isClosed(item.Parent) || item.Id == 0
+            item.Status is "private" or "trash" || isPublished(item.Parent) is false || item.Id == 0
                 ? []
                 : [item.Element.Find("link"), $"?attachment_id={item.Id}", $"?p={item.Id}"];
         return ArchiveUrl.ToPaths(home, [original, file.AbsoluteUri, .. sizes, .. pages]);

@@ -16,14 +16,6 @@ internal sealed class WordPressPosts(
 {
     private const int MaxPageDepth = 20;
 
-    private static readonly string[] SubtitleFields =
-    [
-        "newspack_post_subtitle",
-        "wps_subtitle",
-        "subtitle",
-        "_subtitle",
-    ];
-
     private static readonly string[] BookkeepingPrefixes = ["_wp_", "_edit_", "_oembed_"];
 
     private readonly Uri home = site.Url ?? Archive.UnknownSite;
@@ -32,9 +24,11 @@ internal sealed class WordPressPosts(
     public static bool IsUnusedField(string name) =>
         name is not ("" or "footnotes" or "enclosure" or "_thumbnail_id" or "_pingme" or "_encloseme")
         && !Array.Exists(BookkeepingPrefixes, prefix => name.StartsWith(prefix, StringComparison.Ordinal))
-        && !WordPressTerms.PrimaryCategoryFields.Contains(name)
-        && !SubtitleFields.Contains(name)
+        && !WordPressPlugins.ReadFields.Contains(name)
         && !WordPressAuthors.NameFields.Contains(name);
+
+    /// <summary>A converter for which more names are harmless.</summary>
+    public WordPressPosts Allow(IEnumerable<string> names) => new(index, site, exported, access.Allow(names));
 
     public ArchivePost Read(FileRange range, bool withBody)
     {
@@ -43,13 +37,16 @@ internal sealed class WordPressPosts(
         JudgeState(item, published, report);
         if (item.Element.FindNumber("wp:is_sticky") == 1)
             report.Lose("sticky", "It stuck to the top of the home page. To keep it there, pin it under Fronts.");
-        // Papers hide reports about people this way, so an editor must learn which posts they are.
-        if (
-            item.FindValue("_yoast_wpseo_meta-robots-noindex") == "1"
-            || item.FindValue("rank_math_robots")?.Contains("\"noindex\"", StringComparison.Ordinal) == true
-        )
-            report.Lose("noindex", "It was hidden from search engines. Here they find it, unless you unpublish it.");
         var link = WebAddress.Resolve(item.Element.Find("link"), site.Url);
+        if (
+            item is { Type: "page", IsPublished: true }
+            && link is { Query: "" }
+            && ArchiveUrl.ToKey(link) == ArchiveUrl.ToKey(home)
+        )
+            report.Lose(
+                "front page",
+                "It was the front page. Here the home page shows the news, and this is an ordinary page."
+            );
         var guid = ChooseGuid(item, range, link, report);
         var (section, topics) = index.Terms.Classify(item);
         var draft = new ArticleDraft
@@ -58,7 +55,11 @@ internal sealed class WordPressPosts(
             Address = link?.AbsoluteUri,
             BodyBase = link ?? site.Url,
             SourceName = site.Title,
-            Language = item.Terms.FirstOrDefault(term => term.Taxonomy == "language").Slug ?? site.Language,
+            Language = item.Terms.FirstOrDefault(term => term.Taxonomy == "language").Slug
+                ?? item.FindValue(WordPressPlugins.LanguageFields)
+                ?? site.Language,
+            // Articles of one story in different languages link to each other.
+            Story = FindTranslationGroup(item) is { } group ? $"{home.Host}/{group}" : null,
             Headline = item.Element.FindLine("title"),
             Slug = GetSlug(item),
             Bylines = index.Authors.ListNames(item),
@@ -70,7 +71,7 @@ internal sealed class WordPressPosts(
         };
         if (withBody)
             draft = PostAssembler.ConvertBody(
-                draft with
+                WordPressSeo.AddTo(draft, item, report) with
                 {
                     Body = item.Element.Find("content:encoded"),
                     Pictures = FindFeaturedImage(item, report),
@@ -127,33 +128,48 @@ internal sealed class WordPressPosts(
         if (item.HasPassword)
             report.Hold(ArchiveState.Restricted, "It is protected by a password.");
         if (item.Type is not ("post" or "page") && !access.IsHarmless(item.Type))
-            report.Hold(
-                ArchiveState.Review,
+            report.Doubt(
+                item.Type,
+                null,
                 $"The export does not say whether its post type “{PlainText.ToLine(item.Type, 40)}” is public."
             );
-        foreach (var rule in WordPressTypes.AccessRules.Where(index.Skipped.ContainsKey))
+        foreach (var rule in WordPressPlugins.AccessRules.Where(index.Skipped.ContainsKey))
             if (!access.IsHarmless(rule))
-                report.Hold(ArchiveState.Review, $"The site has membership rules (“{rule}”) that may close it.");
+                report.Doubt(rule, null, $"The site has membership rules (“{rule}”) that may close it.");
         access.JudgeMetadata(item, report);
     }
 
     private ArticleDraft ConvertTexts(ArticleDraft draft, WxrItem item, PostReport report)
     {
-        var media = new MediaShortcodes(index.Media, item.Id, report);
+        var media = new MediaShortcodes(index.Media, new(index, report), item.Id, report);
         var blocks = new BlockConverter(FindReusable, media, access, report);
         var shortcodes = new ShortcodeConverter(media, access, report);
         if (item.FindValue("_elementor_edit_mode") == "builder")
-            report.Warn("page builder", "It was made with Elementor. Its text moves, its layout does not.");
+        {
+            report.Mention("page builder", "It was made with Elementor. Its text moves, its layout does not.");
+            // Elementor keeps a plain copy as the post's content, but not always.
+            if (
+                ArchiveHtml.ExtractStart(draft.Body ?? "", 1_000) is null
+                && BuilderTexts.FromElementor(ArchiveJson.Parse(item.FindValue("_elementor_data")), access, report)
+                    is { Length: > 0 } html
+            )
+                draft = draft with { Body = html };
+        }
         return draft with
         {
             Body = ClassicParagraphs.Write(
                 shortcodes.Convert(blocks.Convert(draft.Body ?? "", item.FindValue("footnotes")))
             ),
-            Standfirst = (item.Element.Find("excerpt:encoded") ?? item.FindValue(SubtitleFields)) is { } excerpt
+            Standfirst = (item.Element.Find("excerpt:encoded") ?? item.FindValue(WordPressPlugins.SubtitleFields))
+                is { } excerpt
                 ? TitleText.Read(shortcodes.Convert(blocks.Convert(excerpt, null)))
                 : HtmlCleaner.ExtractText(item.Element.Find("description")),
         };
     }
+
+    private static string? FindTranslationGroup(WxrItem item) =>
+        item.Terms.FirstOrDefault(term => WordPressPlugins.TranslationGroups.Contains(term.Taxonomy)).Slug
+        ?? item.FindValue(WordPressPlugins.TranslationGroups);
 
     // Podcast plugins name an episode's file in the first line of this field, and not in the text.
     private static IEnumerable<string> ListEnclosures(WxrItem item, string kind) =>
@@ -171,10 +187,7 @@ internal sealed class WordPressPosts(
             return [];
         if (index.Media.Find(id) is { } image)
             return [PostAssembler.ToPicture(image.Url, image.Caption, image.Credit, image.Alt)];
-        report.Lose(
-            "missing featured image",
-            $"The export lacks its featured image (attachment {id}). An export of all content has it."
-        );
+        report.Miss(id, "missing featured image", $"The export lacks its featured image (attachment {id}).");
         return [];
     }
 
@@ -187,7 +200,8 @@ internal sealed class WordPressPosts(
         : item.FindTime(name) is { } local ? index.ToUtc(local)
         : null;
 
-    private static string? GetSlug(WxrItem item) => item.Slug?.Replace("__trashed", "");
+    private static string? GetSlug(WxrItem item) =>
+        item.Slug?.Replace("__trashed", "") is { Length: > 0 } slug ? slug : null;
 
     private List<string> ListPagePath(WxrItem page)
     {

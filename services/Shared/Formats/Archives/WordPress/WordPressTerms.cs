@@ -7,15 +7,6 @@ namespace Broadsheet.Formats.Archives.WordPress;
 /// <summary>The categories and tags of an export, and the section and topics that they give a post.</summary>
 internal sealed partial class WordPressTerms
 {
-    /// <summary>The custom fields in which SEO plugins name a post's main category.</summary>
-    public static readonly string[] PrimaryCategoryFields =
-    [
-        "_yoast_wpseo_primary_category",
-        "rank_math_primary_category",
-        "_seopress_robots_primary_cat",
-        "_primary_term_category",
-    ];
-
     private const string Category = "category";
     private const int MaxDepth = 20;
 
@@ -119,7 +110,7 @@ internal sealed partial class WordPressTerms
     // Without a primary category of an SEO plugin, the most specific one counts, and of those the first.
     private List<WxrTerm> FindSection(WxrItem post)
     {
-        var primary = WxrElement.ParseNumber(post.FindValue(PrimaryCategoryFields));
+        var primary = WxrElement.ParseNumber(post.FindValue(WordPressPlugins.PrimaryCategoryFields));
         return ListTerms(post)
             .Where(term => term.Taxonomy == Category)
             .Select(ListPath)

@@ -38,6 +38,8 @@ interface Original {
 const originals = new WeakMap<Article, Original>();
 const writtenBlocks = new WeakMap<Node, string>();
 const noArticle: Article = {};
+// The newsroom may have a host name of its own, which readers must not get.
+const siteOrigin = document.querySelector<HTMLElement>('[data-site]')?.dataset['site'] ?? location.origin;
 
 /** Converts an article to a document. Every browser gets the same one, because steps name positions in it. */
 export function parseArticle(article: Article): Node {
@@ -57,7 +59,7 @@ export function serializeArticle(doc: Node, base: Article = noArticle): Article 
   }
   const blocks = writeBlocks(doc);
   if (blocks.join('') !== original.blocks.join('')) article.body = writeBody(blocks, original, base);
-  const pictures = writePictures(doc, original.doc, base.pictures ?? [], base.source?.address ? location.origin : '');
+  const pictures = writePictures(doc, original.doc, base.pictures ?? [], base.source?.address ? siteOrigin : '');
   if (!isSame(pictures, base.pictures ?? [])) article.pictures = pictures;
   return article;
 }
@@ -135,5 +137,5 @@ function writeBody(blocks: string[], original: Original, base: Article): string 
   });
   const html = blocks.flatMap(block => unused.get(block)?.shift() ?? (block || [])).join('\n');
   // The API resolves relative URLs against the original's, if the article has one.
-  return base.source?.address ? html.replace(/<(img src|a href)="(?=\/(?!\/))/g, `$&${location.origin}`) : html;
+  return base.source?.address ? html.replace(/<(img src|a href)="(?=\/(?!\/))/g, `$&${siteOrigin}`) : html;
 }

@@ -26,7 +26,7 @@ function inline(tag: string, own: string[] = [], aliases: string[] = []): MarkSp
   };
 }
 
-const linkAttributes = ['href', 'id', 'dir', 'lang'];
+const linkAttributes = ['href', 'id', 'rel', 'dir', 'lang'];
 
 /** The inline elements of a body. Of two new ones on the same text, the earlier is written outside. */
 export const marks = {

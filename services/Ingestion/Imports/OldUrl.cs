@@ -1,0 +1,56 @@
+using Broadsheet.Contracts;
+using Broadsheet.Publication.Redirects;
+using Broadsheet.Site;
+
+namespace Broadsheet.Ingestion.Imports;
+
+/// <summary>A URL of the old site, and the place to which it must lead.</summary>
+/// <param name="Url">Its path and query.</param>
+/// <param name="Title">The headline of its post, or the name of its list or file.</param>
+internal sealed record OldUrl(string Url, string? Title)
+{
+    public string Key { get; } = FormerUrl.ToKey(Url) ?? "/";
+
+    /// <summary>The post or page that had it; null for a list or a file.</summary>
+    public ImportPost? Post { get; init; }
+
+    /// <summary>Its place among the post's URLs; 0 for the permalink.</summary>
+    public int Rank { get; init; }
+
+    /// <summary>The path of the list that replaces it.</summary>
+    public string? ListPath { get; init; }
+
+    /// <summary>The URLs of a post or page; none unless readers get it.</summary>
+    public static IEnumerable<OldUrl> List(ImportPost post) =>
+        post.IsPublic()
+            ? (post.Article.FormerUrls ?? []).Select(
+                (url, rank) => new OldUrl(url, post.Article.Headline) { Post = post, Rank = rank }
+            )
+            : [];
+
+    /// <summary>The line of the report if it leads to this place; null if that is right.</summary>
+    public ImportNote? Judge(UrlTarget target)
+    {
+        if (RedirectRequest.IsReserved(FormerUrl.Split(Key).Path))
+            target = new(null, null);
+        // The old site too gave the former slug of one post to another.
+        if (target.ArticleId is not null && (target.ArticleId == Post?.Article.Id || Rank > 0))
+            return null;
+        if (target.Location is null)
+            return new(
+                ImportNote.Url,
+                Title,
+                $"The old URL {Url} leads nowhere{(ListPath is null ? "" : ", because no published article is in this list")}."
+            );
+        return
+            Post is null
+            || Post.Place is { } place
+                && (place.IsKnown || FormerUrl.ToKey(target.Location) == FormerUrl.ToKey(StaticPage.GetUrl(place.Key)))
+            ? null
+            : new(
+                ImportNote.Url,
+                Title,
+                $"The old URL {Url} shows something else. To free it, rename the section, page or redirect that has it."
+            );
+    }
+}

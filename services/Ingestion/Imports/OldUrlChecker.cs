@@ -1,0 +1,109 @@
+using Broadsheet.Contracts;
+using Broadsheet.Publication.Redirects;
+using Broadsheet.Site;
+
+namespace Broadsheet.Ingestion.Imports;
+
+/// <summary>Asks the site where old URLs lead, and reports those that fail.</summary>
+internal sealed class OldUrlChecker(RenderingProbe rendering, ListImporter lists, TimeProvider time)
+{
+    private const int UrlsPerRequest = 100;
+
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(500);
+
+    private static readonly ImportNote Unchecked = new(
+        ImportNote.Url,
+        null,
+        "Old URLs could not be checked, because Rendering was not responding. Import the file again to check them."
+    );
+
+    // Rendering learns of new redirects a moment later. These retries are for the whole job.
+    private int retries = 20;
+    private bool isDown;
+
+    /// <summary>The URLs of a batch that will fail.</summary>
+    public async Task<List<ImportNote>> ForecastAsync(
+        ImportBatch batch,
+        string? language,
+        UrlForecast forecast,
+        CancellationToken cancellation
+    )
+    {
+        var urls = List(batch, language);
+        // A list without a public post in the export may have articles here.
+        foreach (
+            var paths in urls.Select(url => url.ListPath)
+                .OfType<string>()
+                .Distinct()
+                .Where(path => !forecast.IsLive(path))
+                .Chunk(UrlsPerRequest)
+        )
+            if (
+                await rendering.ListTargetsAsync([.. paths.Select(path => FormerUrl.ToKey(path)!)], cancellation) is
+                { } targets
+            )
+                forecast.AddLists(paths.Where((_, at) => targets[at].Location is not null));
+        return await JudgeAsync(urls, forecast.Find, cancellation);
+    }
+
+    /// <summary>The URLs of an imported batch that fail.</summary>
+    public Task<List<ImportNote>> CheckAsync(ImportBatch batch, string? language, CancellationToken cancellation) =>
+        CheckAsync(List(batch, language), batch.FailingUrls, cancellation);
+
+    /// <summary>The URLs of stored files that fail.</summary>
+    public Task<List<ImportNote>> CheckAsync(IEnumerable<ImportMedium> files, CancellationToken cancellation) =>
+        CheckAsync(
+            [
+                .. files
+                    .Where(file => file.Stored is not null)
+                    .SelectMany(file => file.OldUrls.Select(url => new OldUrl(url, file.GetFileName()))),
+            ],
+            0,
+            cancellation
+        );
+
+    private async Task<List<ImportNote>> CheckAsync(List<OldUrl> urls, int expected, CancellationToken cancellation)
+    {
+        while (true)
+        {
+            var notes = await JudgeAsync(urls, (_, target) => target, cancellation);
+            if (notes.Count <= expected || isDown || retries-- <= 0)
+                return notes;
+            await Task.Delay(RetryInterval, time, cancellation);
+        }
+    }
+
+    private async Task<List<ImportNote>> JudgeAsync(
+        List<OldUrl> urls,
+        Func<OldUrl, UrlTarget, UrlTarget> conclude,
+        CancellationToken cancellation
+    )
+    {
+        var notes = new List<ImportNote>();
+        foreach (var part in urls.Chunk(UrlsPerRequest).TakeWhile(_ => !isDown))
+        {
+            var keys = Array.ConvertAll(part, url => url.Key);
+            // The first request after a start is slow.
+            var targets = await rendering.ListTargetsAsync(keys, cancellation)
+                ?? await rendering.ListTargetsAsync(keys, cancellation);
+            isDown = targets is null;
+            notes.AddRange(
+                targets is null
+                    ? [Unchecked]
+                    : part.Zip(targets, (url, target) => url.Judge(conclude(url, target))).OfType<ImportNote>()
+            );
+        }
+        return notes;
+    }
+
+    private List<OldUrl> List(ImportBatch batch, string? language) =>
+        [
+            .. batch.HomeUrls.Select(url => new OldUrl(url, null) { ListPath = "/" }),
+            .. batch
+                .Terms.Where(term => term.IsInUse)
+                .SelectMany(term =>
+                    term.OldUrls.Select(url => new OldUrl(url, term.Name) { ListPath = lists.GetPath(term, language) })
+                ),
+            .. batch.Posts.SelectMany(OldUrl.List),
+        ];
+}

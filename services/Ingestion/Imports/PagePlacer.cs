@@ -1,0 +1,112 @@
+using System.Globalization;
+using Broadsheet.Contracts;
+using Broadsheet.Publication;
+using Broadsheet.Publication.Pages;
+using Broadsheet.Site;
+using Broadsheet.Stores.Documents;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Ingestion.Imports;
+
+/// <summary>Gives each page of an export a path of its own. Public pages choose first.</summary>
+internal sealed class PagePlacer(
+    DocumentCollection<ImportedItem> imported,
+    SiteRecordStore records,
+    IOptions<SiteOptions> site
+)
+{
+    // Leaves room for a number in a slug that has the greatest length.
+    private const int MaxStem = ArticleAddress.SlugLength - 8;
+
+    /// <summary>The places by the ids of the pages.</summary>
+    public async Task<Dictionary<string, PagePlace>> PlaceAsync(
+        IReadOnlyList<ImportPost> pages,
+        CancellationToken cancellation
+    )
+    {
+        var places = new Dictionary<string, PagePlace>();
+        foreach (var id in pages.Select(page => page.Article.Id))
+            if (await imported.FindAsync(ImportedItem.GetPageId(id), cancellation) is { Path: { } key })
+                places[id] = new(key, IsKnown: true);
+        var taken = places.Values.Select(place => place.Key).ToHashSet();
+        var waiting = new List<(ImportPost Page, string Key)>();
+        // All get a first choice before any gets a number, which may be another page's own path.
+        foreach (
+            var page in pages.Where(page => !places.ContainsKey(page.Article.Id)).OrderBy(page => !page.IsPublic())
+        )
+            if (CreateKey(page) is var key && !await TryPlaceAsync(page, key, DescribeOtherPath(page, key)))
+                waiting.Add((page, key));
+        foreach (var (page, wanted) in waiting)
+            for (var number = 2; AddNumber(wanted, number) is var key; number++)
+                if (await TryPlaceAsync(page, key, $"Another page has /{wanted}, so this one is at /{key}."))
+                    break;
+        foreach (var (id, place) in places.Where(place => place.Value.IsKnown).ToList())
+            places[id] = place with { IsLive = await FindAsync(place.Key, cancellation) is { IsDraft: false } };
+        return places;
+
+        async Task<bool> TryPlaceAsync(ImportPost page, string key, string? notice)
+        {
+            if (taken.Contains(key) || await FindOwnerAsync(page, key, cancellation) is not { } isKnown)
+                return false;
+            places[page.Article.Id] = new(key, isKnown, isKnown ? null : notice);
+            return taken.Add(key);
+        }
+    }
+
+    /// <summary>Remembers the places, so that a later import knows the pages wherever they are by then.</summary>
+    public Task RememberAsync(IEnumerable<ImportPost> pages, CancellationToken cancellation) =>
+        Task.WhenAll(
+            pages
+                .Where(page => page.Place is not null)
+                .Select(page =>
+                    imported.SetAsync(
+                        new(ImportedItem.GetPageId(page.Article.Id)) { Path = page.Place!.Key },
+                        cancellation
+                    )
+                )
+        );
+
+    // False if the key is free, true if it is this page's, and null if it is another's. Release 0.3 remembered no
+    // pages: one of its imports shows in the same title, in a redirect of the page's id, or in a deleted page.
+    private async Task<bool?> FindOwnerAsync(ImportPost page, string key, CancellationToken cancellation)
+    {
+        if (await FindAsync(key, cancellation) is not { } present)
+            return await records.WasUsedAsync(SiteRecordKinds.Page, key, cancellation);
+        if (present.Title == page.Article.Headline)
+            return true;
+        foreach (var url in (page.Article.FormerUrls ?? []).Where(url => url.Contains('?', StringComparison.Ordinal)))
+            if (
+                (await records.FindAsync(SiteRecordKinds.Redirect, FormerUrl.ToKey(url)!, cancellation))
+                    ?.Read<RedirectRule>()
+                    ?.To == StaticPage.GetUrl(key)
+            )
+                return true;
+        return null;
+    }
+
+    private async Task<StaticPage?> FindAsync(string key, CancellationToken cancellation) =>
+        (await records.FindAsync(SiteRecordKinds.Page, key, cancellation))?.Read<StaticPage>();
+
+    private string CreateKey(ImportPost page) =>
+        new[] { page.PagePath!, page.PagePath!.Split('/')[^1], page.Article.Headline.Replace('/', ' '), "page" }
+            .Select(path => PageKeys.Create(path, page.Article.Language, site.Value, evadesReserved: true).Value)
+            .First(key => key is not null)!;
+
+    private string? DescribeOtherPath(ImportPost page, string key) =>
+        PageKeys.Create(page.PagePath!, page.Article.Language, site.Value).Problem switch
+        {
+            null => null,
+            { Status: StatusCodes.Status409Conflict } =>
+                $"The site itself uses /{page.PagePath}, so the page is at /{key}.",
+            _ => $"Its path cannot be used here, so the page is at /{key}.",
+        };
+
+    private static string AddNumber(string key, int number)
+    {
+        var start = key.LastIndexOf('/') + 1;
+        return string.Create(
+            CultureInfo.InvariantCulture,
+            $"{key[..start]}{Slug.Create(key[start..], MaxStem)}-{number}"
+        );
+    }
+}

@@ -1,0 +1,233 @@
+using System.Text;
+using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.EndToEnd.Urls;
+using Microsoft.AspNetCore.Http;
+using Xunit;
+
+namespace Broadsheet.Tests.EndToEnd.Imports;
+
+/// <summary>Pages, documents and old URLs move, and the dry run says what the import will. The web server is the old site.</summary>
+public sealed class WholeSiteTests(OneProcessSite site)
+    : WebServerTestBase(site.TestHostName),
+        IClassFixture<OneProcessSite>
+{
+    private TestExport Export
+    {
+        get => field ??= new(GetAddress(""));
+        set;
+    }
+
+    [Fact]
+    public async Task The_report_of_a_dry_run_equals_that_of_its_import()
+    {
+        var seen = new HashSet<string>();
+        for (var seed = 0; seed < 40; seed++)
+        {
+            var (random, export) = (new Random(seed), new TestExport(GetAddress("")) { FirstId = 100 * (seed + 1) });
+            // Few names, so that they collide with each other, with the export's section and with the site's own paths.
+            string[] slugs =
+            [
+                export.Run,
+                export.Run + "__trashed",
+                export.Run + "-2",
+                "sport-" + export.Run,
+                "latest",
+                "api",
+                "search",
+                "%20",
+                new('a', 90),
+                new string('a', 90) + export.Run,
+            ];
+            string[] bodies = ["Text.", "Text.", "", "[club]Words[/club]", "[poll id=\"1\"]"];
+            string[] states = ["publish", "publish", "publish", "private", "trash"];
+            // The second export changes and repeats posts of the first.
+            foreach (var count in (int[])[random.Next(1, 12), 12])
+            {
+                var items = Enumerable
+                    .Range(1, count)
+                    .Select(id =>
+                        export.Post(
+                            id,
+                            $"Item{id}",
+                            Pick(bodies),
+                            Pick(states),
+                            id % 2 == 0 ? "page" : "post",
+                            new DateTime(2012, 5, id, 0, seed, 0),
+                            slug: Pick(slugs)
+                        )
+                    );
+                var id = await site.UploadExportAsync(export.WordPress(items), "?dryRun=true");
+                await site.WaitForImportAsync(id, "ready");
+                var dry = await ReadSortedReportAsync(id);
+
+                await site.CallAsync(200, $"POST /api/imports/{id}/start");
+                await site.WaitForImportAsync(id);
+
+                var real = await ReadSortedReportAsync(id);
+                Assert.True(dry == real, $"Seed {seed}. Dry run:\n{dry}\nImport:\n{real}");
+                seen.UnionWith(dry.Split('\n').Select(line => line.Split(':')[0]));
+            }
+
+            string Pick(string[] values) => values[random.Next(values.Length)];
+        }
+        Assert.Superset(new HashSet<string> { "exposed", "url", "lost", "review", "changed", "skipped" }, seen);
+    }
+
+    [Fact]
+    public async Task Pages_that_share_a_path_both_arrive_once_and_a_taken_URL_is_reported()
+    {
+        Export = new(Export.Origin) { FirstId = 5_000 };
+        var (run, stem) = (Export.Run, Export.Run + new string('a', 90));
+        var file = Export.WordPress(
+            Export.Post(1, "Old", "Replaced.", "trash", "page", slug: run + "__trashed"),
+            Export.Post(2, "New", "Present.", type: "page", slug: run),
+            Export.Post(3, "One", "Weekdays.", type: "page", slug: stem + "1"),
+            Export.Post(4, "Two", "Sundays.", type: "page", slug: stem + "2"),
+            Export.Post(5, "Hidden", slug: "sport-" + run)
+        );
+
+        var report = await site.ReadReportAsync(await ImportAsync(file));
+
+        Assert.Matches($"^url: “Hidden {run}”: The old URL /sport-{run}/ shows something else", report);
+        foreach (var (slug, words) in new[] { (run, "Present."), (stem + "1", "Weekdays."), (stem + "2", "Sundays.") })
+            Assert.Contains(words, await site.GetTextAsync(await site.WaitForTargetAsync($"/{slug}/")));
+        Assert.Equal(0, (await site.WaitForImportAsync(await ImportAsync(file))).Counts.Added);
+    }
+
+    [Fact]
+    public async Task Documents_move_with_their_links_and_that_of_a_private_post_loses_its_old_URL()
+    {
+        var (open, closed) = (Export.GetUploadPath("audit.pdf"), Export.GetUploadPath("closed.pdf"));
+
+        await ImportAsync(
+            Export.WordPress(
+                Export.Post(1, "Audit", $"<a href='{open}#page=3'>Audit</a>"),
+                Export.Post(2, "Closed", $"<a href='{closed}'>Papers</a>", "private"),
+                Export.Attachment(3, "closed.pdf")
+            )
+        );
+
+        var path = await site.WaitForTargetAsync(open);
+        Assert.StartsWith("%PDF", await site.GetTextAsync(path));
+        Assert.Contains(
+            $"href=\"{path}#page=3\"",
+            await site.GetTextAsync(await site.WaitForTargetAsync(Export.GetPermalink(1)))
+        );
+        Assert.Equal("404", await site.AskAsync(closed));
+    }
+
+    [Fact]
+    public async Task The_old_URL_of_a_document_waits_for_its_post_and_a_file_that_cannot_move_is_reported()
+    {
+        var (late, table) = (Export.GetUploadPath("late.pdf"), Export.GetUploadPath("votes.zip"));
+        await ImportAsync(
+            Export.WordPress(
+                Export.Attachment(31, "late.pdf").Replace("</item>", "<wp:post_parent>77777</wp:post_parent></item>"),
+                Export.Attachment(32, "free.pdf")
+            )
+        );
+        Assert.StartsWith("/media/", await site.WaitForTargetAsync(Export.GetUploadPath("free.pdf")));
+        Assert.Equal("404", await site.AskAsync(late));
+
+        var id = await ImportAsync(
+            Export.WordPress(Export.Post(1, "Late", $"<a href='{late}'>Audit</a> <a href='{table}'>Votes</a>"))
+        );
+
+        Assert.StartsWith("/media/", await site.WaitForTargetAsync(late));
+        Assert.Contains("votes.zip", await site.ReadReportAsync(id));
+    }
+
+    [Fact]
+    public async Task A_page_keeps_its_fields_for_search_engines()
+    {
+        var fields =
+            TestExport.Meta("_yoast_wpseo_title", "Thanks a lot")
+            + TestExport.Meta("_yoast_wpseo_meta-robots-noindex", 1);
+        var (hidden, open) = ("thanks-" + Export.Run, "team-" + Export.Run);
+        Export = new(Export.Origin) { FirstId = 6_000 };
+
+        await ImportAsync(
+            Export.WordPress(
+                Export.Post(1, "Thanks", type: "page", more: fields, slug: hidden),
+                Export.Post(2, "Team", type: "page", slug: open)
+            )
+        );
+
+        var page = await site.GetTextAsync("/" + hidden);
+        Assert.Contains("<title>Thanks a lot", page);
+        Assert.Contains("<meta name=\"robots\" content=\"noindex\">", page);
+        var sitemap = await site.GetTextAsync("/sitemap-lists.xml");
+        Assert.Equal((true, false), (sitemap.Contains(open), sitemap.Contains(hidden)));
+    }
+
+    [Fact]
+    public async Task Posts_get_the_pictures_of_an_earlier_file()
+    {
+        await ImportAsync(Export.WordPress(Export.Attachment(21, "0.webp"), Export.Attachment(22, "1.webp")));
+
+        var id = await ImportAsync(
+            Export.WordPress(
+                Export.Post(1, "Regatta", "[gallery ids=\"22\"]", more: TestExport.Meta("_thumbnail_id", 21))
+            )
+        );
+
+        Assert.DoesNotContain("lacks", await site.ReadReportAsync(id));
+        Assert.Equal(
+            2,
+            (await site.GetTextAsync(await site.WaitForTargetAsync(Export.GetPermalink(1))))
+                .AsSpan()
+                .Count("alt=\"A portrait\"")
+        );
+    }
+
+    [Fact]
+    public async Task A_name_is_declared_harmless_without_another_upload_and_no_article_is_empty()
+    {
+        var picture = Export.GetUploadPath("2.webp");
+        var id = await site.UploadExportAsync(
+            Export.WordPress(
+                Export.Post(1, "Open", $"[frame]Fine words <img src='{picture}'>[/frame]"),
+                Export.Post(2, "Closed", "[frame]Fine[/frame] [club]Secret[/club]"),
+                Export.Post(3, "Empty", "[poll id=\"4\"]")
+            ),
+            "?dryRun=true"
+        );
+        await site.WaitForImportAsync(id, "ready");
+        var job = await site.CallAsync(200, $"GET /api/imports/{id}");
+        Assert.Equal(
+            ("frame", "2", "Fine words"),
+            (job["doubts.0.name"], job["doubts.0.posts"], job["doubts.0.sample"])
+        );
+
+        await site.CallAsync(400, $"POST /api/imports/{id}/harmless?names=restrict");
+        await site.CallAsync(200, $"POST /api/imports/{id}/harmless?names=frame");
+
+        var counts = (await site.WaitForImportAsync(id, "ready")).Counts;
+        Assert.Equal((1, 2), (counts.Published, counts.Review));
+        Assert.DoesNotContain("“Open", await site.ReadReportAsync(id));
+        await site.CallAsync(200, $"POST /api/imports/{id}/start");
+        await site.WaitForImportAsync(id);
+        Assert.Equal(["Open"], (await site.ListArticlesAsync(Export, "published")).Keys);
+        Assert.StartsWith("/media/", await site.WaitForTargetAsync(picture));
+    }
+
+    protected override async Task RespondAsync(HttpContext context)
+    {
+        var path = context.Request.Path.Value!;
+        await context.Response.Body.WriteAsync(
+            path.EndsWith(".pdf", StringComparison.Ordinal)
+                ? Encoding.ASCII.GetBytes("%PDF-1.4\n" + path)
+                : TestExport.GetPicture(path[^6] - '0')
+        );
+    }
+
+    private async Task<string> ReadSortedReportAsync(string id) =>
+        string.Join('\n', (await site.ReadReportAsync(id)).Split('\n').Order());
+
+    private async Task<string> ImportAsync(string file)
+    {
+        var id = await site.UploadExportAsync(file);
+        await site.WaitForImportAsync(id);
+        return id;
+    }
+}
