@@ -20,6 +20,10 @@ public sealed class NewsroomFrontTests(BrowserFixture browser) : IClassFixture<B
             "/newsroom/fronts"
         );
         page = editor.Page;
+        // The editor resizes its frame as soon as the page has loaded, which would abort a transition with an error.
+        await page.AddInitScriptAsync(
+            "addEventListener('pagereveal', e => { if (e.viewTransition) throw new Error('A page fades in.'); })"
+        );
         await editor.CheckAsync("fronts");
         await page.GetByRole(AriaRole.Link, new() { Name = front.Section }).PressAsync("Enter");
         await Assertions.Expect(page.Locator("#front-rows .automatic")).ToHaveCountAsync(6);

@@ -14,6 +14,7 @@ let loadedVersion: string | undefined;
 /** Loads the page of a version of the draft, unless it is there already. */
 export async function loadPage(version: string | undefined): Promise<void> {
   if (loadedVersion === version) return;
+  skipViewTransition();
   const isLoaded = await new Promise(resolve => {
     iframe.onload = () => resolve(true);
     setTimeout(resolve, timeoutMs, false);
@@ -21,6 +22,15 @@ export async function loadPage(version: string | undefined): Promise<void> {
     iframe.contentWindow?.location.replace(iframe.dataset['src'] ?? '');
   });
   loadedVersion = isLoaded ? version : undefined;
+}
+
+// Readers' pages fade into each other. Resizing the frame would abort that with an error.
+function skipViewTransition(): void {
+  const view = iframe.contentDocument?.defaultView;
+  if (!view || !('CSSViewTransitionRule' in view)) return;
+  const sheet = new view.CSSStyleSheet();
+  sheet.replaceSync('@view-transition { navigation: none; }');
+  view.document.adoptedStyleSheets = [sheet];
 }
 
 export function placeRows(): void {
