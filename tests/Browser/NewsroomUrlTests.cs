@@ -62,7 +62,7 @@ public sealed class NewsroomUrlTests(BrowserFixture browser) : IClassFixture<Bro
         await AddAsync("/subscribe", "/join", "Saved: /subscribe → /join");
         await AddAsync("/join", "/subscribe", "redirect loop");
         await AddAsync("/search", "/join", "Readers get the live page");
-        await page.GetByLabel("CSV file")
+        await page.GetByLabel("File with redirects")
             .SetInputFilesAsync(
                 new FilePayload
                 {
