@@ -64,7 +64,8 @@ internal sealed class ExportSender(SiteClient site, ExportOptions.Choices choice
         }
         foreach (var doubt in job.Doubts)
             output.Text.WriteLine(
-                $"If {doubt.Name} hides nothing, add it to --harmless. It holds {Output.Count(doubt.Posts, "post")}. {doubt.Sample}".TrimEnd()
+                $"If {doubt.Name} hides nothing, add it to --harmless. "
+                    + $"It holds {Output.Count(doubt.Posts, "post")}. {doubt.Sample}".TrimEnd()
             );
         output.Text.WriteLine(job.Summarize());
         if (choices.IsDryRun)

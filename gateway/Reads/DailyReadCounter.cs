@@ -6,7 +6,9 @@ using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Gateway.Reads;
 
-/// <summary>Counts the requests for each article, and readers' arrivals, by the day in the publication's time zone.</summary>
+/// <summary>
+/// Counts the requests for each article, and readers' arrivals, by the day in the publication's time zone.
+/// </summary>
 internal sealed class DailyReadCounter(IOptions<SiteOptions> site, TimeProvider time)
 {
     // Crawlers request every article of an archive. Beyond this number, the least requested are forgotten.

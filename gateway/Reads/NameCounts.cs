@@ -23,7 +23,9 @@ internal sealed class NameCounts
         }
     }
 
-    /// <summary>The most frequent names. If it is full, it forgets the rarest, so that a flood does not end the count.</summary>
+    /// <summary>
+    /// The most frequent names. If it is full, it forgets the rarest, so that a flood does not end the count.
+    /// </summary>
     public Dictionary<string, long> Report()
     {
         var ranked = counts

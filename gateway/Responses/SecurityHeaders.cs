@@ -63,7 +63,9 @@ internal static partial class SecurityHeaders
         return policy;
     }
 
-    /// <summary>Lets a reader's page load scripts from some origins, and report to them. Ignores other values.</summary>
+    /// <summary>
+    /// Lets a reader's page load scripts from some origins, and report to them. Ignores other values.
+    /// </summary>
     public static string AllowScriptHosts(string policy, string origins) =>
         origins.Length > 0 && Origins().IsMatch(origins)
             ? ScriptDirectives.Aggregate(policy, (allowing, directive) =>

@@ -11,7 +11,9 @@ internal static class CertificatePermission
     /// <summary>Below <c>/health</c>, because the proxy asks under the gateway's internal name.</summary>
     public const string EndpointPath = "/health/certificate";
 
-    /// <summary>Answers 200 for the site's URLs, with the newsroom's and enabled mirrors, if they are https; else 404.</summary>
+    /// <summary>
+    /// Answers 200 for the site's URLs, with the newsroom's and enabled mirrors, if they are https; else 404.
+    /// </summary>
     public static Task AnswerAsync(HttpContext context, SiteHosts hosts)
     {
         context.Response.Headers.CacheControl = "no-store";

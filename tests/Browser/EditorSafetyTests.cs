@@ -192,8 +192,9 @@ public sealed class EditorSafetyTests(BrowserFixture browser) : IClassFixture<Br
         await using var own = new BrowserFixture { Site = new() };
         await own.InitializeAsync();
         using var person = await NewsroomClient.CreateAsync(own.Site, "administrator");
+        var draft = new { article = new { headline = "Bins" } };
         var path = isDraft
-            ? $"/newsroom/drafts/{(await person.PostJsonAsync("/newsroom/api/drafts", new { article = new { headline = "Bins" } }))["id"]}"
+            ? $"/newsroom/drafts/{(await person.PostJsonAsync("/newsroom/api/drafts", draft))["id"]}"
             : "/newsroom";
         await using var tab = await NewsroomPage.OpenAsync(own, person, path, 390);
         page = tab.Page;

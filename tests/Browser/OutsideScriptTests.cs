@@ -9,13 +9,16 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Broadsheet.Tests.Browser;
 
-/// <summary>What other sites may do on readers' pages: count them, and draw charts. The web server is such a site.</summary>
+/// <summary>
+/// Other sites may count readers and draw charts, and no more. The web server is such a site.
+/// </summary>
 public sealed class OutsideScriptTests() : WebServerTestBase("127.0.0.1")
 {
     // Tries what a script could do as a signed-in editor, and tells what it got.
     private const string Intruder = """
         const { desk } = document.currentScript.dataset;
-        const attempt = (url, options) => fetch(url, { credentials: 'include', ...options }).then(response => response.text(), () => '');
+        const attempt = (url, options) =>
+          fetch(url, { credentials: 'include', ...options }).then(response => response.text(), () => '');
         const write = { method: 'POST', body: '{"article":{"headline":"Planted"}}' };
         window.loot = (async () => {
           const texts = [document.cookie];
@@ -71,7 +74,8 @@ public sealed class OutsideScriptTests() : WebServerTestBase("127.0.0.1")
         await page.GotoAsync(main + "/newsroom/settings");
         await page.GetByLabel("Analytics script")
             .FillAsync(
-                $"<script>var source = '{GetAddress("/")}';</script>\n<script src='{GetAddress("/a.js")}' data-desk='{desk}'></script>"
+                $"<script>var source = '{GetAddress("/")}';</script>\n<script src='{GetAddress("/a.js")}' "
+                    + $"data-desk='{desk}'></script>"
             );
         await page.GetByRole(AriaRole.Button, new() { Name = "Save" }).ClickAsync();
         await site.ExpectTextAsync("/", "<template");
@@ -114,7 +118,8 @@ public sealed class OutsideScriptTests() : WebServerTestBase("127.0.0.1")
             new
             {
                 body = story.Body
-                    + "<iframe src='https://datawrapper.dwcdn.net/aB1/2/'></iframe><iframe src='https://charts.example/7'></iframe>",
+                    + "<iframe src='https://datawrapper.dwcdn.net/aB1/2/'></iframe><iframe "
+                    + "src='https://charts.example/7'></iframe>",
             }
         );
         var page = await browser.OpenAsync(await browser.Site.WaitForPathAsync(story.Id), 390);

@@ -48,6 +48,9 @@
 - source: { kind: Ingress, name: mirror-9, fieldPath: spec.rules.0.host, options: { delimiter: /, index: 2 } }
   targets: [{ select: { kind: Ingress, name: mirror-9 }, fieldPaths: *hosts, options: { create: true } }]
 - source: { kind: ConfigMap, name: settings, fieldPath: data.Site__NewsroomAddress }
-  targets: [{ select: { kind: Ingress, name: newsroom }, fieldPaths: [spec.rules.0.host], options: { delimiter: /, index: -1 } }]
+  targets:
+  - select: { kind: Ingress, name: newsroom }
+    fieldPaths: [spec.rules.0.host]
+    options: { delimiter: /, index: -1 }
 - source: { kind: Ingress, name: newsroom, fieldPath: spec.rules.0.host, options: { delimiter: /, index: 2 } }
   targets: [{ select: { kind: Ingress, name: newsroom }, fieldPaths: *hosts, options: { create: true } }]

@@ -88,7 +88,8 @@ internal sealed class ImportControl(
                         .FirstOrDefault()
                         is { } other
                         ? new(
-                            $"names: {PlainText.Truncate(other, 80)} holds no post of this import. Its doubts list the names that do."
+                            $"names: {PlainText.Truncate(other, 80)} holds no post of this import. "
+                                + "Its doubts list the names that do."
                         )
                     : null;
                 return problem is not null

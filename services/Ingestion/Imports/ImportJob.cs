@@ -28,10 +28,14 @@ internal sealed record ImportJob(string Id, ArchiveImport Status, ImportOrder Or
     /// <summary>Number of spooled entries.</summary>
     public int Entries { get; init; }
 
-    /// <summary>Whether the export is read to its end, so that any process can make the dry run from the spool.</summary>
+    /// <summary>
+    /// Whether the export is read to its end, so that any process can make the dry run from the spool.
+    /// </summary>
     public bool IsSpooled { get; init; }
 
-    /// <summary>Numbers of the report's lines by kind that the dry run has forecast, and the import finds out anew.</summary>
+    /// <summary>
+    /// Numbers of the report's lines by kind that the dry run has forecast, and the import finds out anew.
+    /// </summary>
     public IReadOnlyDictionary<string, int> Forecast { get; init; } = new Dictionary<string, int>();
 
     public int NextBatch { get; init; }

@@ -33,7 +33,7 @@ internal sealed record ImportMedium(string Id, string Url, IReadOnlyList<string>
     /// <summary>Old URLs that shall redirect to it; empty if only texts that are not public use it.</summary>
     public IReadOnlyList<string> OldUrls { get; init; } = [];
 
-    /// <summary>Those URLs while only such texts use it.</summary>
+    /// <summary>Its URLs, while only such texts use it.</summary>
     public IReadOnlyList<string> HeldUrls { get; init; } = [];
 
     /// <summary>Headline of the first post that uses it, for the report.</summary>

@@ -21,7 +21,7 @@ internal sealed record ImportPost(Article Article, ImportTarget Target)
     /// <summary>The lines of the report that its conversion has made.</summary>
     public IReadOnlyList<ImportNote> Notes { get; init; } = [];
 
-    /// <summary>Those that need no action, and are counted instead of listed.</summary>
+    /// <summary>The notes that need no action, and are counted instead of listed.</summary>
     public IReadOnlyList<string> RoutineNotes { get; init; } = [];
 
     /// <inheritdoc cref="ArchivePost.UnknownNames"/>

@@ -112,7 +112,8 @@ internal sealed partial class ImportRun(
                 .Select(file => new ImportNote(
                     ImportNote.Missing,
                     file.UsedBy,
-                    $"The {(file.IsRecording ? "recording" : file.IsPicture() ? "picture" : "document")} {file.Url} is missing. {file.Error}"
+                    $"The {(file.IsRecording ? "recording" : file.IsPicture() ? "picture" : "document")} "
+                        + $"{file.Url} is missing. {file.Error}"
                 )),
         ];
         await lists.RedirectAsync(stored.Select(file => (file.OldUrls, file.Stored!.Path)), lease.Token);

@@ -4,7 +4,9 @@ using Broadsheet.Formats.Archives;
 
 namespace Broadsheet.Ingestion.Imports;
 
-/// <summary>Adds up the posts of a dry run: their numbers, the names that hold them, and notes that need no action.</summary>
+/// <summary>
+/// Adds up the posts of a dry run: their numbers, the names that hold them, and notes that need no action.
+/// </summary>
 internal sealed class ImportSummary
 {
     private const int MaxDoubts = 100;

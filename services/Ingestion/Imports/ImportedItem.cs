@@ -4,8 +4,8 @@ using Broadsheet.Stores.Documents;
 namespace Broadsheet.Ingestion.Imports;
 
 /// <summary>
-/// Remembers a draft, page or media file that an import has brought. A later import then neither revives the deleted draft
-/// nor needs the file again. Articles are remembered by their receipts.
+/// Remembers a draft, page or media file that an import has brought. A later import then neither revives the deleted
+/// draft nor needs the file again. Articles are remembered by their receipts.
 /// </summary>
 /// <param name="Id">Id of the draft, or <see cref="ImportMedium.GetKey"/> of the file's old URL, or as below.</param>
 internal sealed record ImportedItem(string Id) : IDocument
@@ -19,7 +19,9 @@ internal sealed record ImportedItem(string Id) : IDocument
     /// <summary>The id of a record whose <see cref="Path"/> is the key of a page.</summary>
     public static string GetPageId(string postId) => "page-" + postId;
 
-    /// <summary>The id of a record whose <see cref="Path"/> is the old URL of a file in an old site's library.</summary>
+    /// <summary>
+    /// The id of a record whose <see cref="Path"/> is the old URL of a file in an old site's library.
+    /// </summary>
     public static string GetAttachmentId(string? siteUrl, string id) =>
         "attachment-" + ImportMedium.GetKey($"{siteUrl} {id}");
 

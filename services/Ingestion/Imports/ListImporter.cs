@@ -83,7 +83,9 @@ internal sealed class ListImporter(
             }
     }
 
-    /// <summary>Redirects old URLs to paths of this site. <see cref="OldUrlChecker"/> reports those that fail.</summary>
+    /// <summary>
+    /// Redirects old URLs to paths of this site. <see cref="OldUrlChecker"/> reports those that fail.
+    /// </summary>
     public async Task RedirectAsync(
         IEnumerable<(IReadOnlyList<string> From, string? To)> moves,
         CancellationToken cancellation

@@ -46,7 +46,9 @@ internal sealed class MediaKeeper(
             };
     }
 
-    /// <summary>The files with the copies of earlier imports, without asking Storage whether it still has them.</summary>
+    /// <summary>
+    /// The files with the copies of earlier imports, without asking Storage whether it still has them.
+    /// </summary>
     public async Task<Dictionary<string, ImportMedium>> AddRememberedAsync(
         Dictionary<string, ImportMedium> files,
         CancellationToken cancellation

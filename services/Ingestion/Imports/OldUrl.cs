@@ -40,7 +40,8 @@ internal sealed record OldUrl(string Url, string? Title)
             return new(
                 ImportNote.Url,
                 Title,
-                $"The old URL {Url} leads nowhere{(ListPath is null ? "" : ", because no published article is in this list")}."
+                $"The old URL {Url} leads "
+                    + $"nowhere{(ListPath is null ? "" : ", because no published article is in this list")}."
             );
         return
             Post is null
@@ -50,7 +51,8 @@ internal sealed record OldUrl(string Url, string? Title)
             : new(
                 ImportNote.Url,
                 Title,
-                $"The old URL {Url} shows something else. To free it, rename the section, page or redirect that has it."
+                $"The old URL {Url} shows something else. "
+                    + "If that is a section, page or redirect, rename it to free the URL."
             );
     }
 }

@@ -2,7 +2,9 @@ namespace Broadsheet.Ingestion.Imports;
 
 /// <summary>The place of an imported page on this site.</summary>
 /// <param name="Key">The key of its record.</param>
-/// <param name="IsKnown">Whether an earlier import has brought it, so that editors may have moved or deleted it.</param>
+/// <param name="IsKnown">
+/// Whether an earlier import has brought it, so that editors may have moved or deleted it.
+/// </param>
 /// <param name="Notice">The reason why it is not at its old path; null if it is.</param>
 internal sealed record PagePlace(string Key, bool IsKnown, string? Notice = null)
 {

@@ -40,7 +40,9 @@ internal sealed class PostConverter(
     public static string DeriveId(string id, string purpose) =>
         ArticleIdentity.GetId("api", $"{id} {purpose}", null, "", "");
 
-    /// <summary>The post and its withheld passages. <paramref name="lost"/> gets the notes if it does not move.</summary>
+    /// <summary>
+    /// The post and its withheld passages. <paramref name="lost"/> gets the notes if it does not move.
+    /// </summary>
     public List<ImportPost> Convert(ArchivePost post, List<ImportNote> lost)
     {
         var isRoutine = post.Notes.ToLookup(note => note.IsRoutine);

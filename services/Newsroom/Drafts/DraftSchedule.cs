@@ -50,7 +50,9 @@ internal sealed class DraftSchedule(PageDrafts pages, IngestionClient api, Actor
             );
     }
 
-    /// <summary>Keeps the translations that wait for an article from overtaking it. Call it before the article moves.</summary>
+    /// <summary>
+    /// Keeps the translations that wait for an article from overtaking it. Call it before the article moves.
+    /// </summary>
     /// <param name="articleId">Id of the original.</param>
     /// <param name="embargo">Its embargo so far. A translation with an earlier one was meant to be first.</param>
     /// <param name="later">Its new embargo; null if it is unscheduled.</param>

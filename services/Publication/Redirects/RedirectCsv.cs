@@ -96,7 +96,8 @@ internal static class RedirectCsv
             Status = ParseStatus(Find("code") ?? (isState ? null : status) ?? (ParseStatus(type) > 0 ? type : null)),
             Objection =
                 status is "disabled" or "inactive" || Find("enabled")?.ToLowerInvariant() is "0" or "false" or "no"
-                    ? "The rule is switched off in the file, so it was not imported. One that this site has already stays."
+                    ? "The rule is switched off in the file, so it was not imported. "
+                        + "One that this site has already stays."
                 : columns.Contains("regex") && (to == "/unknown" || type is "error" or "pass" or "random" or "nothing")
                     ? "The plugin's rule has a condition or an action that a redirect cannot have."
                 : null,

@@ -39,7 +39,8 @@ internal sealed record RedirectFile(IReadOnlyList<RedirectRequest> Rules, IReadO
             {
                 if (values.Find(value => value.Keys is [not ("301" or "302"), ..]).Keys is [var other, ..])
                     return new Problem(
-                        $"The file has the key “{PlainText.Truncate(other, 60)}”. Ghost's redirects.yaml has only 301 and 302."
+                        $"The file has the key “{PlainText.Truncate(other, 60)}”. "
+                            + "Ghost's redirects.yaml has only 301 and 302."
                     );
                 return new RedirectFile(
                     [

@@ -67,7 +67,8 @@ internal sealed class SettingsRules(SiteSettings configured, FixedSettings fixed
                 );
             else if (field == "analytics" && !hasNewsroomHost && (string?)value != "")
                 return new Problem(
-                    "analytics: such a script could act as a signed-in editor. First give the newsroom a host name of its own, "
+                    "analytics: such a script could act as a signed-in editor. "
+                        + "First give the newsroom a host name of its own, "
                         + "with the setting Site__NewsroomAddress.",
                     StatusCodes.Status409Conflict
                 );

@@ -60,7 +60,8 @@ internal sealed class OutsideTags
             SafeHtml.Format($" {SafeHtml.FromTrusted(attribute.Key)}=\"{attribute.Value}\"")
         );
         return SafeHtml.Format(
-            $"<script{SafeHtml.Attribute("src", script.Source?.AbsoluteUri)}{attributes}>{SafeHtml.FromTrusted(script.Code)}</script>"
+            $"<script{SafeHtml.Attribute("src", script.Source?.AbsoluteUri)}{attributes}>"
+                + $"{SafeHtml.FromTrusted(script.Code)}</script>"
         );
     }
 }

@@ -24,7 +24,8 @@ internal static class PageLayout
             {SelectStyle(context, page).Element}{page.Style?.Element
                 ?? SafeHtml.None}{context.Publication.OwnStyle?.Element
                 ?? SafeHtml.None}<link rel="icon" href="{context.Publication.Icon.Path}" type="{context.Publication.Icon.MediaType}">
-            {HeadView.Render(context, page)}{page.Head}{verification}{context.OutsideTags?.Analytics ?? SafeHtml.None}</head>
+            {HeadView.Render(context, page)}{page.Head}{verification}{context.OutsideTags?.Analytics
+                ?? SafeHtml.None}</head>
             <body{SafeHtml.Attribute("class", page.IsHome ? "front-page" : colourClass)}>
             <a class="skip" href="#main">{strings.Skip}</a>
             {MastheadView.Render(context, page)}

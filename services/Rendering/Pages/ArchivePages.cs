@@ -50,7 +50,9 @@ internal sealed class ArchivePages(
         };
     }
 
-    /// <summary>The redirect from one of WordPress's URLs of a period; null if the key is none, or it has no articles.</summary>
+    /// <summary>
+    /// The redirect from one of WordPress's URLs of a period; null if the key is none, or it has no articles.
+    /// </summary>
     /// <param name="key">A key of <see cref="FormerUrl"/>.</param>
     /// <param name="isOwnUrlFormer">Whether the request was for a feed or a later page below the key.</param>
     /// <param name="cancellation">Cancels the lookup.</param>

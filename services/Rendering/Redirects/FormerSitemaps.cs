@@ -5,7 +5,9 @@ using Broadsheet.Rendering.Syndication;
 
 namespace Broadsheet.Rendering.Redirects;
 
-/// <summary>The URLs at which WordPress, its plugins and Ghost have sitemaps. Search engines keep asking for them.</summary>
+/// <summary>
+/// The URLs at which WordPress, its plugins and Ghost have sitemaps. Search engines keep asking for them.
+/// </summary>
 internal static partial class FormerSitemaps
 {
     /// <summary>The redirect to this site's sitemap; null for other keys.</summary>

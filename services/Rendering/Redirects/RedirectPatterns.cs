@@ -12,7 +12,9 @@ internal sealed class RedirectPatterns(SiteRecords records)
 
     private volatile Snapshot current = new(null, []);
 
-    /// <summary>The redirect of the first pattern that matches a key of <see cref="FormerUrl"/>; null if none does.</summary>
+    /// <summary>
+    /// The redirect of the first pattern that matches a key of <see cref="FormerUrl"/>; null if none does.
+    /// </summary>
     public PageResponse? Find(string key)
     {
         var rules = List();

@@ -42,17 +42,16 @@ internal static class ArchiveView
             strings.Older,
             strings
         );
+        var pageName = strings.Page.Replace("{page}", strings.FormatNumber(number), StringComparison.Ordinal);
         return new()
         {
             Strings = strings,
-            Title =
-                number == 1
-                    ? name
-                    : $"{name}, {strings.Page.Replace("{page}", strings.FormatNumber(number), StringComparison.Ordinal)}",
+            Title = number == 1 ? name : $"{name}, {pageName}",
             Path = GetUrl(number),
             Subject = new PageSubject.CollectionPage(name, strings.Language, [.. steps, (name, period.Path)], articles),
             Main = SafeHtml.Format(
-                $"<header class=\"heading\">\n{above}<h1>{name}</h1>\n{below}</header>\n{ListView.Days(articles, isSection: false, context)}{pages}"
+                $"<header class=\"heading\">\n{above}<h1>{name}</h1>\n{below}</header>"
+                    + $"\n{ListView.Days(articles, isSection: false, context)}{pages}"
             ),
         };
 

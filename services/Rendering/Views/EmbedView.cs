@@ -51,7 +51,10 @@ internal sealed partial class EmbedView(UiStrings strings, IReadOnlyList<Picture
             frames.Add(source);
         }
         return SafeHtml.Format(
-            $"<button type=\"button\"{SafeHtml.Attribute("class", embed.IsPost || embed.IsTall ? "quoted" : null)} name=\"{embed.Provider}\" data-frame=\"{embed.Frame}\"{PageLayout.LangAttributes(strings.Language)} hidden>{strings.LoadFrom.Replace("{provider}", embed.Provider, StringComparison.Ordinal)}</button>"
+            $"<button type=\"button\"{SafeHtml.Attribute("class", embed.IsPost || embed.IsTall ? "quoted" : null)} "
+                + $"name=\"{embed.Provider}\" data-frame=\"{embed.Frame}\""
+                + $"{PageLayout.LangAttributes(strings.Language)} hidden>"
+                + $"{strings.LoadFrom.Replace("{provider}", embed.Provider, StringComparison.Ordinal)}</button>"
         );
     }
 

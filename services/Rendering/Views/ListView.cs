@@ -68,7 +68,9 @@ internal static class ListView
                     number is null ? SafeHtml.None : SafeHtml.Format($"<p class=\"meta\">{number}</p>")
                 )}
                 </header>
-                {introduction}{Lead(leading, further, chosen > 0, context)}{Days(rest, list.Section is not null, context)}
+                {introduction}{Lead(leading, further, chosen > 0, context)}{(
+                    Days(rest, list.Section is not null, context)
+                )}
                 {PageLinks(leaf.NewerAddress(list.Path), leaf.OlderAddress(list.Path), strings.Newer, strings.Older, strings)}
                 """
             ),

@@ -15,6 +15,6 @@ public sealed record DailyReads
     /// <summary>Requests by the article's id, for the articles with the most.</summary>
     public required IReadOnlyDictionary<string, long> Requests { get; init; }
 
-    /// <summary>Where readers came from; null in the reports of release 0.3.</summary>
+    /// <summary>The referring sites and campaigns; null in the reports of release 0.3.</summary>
     public VisitCounts? Visits { get; init; }
 }

@@ -12,6 +12,6 @@ public sealed record ReadReport(
     IReadOnlyList<ArticleReadCount>? Articles
 )
 {
-    /// <summary>Where the readers of these days came from; null in the report of one article.</summary>
+    /// <summary>The referring sites and campaigns of these days; null in the report of one article.</summary>
     public VisitCounts? Visits { get; init; }
 }

@@ -1,6 +1,8 @@
 namespace Broadsheet.Contracts;
 
-/// <summary>Ghost's <c>routes.yaml</c> as the parameter <c>routes</c> of an import. A URL has room for a short one.</summary>
+/// <summary>
+/// Ghost's <c>routes.yaml</c> as the parameter <c>routes</c> of an import. A URL has room for a short one.
+/// </summary>
 public static class RoutesParameter
 {
     private const int MaxEncodedLength = 5_000;

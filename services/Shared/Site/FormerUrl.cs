@@ -94,7 +94,9 @@ public static partial class FormerUrl
             .Distinct();
     }
 
-    /// <summary>Of the articles that had a URL, the lowest gets it: a permalink before a former slug, then the newest.</summary>
+    /// <summary>
+    /// Ranks the articles that had a URL. The lowest gets it: a permalink, then the newest.
+    /// </summary>
     public static long RankClaim(Article article, string key) =>
         ((long)(article.FormerUrls ?? []).TakeWhile(url => ToKey(url) != key).Count() << 50)
         - article.FirstPublished.ToUnixTimeMilliseconds();

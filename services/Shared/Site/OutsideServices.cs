@@ -3,7 +3,9 @@ using Broadsheet.Contracts;
 
 namespace Broadsheet.Site;
 
-/// <summary>Checks the settings that connect the site to other services. Each message begins with the setting's name.</summary>
+/// <summary>
+/// Checks the settings that connect the site to other services. Each message begins with the setting's name.
+/// </summary>
 public static partial class OutsideServices
 {
     private const int MaxSnippet = 10_000;
@@ -24,7 +26,8 @@ public static partial class OutsideServices
     private static string? CheckHosts(string field, IReadOnlyList<string>? hosts, bool mayBeWild) =>
         hosts?.Count > MaxEntries ? $"{field}: give at most {MaxEntries} hosts."
         : hosts?.Select(host => host ?? "").FirstOrDefault(host => !PastedTags.IsHost(host, mayBeWild)) is { } wrong
-            ? $"{field}: “{wrong[..Math.Min(wrong.Length, 80)]}” is no host name. Write it like www.example.org, in lower case and without https://."
+            ? $"{field}: “{wrong[..Math.Min(wrong.Length, 80)]}” is no host name. "
+                + "Write it like www.example.org, in lower case and without https://."
         : null;
 
     private static string? CheckFiles(IReadOnlyList<RootFileOptions> files) =>
@@ -34,7 +37,8 @@ public static partial class OutsideServices
                 .Select(
                     (file, at) =>
                         file is not { Name: not null, Content: not null } || !FileName().IsMatch(file.Name)
-                            ? $"files, number {at + 1}: give a name that ends in .txt, .html, .xml or .json, or one below .well-known/."
+                            ? $"files, number {at + 1}: give a name that ends in .txt, .html, .xml or .json, or "
+                                + "one below .well-known/."
                         : file.Name is "sitemap.xml" or "opensearch.xml" or "podcast.xml" or "ads.txt"
                         || file.Name.Split('.')[0] is "feed" or "offline"
                         || files.Take(at).Any(other => other?.Name == file.Name)
@@ -46,7 +50,8 @@ public static partial class OutsideServices
                 .FirstOrDefault(problem => problem is not null);
 
     [GeneratedRegex(
-        @"\A(?:[A-Za-z0-9][A-Za-z0-9._-]{0,100}\.(?:txt|html|xml|json)|\.well-known/[A-Za-z0-9][A-Za-z0-9._-]{0,100})\z",
+        @"\A(?:[A-Za-z0-9][A-Za-z0-9._-]{0,100}\.(?:txt|html|xml|json)"
+            + @"|\.well-known/[A-Za-z0-9][A-Za-z0-9._-]{0,100})\z",
         RegexOptions.None,
         RegexTimeout.Milliseconds
     )]

@@ -25,7 +25,9 @@ public static partial class PastedTags
             ? tags
             : null;
 
-    /// <summary>The <c>script</c> elements; null if the text has anything else, or a script that is not served by HTTPS.</summary>
+    /// <summary>
+    /// The <c>script</c> elements; null if the text has anything else, or a script that is not served by HTTPS.
+    /// </summary>
     public static IReadOnlyList<PastedScript>? ReadScripts(string? html) =>
         Read(html, Script())?.Select(script => ToScript(ReadAttributes(script), script.Groups["code"].Value)).ToList()
             is { } scripts
@@ -33,7 +35,9 @@ public static partial class PastedTags
             ? [.. scripts.OfType<PastedScript>()]
             : null;
 
-    /// <summary>Whether a text is a host name in ASCII. <paramref name="mayBeWild"/> allows <c>*.example.org</c>.</summary>
+    /// <summary>
+    /// Whether a text is a host name in ASCII. <paramref name="mayBeWild"/> allows <c>*.example.org</c>.
+    /// </summary>
     public static bool IsHost(string text, bool mayBeWild = false) =>
         Host().IsMatch(mayBeWild && text.StartsWith("*.", StringComparison.Ordinal) ? text[2..] : text);
 

@@ -59,7 +59,9 @@ public sealed partial class RedirectPattern(string expression)
         }
     }
 
-    /// <summary>The target with the groups of a URL, followed by the rest of that URL; null if it does not match.</summary>
+    /// <summary>
+    /// The target with the groups of a URL, followed by the rest of that URL; null if it does not match.
+    /// </summary>
     public string? Apply(string url, string target) =>
         url.Contains(requiredText, StringComparison.OrdinalIgnoreCase)
         && regex.Value.Match(url) is { Success: true } match
@@ -89,7 +91,8 @@ public sealed partial class RedirectPattern(string expression)
     }
 
     [GeneratedRegex(
-        @"(?<unclear>\\[xucpPk0-9]|\(\?[a-z#-]|\[\^?\]|-\[)|\\.|\[(?:\\.|[^\]\\])*\]|\{[^}]*\}|(?<plain>(?:[A-Za-z0-9/_-](?![?*{]))+)|.",
+        @"(?<unclear>\\[xucpPk0-9]|\(\?[a-z#-]|\[\^?\]|-\[)|\\.|\[(?:\\.|[^\]\\])*\]|\{[^}]*\}"
+            + "|(?<plain>(?:[A-Za-z0-9/_-](?![?*{]))+)|.",
         RegexOptions.None,
         RegexTimeout.Milliseconds
     )]

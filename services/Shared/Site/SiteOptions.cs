@@ -142,7 +142,9 @@ public sealed partial class SiteOptions : IValidatableObject
     /// <summary>Further hosts whose frames readers can load in articles and pages.</summary>
     public List<string> EmbedHosts { get; set; } = [];
 
-    /// <summary>The <c>script</c> elements of an analytics service. They are used only with a <c>NewsroomAddress</c>.</summary>
+    /// <summary>
+    /// The <c>script</c> elements of an analytics service. They are used only with a <c>NewsroomAddress</c>.
+    /// </summary>
     public string? Analytics { get; set; }
 
     /// <summary>Further hosts that those scripts may call, such as <c>*.example.org</c>.</summary>
@@ -297,7 +299,8 @@ public sealed partial class SiteOptions : IValidatableObject
             )
         )
             yield return new(
-                "NewsroomAddress: give a URL like https://desk.news.example, whose host name is not the site's or a mirror's."
+                "NewsroomAddress: give a URL like https://desk.news.example, whose host name is not the site's "
+                    + "or a mirror's."
             );
         if (!TimeZoneInfo.TryFindSystemTimeZoneById(TimeZone, out _))
             yield return new($"TimeZone: there is no {TimeZone}; give a name like Europe/Paris.");

@@ -66,7 +66,9 @@ public sealed record SiteSettings
     /// <summary>Further hosts whose frames readers can load in articles and pages.</summary>
     public IReadOnlyList<string>? EmbedHosts { get; init; }
 
-    /// <summary>The <c>script</c> elements of an analytics service. They are used only with a <c>NewsroomAddress</c>.</summary>
+    /// <summary>
+    /// The <c>script</c> elements of an analytics service. They are used only with a <c>NewsroomAddress</c>.
+    /// </summary>
     public string? Analytics { get; init; }
 
     /// <summary>Further hosts that those scripts may call, such as <c>*.example.org</c>.</summary>

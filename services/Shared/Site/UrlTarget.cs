@@ -14,6 +14,8 @@ public sealed record UrlTarget(string? Location, string? ArticleId)
     /// <summary>The <see cref="FormerUrl.RankClaim"/> of the published article that has it; otherwise null.</summary>
     public long? Claim { get; init; }
 
-    /// <summary>Rendering's endpoint, which takes keys of <see cref="FormerUrl"/>. The gateway does not forward it.</summary>
+    /// <summary>
+    /// Rendering's endpoint, which takes keys of <see cref="FormerUrl"/>. The gateway does not forward it.
+    /// </summary>
     public const string ListPath = "/api/inner/url-targets";
 }

@@ -6,7 +6,9 @@ using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Imports;
 
-/// <summary>Pages, documents and old URLs move, and the dry run says what the import will. The web server is the old site.</summary>
+/// <summary>
+/// Pages, documents and old URLs move, and the dry run says what the import will. The web server is the old site.
+/// </summary>
 public sealed class WholeSiteTests(OneProcessSite site)
     : WebServerTestBase(site.TestHostName),
         IClassFixture<OneProcessSite>

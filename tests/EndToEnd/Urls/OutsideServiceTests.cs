@@ -4,7 +4,7 @@ using static Broadsheet.Tests.EndToEnd.Guarantees.ApiCall;
 
 namespace Broadsheet.Tests.EndToEnd.Urls;
 
-/// <summary>What other services ask of a site's owner, and the newsroom's own host name.</summary>
+/// <summary>The tags and files that other services ask for, and the newsroom's own host name.</summary>
 public sealed class OutsideServiceTests(OneProcessSite site) : IClassFixture<OneProcessSite>
 {
     private const string Settings = "PATCH /api/site/settings";

@@ -180,7 +180,8 @@ public sealed class EmbedTests
 
     [Theory]
     [InlineData(
-        "<iframe src='https://datawrapper.dwcdn.net/aB1/2/'></iframe>\n<iframe src='https://docs.example/a,b'></iframe>",
+        "<iframe src='https://datawrapper.dwcdn.net/aB1/2/'></iframe>\n<iframe "
+            + "src='https://docs.example/a,b'></iframe>",
         2,
         "https://datawrapper.dwcdn.net/aB1/2/ https://docs.example/"
     )]

@@ -23,7 +23,8 @@ public sealed class ImportsClient(IngestionClient api)
     ) =>
         api.Within(UploadTimeout)
             .PostAsync<ArchiveImport>(
-                $"/api/imports?dryRun=true{name:name}{siteUrl:siteUrl}{harmless:harmless}{routes:routes}{upload:upload}",
+                $"/api/imports?dryRun=true{name:name}{siteUrl:siteUrl}{harmless:harmless}{routes:routes}"
+                    + $"{upload:upload}",
                 new StreamContent(file)
             );
 

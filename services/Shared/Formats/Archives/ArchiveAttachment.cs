@@ -19,6 +19,8 @@ public sealed record ArchiveAttachment : ArchiveEntry
 
     public DateTimeOffset? Uploaded { get; init; }
 
-    /// <summary>Whether it was uploaded to a post that is not published, or that this file of the export lacks.</summary>
+    /// <summary>
+    /// Whether it was uploaded to a post that is not published, or that this file of the export lacks.
+    /// </summary>
     public bool MayBePrivate { get; init; }
 }

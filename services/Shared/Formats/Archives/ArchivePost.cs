@@ -30,7 +30,9 @@ public sealed record ArchivePost : ArchiveEntry
     /// <summary>The post as it is if all of those are harmless; null if there are none.</summary>
     public ArchivePost? IfHarmless { get; init; }
 
-    /// <summary>Ids of the attachments that it shows and the export lacks. See <see cref="Archive.AddAttachment"/>.</summary>
+    /// <summary>
+    /// Ids of the attachments that it shows and the export lacks. See <see cref="Archive.AddAttachment"/>.
+    /// </summary>
     public IReadOnlyCollection<long> MissingAttachments { get; init; } = [];
 
     /// <summary>Decoded slugs of a page's ancestors and of the page itself: <c>about</c>, <c>contact</c>.</summary>

@@ -119,7 +119,8 @@ internal static partial class PostAssembler
         var body = MediaTag()
             .Replace(draft.Body ?? "", match => match.Groups["player"].Success ? ReplacePlayer(match)
                 : match.Groups["chart"].Success
-                    ? $"<p>{ArchiveHtml.Link($"https://flo.uri.sh/{match.Groups["chart"].Value}/embed")}</p>{match.Value}"
+                    ? $"<p>{ArchiveHtml.Link($"https://flo.uri.sh/{match.Groups["chart"].Value}/embed")}</p>"
+                        + $"{match.Value}"
                 : match.Groups["script"].Success ? ReportScript(match.Value)
                 : ReplaceImage(match.Value));
         return draft with { Body = body, Videos = videos, Audio = audio };

@@ -16,7 +16,8 @@ public sealed class PluginTests
     [InlineData("[slideshare id=771&amp;doc=bins-01]", "https://www.slideshare.net/slideshow/embed_code/771")]
     [InlineData("[youtube id=\"abcdefghijk\" w=\"640\"]", "https://www.youtube.com/watch?v=abcdefghijk")]
     [InlineData(
-        "<div class=\"flourish-embed flourish-chart\" data-src=\"visualisation/77\"><script src=\"https://public.flourish.studio/resources/embed.js\"></script></div>",
+        "<div class=\"flourish-embed flourish-chart\" data-src=\"visualisation/77\"><script "
+            + "src=\"https://public.flourish.studio/resources/embed.js\"></script></div>",
         "https://flo.uri.sh/visualisation/77/embed"
     )]
     [InlineData(
@@ -50,7 +51,9 @@ public sealed class PluginTests
     [InlineData("[php]\nif ($a &lt; 1) go();\n[/php]", "<pre>if ($a &lt; 1) go();</pre>")]
     [InlineData("Ring us.\n\n[contact-form][contact-field label=\"Name\"/][/contact-form]", "<p>Ring us.</p>")]
     [InlineData(
-        "<!-- wp:divi/text {\"content\":{\"innerContent\":{\"desktop\":{\"value\":\"\\u003cp\\u003eTide\\u003c/p\\u003e\"}}}} /-->",
+        "<!-- wp:divi/text "
+            + "{\"content\":{\"innerContent\":{\"desktop\":{\"value\":\"\\u003cp\\u003eTide\\u003c/p\\u003e\"}}}} "
+            + "/-->",
         "<p>Tide</p>"
     )]
     [InlineData("He said [youtube channel] twice.", "<p>He said [youtube channel] twice.</p>")]
@@ -82,7 +85,8 @@ public sealed class PluginTests
         Assert.Matches(
             "^<figure><img [^>]*><figcaption>Sails \\(Ada Lind\\)</figcaption></figure>$",
             Read(
-                    $"[caption width=\"9\"][media-credit name=\"Ada Lind\"]<img src=\"{Uploads}a.jpg\">[/media-credit] Sails[/caption]"
+                    "[caption width=\"9\"][media-credit name=\"Ada Lind\"]<img "
+                        + $"src=\"{Uploads}a.jpg\">[/media-credit] Sails[/caption]"
                 )
                 .Clean()
         );
@@ -95,7 +99,8 @@ public sealed class PluginTests
     public void A_text_that_only_Elementor_has_moves(string more, ArchiveState state)
     {
         var data =
-            """[{"elements":[{"widgetType":"heading","settings":{"title":"Ice"}},{"settings":{"editor":"<p>Shut.</p>" """
+            """[{"elements":[{"widgetType":"heading","settings":{"title":"Ice"}},"""
+            + """{"settings":{"editor":"<p>Shut.</p>" """
             + more
             + "}}]}]";
 
@@ -208,7 +213,8 @@ public sealed class PluginTests
         };
         using var file = new MemoryStream(Encoding.UTF8.GetBytes(Ghost(new { posts })));
         var routes = GhostRoutes.Parse(
-            "routes:\n  /who/we-are/:\n    data: page.team\n  /radio/rss/: radio\ncollections:\n  /:\n    permalink: /{slug}/"
+            "routes:\n  /who/we-are/:\n    data: page.team\n  /radio/rss/: radio\ncollections:\n  /:\n    "
+                + "permalink: /{slug}/"
         );
 
         var archive = Archive.Open(file, new() { SiteUrl = new(Home), Routes = routes.Value! }).Value!;
@@ -234,7 +240,8 @@ public sealed class PluginTests
     public void A_feed_uses_the_same_converters(string html, string kept, string removed)
     {
         var feed =
-            $"<rss version=\"2.0\"><channel><title>T</title><item><title>A</title><link>{Home}/a</link><description><![CDATA[<p>Text.</p>{html}]]></description></item></channel></rss>";
+            $"<rss version=\"2.0\"><channel><title>T</title><item><title>A</title><link>{Home}/a</link>"
+            + $"<description><![CDATA[<p>Text.</p>{html}]]></description></item></channel></rss>";
 
         var body = Assert.Single(FeedReader.Read(Encoding.UTF8.GetBytes(feed), null, new Uri(Home)).Value!.Items).Body;
 

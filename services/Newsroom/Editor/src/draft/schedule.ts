@@ -83,7 +83,8 @@ export class Schedule {
       mayPublish && time ? h('button', { onclick }, t('draft.unschedule')) : '',
       this.quickFix.hidden ? '' : h('a', { className: 'button', href: this.quickFix.href }, t('draft.quickFix')),
     ];
-    const notice = h('div', { className: stopped ? 'notice warn row' : 'notice row' }, h('span', {}, message), ...actions);
+    const className = stopped ? 'notice warn row' : 'notice row';
+    const notice = h('div', { className }, h('span', {}, message), ...actions);
     this.notice.replaceChildren(message && notice);
   }
 

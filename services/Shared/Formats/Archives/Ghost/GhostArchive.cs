@@ -38,13 +38,15 @@ internal sealed partial class GhostArchive : Archive
         [
             .. index.LinkedPermalinks.Select(pattern => new ArchiveNote(
                 "routes",
-                $"Links between the posts have the form {pattern}, so such URLs redirect too. If the site had other forms, upload the export with its routes.yaml."
+                $"Links between the posts have the form {pattern}, so such URLs redirect too. "
+                    + "If the site had other forms, upload the export with its routes.yaml."
             )),
             .. options
                 .Routes.Singles.Where(route => route.FindSlug() is null && route.Path != "/")
                 .Select(route => new ArchiveNote(
                     "route " + route.Path,
-                    $"The route {PlainText.ToLine(route.Path, 200)} does not move, because a template of the theme made it. Add a redirect for it.",
+                    $"The route {PlainText.ToLine(route.Path, 200)} does not move, because a template of the "
+                        + "theme made it. Add a redirect for it.",
                     IsLoss: true
                 )),
             .. index

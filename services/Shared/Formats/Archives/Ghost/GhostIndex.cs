@@ -47,7 +47,7 @@ internal sealed partial class GhostIndex
     /// <summary>The patterns of posts' URLs, besides the slug alone.</summary>
     public IReadOnlyList<string> Permalinks { get; }
 
-    /// <summary>Those of them that only links between the posts show.</summary>
+    /// <summary>The permalink patterns that only links between the posts show.</summary>
     public IReadOnlyList<string> LinkedPermalinks { get; }
 
     public List<FileRange> Pages { get; } = [];

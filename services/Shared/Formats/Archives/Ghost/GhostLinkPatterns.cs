@@ -43,7 +43,9 @@ internal sealed partial class GhostLinkPatterns(GhostUrls urls)
         }
     }
 
-    /// <summary>The patterns by which most posts were linked. <paramref name="isPost"/> gets the hash of a slug.</summary>
+    /// <summary>
+    /// The patterns by which most posts were linked. <paramref name="isPost"/> gets the hash of a slug.
+    /// </summary>
     public List<string> List(Func<long, bool> isPost) =>
         [
             .. slugsByPattern

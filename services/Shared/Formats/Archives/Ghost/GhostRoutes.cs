@@ -4,7 +4,9 @@ using Broadsheet.Text;
 
 namespace Broadsheet.Formats.Archives.Ghost;
 
-/// <summary>The forms of a Ghost site's URLs, from its <c>routes.yaml</c>. Their placeholders are like <c>{slug}</c>.</summary>
+/// <summary>
+/// The forms of a Ghost site's URLs, from its <c>routes.yaml</c>. Their placeholders are like <c>{slug}</c>.
+/// </summary>
 /// <param name="Permalinks">The patterns of posts. Filters are not read, so each post gets them all.</param>
 /// <param name="Collections">The paths at which those posts were listed.</param>
 public sealed partial record GhostRoutes(IReadOnlyList<string> Permalinks, IReadOnlyList<string> Collections)
@@ -22,7 +24,9 @@ public sealed partial record GhostRoutes(IReadOnlyList<string> Permalinks, IRead
     /// <summary>The paths that show one page, post or template.</summary>
     public IReadOnlyList<GhostRoute> Singles { get; init; } = [];
 
-    /// <summary>Reads <c>routes.yaml</c>, or patterns like <c>/blog/{slug}/</c> with commas or spaces between them.</summary>
+    /// <summary>
+    /// Reads <c>routes.yaml</c>, or patterns like <c>/blog/{slug}/</c> with commas or spaces between them.
+    /// </summary>
     public static Result<GhostRoutes> Parse(string? text)
     {
         if (string.IsNullOrWhiteSpace(text))
@@ -63,7 +67,8 @@ public sealed partial record GhostRoutes(IReadOnlyList<string> Permalinks, IRead
             );
         return read.Permalinks.FirstOrDefault(pattern => !IsUsable(pattern)) is { } wrong
             ? new Problem(
-                $"routes: {PlainText.Truncate(wrong, 100)} needs {{slug}} or {{id}}. It may also have {{year}}, {{month}}, {{day}}, {{primary_tag}} and {{primary_author}}."
+                $"routes: {PlainText.Truncate(wrong, 100)} needs {{slug}} or {{id}}. "
+                    + $"It may also have {{year}}, {{month}}, {{day}}, {{primary_tag}} and {{primary_author}}."
             )
             : read;
     }

@@ -5,14 +5,18 @@ using Broadsheet.Text.Html;
 
 namespace Broadsheet.Formats.Archives.WordPress;
 
-/// <summary>Finds the words that page builders keep in settings, such as a heading or the speaker of a quotation.</summary>
+/// <summary>
+/// Finds the words that page builders keep in settings, such as a heading or the speaker of a quotation.
+/// </summary>
 internal static class BuilderTexts
 {
     private const int MaxQuoted = 300;
 
     private static readonly string[] Screens = ["desktop", "tablet", "mobile"];
 
-    /// <summary>The HTML that stands before and after the content of a shortcode. Other sentences are reported.</summary>
+    /// <summary>
+    /// The HTML that stands before and after the content of a shortcode. Other sentences are reported.
+    /// </summary>
     public static (string Before, string After) FromShortcode(Shortcode code, PostReport report)
     {
         var (before, after) = ("", "");
@@ -118,7 +122,8 @@ internal static class BuilderTexts
         )
             report.Lose(
                 label,
-                $"The setting “{PlainText.ToLine(setting, 80)}” of the {label} is not shown: {PlainText.ToLine(value, MaxQuoted)}"
+                $"The setting “{PlainText.ToLine(setting, 80)}” of the {label} is not shown: "
+                    + $"{PlainText.ToLine(value, MaxQuoted)}"
             );
     }
 }

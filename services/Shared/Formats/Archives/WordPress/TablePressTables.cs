@@ -37,7 +37,8 @@ internal sealed class TablePressTables(WordPressIndex index, PostReport report)
             ? $"<caption>{HtmlCleaner.Escape(table.Element.FindLine("title") ?? "")}</caption>"
             : "";
         var note = options.IsTrue("print_description") ? $"<p>{table.Element.Find("excerpt:encoded")}</p>" : "";
-        return $"<table>{caption}{string.Concat(rows.Select((row, at) => WriteRow(row, hasHead && at == 0 ? "th" : "td")))}</table>{note}";
+        var body = string.Concat(rows.Select((row, at) => WriteRow(row, hasHead && at == 0 ? "th" : "td")));
+        return $"<table>{caption}{body}</table>{note}";
 
         IEnumerable<JsonElement> ListVisible(JsonElement list, string kind) =>
             list.Items()
@@ -51,7 +52,10 @@ internal sealed class TablePressTables(WordPressIndex index, PostReport report)
                 .Select(item => item.First);
     }
 
-    // A cell that another one spans has a mark in place of its text.
     private static string WriteRow(List<string> cells, string tag) =>
-        $"<tr>{string.Concat(cells.Select(cell => $"<{tag}>{(cell is "#colspan#" or "#rowspan#" or "#span#" ? "" : cell.ReplaceLineEndings("<br>"))}</{tag}>"))}</tr>";
+        $"<tr>{string.Concat(cells.Select(cell => $"<{tag}>{WriteCell(cell)}</{tag}>"))}</tr>";
+
+    // A cell that another one spans has a mark in place of its text.
+    private static string WriteCell(string cell) =>
+        cell is "#colspan#" or "#rowspan#" or "#span#" ? "" : cell.ReplaceLineEndings("<br>");
 }

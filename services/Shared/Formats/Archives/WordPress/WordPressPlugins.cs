@@ -44,7 +44,9 @@ internal static class WordPressPlugins
     /// <summary>Custom fields that do the same.</summary>
     public static Regex GuardFields { get; } = Join("guardFields");
 
-    /// <summary>Post types of settings, which may hold secrets, and of messages and orders, which hold personal data.</summary>
+    /// <summary>
+    /// Post types of settings, which may hold secrets, and of messages and orders, which hold personal data.
+    /// </summary>
     public static Regex Records { get; } = Join("records");
 
     /// <summary>Settings of page builders that may have several words, but none for readers.</summary>
@@ -53,10 +55,10 @@ internal static class WordPressPlugins
     /// <summary>Settings of page builders that readers see above the content.</summary>
     public static string[] HeadingSettings { get; } = List("headingSettings");
 
-    /// <summary>Those that they see as the content, or below it.</summary>
+    /// <summary>The settings that readers see as the content, or below it.</summary>
     public static string[] TextSettings { get; } = List("textSettings");
 
-    /// <summary>Those that hold the figures of counters and price tables.</summary>
+    /// <summary>The settings that hold the figures of counters and price tables.</summary>
     public static string[] FigureSettings { get; } = List("figureSettings");
 
     /// <summary>Post types by which membership plugins close posts, without leaving a mark on those.</summary>
