@@ -7,4 +7,5 @@ dependencies:
   - kubernetes-client=1.34.3
   - minio-server=2025.01.20.14.49.07
   - opensearch=3.5.0
+  - mailpit=1.30.1
   - actionlint=1.7.12

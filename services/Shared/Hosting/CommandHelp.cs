@@ -16,6 +16,7 @@ public static class CommandHelp
           ConnectionStrings__RabbitMQ    amqp://user:password@host; without it events stay in this process
           ConnectionStrings__MongoDB     mongodb://host; without it SQLite files in the data folder
           ConnectionStrings__S3          s3://bucket/prefix for pictures; without it files or MongoDB
+          ConnectionStrings__Smtp        smtp://user:password@host:587 for mail; without it files in the data folder
           Data                           the data folder, by default ./data
           OTEL_EXPORTER_OTLP_ENDPOINT    endpoint that receives traces, metrics and logs
           Telemetry__MetricsAddress      URL that serves /metrics to Prometheus, such as http://localhost:9464

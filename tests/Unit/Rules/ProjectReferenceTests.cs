@@ -33,6 +33,7 @@ public sealed class ProjectReferenceTests
         ["services/Shared/Api"] = ("Contracts Formats Hosting Site Text Web", ""),
         ["services/Shared/Clients"] = ("Contracts Hosting Site", "Yarp.ReverseProxy"),
         ["services/Shared/Fetching"] = ("Contracts Hosting Site Text", ""),
+        ["services/Shared/Mail"] = ("Contracts Hosting Site", "MailKit"),
         ["services/Shared/Content"] = ("Clients Contracts Fetching Formats Hosting Imaging Site Text", ""),
         ["services/Publication"] = (
             "Api Clients Content Contracts Fetching Formats Hosting Imaging Site Stores Text Web",
@@ -49,7 +50,7 @@ public sealed class ProjectReferenceTests
         ["services/Search"] = ("Contracts Hosting Site", "Lucene.Net Lucene.Net.Analysis.Common"),
         ["services/Rendering"] = ("Clients Contracts Hosting Imaging Site Stores Web", "Markdig System.IO.Hashing"),
         ["services/Newsroom"] = (
-            "Clients Contracts Hosting Site Stores Text Web",
+            "Clients Contracts Hosting Mail Site Stores Text Web",
             "Markdig Microsoft.AspNetCore.Authentication.OpenIdConnect QRCoder"
         ),
         ["gateway"] = ("Contracts Hosting Site", "Yarp.ReverseProxy"),

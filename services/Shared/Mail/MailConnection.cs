@@ -1,0 +1,145 @@
+using System.Net.Sockets;
+using System.Text;
+using MailKit;
+using MailKit.Net.Smtp;
+using MailKit.Security;
+using MimeKit;
+
+namespace Broadsheet.Mail;
+
+/// <summary>Sends one message after another. It never repeats one, and reconnects after a failure.</summary>
+public sealed class MailConnection : IAsyncDisposable
+{
+    private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan ReplyTimeout = TimeSpan.FromSeconds(60);
+
+    private readonly Mailer mailer;
+    private readonly SmtpRelay? relay;
+    private readonly MailFolder folder;
+    private Client? client;
+
+    internal MailConnection(Mailer mailer, SmtpRelay? relay, MailFolder folder) =>
+        (this.mailer, this.relay, this.folder) = (mailer, relay, folder);
+
+    /// <summary>Sends a message. Failures and a cancellation are results, which say whether it may have left.</summary>
+    public async Task<MailResult> SendAsync(OutgoingMail mail, CancellationToken cancellation)
+    {
+        using var message = mailer.Compose(mail);
+        if (message is null)
+            return new(MailOutcome.BadAddress, "This is no e-mail address.");
+        client?.IsTransferring = false;
+        try
+        {
+            if (relay is null)
+                await folder.WriteAsync(message);
+            else
+                return await TransferAsync(message, relay, cancellation);
+            return new(MailOutcome.Accepted);
+        }
+        catch (SmtpCommandException reply)
+        {
+            return SmtpReply.Interpret(reply.ErrorCode, (int)reply.StatusCode, reply.Message);
+        }
+        catch (Exception failure) when (Classify(failure) is { } outcome)
+        {
+            Close();
+            return new(outcome, SmtpReply.HideAddresses(Describe(failure)));
+        }
+    }
+
+    /// <inheritdoc />
+    public async ValueTask DisposeAsync()
+    {
+        using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(2));
+        // MailKit ignores the errors of QUIT.
+        if (client is { IsConnected: true })
+            await client.DisconnectAsync(quit: true, limit.Token);
+        Close();
+    }
+
+    private static string Describe(Exception failure) =>
+        failure switch
+        {
+            OperationCanceledException or TimeoutException => "The relay did not respond in time.",
+            _ => failure.Message,
+        };
+
+    private MailOutcome? Classify(Exception failure) =>
+        failure switch
+        {
+            // A relay that cannot check the password right now answers with 454.
+            AuthenticationException { InnerException: SmtpCommandException reply } when (int)reply.StatusCode < 500 =>
+                MailOutcome.Unreachable,
+            AuthenticationException or ServiceNotAuthenticatedException or NotSupportedException =>
+                MailOutcome.Rejected,
+            IOException
+            or SocketException
+            or ProtocolException
+            or SslHandshakeException
+            or TimeoutException
+            or OperationCanceledException => client?.IsTransferring == true
+                ? MailOutcome.Unknown
+                : MailOutcome.Unreachable,
+            _ => null,
+        };
+
+    private async Task<MailResult> TransferAsync(MimeMessage message, SmtpRelay to, CancellationToken cancellation)
+    {
+        if (client is not { IsConnected: true })
+        {
+            Close();
+            client = await ConnectAsync(to, cancellation);
+        }
+        if (
+            !Ascii.IsValid(message.To.Mailboxes.Single().LocalPart)
+            && !client.Capabilities.HasFlag(SmtpCapabilities.UTF8)
+        )
+            return new(MailOutcome.Refused, "The relay takes only addresses in ASCII.");
+        await client.SendAsync(message, cancellation);
+        return new(MailOutcome.Accepted);
+    }
+
+    private async Task<Client> ConnectAsync(SmtpRelay to, CancellationToken cancellation)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        limit.CancelAfter(ConnectTimeout);
+        var opened = new Client { Timeout = (int)ReplyTimeout.TotalMilliseconds, LocalDomain = mailer.Domain };
+        // With MailKit's own socket, Nagle's algorithm holds each message for 40 ms.
+        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        try
+        {
+            await socket.ConnectAsync(to.Host, to.Port, limit.Token);
+            await opened.ConnectAsync(socket, to.Host, to.Port, to.Security, limit.Token);
+            if (to.Credential is { } credential)
+                await opened.AuthenticateAsync(credential, limit.Token);
+            return opened;
+        }
+        catch (Exception failure)
+        {
+            opened.Dispose();
+            socket.Dispose();
+            // A busy relay says so in its greeting, which is about no message.
+            if (failure is SmtpCommandException reply && (int)reply.StatusCode < 500)
+                throw new IOException(reply.Message, reply);
+            throw;
+        }
+    }
+
+    private void Close()
+    {
+        client?.Dispose();
+        client = null;
+    }
+
+    private sealed class Client : SmtpClient
+    {
+        /// <summary>Whether the relay may have got the current message. Until then, a failure is harmless.</summary>
+        public bool IsTransferring { get; set; }
+
+        protected override void OnRecipientAccepted(
+            MimeMessage message,
+            MailboxAddress mailbox,
+            SmtpResponse response
+        ) => IsTransferring = true;
+    }
+}

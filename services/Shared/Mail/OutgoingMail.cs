@@ -1,0 +1,17 @@
+namespace Broadsheet.Mail;
+
+/// <summary>A message to one recipient. The <see cref="Mailer"/> adds the sender and the signature.</summary>
+/// <param name="To">Address of the recipient.</param>
+/// <param name="Subject">Plain text. Line breaks become spaces.</param>
+/// <param name="Text">The plain text part.</param>
+public sealed record OutgoingMail(string To, string Subject, string Text)
+{
+    /// <summary>The HTML part; null for none.</summary>
+    public string? Html { get; init; }
+
+    /// <summary>The Message-ID before its <c>@</c>, so that a repeated message keeps it; null for a new one.</summary>
+    public string? Key { get; init; }
+
+    /// <summary>The URL that unsubscribes the recipient by a POST (RFC 8058); null for mail that is no list.</summary>
+    public string? UnsubscribeUrl { get; init; }
+}

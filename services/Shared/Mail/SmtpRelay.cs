@@ -1,0 +1,44 @@
+using System.Net;
+using Broadsheet.Hosting;
+using MailKit.Security;
+
+namespace Broadsheet.Mail;
+
+/// <summary>The server that takes the site's mail.</summary>
+internal sealed record SmtpRelay(string Host, int Port, SecureSocketOptions Security, NetworkCredential? Credential)
+{
+    /// <summary>
+    /// Reads <c>smtp://user:password@host:587</c>, which requires STARTTLS unless it ends in <c>?tls=off</c>, or
+    /// <c>smtps://user:password@host:465</c>. Null for an empty text.
+    /// </summary>
+    /// <exception cref="StartException">The text has another form.</exception>
+    public static SmtpRelay? Parse(string? text)
+    {
+        if (string.IsNullOrWhiteSpace(text))
+            return null;
+        Uri.TryCreate(text.Trim(), UriKind.Absolute, out var url);
+        var (security, usualPort) = url switch
+        {
+            { Host: "" } or { AbsolutePath: not ("/" or "") } or { Fragment: not "" } => throw Reject(),
+            { Scheme: "smtps", Query: "" } => (SecureSocketOptions.SslOnConnect, 465),
+            { Scheme: "smtp", Query: "" } => (SecureSocketOptions.StartTls, 587),
+            { Scheme: "smtp", Query: "?tls=off" } => (SecureSocketOptions.None, 25),
+            _ => throw Reject(),
+        };
+        NetworkCredential? credential = url.UserInfo.Split(':', 2) switch
+        {
+            [""] => null,
+            [var user, var password] => new(Uri.UnescapeDataString(user), Uri.UnescapeDataString(password)),
+            _ => throw Reject(),
+        };
+        return new(url.IdnHost, url.Port > 0 ? url.Port : usualPort, security, credential);
+    }
+
+    // The value is not quoted, because it has a password.
+    private static StartException Reject() =>
+        new(
+            "ConnectionStrings__Smtp must be like smtp://user:password@host:587 or smtps://user:password@host:465. "
+                + "Percent-encode characters such as @ and / in the user and the password. "
+                + "For a relay without TLS, write smtp://host:25?tls=off."
+        );
+}

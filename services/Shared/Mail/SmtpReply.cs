@@ -1,0 +1,34 @@
+using MailKit.Net.Smtp;
+
+namespace Broadsheet.Mail;
+
+/// <summary>Interprets a relay's error replies, by RFC 5321 and the enhanced status codes of RFC 3463.</summary>
+internal static class SmtpReply
+{
+    private const int MaxReasonLength = 300;
+
+    public static MailResult Interpret(SmtpErrorCode step, int code, string text)
+    {
+        var isAboutRecipient = step == SmtpErrorCode.RecipientNotAccepted;
+        var outcome = text.Split(' ')[0].Split('.') switch
+        {
+            _ when code == 421 || (code < 500 && step == SmtpErrorCode.SenderNotAccepted) => MailOutcome.Unreachable,
+            _ when code < 500 => MailOutcome.Deferred,
+            // Postfix checks the sender only at RCPT, with 5.1.7 and 5.1.8.
+            ["5", "1", "1" or "2" or "3" or "6" or "10"] when isAboutRecipient => MailOutcome.BadAddress,
+            ["5", "7", _] or ["5", "1", "7" or "8"] => MailOutcome.Rejected,
+            ["5", "2", _] when step != SmtpErrorCode.SenderNotAccepted => MailOutcome.Refused,
+            _ when isAboutRecipient && code != 530 => MailOutcome.Refused,
+            _ => MailOutcome.Rejected,
+        };
+        return new(outcome, HideAddresses($"{code} {text}"));
+    }
+
+    /// <summary>The text on one line, without the words that are addresses. Relays quote the recipient.</summary>
+    public static string HideAddresses(string text)
+    {
+        var words = text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
+        var line = string.Join(' ', words.Select(word => word.Contains('@') ? "(address)" : word));
+        return line[..Math.Min(line.Length, MaxReasonLength)];
+    }
+}
