@@ -1,3 +1,4 @@
+using Broadsheet.Audience;
 using Broadsheet.Gateway;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Messaging;
@@ -29,6 +30,7 @@ public static class SiteProcess
         new SearchService(),
         new RenderingService(),
         new NewsroomService(),
+        new AudienceService(),
     ];
 
     /// <summary>Runs the site until it is stopped, and returns the exit code.</summary>

@@ -4,6 +4,7 @@ using System.Threading.RateLimiting;
 using Broadsheet.Gateway.Responses;
 using Broadsheet.Hosting;
 using Broadsheet.Site;
+using Broadsheet.Site.Newsletters;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Gateway.Limits;
@@ -82,6 +83,7 @@ internal sealed class ClientLimits(
         return
             path.StartsWithSegments("/ops")
             || path.StartsWithSegments("/websub")
+            || path.StartsWithSegments(AccountPaths.Root)
             || path.StartsWithSegments("/health/ready")
             || path.StartsWithSegments(MirrorChallenge.EndpointPath)
             ? RateLimitKind.Service

@@ -19,7 +19,8 @@ internal enum RateLimitKind
     Newsroom,
 
     /// <summary>
-    /// Other addresses that cause work: the operators' pages, WebSub deliveries, readiness and the mirror challenge.
+    /// Other addresses that cause work: the operators' pages, readers' subscriptions, WebSub deliveries, readiness and
+    /// the mirror challenge.
     /// </summary>
     Service,
 }

@@ -4,6 +4,7 @@ using Broadsheet.Gateway.Responses;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Site;
+using Broadsheet.Site.Newsletters;
 using Microsoft.AspNetCore.DataProtection.KeyManagement;
 using Microsoft.Extensions.Options;
 using Yarp.ReverseProxy.Configuration;
@@ -170,11 +171,11 @@ internal static class ApiRoutes
         if (context.Response.HasStarted)
             return Task.CompletedTask;
         context.Response.Clear();
+        var site = context.RequestServices.GetRequiredService<IOptions<SiteOptions>>().Value;
+        if (context.Request.Path.StartsWithSegments(AccountPaths.Root))
+            return GatewayResponses.WriteUnavailablePageAsync(context, site);
         return NewsroomRequests.IsNavigation(context.Request)
-            ? GatewayResponses.WriteNewsroomUnavailablePageAsync(
-                context,
-                context.RequestServices.GetRequiredService<IOptions<SiteOptions>>().Value
-            )
+            ? GatewayResponses.WriteNewsroomUnavailablePageAsync(context, site)
             : GatewayResponses.WriteProblemAsync(
                 context,
                 StatusCodes.Status503ServiceUnavailable,

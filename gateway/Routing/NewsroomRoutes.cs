@@ -2,6 +2,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Gateway.Responses;
 using Broadsheet.Hosting;
 using Broadsheet.Site;
+using Microsoft.Extensions.Options;
 using Yarp.ReverseProxy.Transforms;
 
 namespace Broadsheet.Gateway.Routing;
@@ -41,7 +42,8 @@ internal static class NewsroomRoutes
         // Logos have no public URL before they are saved.
         if (path.StartsWithSegments(NewsroomRequests.Prefix + "/settings"))
             policy = policy.Replace("img-src 'self'", "img-src 'self' data:", StringComparison.Ordinal);
-        context.Features.Set(new PageSecurityPolicy(SecurityHeaders.AllowOwnFrames(policy, IsPreview(path))));
+        policy = IsMail(path) ? BuildMailPolicy(context) : SecurityHeaders.AllowOwnFrames(policy, IsPreview(path));
+        context.Features.Set(new PageSecurityPolicy(policy));
         if (path.StartsWithSegments(NewsroomRequests.Prefix + "/assets"))
             return ValueTask.CompletedTask;
         // A preview is written by Rendering, whose headers are meant for a published page.
@@ -49,6 +51,16 @@ internal static class NewsroomRoutes
         headers.Remove(PageHeaderNames.CacheTag);
         headers.Remove(PageHeaderNames.ArticleVersion);
         return ValueTask.CompletedTask;
+    }
+
+    private static bool IsMail(PathString path) => path == NewsroomRequests.Prefix + "/newsletters/preview";
+
+    // A mail has only inline styles. In exchange it can run no script and send no form.
+    private static string BuildMailPolicy(HttpContext context)
+    {
+        var site = new Uri(context.RequestServices.GetRequiredService<IOptions<SiteOptions>>().Value.Address);
+        return $"default-src 'none'; style-src 'self' 'unsafe-inline'; img-src 'self' {site.IdnHost}:{site.Port}; "
+            + "form-action 'none'; base-uri 'none'; frame-ancestors 'none'";
     }
 
     private static bool IsPreview(PathString path) =>

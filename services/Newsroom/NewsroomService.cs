@@ -17,6 +17,7 @@ using Broadsheet.Newsroom.Inbox;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.Library;
 using Broadsheet.Newsroom.Live;
+using Broadsheet.Newsroom.Newsletters;
 using Broadsheet.Newsroom.Operations;
 using Broadsheet.Newsroom.Overview;
 using Broadsheet.Newsroom.People;
@@ -74,6 +75,7 @@ public sealed class NewsroomService() : SiteModule(ModuleManifest.Find("newsroom
         builder.AddFronts();
         builder.AddMediaLibrary();
         builder.AddLiveBlogs();
+        builder.AddNewsletters();
     }
 
     public override void AddConsumers(IBusRegistrationConfigurator bus) => bus.AddConsumer<RecordAct>();
@@ -84,7 +86,7 @@ public sealed class NewsroomService() : SiteModule(ModuleManifest.Find("newsroom
     /// <summary>Adds the middleware of Newsroom's requests. Call it after routing.</summary>
     public override void Use(IApplicationBuilder app) => app.UseWhen(AccessMiddleware.Applies, newsroom =>
         {
-            newsroom.UseForwardedHeaders(AccessMiddleware.ForwardedHeaders);
+            newsroom.UseGatewayHeaders();
             newsroom.UseMiddleware<SessionMiddleware>();
             newsroom.UseMiddleware<AccessMiddleware>();
         });
@@ -114,5 +116,6 @@ public sealed class NewsroomService() : SiteModule(ModuleManifest.Find("newsroom
         pages.MapFronts();
         pages.MapMediaLibrary();
         routes.MapLiveBlogs(pages);
+        pages.MapNewsletters();
     }
 }

@@ -8,6 +8,7 @@ using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Fronts;
+using Broadsheet.Rendering.Newsletters;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Reads;
@@ -80,6 +81,7 @@ public sealed class RenderingService() : SiteModule(ModuleManifest.Find("renderi
             services.GetRequiredService<StaticPageCatalog>()
         );
         builder.Services.AddFronts();
+        builder.Services.AddSingleton<MessageRenderer>().AddSingleton<AudienceRoutes>();
         builder.Services.AddSingleton<SearchPages>();
         builder.Services.AddSingleton<TermUsageReader>().AddSingleton<ISiteRecordListener, TopicListener>();
         builder.Services.AddSingleton<FeedPages>();
@@ -102,5 +104,9 @@ public sealed class RenderingService() : SiteModule(ModuleManifest.Find("renderi
     }
 
     /// <summary>Maps the service's routes.</summary>
-    public override void Map(IEndpointRouteBuilder routes) => routes.MapPages();
+    public override void Map(IEndpointRouteBuilder routes)
+    {
+        routes.MapPages();
+        AudienceRoutes.Map(routes);
+    }
 }

@@ -1,5 +1,3 @@
-using Broadsheet.Contracts;
-
 namespace Broadsheet.Tool.Backup;
 
 /// <summary>The answer of <c>GET /api/backup</c>.</summary>
@@ -14,8 +12,11 @@ internal sealed record AvailableParts(bool Empty, IReadOnlyList<string> Parts, I
     /// <summary>The parts whose records the site never removes; null if its release does not say.</summary>
     public IReadOnlyList<string>? Permanent { get; init; }
 
-    /// <summary>Whether a backup has people or drafts, and the site has no newsroom for them.</summary>
-    public bool LacksNewsroomOf(BackupManifest manifest) =>
-        !Parts.Any(BackupPartNames.IsNewsroom)
-        && manifest.Parts.Any(part => part.Count > 0 && BackupPartNames.IsNewsroom(part.Name));
+    /// <summary>The services whose data a backup has, and which the site lacks.</summary>
+    public List<OptionalService> ListMissingServices(BackupManifest manifest) =>
+        [
+            .. OptionalService.All.Where(service =>
+                !Parts.Any(service.Stores) && manifest.Parts.Any(part => part.Count > 0 && service.Stores(part.Name))
+            ),
+        ];
 }

@@ -38,11 +38,11 @@ internal sealed class BackupRun(
         await using var writing = await folder.LockAsync(cancellation);
         var createdAt = DateTimeOffset.UtcNow;
         var previous = await folder.ReadManifestAsync(cancellation);
-        // Otherwise a lost setting would push the generations with people and drafts out.
-        if (previous is not null && contents.LacksNewsroomOf(previous))
+        // Otherwise a lost setting would push the generations with that service's data out.
+        if (previous is not null && contents.ListMissingServices(previous) is [var missing, ..])
             throw new CommandException(
-                "The backup has the newsroom's people and drafts, but the site has no newsroom. The backup is "
-                    + "unchanged. Set Services__Newsroom for ingestion, or back up this site into a new folder."
+                $"The backup has {missing.Data}, but the site has no {missing.Noun}. The backup is unchanged. "
+                    + $"Set Services__{missing.Name} for ingestion, or back up this site into a new folder."
             );
         var marks = await FindMarksAsync(previous, contents, createdAt, cancellation);
         IsFull = marks is null;

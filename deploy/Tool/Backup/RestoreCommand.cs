@@ -61,12 +61,11 @@ internal static class RestoreCommand
                 "The site already has articles, so nothing was changed. Restore into a new site without samples, "
                     + "or use --continue if this one was restored from the same site."
             );
-        var lacksNewsroom = contents.LacksNewsroomOf(manifest);
-        if (lacksNewsroom)
-            manifest = manifest with
-            {
-                Parts = [.. manifest.Parts.Where(part => !BackupPartNames.IsNewsroom(part.Name))],
-            };
+        var missing = contents.ListMissingServices(manifest);
+        manifest = manifest with
+        {
+            Parts = [.. manifest.Parts.Where(part => !missing.Exists(service => service.Stores(part.Name)))],
+        };
         if (manifest.Parts.FirstOrDefault(part => part.Count > 0 && !contents.Parts.Contains(part.Name)) is { } unknown)
             throw new CommandException(
                 $"The site does not know the backup's {unknown.Name}, so nothing was changed. Update the site first."
@@ -113,12 +112,12 @@ internal static class RestoreCommand
         progress.Clear();
         var seconds = Stopwatch.GetElapsedTime(started).TotalSeconds;
         List<string> notes = [.. new[] { await log.DescribeOthersAsync(cancellation), advice }.OfType<string>()];
-        if (lacksNewsroom)
+        foreach (var service in missing)
         {
             isComplete = false;
             notes.Add(
-                "The site has no newsroom, so people, drafts and the audit log were not restored. "
-                    + "Start Newsroom, set Services__Newsroom, and repeat with --continue."
+                $"The site has no {service.Noun}, so {service.Data} were not restored. "
+                    + $"Start {service.Name}, set Services__{service.Name}, and repeat with --continue."
             );
         }
         var changedOnBoth = articles.ListChangedOnBoth(onSite);

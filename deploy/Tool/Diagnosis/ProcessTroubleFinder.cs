@@ -101,7 +101,7 @@ internal static class ProcessTroubleFinder
             "Wait until all articles were read. If the number does not grow, look at the log of the service storage.";
         return part switch
         {
-            "store" or "acceptances" or "newsroom store" => (
+            "store" or "acceptances" or "newsroom store" or "audience store" => (
                 Database,
                 new(
                     $"{name} cannot use its database: {reason}.",

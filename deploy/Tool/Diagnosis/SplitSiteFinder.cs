@@ -1,3 +1,5 @@
+using Broadsheet.Tool.Backup;
+
 namespace Broadsheet.Tool.Diagnosis;
 
 /// <summary>
@@ -22,13 +24,14 @@ internal static class SplitSiteFinder
                         + $"and ingestion uses {status.Database}.",
                     "Give every service the same ConnectionStrings__MongoDB."
                 );
-        if (
-            status.Processes.Any(process => process is { Name: "newsroom", Status: not "silent" })
-            && !status.Services.Any(service => service.Name == "newsroom")
-        )
-            yield return new(
-                "A newsroom runs, but ingestion does not know it, so backups and erasures leave it out.",
-                "Set Services__Newsroom for every process."
-            );
+        foreach (var optional in OptionalService.All)
+            if (
+                status.Processes.Any(process => process.Name == optional.Noun && process.Status != "silent")
+                && !status.Services.Any(service => service.Name == optional.Noun)
+            )
+                yield return new(
+                    $"The {optional.Noun} runs, but ingestion does not know it, so backups and erasures leave it out.",
+                    $"Set Services__{optional.Name} for every process."
+                );
     }
 }

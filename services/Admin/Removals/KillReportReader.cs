@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Broadsheet.Clients;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
@@ -20,6 +21,7 @@ internal sealed partial class KillReportReader(
     StorageClient storage,
     BusConnectionMonitor connection,
     ModuleCatalog modules,
+    ModuleClient remote,
     IServiceProvider services,
     TimeProvider time,
     ILogger<KillReportReader> logger
@@ -56,6 +58,8 @@ internal sealed partial class KillReportReader(
                         KillTracker.CreateShared(module.Manifest.Name, times.Contains(null) ? null : times.Max()),
                     ],
                 };
+        if (modules.Modules.FirstOrDefault(module => module.SentCountPath is not null) is { } sender)
+            report = report with { Sent = (await remote.CountSentAsync(sender, id, cancellation)).Value };
         if (
             now - killed.Stored > Patience
             && report.Targets.Any(target =>

@@ -13,6 +13,7 @@ internal sealed class Palette(
     IngestionClient api,
     Actor actor,
     IOptions<SiteOptions> site,
+    IConfiguration configuration,
     UiText text
 )
 {
@@ -78,7 +79,7 @@ internal sealed class Palette(
                 "/newsroom/drafts",
                 new() { ["kind"] = "Live" }
             );
-        foreach (var link in NavigationLink.ListFor(actor, site.Value))
+        foreach (var link in NavigationLink.ListFor(actor, site.Value, configuration))
             yield return new(text["nav." + link.Name], text["palette.page"], link.Url);
     }
 }

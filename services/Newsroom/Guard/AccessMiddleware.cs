@@ -15,21 +15,6 @@ internal sealed class AccessMiddleware(RequestDelegate next, FormerSection forme
 
     private static readonly string[] Prefixes = ["/newsroom", "/api/drafts", "/api/people", "/api/audit"];
 
-    /// <summary>Trusts the gateway's headers from any address, because the service token was checked before.</summary>
-    public static ForwardedHeadersOptions ForwardedHeaders
-    {
-        get
-        {
-            var options = new ForwardedHeadersOptions
-            {
-                ForwardedHeaders = Microsoft.AspNetCore.HttpOverrides.ForwardedHeaders.All,
-            };
-            options.KnownProxies.Clear();
-            options.KnownIPNetworks.Clear();
-            return options;
-        }
-    }
-
     public static bool Applies(HttpContext context) =>
         Prefixes.Any(prefix => context.Request.Path.StartsWithSegments(prefix));
 

@@ -1,3 +1,4 @@
+using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Site;
 
@@ -41,6 +42,7 @@ internal sealed record NavigationLink(string Group, string Name, string Url, Per
         new(Site, "topics", "/newsroom/topics", Permissions.Publish),
         new(Site, "authors", "/newsroom/authors", Permissions.Publish),
         new(Site, "pages", "/newsroom/pages", Permissions.Publish),
+        new(Site, "newsletters", "/newsroom/newsletters", Permissions.Publish),
         new(Site, "redirects", "/newsroom/redirects", Permissions.Administer),
         new(Site, "settings", "/newsroom/settings", Permissions.Administer),
         new(Site, "imports", "/newsroom/imports", Permissions.Administer),
@@ -56,11 +58,12 @@ internal sealed record NavigationLink(string Group, string Name, string Url, Per
         new(Foot, "account", "/newsroom/account"),
     ];
 
-    public static IEnumerable<NavigationLink> ListFor(Actor actor, SiteOptions site) =>
+    public static IEnumerable<NavigationLink> ListFor(Actor actor, SiteOptions site, IConfiguration configuration) =>
         All.Where(link =>
             link.Name switch
             {
                 "outdated" => site.Editions.Count > 0,
+                "newsletters" => configuration.HasAudience() && actor.May(link.Needs) && actor.Sections is null,
                 "live" => actor.May(link.Needs) || actor.LiveBlogs.Count > 0,
                 _ => actor.May(link.Needs),
             }

@@ -1,4 +1,5 @@
 using Broadsheet.Site;
+using Broadsheet.Site.Newsletters;
 
 namespace Broadsheet.Publication.Settings;
 
@@ -34,6 +35,8 @@ internal static class SettingsValidator
         ?? OutsideServices.FindProblem(own)
         ?? CheckList("menu", own.Menu, CheckLink)
         ?? CheckList("links", own.Links, CheckLink)
+        ?? CheckList("newsletters", own.Newsletters, _ => null)
+        ?? (NewsletterOptions.FindProblem(own.Newsletters ?? []) is { } problem ? $"newsletters, {problem}" : null)
         ?? CheckList("editions", own.Editions, CheckEdition)
         ?? Label("editions", CheckDistinct(effective));
 

@@ -44,6 +44,17 @@ self.addEventListener('message', event =>
   ),
 );
 
+// The payload is declarative Web Push, which Safari shows without this worker.
+self.addEventListener('push', event => {
+  const { title, navigate, ...options } = event.data.json().notification;
+  event.waitUntil(self.registration.showNotification(title, { ...options, data: navigate }));
+});
+
+self.addEventListener('notificationclick', event => {
+  event.notification.close();
+  event.waitUntil(self.clients.openWindow(event.notification.data));
+});
+
 const isFile = (destination, url) =>
   /^(image|font|script|style)$/.test(destination) || url.pathname.startsWith('/assets/');
 

@@ -13,8 +13,8 @@ internal static class AccentColours
     private const double MinContrast = 4.6;
 
     // Backgrounds of the stylesheet.
-    private const string LightBackground = "#fdfcf9";
-    private const string DarkBackground = "#131518";
+    public const string LightBackground = "#fdfcf9";
+    public const string DarkBackground = "#131518";
 
     /// <summary>Number of colours in the stylesheet's palette.</summary>
     public const int Hues = 12;

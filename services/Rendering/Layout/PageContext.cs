@@ -32,6 +32,9 @@ internal sealed record PageContext(SiteOptions Site, IReadOnlyList<Section> Navi
     /// <summary>Whether the page shows an unpublished text, which must not be indexed, shared or saved.</summary>
     public bool IsPreview { get; init; }
 
+    /// <summary>Whether the page is one reader's own, and its URL may have a secret.</summary>
+    public bool IsPrivate { get; init; }
+
     /// <summary>Breaking news, which stands above every page; null if there is none.</summary>
     public Article? Breaking { get; init; }
 
@@ -42,8 +45,8 @@ internal sealed record PageContext(SiteOptions Site, IReadOnlyList<Section> Navi
     public IReadOnlyDictionary<string, DateTimeOffset> LiveUpdates { get; init; } =
         ReadOnlyDictionary<string, DateTimeOffset>.Empty;
 
-    /// <summary>The tags of other services; null in a preview, of which those must learn nothing.</summary>
-    public OutsideTags? OutsideTags => IsPreview ? null : Publication.OutsideTags;
+    /// <summary>The tags of other services; null on pages of which those must learn nothing.</summary>
+    public OutsideTags? OutsideTags => IsPreview || IsPrivate ? null : Publication.OutsideTags;
 
     /// <summary>Texts in the edition's language.</summary>
     public UiStrings Strings => Edition.Strings;

@@ -32,7 +32,7 @@ internal static class PageLayout
             <main id="main" tabindex="-1">
             {page.Main}
             </main>
-            {MastheadView.Footer(context, page)}
+            {SignUpView.RenderBox(context)}{MastheadView.Footer(context, page)}
             {PageScript.ScriptElement(strings, page.Subscription, context.IsPreview)}</body>
             </html>
 

@@ -22,6 +22,9 @@ internal static class PageScript
     /// <summary>The script of pages with posts of a live blog.</summary>
     public static Asset Posts { get; } = Load("posts.js");
 
+    /// <summary>The script of the form for notifications.</summary>
+    public static Asset Push { get; } = Load("push.js");
+
     /// <summary>The service worker. Its address is fixed, because browsers look there for a new version.</summary>
     public static Asset Worker { get; } = Load("sw.js") with { Path = "/sw.js" };
 

@@ -108,6 +108,54 @@ internal sealed record UiStrings
 
     public required string OfflineText { get; init; }
 
+    public required string Newsletters { get; init; }
+
+    public required string EmailAddress { get; init; }
+
+    public required string Subscribe { get; init; }
+
+    public required string SubscribeConsent { get; init; }
+
+    public required string CheckMail { get; init; }
+
+    public required string BadEmail { get; init; }
+
+    public required string TooMany { get; init; }
+
+    public required string Confirm { get; init; }
+
+    public required string ConfirmText { get; init; }
+
+    public required string LinkExpired { get; init; }
+
+    public required string ChoicesSaved { get; init; }
+
+    public required string Unsubscribe { get; init; }
+
+    public required string Unsubscribed { get; init; }
+
+    public required string Manage { get; init; }
+
+    public required string OnlySections { get; init; }
+
+    public required string ExportData { get; init; }
+
+    public required string EraseData { get; init; }
+
+    public required string DataErased { get; init; }
+
+    public required string ReadOnline { get; init; }
+
+    public required string PastIssues { get; init; }
+
+    public required string Notifications { get; init; }
+
+    public required string NotifyMe { get; init; }
+
+    public required string PushFailed { get; init; }
+
+    public required string MailCorrection { get; init; }
+
     public required string Source { get; init; }
 
     public required string FullStory { get; init; }

@@ -64,9 +64,11 @@ public sealed class SyndicationOptions
     public string? SecurityContact { get; set; }
 
     /// <summary>Whether feeds may contain the full text of articles from <paramref name="source"/>.</summary>
-    public bool MayCarryWhole(string source) =>
-        FullText
-        && !SummaryOnly
+    public bool MayCarryWhole(string source) => FullText && !IsSummaryOnly(source);
+
+    /// <summary>Whether the rights of a source allow only summaries outside the site.</summary>
+    public bool IsSummaryOnly(string source) =>
+        SummaryOnly
             .Split(';', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
             .Contains(source, StringComparer.OrdinalIgnoreCase);
 }

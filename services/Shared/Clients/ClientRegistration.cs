@@ -1,3 +1,4 @@
+using Broadsheet.Clients.Audience;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Clients.Newsroom;
 using Broadsheet.Clients.Rendering;
@@ -40,6 +41,12 @@ public static class ClientRegistration
 
     public static void AddNewsroomClient(this IHostApplicationBuilder builder) =>
         builder.AddClient<NewsroomClient>(ServiceOptions.NewsroomName, TimeSpan.FromSeconds(15));
+
+    public static void AddAudienceClient(this IHostApplicationBuilder builder)
+    {
+        builder.AddClient<AudienceClient>(ServiceOptions.AudienceName, TimeSpan.FromSeconds(25));
+        builder.AddForwarder();
+    }
 
     public static void AddModuleClient(this IHostApplicationBuilder builder)
     {

@@ -3,9 +3,6 @@ namespace Broadsheet.Contracts;
 /// <summary>Names of a backup's parts, as the API and the command line know them.</summary>
 public static class BackupPartNames
 {
-    /// <summary>Begins the name of each part that Newsroom stores. A site may lack that service.</summary>
-    public const string NewsroomPrefix = "newsroom-";
-
     /// <summary>The part with the ids of erased articles.</summary>
     public const string Erased = "erased-articles";
 
@@ -14,7 +11,4 @@ public static class BackupPartNames
 
     /// <summary>The part with the records of killed pictures.</summary>
     public const string KilledPictures = "killed-pictures";
-
-    /// <summary>Whether Newsroom stores the part.</summary>
-    public static bool IsNewsroom(string part) => part.StartsWith(NewsroomPrefix, StringComparison.Ordinal);
 }

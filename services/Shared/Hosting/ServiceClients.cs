@@ -33,6 +33,10 @@ public static class ServiceClients
     public static bool HasNewsroom(this IConfiguration configuration) =>
         !string.IsNullOrWhiteSpace(configuration[$"Services:{ServiceOptions.NewsroomName}"]);
 
+    /// <summary>Whether the site has Audience: <c>Services:Audience</c> is set.</summary>
+    public static bool HasAudience(this IConfiguration configuration) =>
+        !string.IsNullOrWhiteSpace(configuration[$"Services:{ServiceOptions.AudienceName}"]);
+
     /// <summary>The address at which a service answers other services.</summary>
     /// <exception cref="StartException">The configured address is not an http or https address.</exception>
     public static Uri GetServiceAddress(this IConfiguration configuration, string service)

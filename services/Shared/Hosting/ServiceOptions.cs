@@ -12,6 +12,9 @@ public sealed class ServiceOptions
     /// <summary>The name of Newsroom, which a site may lack.</summary>
     public const string NewsroomName = "newsroom";
 
+    /// <summary>The name of Audience, which a site may lack.</summary>
+    public const string AudienceName = "audience";
+
     /// <summary>The names of all services. The URL of each is the setting <c>Services:NAME</c>.</summary>
     public static readonly IReadOnlyList<string> Names =
     [
@@ -63,6 +66,14 @@ public sealed class ServiceOptions
     /// <summary>URL of Newsroom. Without it a distributed site has no newsroom.</summary>
     [Url]
     public string? Newsroom
+    {
+        get;
+        set => field = string.IsNullOrWhiteSpace(value) ? null : value;
+    }
+
+    /// <summary>URL of Audience. Without it a distributed site has no newsletters and no notifications.</summary>
+    [Url]
+    public string? Audience
     {
         get;
         set => field = string.IsNullOrWhiteSpace(value) ? null : value;

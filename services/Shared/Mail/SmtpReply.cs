@@ -14,8 +14,8 @@ internal static class SmtpReply
         {
             _ when code == 421 || (code < 500 && step == SmtpErrorCode.SenderNotAccepted) => MailOutcome.Unreachable,
             _ when code < 500 => MailOutcome.Deferred,
+            _ when isAboutRecipient && EnhancedStatus.IsBadAddress(text) => MailOutcome.BadAddress,
             // Postfix checks the sender only at RCPT, with 5.1.7 and 5.1.8.
-            ["5", "1", "1" or "2" or "3" or "6" or "10"] when isAboutRecipient => MailOutcome.BadAddress,
             ["5", "7", _] or ["5", "1", "7" or "8"] => MailOutcome.Rejected,
             ["5", "2", _] when step != SmtpErrorCode.SenderNotAccepted => MailOutcome.Refused,
             _ when isAboutRecipient && code != 530 => MailOutcome.Refused,

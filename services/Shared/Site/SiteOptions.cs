@@ -1,6 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
+using Broadsheet.Site.Newsletters;
 
 namespace Broadsheet.Site;
 
@@ -150,6 +151,14 @@ public sealed partial class SiteOptions : IValidatableObject
     /// <summary>Further hosts that those scripts may call, such as <c>*.example.org</c>.</summary>
     public List<string> AnalyticsHosts { get; set; } = [];
 
+    /// <summary>
+    /// The newsletters to which readers can subscribe, each with <c>Id</c> and <c>Name</c>. They need Audience.
+    /// </summary>
+    public List<NewsletterOptions> Newsletters { get; set; } = [];
+
+    /// <summary>Whether readers can ask for notifications in their browsers. They need Audience.</summary>
+    public bool Notifications { get; set; }
+
     internal (SitePicture? Logo, SitePicture? Icon) Uploads { get; set; }
 
     internal IReadOnlyList<string> FormerNames { get; set; } = [];
@@ -257,6 +266,8 @@ public sealed partial class SiteOptions : IValidatableObject
         foreach (var (place, link) in Menu.Index())
             if (link.FindProblem() is { } problem)
                 yield return new($"Menu, number {place + 1}: {problem}");
+        if (NewsletterOptions.FindProblem(Newsletters) is { } invalid)
+            yield return new($"Newsletters, {invalid}");
         if (Typefaces.FindProblem(Typeface) is { } unknown)
             yield return new($"Typeface: {unknown}");
         if (ReaderText.FindProblem(InterfaceText) is { } fault)

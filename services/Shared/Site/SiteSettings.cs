@@ -1,3 +1,5 @@
+using Broadsheet.Site.Newsletters;
+
 namespace Broadsheet.Site;
 
 /// <summary>
@@ -74,6 +76,14 @@ public sealed record SiteSettings
     /// <summary>Further hosts that those scripts may call, such as <c>*.example.org</c>.</summary>
     public IReadOnlyList<string>? AnalyticsHosts { get; init; }
 
+    /// <summary>
+    /// The newsletters to which readers can subscribe, each with <c>Id</c> and <c>Name</c>. They need Audience.
+    /// </summary>
+    public IReadOnlyList<NewsletterOptions>? Newsletters { get; init; }
+
+    /// <summary>Whether readers can ask for notifications in their browsers. They need Audience.</summary>
+    public bool? Notifications { get; init; }
+
     /// <summary>The values of options, none of them null.</summary>
     public static SiteSettings FromOptions(SiteOptions site) =>
         new()
@@ -100,5 +110,7 @@ public sealed record SiteSettings
             EmbedHosts = site.EmbedHosts,
             Analytics = site.Analytics ?? "",
             AnalyticsHosts = site.AnalyticsHosts,
+            Newsletters = site.Newsletters,
+            Notifications = site.Notifications,
         };
 }

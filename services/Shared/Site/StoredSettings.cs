@@ -50,6 +50,8 @@ public sealed record StoredSettings(SiteSettings Values)
         site.EmbedHosts = values.EmbedHosts?.ToList() ?? site.EmbedHosts;
         site.Analytics = ChooseText(values.Analytics, site.Analytics);
         site.AnalyticsHosts = values.AnalyticsHosts?.ToList() ?? site.AnalyticsHosts;
+        site.Newsletters = values.Newsletters?.ToList() ?? site.Newsletters;
+        site.Notifications = values.Notifications ?? site.Notifications;
         site.Menu = values.Menu?.Select(CopyLink).ToList() ?? site.Menu;
         site.Links = values.Links?.Select(CopyLink).ToList() ?? site.Links;
         site.Uploads = (values.Logo is null ? null : Logo, values.Icon is null ? null : Icon);

@@ -46,6 +46,9 @@ public class DistributedSite : TestSite, IScalableSite
     /// </summary>
     public int NewsroomProcesses { get; init; }
 
+    /// <summary>Number of Audience processes. Several stand behind a load balancer.</summary>
+    public int AudienceProcesses { get; init; }
+
     /// <summary>
     /// Newsroom's processes. <c>KillAsync</c> and <c>StartAsync</c> end one and start it again on its port.
     /// </summary>
@@ -103,7 +106,9 @@ public class DistributedSite : TestSite, IScalableSite
                 SharedServers.CreateMongoConnection()
             );
 
-        string[] services = NewsroomProcesses > 0 ? [.. RequiredServices, "newsroom"] : RequiredServices;
+        List<string> services = NewsroomProcesses > 0 ? [.. RequiredServices, "newsroom"] : [.. RequiredServices];
+        if (AudienceProcesses > 0)
+            services.Add("audience");
         foreach (var service in services)
             ports[service] = LoopbackPorts.Reserve();
         ports["gateway"] = port;
@@ -121,14 +126,18 @@ public class DistributedSite : TestSite, IScalableSite
             settings[name] = value;
 
         string[] programs = [.. services, "gateway"];
+        string[] further =
+        [
+            .. Enumerable.Repeat("newsroom", Math.Max(0, NewsroomProcesses - 1)),
+            .. Enumerable.Repeat("audience", Math.Max(0, AudienceProcesses - 1)),
+        ];
         foreach (var program in programs)
         {
             metricsAddresses[program] = new Uri($"http://127.0.0.1:{LoopbackPorts.Reserve()}");
-            if (IsBalanced || (program == "newsroom" && NewsroomProcesses > 1))
+            if (IsBalanced || further.Contains(program))
                 balancers[program] = new LoadBalancer(ports[program]);
         }
-        var furtherNewsrooms = Enumerable.Repeat("newsroom", Math.Max(0, NewsroomProcesses - 1));
-        await Task.WhenAll(programs.Concat(furtherNewsrooms).Select(StartInstanceAsync));
+        await Task.WhenAll(programs.Concat(further).Select(StartInstanceAsync));
     }
 
     /// <summary>

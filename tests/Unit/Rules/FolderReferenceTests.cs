@@ -10,6 +10,7 @@ public sealed class FolderReferenceTests
     [InlineData("services/Ingestion")]
     [InlineData("services/Admin")]
     [InlineData("services/Newsroom")]
+    [InlineData("services/Audience")]
     [InlineData("services/Shared/Hosting")]
     [InlineData("services/Ingestion/Intake")]
     [InlineData("services/Ingestion/Sources")]

@@ -1,6 +1,7 @@
 using System.Reflection;
 using Broadsheet.Admin;
 using Broadsheet.Api;
+using Broadsheet.Audience;
 using Broadsheet.Clients;
 using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
@@ -10,6 +11,7 @@ using Broadsheet.Gateway;
 using Broadsheet.Hosting;
 using Broadsheet.Imaging;
 using Broadsheet.Ingestion;
+using Broadsheet.Mail;
 using Broadsheet.Newsroom;
 using Broadsheet.Publication;
 using Broadsheet.Rendering;
@@ -44,6 +46,7 @@ internal static class ProductAssemblies
         typeof(ServiceClient).Assembly,
         typeof(PictureAttacher).Assembly,
         typeof(Fetcher).Assembly,
+        typeof(Mailer).Assembly,
         typeof(IngestionService).Assembly,
         typeof(PublicationModule).Assembly,
         typeof(WebhooksModule).Assembly,
@@ -52,6 +55,7 @@ internal static class ProductAssemblies
         typeof(SearchService).Assembly,
         typeof(RenderingService).Assembly,
         typeof(NewsroomService).Assembly,
+        typeof(AudienceService).Assembly,
         typeof(GatewayService).Assembly,
     ];
 }

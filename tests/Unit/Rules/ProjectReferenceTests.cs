@@ -53,10 +53,11 @@ public sealed class ProjectReferenceTests
             "Clients Contracts Hosting Mail Site Stores Text Web",
             "Markdig Microsoft.AspNetCore.Authentication.OpenIdConnect QRCoder"
         ),
+        ["services/Audience"] = ("Clients Contracts Fetching Hosting Mail Site Stores Web", "Lib.Net.Http.WebPush"),
         ["gateway"] = ("Contracts Hosting Site", "Yarp.ReverseProxy"),
         ["deploy/Tool"] = ("Contracts Formats S3", "System.CommandLine"),
         ["deploy/AllInOne"] = (
-            "Gateway Ingestion Newsroom Rendering Search Storage",
+            "Audience Gateway Ingestion Newsroom Rendering Search Storage",
             "Microsoft.Extensions.Hosting.Systemd"
         ),
     };

@@ -1,3 +1,4 @@
+using Broadsheet.Audience;
 using Broadsheet.Gateway.Routing;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Backup;
@@ -42,6 +43,7 @@ public sealed class PublicNamesTests : IDisposable
         app.Services.GetRequiredService<IngestionDatabase>();
         app.Services.GetRequiredService<Broadsheet.Storage.Articles.IArticleStore>();
         names.AddRange(ListTables("ingestion.db").Concat(ListTables("storage.db")).Concat(ListTables("newsroom.db")));
+        names.AddRange(ListTables("audience.db"));
 
         var approved = await File.ReadAllLinesAsync(
             Path.Combine(ProjectReferenceTests.RepositoryRoot, "tests/Unit/Rules/public-names.txt")
@@ -69,6 +71,7 @@ public sealed class PublicNamesTests : IDisposable
             new SearchService(),
             new RenderingService(),
             new NewsroomService(),
+            new AudienceService(),
         ]);
         var app = builder.Build();
         app.MapModules();

@@ -4,6 +4,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
+using Broadsheet.Newsroom.Newsletters;
 using Broadsheet.Site;
 using Microsoft.Extensions.Options;
 
@@ -21,6 +22,7 @@ internal sealed class DraftPublisher(
     QuickFixes fixes,
     DraftSchedule schedule,
     SiteChecklist siteChecklist,
+    PublishMailer mailer,
     IngestionClient api,
     Actor actor,
     AuditLog audit,
@@ -33,6 +35,8 @@ internal sealed class DraftPublisher(
     {
         if (!actor.May(Permissions.Publish))
             return new Problem(text["error.needsPublish"], StatusCodes.Status403Forbidden);
+        if (mailer.Check(order.Newsletter) is { } unmailable)
+            return unmailable;
         var time = order.Time is null ? null : WallTime.Parse(order.Time, site.Value.FindZone());
         if (order.Time is not null && !(time > clock.GetUtcNow()))
             return new Problem(text["publish.error.time"]);
@@ -43,7 +47,7 @@ internal sealed class DraftPublisher(
         if (checkedDraft.Value is not { } check)
             return checkedDraft.Problem!;
         if (draft.IsPage)
-            return order is { Time: null, FirstPublished: null, Note: null }
+            return order is { Time: null, FirstPublished: null, Note: null, Newsletter: null }
                 ? await pages.PublishAsync(draft, check, order)
                 : new Problem(text["publish.error.page"]);
         // The draft's text includes that of its scheduled change, which must not come out early by accident.
@@ -67,7 +71,11 @@ internal sealed class DraftPublisher(
         )
             return unheld;
         var sent = await SendAsync(draft, check, order, time);
-        return sent.Ok ? await RecordAsync(draft, check, sent.Value, time) : sent.Problem;
+        var recorded = sent.Ok ? await RecordAsync(draft, check, sent.Value, time) : sent.Problem;
+        if (order.Newsletter is not { } newsletter || recorded.Value is not { } report)
+            return recorded;
+        var mailed = await mailer.SendAsync(newsletter, report.ArticleId!, report.Time);
+        return report with { Notice = ChangeReport.JoinNotices([report.Notice, mailed]) };
     }
 
     private Result<PublishCheck> Allow(PublishCheck check, PublishOrder order) =>

@@ -25,6 +25,9 @@ public sealed record PublishOrder
     /// <summary>Whether to publish in spite of <see cref="PublishCheck.Conflicts"/>.</summary>
     public bool Overwrites { get; init; }
 
+    /// <summary>Id of a newsletter whose readers get the article by mail when it comes out.</summary>
+    public string? Newsletter { get; init; }
+
     /// <summary>A note for readers, as for <c>POST /api/articles/{id}/notes</c>.</summary>
     public JsonObject? Note { get; init; }
 }

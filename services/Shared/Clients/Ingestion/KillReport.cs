@@ -25,6 +25,9 @@ public sealed record KillReport
     /// <summary>Whether the article is gone everywhere.</summary>
     public bool IsComplete => Targets.All(target => target.State == RemovalTarget.Done);
 
+    /// <summary>The messages that had left with the article; null without Audience, or while it is down.</summary>
+    public SentCount? Sent { get; init; }
+
     /// <summary>The places, in the order in which a kill reaches them.</summary>
     public required IReadOnlyList<RemovalTarget> Targets { get; init; }
 }

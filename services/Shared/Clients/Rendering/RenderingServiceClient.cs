@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Site;
 using Broadsheet.Site.Fronts;
+using Broadsheet.Site.Newsletters;
 
 namespace Broadsheet.Clients.Rendering;
 
@@ -28,17 +29,18 @@ public sealed class RenderingServiceClient(IHttpClientFactory clients)
         Article article,
         CancellationToken cancellation,
         bool isPage = false
-    ) =>
-        SendAsync<PreviewPage>(
-            new(HttpMethod.Post, isPage ? "/render?isPage=true" : "/render", article),
-            async response => new PreviewPage(
-                await response.EnsureSuccessStatusCode().Content.ReadAsByteArrayAsync(cancellation),
-                PolicyHeaders
-                    .Where(response.Headers.Contains)
-                    .ToDictionary(name => name, name => response.Headers.GetValues(name).ToArray())
-            ),
-            cancellation
-        );
+    ) => RenderPageAsync(isPage ? "/render?isPage=true" : "/render", article, cancellation);
+
+    /// <summary>One of Audience's pages for readers.</summary>
+    public Task<Result<PreviewPage>> RenderAccountAsync(AccountView view, CancellationToken cancellation) =>
+        RenderPageAsync(AccountView.RenderPath, view, cancellation);
+
+    /// <summary>A mail or a notification. Status 404: none of its stories may be sent.</summary>
+    public Task<Result<RenderedMessage>> RenderMessageAsync(MessageOrder order, CancellationToken cancellation) =>
+        PostAsync<RenderedMessage>(MessageOrder.RenderPath, order, cancellation);
+
+    public Task<Result<List<NewStory>>> ListNewStoriesAsync(NewStoryQuery query, CancellationToken cancellation) =>
+        PostAsync<List<NewStory>>(NewStoryQuery.Path, query, cancellation);
 
     /// <summary>Whether readers get a page at a path and query, after redirects. False in an outage.</summary>
     public async Task<bool> HasPageAsync(string url, CancellationToken cancellation) =>
@@ -108,6 +110,18 @@ public sealed class RenderingServiceClient(IHttpClientFactory clients)
                 response.Content.Headers.ContentType?.ToString(),
                 response.Headers.Location,
                 response.Headers.TryGetValues(PageHeaderNames.CacheTag, out var tags) ? tags.First() : null
+            ),
+            cancellation
+        );
+
+    private Task<Result<PreviewPage>> RenderPageAsync(string path, object content, CancellationToken cancellation) =>
+        SendAsync<PreviewPage>(
+            new(HttpMethod.Post, path, content),
+            async response => new PreviewPage(
+                await response.EnsureSuccessStatusCode().Content.ReadAsByteArrayAsync(cancellation),
+                PolicyHeaders
+                    .Where(response.Headers.Contains)
+                    .ToDictionary(name => name, name => response.Headers.GetValues(name).ToArray())
             ),
             cancellation
         );

@@ -13,9 +13,11 @@ public static class TextFile
     /// The text of a file in UTF-8, UTF-16 or UTF-32, without its byte order mark. Any other file is read in the code
     /// page that Windows uses for <paramref name="language"/>, a BCP 47 tag; by default in Windows-1252.
     /// </summary>
-    public static string Read(string path, string? language = null)
+    public static string Read(string path, string? language = null) => Decode(File.ReadAllBytes(path), language);
+
+    /// <summary>The same for the content of a file.</summary>
+    public static string Decode(byte[] content, string? language = null)
     {
-        var content = File.ReadAllBytes(path);
         var unmarked = content switch
         {
             [not 0, 0, _, _, ..] => Encoding.Unicode,

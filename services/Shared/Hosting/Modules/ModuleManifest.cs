@@ -38,6 +38,12 @@ public sealed record ModuleManifest(string Name)
     /// <summary>The internal path of the service's erasure; null if it follows Storage's tombstones.</summary>
     public string? ErasurePath { get; init; } = $"/modules/{Name}";
 
+    /// <summary>
+    /// The internal path below which the service counts the messages that have left with an article, by its id. Null if
+    /// it sends none.
+    /// </summary>
+    public string? SentCountPath { get; init; }
+
     /// <summary>The manifest of one of the product's modules.</summary>
     public static ModuleManifest Find(string name) => BuiltIn.Single(module => module.Name == name);
 

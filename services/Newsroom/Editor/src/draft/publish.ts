@@ -130,12 +130,13 @@ function createOrder(form: HTMLFormElement, values: FormData) {
     time: isLater && time.value !== time.defaultValue ? time.value : null,
     liftsEmbargo: !isLater && time.defaultValue !== '',
     overwrites: values.has('overwrites'),
+    newsletter: values.get('newsletter') === '' ? null : values.get('newsletter'),
     note: text ? { kind: values.get('noteKind'), text, showChanges: values.has('showChanges') } : null,
   };
 }
 
 function restoreChoices(form: HTMLFormElement, values: FormData): void {
-  for (const name of ['note', 'noteKind', 'when', 'time', 'date']) {
+  for (const name of ['note', 'noteKind', 'when', 'time', 'date', 'newsletter']) {
     const control = form.elements.namedItem(name) as HTMLInputElement | null;
     // "Now" was not chosen if it was the only default, and the article may have got an embargo since.
     if (control && values.has(name) && values.get(name) !== 'now' && values.get(name) !== '')

@@ -1,0 +1,44 @@
+using System.Text.Json;
+using Broadsheet.Clients.Rendering;
+using Broadsheet.Site;
+using Broadsheet.Site.Newsletters;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Audience.Account;
+
+/// <summary>Has Rendering make the readers' pages.</summary>
+internal sealed class AccountPages(RenderingServiceClient rendering, IOptions<SiteOptions> site)
+{
+    /// <summary>A text of the readers' interface, as the site has worded it.</summary>
+    public string GetText(string language, string key) =>
+        site.Value.InterfaceText.GetValueOrDefault(language)?.GetValueOrDefault(key)
+        ?? ReaderText.GetDefaults(language)[key];
+
+    /// <summary>The page. While Rendering is down, a reader still learns the outcome of a form, as plain text.</summary>
+    public async Task<IResult> ShowAsync(AccountView view, int status = StatusCodes.Status200OK)
+    {
+        if ((await rendering.RenderAccountAsync(view, CancellationToken.None)).Value is { } page)
+            return new Page(page, status);
+        var key = view.Notice is { } notice ? JsonNamingPolicy.CamelCase.ConvertName($"{notice}") : "startingText";
+        return Results.Text(
+            GetText(view.Language, key),
+            "text/plain; charset=utf-8",
+            statusCode: view.Notice is null ? StatusCodes.Status503ServiceUnavailable : status
+        );
+    }
+
+    public Task<IResult> ShowExpiredAsync() =>
+        ShowAsync(new(AccountStep.SignUp, site.Value.Language, AccountNotice.LinkExpired), StatusCodes.Status410Gone);
+
+    private sealed class Page(PreviewPage page, int status) : IResult
+    {
+        public Task ExecuteAsync(HttpContext httpContext)
+        {
+            var response = httpContext.Response;
+            (response.StatusCode, response.ContentType) = (status, "text/html; charset=utf-8");
+            foreach (var (name, values) in page.PolicyHeaders)
+                response.Headers[name] = values;
+            return response.Body.WriteAsync(page.Html).AsTask();
+        }
+    }
+}

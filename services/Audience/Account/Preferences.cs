@@ -1,0 +1,121 @@
+using Broadsheet.Audience.Readers;
+using Broadsheet.Audience.Sendings;
+using Broadsheet.Contracts;
+using Broadsheet.Site;
+using Broadsheet.Site.Newsletters;
+using Broadsheet.Stores.Documents;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Audience.Account;
+
+/// <summary>The pages behind the links of a reader's mail: choices, unsubscribing, export and erasure.</summary>
+internal sealed class Preferences(
+    DocumentCollection<Reader> readers,
+    ReaderStore store,
+    SendingStore sendings,
+    AccountPages pages,
+    IOptions<SiteOptions> site,
+    TimeProvider time
+)
+{
+    public static IResult RedirectToSaved(Reader reader) =>
+        Results.Redirect(AccountPaths.WithToken(AccountPaths.Manage, reader.Token) + "&saved");
+
+    // A suppressed address cannot choose anything, so its page must not say that a choice is saved.
+    public Task<IResult> ShowAsync(string? token, bool isSaved) => ForReaderAsync(token, reader => pages.ShowAsync(
+                CreateView(AccountStep.Manage, reader) with
+                {
+                    Notice =
+                        reader.Suppression is not null ? AccountNotice.Unsubscribed
+                        : isSaved ? AccountNotice.ChoicesSaved
+                        : null,
+                }
+            ));
+
+    public Task<IResult> SaveAsync(string? token, IFormCollection form) => ForReaderAsync(token, async reader =>
+        {
+            var (now, offered) = (time.Now(), site.Value.Newsletters.Select(newsletter => newsletter.Id).ToList());
+            var sections = ChosenSections.Read(form);
+            await readers.ChangeAsync(
+                reader.Id,
+                known =>
+                    (known with { Sections = known.Email is null ? [] : sections, Changed = now }).Choose(
+                        offered.Where(id => form["newsletter"].Contains(id)),
+                        ConsentOrigin.Link,
+                        now
+                    ),
+                CancellationToken.None
+            );
+            return RedirectToSaved(reader);
+        });
+
+    public Task<IResult> AskToUnsubscribeAsync(string? token, string? newsletter) =>
+        ForReaderAsync(token, reader =>
+            pages.ShowAsync(
+                CreateView(AccountStep.Unsubscribe, reader) with
+                {
+                    Newsletters = newsletter is null ? [] : [newsletter],
+                }
+            )
+        );
+
+    /// <summary>Ends one newsletter, or all. RFC 8058 allows no redirect here.</summary>
+    public Task<IResult> UnsubscribeAsync(string? token, string? newsletter) => ForReaderAsync(token, async reader =>
+        {
+            await readers.ChangeAsync(
+                reader.Id,
+                known =>
+                    known.Choose(
+                        known.ListNewsletters().Where(id => newsletter is not null && id != newsletter),
+                        ConsentOrigin.Link,
+                        time.Now()
+                    ),
+                CancellationToken.None
+            );
+            return await pages.ShowAsync(
+                CreateView(AccountStep.Message, reader) with
+                {
+                    Notice = AccountNotice.Unsubscribed,
+                }
+            );
+        });
+
+    public Task<IResult> ExportAsync(string? token) => ForReaderAsync(token, async reader => Results.Json(
+                new
+                {
+                    reader.Email,
+                    reader.Language,
+                    Newsletters = reader.ListNewsletters(),
+                    reader.Sections,
+                    reader.Suppression,
+                    reader.Joined,
+                    reader.Consents,
+                    Mails = (await sendings.ListRecipientsAsync(reader.Id)).Select(mail => new
+                    {
+                        Sending = mail.SendingId,
+                        mail.State,
+                        mail.Time,
+                    }),
+                }
+            ));
+
+    public Task<IResult> EraseAsync(string? token) => ForReaderAsync(token, async reader =>
+        {
+            await store.EraseAsync(reader.Id);
+            return await pages.ShowAsync(new(AccountStep.Message, reader.Language, AccountNotice.DataErased));
+        });
+
+    private AccountView CreateView(AccountStep step, Reader reader) =>
+        new(step, site.Value.GetEditionLanguage(reader.Language))
+        {
+            Token = reader.Token,
+            Email = reader.Email,
+            Newsletters = reader.ListNewsletters(),
+            Sections = [.. reader.Sections.Select(site.Value.GetTaxonomy().ResolveSectionPath)],
+        };
+
+    private async Task<IResult> ForReaderAsync(string? token, Func<Reader, Task<IResult>> handle) =>
+        await store.FindByTokenAsync(token, default) is { } reader
+            ? await handle(reader)
+            : await pages.ShowExpiredAsync();
+}

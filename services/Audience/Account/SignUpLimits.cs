@@ -1,0 +1,59 @@
+using System.Net;
+using System.Net.Sockets;
+using Broadsheet.Audience.Readers;
+using Broadsheet.Contracts;
+using Broadsheet.Stores.Documents;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Audience.Account;
+
+/// <summary>Keeps bots from mailing strangers through the sign-up form. The counters hold in all processes.</summary>
+internal sealed class SignUpLimits(
+    DocumentCollection<LimitCount> counts,
+    IOptions<AudienceOptions> options,
+    TimeProvider time
+)
+{
+    private const int MailsPerDay = 3;
+    private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
+
+    /// <summary>Counts a request of a client. Localhost is a proxy that does not name its clients.</summary>
+    public async Task<bool> AllowsClientAsync(string purpose, IPAddress? address)
+    {
+        var client = address is { IsIPv4MappedToIPv6: true } ? address.MapToIPv4() : address;
+        if (client is null || IPAddress.IsLoopback(client))
+            return true;
+        // One client usually has a whole IPv6 /64.
+        var network =
+            client.AddressFamily == AddressFamily.InterNetworkV6
+                ? Convert.ToHexString(client.GetAddressBytes(), 0, 8)
+                : client.ToString();
+        return await TryCountAsync($"{purpose} {network}", options.Value.SignUpsPerClient, Hour);
+    }
+
+    /// <summary>Counts a mail to a mailbox. Addresses that differ after a plus sign share one.</summary>
+    public async Task<bool> AllowsAddressAsync(string email)
+    {
+        var mailbox = $"{email.Split('@', '+')[0]}@{email.Split('@')[1]}".ToLowerInvariant();
+        return await TryCountAsync("minute " + email.ToLowerInvariant(), 1, TimeSpan.FromMinutes(1))
+            && await TryCountAsync("day " + mailbox, MailsPerDay, TimeSpan.FromDays(1));
+    }
+
+    public Task<bool> AllowsSiteAsync() => TryCountAsync("site", options.Value.SignUpsPerHour, Hour);
+
+    private async Task<bool> TryCountAsync(string name, int most, TimeSpan window)
+    {
+        var (id, now, isAllowed) = (Secrets.Hash(name), time.Now(), false);
+        await counts.UpsertAsync(
+            id,
+            known =>
+            {
+                var current = known?.Expires > now ? known : new(id, 0, now + window);
+                isAllowed = current.Count < most;
+                return isAllowed ? current with { Count = current.Count + 1 } : known;
+            },
+            CancellationToken.None
+        );
+        return isAllowed;
+    }
+}

@@ -1,0 +1,34 @@
+using System.ComponentModel.DataAnnotations;
+using Broadsheet.Hosting.Settings;
+
+namespace Broadsheet.Audience;
+
+/// <summary>Settings of newsletters and notifications, section <c>Audience</c>.</summary>
+public sealed class AudienceOptions
+{
+    /// <summary>Connections to the mail relay that a sending uses at once.</summary>
+    [Range(1, 64)]
+    public int Connections { get; set; } = 4;
+
+    /// <summary>The most mails a second that the relay allows; 0 for no limit.</summary>
+    [Range(0, 100_000)]
+    public int MailsPerSecond { get; set; }
+
+    /// <summary>The most confirmation mails that the sign-up form causes in an hour.</summary>
+    [Range(1, 1_000_000)]
+    public int SignUpsPerHour { get; set; } = 1000;
+
+    /// <summary>The most sign-ups in an hour from one IPv4 address or IPv6 network.</summary>
+    [Range(1, 1_000_000)]
+    public int SignUpsPerClient { get; set; } = 30;
+
+    /// <summary>The most notifications that a device gets in a day. Corrections do not count.</summary>
+    [Range(1, 100)]
+    public int NotificationsPerDay { get; set; } = 6;
+
+    /// <summary>
+    /// Private networks in which push services may be, in CIDR notation. With any, plain HTTP is allowed too.
+    /// </summary>
+    [Networks]
+    public IList<string> AllowedNetworks { get; } = [];
+}

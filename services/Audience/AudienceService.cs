@@ -1,0 +1,96 @@
+using Broadsheet.Audience.Account;
+using Broadsheet.Audience.Desk;
+using Broadsheet.Audience.Push;
+using Broadsheet.Audience.Readers;
+using Broadsheet.Audience.Sendings;
+using Broadsheet.Clients;
+using Broadsheet.Hosting;
+using Broadsheet.Hosting.Jobs;
+using Broadsheet.Hosting.Modules;
+using Broadsheet.Mail;
+using Broadsheet.Site.Newsletters;
+using Broadsheet.Stores;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Audience;
+
+/// <summary>
+/// Keeps readers' addresses and choices, and sends them newsletters and notifications. It stores no word of an article:
+/// Rendering makes each message from the stories that are public when it leaves.
+/// </summary>
+public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
+{
+    /// <summary>The first line of <c>--help</c>.</summary>
+    public const string About = "Broadsheet audience: keeps readers' subscriptions, and sends mail and notifications.";
+
+    internal const string Name = ServiceOptions.AudienceName;
+
+    public override void Add(WebApplicationBuilder builder)
+    {
+        builder.AddValidatedOptions<AudienceOptions>("Audience");
+        builder.AddDatabase(Name);
+        StoredSiteRecords.AddCopy(builder, Name, needsRedirects: false);
+        builder.AddReadiness("audience store", async (services, cancellation) =>
+        {
+            await services.GetRequiredService<DocumentCollection<Reader>>().FindAsync("", cancellation);
+            return null;
+        });
+        builder.AddWarning("audience hold", services => services.GetRequiredService<RestoreHold>().Warning);
+        builder.AddMail();
+        builder.AddRenderingClient();
+        AddCollections(builder.Services);
+        builder.Services.AddSingleton<ReaderStore>().AddSingleton<ReaderImporter>().AddSingleton<SignUpLimits>();
+        builder.Services.AddSingleton<AccountPages>().AddSingleton<SignUp>().AddSingleton<Preferences>();
+        builder.Services.AddSingleton<DeliveryReports>().AddSingleton<PushSignUp>().AddSingleton<VapidKeys>();
+        builder.Services.AddSingleton<SendingStore>().AddSingleton<RestoreHold>().AddSingleton<DigestPlanner>();
+        builder.Services.AddSingleton<MailChannel>().AddSingleton<PushChannel>().AddSingleton<PushPlanner>();
+        builder.Services.AddSingleton<SendingDesk>().AddSingleton<MailPreviews>().AddSingleton<Statistics>();
+        AddJobs(builder.Services);
+    }
+
+    public override void Use(IApplicationBuilder app) =>
+        app.UseWhen(
+            context => context.Request.Path.StartsWithSegments(AccountPaths.Root),
+            account => account.UseGatewayHeaders()
+        );
+
+    public override void Map(IEndpointRouteBuilder routes)
+    {
+        routes.MapAccount();
+        routes.MapDesk();
+    }
+
+    public override ModuleEraser CreateEraser(IServiceProvider services) =>
+        new MailFileEraser(services.GetRequiredService<MailFolder>());
+
+    private static void AddCollections(IServiceCollection services)
+    {
+        services.AddDocuments(Name, Reader.Schema, RestoreHold.RestoreAsync(Reader.Schema));
+        services.AddDocuments(Name, Device.Schema, RestoreHold.RestoreAsync(Device.Schema));
+        services.AddDocuments(Name, Sending.Schema, (provider, sending, cancellation) =>
+            provider.GetRequiredService<SendingStore>().RestoreAsync(sending, cancellation)
+        );
+        services.AddDocuments(Name, Recipient.Schema);
+        services.AddDocuments(Name, VapidKey.Schema);
+        services.AddDocuments(Name, Confirmation.Schema);
+        services.AddDocuments(Name, LimitCount.Schema);
+        services.AddDocuments(Name, Marker.Schema);
+    }
+
+    private static void AddJobs(IServiceCollection services)
+    {
+        services.AddJob<ConfirmationMailer>();
+        services.AddJob<Dispatcher<MailChannel>>();
+        services.AddJob<Dispatcher<PushChannel>>();
+        services.AddJob<DigestPlanner>(new("digests", TimeSpan.FromSeconds(30)), (planner, stopping) =>
+            planner.RunAsync(stopping)
+        );
+        services.AddJob<PushPlanner>(
+            new("push-planning", TimeSpan.FromSeconds(10)) { IsPolling = true },
+            (planner, stopping) => planner.RunAsync(stopping)
+        );
+        services.AddJob<Retention>(new("audience-retention", TimeSpan.FromHours(1)), (retention, stopping) =>
+            retention.RunAsync(stopping)
+        );
+    }
+}

@@ -1,0 +1,107 @@
+using Broadsheet.Audience.Readers;
+using Broadsheet.Audience.Sendings;
+using Broadsheet.Clients.Audience;
+using Broadsheet.Contracts;
+using Broadsheet.Web;
+using Microsoft.AspNetCore.Mvc;
+
+namespace Broadsheet.Audience.Desk;
+
+/// <summary>The endpoints behind <see cref="AudienceClient"/>. Only the site's own services reach them.</summary>
+internal static class NewsroomApi
+{
+    private const int ExportPage = 1000;
+
+    public static void MapDesk(this IEndpointRouteBuilder routes)
+    {
+        var desk = routes.MapGroup(AudienceClient.Root).ExcludeFromDescription();
+        desk.MapGet("/overview", (bool hasCharts, Statistics figures, CancellationToken cancellation) =>
+            figures.ReadOverviewAsync(hasCharts, cancellation)
+        );
+        desk.MapGet("/sent/{id}", (string id, Statistics figures, CancellationToken cancellation) =>
+            figures.CountSentAsync(id, cancellation)
+        );
+        desk.MapDelete("/hold", (RestoreHold hold, CancellationToken cancellation) => hold.ReleaseAsync(cancellation));
+        desk.MapGet("/sendings", (bool isPush, DateTimeOffset? before, SendingDesk sendings) =>
+            sendings.ListAsync(isPush, before)
+        );
+        desk.MapPost("/sendings", (SendingOrder order, SendingDesk sendings) =>
+            RespondAsync(sendings.SendAsync(order))
+        );
+        desk.MapPost("/sendings/{id}/{action}", (string id, SendingAction action, SendingDesk sendings) =>
+            RespondAsync(sendings.ActAsync(id, action))
+        );
+        desk.MapPost("/previews", (SendingOrder order, MailPreviews previews) =>
+            RespondAsync(previews.CreateAsync(order))
+        );
+        desk.MapPost("/corrections", (CorrectionOrder order, SendingDesk sendings) =>
+            RespondAsync(sendings.CorrectAsync(order))
+        );
+        MapReaders(desk.MapGroup("/readers"));
+    }
+
+    private static void MapReaders(RouteGroupBuilder readers)
+    {
+        readers.MapPost("/search", async ([FromBody] string text, ReaderStore store, CancellationToken cancellation) =>
+            (await store.SearchAsync(text, cancellation)).Select(reader => new ListedReader(
+                reader.Id,
+                reader.Email!,
+                reader.ListNewsletters(),
+                reader.Joined,
+                reader.Suppression
+            ))
+        );
+        readers.MapPut("/{id}/block", async (string id, ReaderStore store) =>
+            Confirm(await store.SuppressAsync(id, Suppression.Blocked, default) is not null)
+        );
+        readers.MapDelete("/{id}/block", async (string id, ReaderStore store) =>
+            Confirm(await store.SuppressAsync(id, null, default) is not null)
+        );
+        readers.MapDelete("/{id}", async (string id, ReaderStore store) => Confirm(await store.EraseAsync(id)));
+        readers.MapGet("/csv", ExportAsync);
+        readers.MapPost("/csv", (string newsletter, bool isDryRun, HttpRequest request, ReaderImporter importer) =>
+            RespondAsync(ImportAsync(newsletter, isDryRun, request, importer))
+        );
+    }
+
+    private static async Task<Result<ReaderImportReport>> ImportAsync(
+        string newsletter,
+        bool isDryRun,
+        HttpRequest request,
+        ReaderImporter importer
+    )
+    {
+        var file = await LimitedBody.ReadAsync(request, ReaderImportReport.MaxBytes, "Split the file.");
+        return file.Ok
+            ? await importer.ImportAsync(file.Value, newsletter, isDryRun, request.HttpContext.RequestAborted)
+            : file.Problem;
+    }
+
+    private static async Task ExportAsync(HttpResponse response, ReaderStore store, CancellationToken cancellation)
+    {
+        response.ContentType = "text/csv; charset=utf-8";
+        response.Headers.ContentDisposition = "attachment; filename=readers.csv";
+        await response.WriteAsync(ReaderCsv.Header, cancellation);
+        for (
+            var after = "";
+            await store.ListAsync(after, ExportPage, cancellation) is [.., var last] page;
+            after = last.Id
+        )
+            await response.WriteAsync(
+                string.Concat(page.Where(reader => reader.Email is not null).Select(ReaderCsv.WriteRow)),
+                cancellation
+            );
+    }
+
+    private static IResult Confirm(bool isFound) =>
+        isFound ? Results.NoContent() : Results.Problem("There is no such reader.", statusCode: 404);
+
+    private static async Task<IResult> RespondAsync<T>(Task<Result<T>> pending)
+        where T : class
+    {
+        var result = await pending;
+        return result.Ok
+            ? Results.Ok(result.Value)
+            : Results.Problem(result.Problem.Detail, statusCode: result.Problem.Status);
+    }
+}

@@ -1,0 +1,92 @@
+using Broadsheet.Audience.Account;
+using Broadsheet.Audience.Push;
+using Broadsheet.Audience.Readers;
+using Broadsheet.Audience.Sendings;
+using Broadsheet.Clients.Audience;
+using Broadsheet.Contracts;
+using Broadsheet.Mail;
+using Broadsheet.Site;
+using Broadsheet.Stores.Documents;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Audience.Desk;
+
+/// <summary>Counts readers and messages.</summary>
+internal sealed class Statistics(
+    DocumentCollection<Reader> readers,
+    DocumentCollection<Device> devices,
+    DocumentCollection<Marker> markers,
+    SendingStore sendings,
+    RestoreHold hold,
+    Mailer mailer,
+    IOptions<SiteOptions> site,
+    TimeProvider time
+)
+{
+    private const int ChartDays = 30;
+
+    public async Task<AudienceOverview> ReadOverviewAsync(bool hasCharts, CancellationToken cancellation)
+    {
+        var subscribers = new Dictionary<string, long>();
+        foreach (var newsletter in site.Value.Newsletters)
+            subscribers[newsletter.Id] = await readers.CountAsync(new(Reader.Subscribes(newsletter.Id)), cancellation);
+        return new(subscribers, await devices.CountAsync(new(), cancellation), mailer.Relay is not null)
+        {
+            IsOnHold = await hold.IsOnAsync(cancellation),
+            ConfirmationFailure = (await markers.FindAsync(ConfirmationMailer.FailureId, cancellation))?.Value,
+            Joined = hasCharts ? await CountByDayAsync(CountJoinedAsync) : [],
+            Sent = hasCharts ? await CountByDayAsync(CountAcceptedAsync) : [],
+        };
+
+        Task<long> CountJoinedAsync(DateTimeOffset from, DateTimeOffset to) =>
+            readers.CountAsync(
+                new([.. Between(nameof(Reader.Joined), from, to), Reader.Subscribes(null)]),
+                cancellation
+            );
+
+        async Task<long> CountAcceptedAsync(DateTimeOffset from, DateTimeOffset to)
+        {
+            var due = await sendings.ListAsync(
+                false,
+                int.MaxValue,
+                cancellation,
+                Between(nameof(Sending.Due), from, to)
+            );
+            var reports = await Task.WhenAll(due.Select(sending => sendings.ReportAsync(sending, cancellation)));
+            return reports.Sum(report => report.Counts.Accepted);
+        }
+    }
+
+    public async Task<SentCount> CountSentAsync(string articleId, CancellationToken cancellation)
+    {
+        var total = new SentCount(0, 0);
+        foreach (var sending in await sendings.ListWithStoryAsync(articleId, cancellation))
+        {
+            var count = await sendings.CountReachedAsync(sending, articleId, cancellation);
+            total = sending.IsPush
+                ? total with
+                {
+                    Notifications = total.Notifications + count,
+                }
+                : total with
+                {
+                    Mails = total.Mails + count,
+                };
+        }
+        return total;
+    }
+
+    private static (string, Comparison, object?)[] Between(string property, DateTimeOffset from, DateTimeOffset to) =>
+        [(property, Comparison.AtLeast, from), (property, Comparison.Less, to)];
+
+    private async Task<List<DayReadCount>> CountByDayAsync(Func<DateTimeOffset, DateTimeOffset, Task<long>> count)
+    {
+        var zone = site.Value.FindZone();
+        var (today, days) = (TimeZoneInfo.ConvertTime(time.Now(), zone).Date, new List<DayReadCount>());
+        for (var day = today.AddDays(1 - ChartDays); day <= today; day = day.AddDays(1))
+            days.Add(new(DateOnly.FromDateTime(day), await count(Begin(day), Begin(day.AddDays(1)))));
+        return days;
+
+        DateTimeOffset Begin(DateTime day) => new(day, zone.GetUtcOffset(day));
+    }
+}

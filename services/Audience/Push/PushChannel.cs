@@ -1,0 +1,209 @@
+using System.Net;
+using System.Text.Json;
+using Broadsheet.Audience.Readers;
+using Broadsheet.Audience.Sendings;
+using Broadsheet.Contracts;
+using Broadsheet.Fetching;
+using Broadsheet.Mail;
+using Broadsheet.Site;
+using Broadsheet.Site.Newsletters;
+using Broadsheet.Stores.Documents;
+using Lib.Net.Http.WebPush;
+using Lib.Net.Http.WebPush.Authentication;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Audience.Push;
+
+/// <summary>Sends notifications through the browsers' push services. Their URLs are strangers' input.</summary>
+internal sealed class PushChannel(
+    DocumentCollection<Device> devices,
+    VapidKeys keys,
+    IOptions<AudienceOptions> options,
+    IOptions<SiteOptions> site,
+    TimeProvider time
+) : IChannel, IDisposable
+{
+    // A message has at most 3,993 bytes (RFC 8291, section 4), and JSON may need six for a character.
+    private const int MaxTitle = 140;
+    private const int MaxText = 240;
+
+    // A device that is off for longer does not need the news any more.
+    private static readonly TimeSpan TimeToLive = TimeSpan.FromHours(4);
+
+    private readonly HttpClient http = CreateClient(options.Value);
+    private Lazy<Task<VapidAuthentication>>? authentication;
+
+    public bool IsPush => true;
+
+    public int Concurrency => 32;
+
+    public string? TokenPlaceholder => null;
+
+    private int Today =>
+        DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(time.Now(), site.Value.FindZone()).Date).DayNumber;
+
+    public Task<long> CountAsync(Sending sending, CancellationToken cancellation) =>
+        devices.CountAsync(new(), cancellation);
+
+    public async Task<(List<string> Ids, string? Last)> ListAsync(
+        Sending sending,
+        int limit,
+        CancellationToken cancellation
+    )
+    {
+        DocumentQuery next = new((nameof(Device.Id), Comparison.Greater, sending.Cursor)) { Limit = limit };
+        var page = await devices.ListAsync(next, cancellation);
+        return (
+            [.. page.Where(device => Wants(device, sending)).Select(device => device.Id)],
+            page is [.., var last] ? last.Id : null
+        );
+    }
+
+    public async Task<Addressee?> FindAsync(Sending sending, string id, CancellationToken cancellation)
+    {
+        if (await devices.FindAsync(id, cancellation) is not { } device || !Wants(device, sending))
+            return null;
+        var signer = await LazyInitializer.EnsureInitialized(ref authentication, () => new(AuthenticateAsync)).Value;
+        return new(sending.ListArticleIds()[..1], (message, limit) =>
+            SendAsync(sending, device, message, signer, limit)
+        );
+    }
+
+    public async Task CloseAsync()
+    {
+        if (Interlocked.Exchange(ref authentication, null) is { Value.IsCompletedSuccessfully: true } used)
+            (await used.Value).Dispose();
+    }
+
+    public void Dispose() => http.Dispose();
+
+    private static HttpClient CreateClient(AudienceOptions options)
+    {
+        List<IPNetwork> allowed =
+        [
+            .. options.AllowedNetworks.Where(network => network.Length > 0).Select(IPNetwork.Parse),
+        ];
+        var connector = new SsrfGuardedConnector();
+        return new(
+            new SocketsHttpHandler
+            {
+                AllowAutoRedirect = false,
+                UseCookies = false,
+                UseProxy = false,
+                // A trace would have the endpoint, which identifies a reader.
+                ActivityHeadersPropagator = null,
+                ConnectTimeout = TimeSpan.FromSeconds(5),
+                PooledConnectionLifetime = TimeSpan.FromMinutes(10),
+                ConnectCallback = (context, cancellation) =>
+                    connector.ConnectAsync(context.DnsEndPoint, allowed, cancellation),
+            }
+        )
+        {
+            Timeout = TimeSpan.FromSeconds(10),
+            MaxResponseContentBufferSize = 16 * 1024,
+        };
+    }
+
+    private static string Shorten(string text, int length) =>
+        text.Length <= length ? text : text[..(char.IsHighSurrogate(text[length - 1]) ? length - 1 : length)] + "…";
+
+    private async Task<VapidAuthentication> AuthenticateAsync()
+    {
+        var key = await keys.GetAsync();
+        // RFC 8292 allows only https and mailto here.
+        return new(key.PublicKey, key.PrivateKey) { Subject = "https://" + new Uri(site.Value.Address).IdnHost };
+    }
+
+    // Half of the daily limit is kept for breaking news, if the device wants it.
+    private bool Wants(Device device, Sending sending)
+    {
+        if (sending.Kind == MessageKind.Correction)
+            return true;
+        var (isBreaking, most) = (sending.IsBreaking && device.WantsBreaking, options.Value.NotificationsPerDay);
+        return device.Changed <= sending.Due
+            && site.Value.GetEditionLanguage(device.Language) == sending.Language
+            && (isBreaking || ChosenSections.Include(device.Sections, sending.Sections[0], site.Value))
+            && device.CountOn(Today) < (isBreaking || !device.WantsBreaking ? most : (most + 1) / 2);
+    }
+
+    private async Task<MailResult> SendAsync(
+        Sending sending,
+        Device device,
+        RenderedMessage message,
+        VapidAuthentication signer,
+        CancellationToken limit
+    )
+    {
+        var outcome = await DeliverAsync(device, CreateMessage(sending, message), signer, limit);
+        var today = Today;
+        if (outcome == MailOutcome.BadAddress)
+            await devices.RemoveAsync(device.Id, CancellationToken.None);
+        else if (outcome is MailOutcome.Accepted or MailOutcome.Unknown && sending.Kind != MessageKind.Correction)
+            await devices.ChangeAsync(
+                device.Id,
+                now => now with { Day = today, Count = now.CountOn(today) + 1 },
+                default
+            );
+        return new(outcome);
+    }
+
+    // The article's id as topic replaces a message that still waits, and as tag one that is shown.
+    private PushMessage CreateMessage(Sending sending, RenderedMessage message)
+    {
+        var articleId = sending.ListArticleIds()[0];
+        var notification = new
+        {
+            Title = Shorten(message.Subject, MaxTitle),
+            Body = Shorten(message.Summary, MaxText),
+            Navigate = site.Value.AddressOf("/articles/" + articleId),
+            Lang = sending.Language,
+            Tag = articleId,
+        };
+        return new(JsonSerializer.Serialize(new { web_push = 8030, notification }, JsonDefaults.Options))
+        {
+            Topic = articleId,
+            TimeToLive = (int)TimeToLive.TotalSeconds,
+            Urgency = sending.IsBreaking ? PushMessageUrgency.High : PushMessageUrgency.Normal,
+        };
+    }
+
+    private async Task<MailOutcome> DeliverAsync(
+        Device device,
+        PushMessage message,
+        VapidAuthentication signer,
+        CancellationToken limit
+    )
+    {
+        var subscription = new PushSubscription { Endpoint = device.Endpoint };
+        subscription.SetKey(PushEncryptionKeyName.P256DH, device.PublicKey);
+        subscription.SetKey(PushEncryptionKeyName.Auth, device.Secret);
+        try
+        {
+            var client = new PushServiceClient(http) { AutoRetryAfter = false };
+            await client.RequestPushMessageDeliveryAsync(subscription, message, signer, limit);
+            return MailOutcome.Accepted;
+        }
+        catch (Exception failure)
+            when (failure is PushServiceClientException or HttpRequestException or OperationCanceledException)
+        {
+            return failure switch
+            {
+                PushServiceClientException { StatusCode: HttpStatusCode.NotFound or HttpStatusCode.Gone } =>
+                    MailOutcome.BadAddress,
+                PushServiceClientException
+                {
+                    StatusCode: HttpStatusCode.TooManyRequests or >= HttpStatusCode.InternalServerError
+                } => MailOutcome.Deferred,
+                PushServiceClientException => MailOutcome.Refused,
+                { InnerException: RefusedAddressException } => MailOutcome.BadAddress,
+                HttpRequestException
+                {
+                    HttpRequestError: HttpRequestError.ConnectionError
+                        or HttpRequestError.NameResolutionError
+                        or HttpRequestError.SecureConnectionError
+                } => MailOutcome.Deferred,
+                _ => MailOutcome.Unknown,
+            };
+        }
+    }
+}

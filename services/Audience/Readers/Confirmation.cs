@@ -1,0 +1,33 @@
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Audience.Readers;
+
+/// <summary>A sign-up that its address has not confirmed yet.</summary>
+/// <param name="Id">Id of the reader.</param>
+/// <param name="Email">The address.</param>
+/// <param name="Language">Language of the edition.</param>
+/// <param name="Newsletters">Ids of the newsletters that were asked for.</param>
+/// <param name="Token">The secret of its link.</param>
+/// <param name="Due">Time at which its mail is to be sent; <see cref="Expires"/> once it has been tried.</param>
+/// <param name="Expires">Time at which it is deleted.</param>
+internal sealed record Confirmation(
+    string Id,
+    string Email,
+    string Language,
+    IReadOnlyList<string> Newsletters,
+    string Token,
+    DateTimeOffset Due,
+    DateTimeOffset Expires
+) : IDocument
+{
+    public static readonly DocumentSchema<Confirmation> Schema = new(
+        "confirmations",
+        [nameof(Token)],
+        [nameof(Due)],
+        [nameof(Expires)]
+    )
+    {
+        Holds = HeldData.Person,
+        IsBackedUp = false,
+    };
+}

@@ -1,0 +1,93 @@
+using Broadsheet.Clients.Audience;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Audience.Readers;
+
+/// <summary>
+/// An e-mail address and its choices. The record of an erased or opted-out address stays without the address, so that
+/// neither an import nor a restore brings it back.
+/// </summary>
+internal sealed record Reader : IDocument
+{
+    public static readonly DocumentSchema<Reader> Schema = new("readers", [nameof(Token)], [nameof(Joined)])
+    {
+        Holds = HeldData.Person,
+        IsPermanent = true,
+        Merge = (known, restored) => restored.Changed > known.Changed ? restored : known,
+    };
+
+    private const int MaxConsents = 200;
+
+    /// <summary>See <see cref="DeriveId"/>.</summary>
+    public required string Id { get; init; }
+
+    /// <summary>The address in lower case; null if only its hash is kept.</summary>
+    public string? Email { get; init; }
+
+    /// <summary>The secret in the links of the reader's mails.</summary>
+    public string Token { get; init; } = Secrets.CreateToken();
+
+    /// <summary>Language of the edition in which the reader has signed up.</summary>
+    public string Language { get; init; } = "";
+
+    /// <summary>Ids of the newsletters, each between spaces, so that both stores can search for one.</summary>
+    public string Newsletters { get; init; } = "";
+
+    /// <summary>Paths of the sections to which digests are limited; empty for all.</summary>
+    public IReadOnlyList<string> Sections { get; init; } = [];
+
+    public Suppression? Suppression { get; init; }
+
+    public IReadOnlyList<Consent> Consents { get; init; } = [];
+
+    public DateTimeOffset Joined { get; init; } = DateTimeOffset.UnixEpoch;
+
+    public required DateTimeOffset Changed { get; init; }
+
+    /// <summary>The id of an address. Both stores keep ids unique, also when a backup is restored.</summary>
+    public static string DeriveId(string email) => Secrets.Hash(email.ToLowerInvariant());
+
+    /// <summary>The condition for the subscribers of a newsletter, or of any for null.</summary>
+    public static (string, Comparison, object?) Subscribes(string? newsletter) =>
+        (nameof(Newsletters), Comparison.Contains, newsletter is null ? " " : $" {newsletter} ");
+
+    public static Reader Create(string email, string language, DateTimeOffset now) =>
+        new()
+        {
+            Id = DeriveId(email),
+            Email = email.ToLowerInvariant(),
+            Language = language,
+            Joined = now,
+            Changed = now,
+        };
+
+    public string[] ListNewsletters() => Newsletters.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+
+    /// <summary>Whether the reader gets a newsletter, or any for null.</summary>
+    public bool Gets(string? newsletter) =>
+        Newsletters.Contains(newsletter is null ? " " : $" {newsletter} ", StringComparison.Ordinal);
+
+    /// <summary>The reader with exactly these newsletters. A suppressed address has none.</summary>
+    public Reader Choose(IEnumerable<string> ids, ConsentOrigin origin, DateTimeOffset now, string? wording = null)
+    {
+        List<string> chosen = Suppression is null && Email is not null ? [.. ids.Distinct().Order()] : [];
+        var joined = string.Concat(chosen.Select(id => $" {id} "));
+        return joined == Newsletters && wording is null
+            ? this
+            : this with
+            {
+                Newsletters = joined,
+                Consents = [.. Consents.TakeLast(MaxConsents - 1), new(now, origin, chosen, wording)],
+                Changed = now,
+            };
+    }
+
+    /// <summary>The record without the address and all that was known of it, but for a suppression.</summary>
+    public Reader Erase(DateTimeOffset now) =>
+        new()
+        {
+            Id = Id,
+            Suppression = Suppression,
+            Changed = now,
+        };
+}

@@ -1,0 +1,68 @@
+using Broadsheet.Clients.Audience;
+using Broadsheet.Contracts;
+using Broadsheet.Mail;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Audience.Readers;
+
+/// <summary>Finds, suppresses and erases readers.</summary>
+internal sealed class ReaderStore(
+    DocumentCollection<Reader> readers,
+    DocumentCollection<Confirmation> confirmations,
+    MailFolder files,
+    TimeProvider time
+)
+{
+    private static readonly (string, Comparison, object?) HasAddress = (
+        nameof(Reader.Email),
+        Comparison.NotEqual,
+        null
+    );
+
+    public async Task<Reader?> FindByTokenAsync(string? token, CancellationToken cancellation) =>
+        token is { Length: > 0 }
+        && await readers.ListAsync(new((nameof(Reader.Token), Comparison.Equal, token)), cancellation)
+            is [{ Email: not null } found]
+            ? found
+            : null;
+
+    /// <summary>The newest readers whose address has a text.</summary>
+    public Task<IReadOnlyList<Reader>> SearchAsync(string text, CancellationToken cancellation) =>
+        readers.ListAsync(
+            new(HasAddress, (nameof(Reader.Email), Comparison.Contains, text.Trim().ToLowerInvariant()))
+            {
+                OrderBy = nameof(Reader.Joined),
+                IsDescending = true,
+                Limit = AudienceClient.PageSize,
+            },
+            cancellation
+        );
+
+    /// <summary>The next readers by id.</summary>
+    public Task<IReadOnlyList<Reader>> ListAsync(string after, int limit, CancellationToken cancellation) =>
+        readers.ListAsync(new((nameof(Reader.Id), Comparison.Greater, after)) { Limit = limit }, cancellation);
+
+    /// <summary>Ends all mail to an address. Null lets it sign up again.</summary>
+    public Task<Reader?> SuppressAsync(string id, Suppression? reason, CancellationToken cancellation)
+    {
+        var now = time.Now();
+        return readers.ChangeAsync(
+            id,
+            reader =>
+                (reader with { Suppression = reason, Changed = now }).Choose(
+                    reader.ListNewsletters(),
+                    ConsentOrigin.Suppression,
+                    now
+                ),
+            cancellation
+        );
+    }
+
+    /// <summary>Deletes an address and its choices. False if there is no such reader.</summary>
+    public async Task<bool> EraseAsync(string id)
+    {
+        await confirmations.RemoveAsync(id, CancellationToken.None);
+        files.Remove(mail => Reader.DeriveId(mail.To) == id);
+        return await readers.ChangeAsync(id, reader => reader.Erase(time.Now()), CancellationToken.None) is not null;
+    }
+}

@@ -1,0 +1,17 @@
+using System.Buffers.Text;
+using System.Security.Cryptography;
+using System.Text;
+
+namespace Broadsheet.Audience.Readers;
+
+/// <summary>The secrets of links, and the hashes that stand for addresses.</summary>
+internal static class Secrets
+{
+    public static string CreateToken() => Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(24));
+
+    public static string Hash(string text) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)), 0, 16);
+
+    public static string Sign(string key, string text) =>
+        Convert.ToHexStringLower(HMACSHA256.HashData(Encoding.UTF8.GetBytes(key), Encoding.UTF8.GetBytes(text)), 0, 10);
+}

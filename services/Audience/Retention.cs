@@ -1,0 +1,48 @@
+using Broadsheet.Audience.Account;
+using Broadsheet.Audience.Readers;
+using Broadsheet.Audience.Sendings;
+using Broadsheet.Clients.Audience;
+using Broadsheet.Contracts;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Audience;
+
+/// <summary>Deletes unconfirmed addresses, old counters, and the recipients of old sendings.</summary>
+internal sealed class Retention(
+    DocumentCollection<Confirmation> confirmations,
+    DocumentCollection<LimitCount> limits,
+    DocumentCollection<Sending> sendings,
+    DocumentCollection<Recipient> recipients,
+    SendingStore store,
+    TimeProvider time
+)
+{
+    public async Task RunAsync(CancellationToken stopping)
+    {
+        var now = time.Now();
+        await confirmations.RemoveAsync(
+            new DocumentQuery((nameof(Confirmation.Expires), Comparison.Less, now)),
+            stopping
+        );
+        await limits.RemoveAsync(new DocumentQuery((nameof(LimitCount.Expires), Comparison.Less, now)), stopping);
+        DocumentQuery unpurged = new((nameof(Sending.IsPurged), Comparison.Equal, false));
+        foreach (var sending in await sendings.ListAsync(unpurged, stopping))
+            if (
+                sending.State is SendingState.Done or SendingState.Cancelled
+                && now - sending.Moved > Recipient.Lifetime
+            )
+                await PurgeAsync(sending, stopping);
+    }
+
+    private async Task PurgeAsync(Sending sending, CancellationToken stopping)
+    {
+        var counts = sending.Counts ?? await store.CountAsync(sending.Id, isFinished: true, stopping);
+        await sendings.ChangeAsync(sending.Id, known => known with { Counts = counts }, stopping);
+        await recipients.RemoveAsync(Recipient.Select(sending.Id), stopping);
+        // Mail stays for the archive.
+        if (sending.IsPush)
+            await sendings.RemoveAsync(sending.Id, stopping);
+        else
+            await sendings.ChangeAsync(sending.Id, known => known with { IsPurged = true }, stopping);
+    }
+}

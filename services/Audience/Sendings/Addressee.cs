@@ -1,0 +1,12 @@
+using Broadsheet.Mail;
+using Broadsheet.Site.Newsletters;
+
+namespace Broadsheet.Audience.Sendings;
+
+/// <summary>A reader or device that wants a sending's message at this moment.</summary>
+/// <param name="ArticleIds">The stories that it wants.</param>
+/// <param name="SendAsync">Makes one attempt to deliver the message.</param>
+internal sealed record Addressee(
+    IReadOnlyList<string> ArticleIds,
+    Func<RenderedMessage, CancellationToken, Task<MailResult>> SendAsync
+);

@@ -1,0 +1,25 @@
+namespace Broadsheet.Audience.Sendings;
+
+/// <summary>A way to readers: mail or push.</summary>
+internal interface IChannel
+{
+    bool IsPush { get; }
+
+    /// <summary>The number of messages that are on their way at once.</summary>
+    int Concurrency { get; }
+
+    /// <summary>Stands in a rendered message for the secret of each reader's links; null if it has none.</summary>
+    string? TokenPlaceholder { get; }
+
+    /// <summary>The most recipients that a sending can have.</summary>
+    Task<long> CountAsync(Sending sending, CancellationToken cancellation);
+
+    /// <summary>Looks at the next readers after the cursor. Returns those who want it, and the last one seen.</summary>
+    Task<(List<string> Ids, string? Last)> ListAsync(Sending sending, int limit, CancellationToken cancellation);
+
+    /// <summary>Waits for the rate limit, then reads a reader again; null if the message is not wanted any more.</summary>
+    Task<Addressee?> FindAsync(Sending sending, string id, CancellationToken cancellation);
+
+    /// <summary>Closes idle connections.</summary>
+    Task CloseAsync();
+}

@@ -1,0 +1,136 @@
+using Broadsheet.Clients.Audience;
+using Broadsheet.Contracts;
+using Broadsheet.Site.Newsletters;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Audience.Sendings;
+
+/// <summary>Answers questions about sendings and their recipients.</summary>
+internal sealed class SendingStore(
+    DocumentCollection<Sending> sendings,
+    DocumentCollection<Recipient> recipients,
+    TimeProvider time
+)
+{
+    private const int IssuesPerPage = 30;
+
+    // No attempt takes longer, so an older claim is that of a process that has ended.
+    private static readonly TimeSpan ClaimLifetime = TimeSpan.FromMinutes(3);
+
+    public Task<Sending?> FindAsync(string id, CancellationToken cancellation) => sendings.FindAsync(id, cancellation);
+
+    /// <summary>The sendings of a channel, the latest first.</summary>
+    public Task<IReadOnlyList<Sending>> ListAsync(
+        bool isPush,
+        int limit,
+        CancellationToken cancellation,
+        params (string, Comparison, object?)[] conditions
+    ) =>
+        sendings.ListAsync(
+            new([(nameof(Sending.IsPush), Comparison.Equal, isPush), .. conditions])
+            {
+                OrderBy = nameof(Sending.Due),
+                IsDescending = true,
+                Limit = limit,
+            },
+            cancellation
+        );
+
+    /// <summary>The sendings that have told readers a story. Corrections are not among them.</summary>
+    public async Task<List<Sending>> ListWithStoryAsync(string articleId, CancellationToken cancellation) =>
+        [
+            .. (
+                await sendings.ListAsync(new((nameof(Sending.Articles), Comparison.Contains, articleId)), cancellation)
+            ).Where(sending =>
+                sending is { IsBegun: true, Kind: not MessageKind.Correction }
+                && sending.ListArticleIds().Contains(articleId)
+            ),
+        ];
+
+    /// <summary>A page of an edition's archive. <paramref name="before"/> is a Unix time in milliseconds.</summary>
+    public async Task<(List<PastIssue> Issues, bool HasOlder)> ListIssuesAsync(string language, long? before)
+    {
+        var end = DateTimeOffset.FromUnixTimeMilliseconds(
+            Math.Clamp(before ?? long.MaxValue, 0, DateTimeOffset.MaxValue.ToUnixTimeMilliseconds())
+        );
+        var found = await ListAsync(
+            isPush: false,
+            IssuesPerPage + 1,
+            default,
+            (nameof(Sending.Due), Comparison.Less, end),
+            (nameof(Sending.Language), Comparison.Equal, language),
+            (nameof(Sending.Newsletter), Comparison.NotEqual, null),
+            (nameof(Sending.IsBegun), Comparison.Equal, true)
+        );
+        return ([.. found.Take(IssuesPerPage).Select(sending => sending.ToIssue())], found.Count > IssuesPerPage);
+    }
+
+    /// <summary>The mails of one reader that are still on record.</summary>
+    public async Task<IReadOnlyList<Recipient>> ListRecipientsAsync(string readerId)
+    {
+        var kept = await ListAsync(false, int.MaxValue, default, (nameof(Sending.IsPurged), Comparison.Equal, false));
+        return await FindRecipientsAsync(kept.Select(sending => Recipient.CreateId(sending.Id, readerId)), default);
+    }
+
+    public Task<IReadOnlyList<Recipient>> FindRecipientsAsync(
+        IEnumerable<string> ids,
+        CancellationToken cancellation
+    ) => recipients.ListAsync(new((nameof(Recipient.Id), Comparison.In, ids.ToList())), cancellation);
+
+    public async Task<RecipientCounts> CountAsync(string id, bool isFinished, CancellationToken cancellation)
+    {
+        var abandoned = Recipient.Select(
+            id,
+            RecipientState.Claimed,
+            isFinished ? [] : [(nameof(Recipient.Time), Comparison.Less, time.Now() - ClaimLifetime)]
+        );
+        return new(
+            await CountInAsync(RecipientState.Accepted),
+            await CountInAsync(RecipientState.Waiting),
+            await CountInAsync(RecipientState.Refused),
+            await CountInAsync(RecipientState.Unknown) + await recipients.CountAsync(abandoned, cancellation)
+        );
+
+        Task<long> CountInAsync(RecipientState state) =>
+            recipients.CountAsync(Recipient.Select(id, state), cancellation);
+    }
+
+    /// <summary>The messages of a sending with a story. Without its recipients, all its messages count.</summary>
+    public async Task<long> CountReachedAsync(Sending sending, string articleId, CancellationToken cancellation)
+    {
+        if (sending is { IsPurged: true, Counts: { } counts })
+            return counts.Accepted + counts.Unknown;
+        var (total, hasStory) = (0L, (nameof(Recipient.Stories), Comparison.Contains, sending.ToLetters([articleId])));
+        foreach (var state in Recipient.Reached)
+            total += await recipients.CountAsync(Recipient.Select(sending.Id, state, hasStory), cancellation);
+        return total;
+    }
+
+    public async Task<SendingReport> ReportAsync(Sending sending, CancellationToken cancellation) =>
+        new()
+        {
+            Id = sending.Id,
+            Kind = sending.Kind,
+            IsPush = sending.IsPush,
+            Newsletter = sending.Newsletter,
+            ArticleIds = sending.ListArticleIds(),
+            Due = sending.Due,
+            State = sending.State,
+            Obstacle = sending.Obstacle,
+            Reason = sending.Reason,
+            Total = sending.Total,
+            Counts = sending.Counts ?? await CountAsync(sending.Id, isFinished: false, cancellation),
+        };
+
+    /// <summary>Restores a sending. An unfinished one may have gone on after the backup, so a person decides.</summary>
+    public Task RestoreAsync(Sending restored, CancellationToken cancellation) =>
+        sendings.UpsertAsync(
+            restored.Id,
+            known =>
+                known is not null && (known.Obstacle != SendingObstacle.Restored || known.Moved > restored.Moved)
+                    ? known
+                : restored.State is SendingState.Active or SendingState.Paused ? restored.Halt(SendingObstacle.Restored)
+                : restored,
+            cancellation
+        );
+}

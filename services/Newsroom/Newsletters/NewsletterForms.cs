@@ -1,0 +1,106 @@
+using System.Globalization;
+using System.Security.Cryptography;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Broadsheet.Clients.Ingestion;
+using Broadsheet.Contracts;
+using Broadsheet.Newsroom.Access;
+using Broadsheet.Newsroom.Audit;
+using Broadsheet.Newsroom.Layout;
+using Broadsheet.Newsroom.People;
+using Broadsheet.Newsroom.Settings;
+using Broadsheet.Site;
+using Broadsheet.Site.Newsletters;
+
+namespace Broadsheet.Newsroom.Newsletters;
+
+/// <summary>The forms for the newsletters and notifications that a site offers. They are part of its settings.</summary>
+internal sealed class NewsletterForms(IngestionClient api, AuditLog audit, Actor actor, UiText text)
+{
+    private const int MaxIdStem = 24;
+
+    public static void Map(RouteGroupBuilder group)
+    {
+        group.MapGet("/edit", (string? id, NewsletterForms forms) => forms.ShowAsync(id));
+        group.MapPost("/edit", (IFormCollection form, NewsletterForms forms) => forms.SaveAsync(form));
+        group.MapPost("/notifications", (IFormCollection form, NewsletterForms forms) => forms.SwitchAsync(form));
+    }
+
+    // The random part keeps the subscribers of a deleted newsletter out of a new one with the same name.
+    private static string CreateId(string name) =>
+        string.Concat(Slug.Create(name, MaxIdStem).Where(sign => char.IsAsciiLetterOrDigit(sign) || sign == '-'))
+            .Trim('-')
+        + "-"
+        + RandomNumberGenerator.GetHexString(4, lowercase: true);
+
+    private static NewsletterOptions Read(IFormCollection form) =>
+        new()
+        {
+            Id = form.GetText("id"),
+            Name = form.GetText("name"),
+            Description = form.GetText("description") is { Length: > 0 } description ? description : null,
+            Language = form.GetText("language") is { Length: > 0 } language ? language : null,
+            Digest = Enum.TryParse<DigestFrequency>(form["digest"], out var digest) ? digest : DigestFrequency.None,
+            Hour = int.TryParse(form["hour"], CultureInfo.InvariantCulture, out var hour) ? hour : -1,
+            Day = Enum.TryParse<DayOfWeek>(form["day"], out var day) ? day : DayOfWeek.Friday,
+        };
+
+    private async Task<IResult> ShowAsync(string? id, NewsletterOptions? typed = null, Problem? problem = null)
+    {
+        var current = await api.Settings.ReadAsync();
+        if (!current.Ok)
+            return PageResults.Error(current.Problem);
+        var stored = current.Value.Settings.Newsletters!.FirstOrDefault(newsletter => newsletter.Id == id);
+        if ((typed ?? (id is null ? new() : stored)) is not { } shown)
+            return PageResults.Error(new(text["newsletters.unknown"], StatusCodes.Status404NotFound));
+        return PageResults.Render<NewsletterPage>(
+            new
+            {
+                Newsletter = shown,
+                current.Value.Version,
+                Error = problem?.Detail,
+            },
+            problem?.Status ?? StatusCodes.Status200OK
+        );
+    }
+
+    private async Task<IResult> SaveAsync(IFormCollection form)
+    {
+        var saved = await api.Settings.FindVersionAsync(SettingsForm.ReadVersion(form));
+        if (saved.Value is { } basis)
+        {
+            var (all, edited) = (basis.Settings.Newsletters!.ToList(), Read(form));
+            var at = all.FindIndex(newsletter => newsletter.Id == edited.Id);
+            if (at >= 0)
+                all.RemoveAt(at);
+            else
+                (at, edited.Id) = (all.Count, CreateId(edited.Name).TrimStart('-'));
+            if (!form.ContainsKey("delete"))
+                all.Insert(at, edited);
+            saved = await ChangeAsync(
+                "newsletters",
+                JsonSerializer.SerializeToNode(all, JsonDefaults.Options),
+                basis.Version
+            );
+        }
+        return saved.Ok
+            ? Results.Redirect(NewsletterRoutes.Url + "?done=saved")
+            : await ShowAsync(null, Read(form), SettingsForm.Translate(saved.Problem, text));
+    }
+
+    private async Task<IResult> SwitchAsync(IFormCollection form)
+    {
+        var saved = await ChangeAsync("notifications", form.ContainsKey("on"), version: 0);
+        return saved.Ok
+            ? Results.Redirect(NewsletterRoutes.Url + "?done=saved")
+            : PageResults.Error(SettingsForm.Translate(saved.Problem, text));
+    }
+
+    private async Task<Result<SettingsVersion>> ChangeAsync(string field, JsonNode? value, int version)
+    {
+        var saved = await api.Settings.ChangeAsync(new() { [field] = value }, version);
+        if (saved.Ok)
+            await audit.RecordAsync(actor, "settings.changed", field, "/newsroom/settings/history");
+        return saved;
+    }
+}

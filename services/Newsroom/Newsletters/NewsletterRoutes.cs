@@ -1,0 +1,49 @@
+using Broadsheet.Clients;
+using Broadsheet.Clients.Audience;
+using Broadsheet.Newsroom.Access;
+using Broadsheet.Newsroom.Layout;
+
+namespace Broadsheet.Newsroom.Newsletters;
+
+/// <summary>Registers and maps the pages of newsletters, sendings and readers. Audience has their data.</summary>
+internal static class NewsletterRoutes
+{
+    public const string Url = "/newsroom/newsletters";
+
+    public static void AddNewsletters(this WebApplicationBuilder builder)
+    {
+        builder.AddAudienceClient();
+        builder.Services.AddScoped<MailRights>().AddScoped<SendingForms>().AddScoped<NewsletterForms>();
+        builder.Services.AddScoped<ReaderForms>().AddScoped<PublishMailer>();
+    }
+
+    public static void MapNewsletters(this RouteGroupBuilder pages)
+    {
+        // A correction goes only to those who got the article, so the right to change the article is enough.
+        pages
+            .MapPost("/articles/{id}/send-correction", (string id, SendingForms forms) => forms.CorrectAsync(id))
+            .Require(Permissions.Publish);
+        var group = pages.MapGroup("/newsletters").Require(Permissions.Publish).AddEndpointFilter(CheckRightsAsync);
+        group.MapGet("", (SendingForms forms) => forms.ShowListAsync());
+        group.MapGet("/send", (string? article, SendingForms forms) => forms.ShowAsync(article));
+        group.MapPost("/send", (IFormCollection form, SendingForms forms) => forms.SendAsync(form));
+        group.MapGet("/preview", (string? newsletter, string? article, SendingForms forms) =>
+            forms.PreviewAsync(newsletter ?? "", article)
+        );
+        group.MapPost("/sendings/{id}/{order}", (string id, SendingAction order, SendingForms forms) =>
+            forms.ActAsync(id, order)
+        );
+        var administered = group.MapGroup("").Require(Permissions.Administer);
+        administered.MapPost("/release", (SendingForms forms) => forms.ReleaseAsync());
+        NewsletterForms.Map(administered);
+        ReaderForms.Map(administered.MapGroup("/readers"));
+    }
+
+    private static async ValueTask<object?> CheckRightsAsync(
+        EndpointFilterInvocationContext call,
+        EndpointFilterDelegate next
+    ) =>
+        call.HttpContext.RequestServices.GetRequiredService<MailRights>().FindObstacle() is { } problem
+            ? PageResults.Error(problem)
+            : await next(call);
+}

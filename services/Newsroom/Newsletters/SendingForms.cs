@@ -1,0 +1,139 @@
+using Broadsheet.Clients.Audience;
+using Broadsheet.Clients.Ingestion;
+using Broadsheet.Contracts;
+using Broadsheet.Newsroom.Access;
+using Broadsheet.Newsroom.Audit;
+using Broadsheet.Newsroom.History;
+using Broadsheet.Newsroom.Layout;
+using Broadsheet.Newsroom.People;
+using Broadsheet.Site;
+using Broadsheet.Site.Newsletters;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Newsroom.Newsletters;
+
+/// <summary>The list of sendings, and the forms that start and steer them.</summary>
+internal sealed class SendingForms(
+    AudienceClient audience,
+    IngestionClient api,
+    StoredArticles articles,
+    AuditLog audit,
+    Actor actor,
+    HttpContext context,
+    UiText text,
+    IOptions<SiteOptions> site,
+    TimeProvider clock
+)
+{
+    public async Task<IResult> ShowListAsync(Problem? problem = null)
+    {
+        var query = context.Request.Query;
+        var isPush = query.ContainsKey("push");
+        var before = WallTime.Parse(query["before"].ToString(), TimeZoneInfo.Utc);
+        var (overview, sendings) = (
+            await audience.ReadOverviewAsync(false),
+            await audience.ListSendingsAsync(isPush, before)
+        );
+        if ((overview.Problem ?? sendings.Problem) is { } down)
+            return PageResults.Error(problem ?? down);
+        return PageResults.Render<NewslettersPage>(
+            new
+            {
+                Overview = overview.Value,
+                Sendings = sendings.Value,
+                isPush,
+                Error = problem?.Detail,
+                Done = query["done"].ToString(),
+            },
+            problem?.Status ?? StatusCodes.Status200OK
+        );
+    }
+
+    /// <summary>The form that mails an article, or without one tests a digest.</summary>
+    public async Task<IResult> ShowAsync(string? articleId, IFormCollection? typed = null, Problem? problem = null)
+    {
+        var found = string.IsNullOrEmpty(articleId) ? default : await api.Articles.FindAsync(articleId);
+        if (found.Problem is { } missing)
+            return PageResults.Error(missing);
+        return PageResults.Render<SendPage>(
+            new
+            {
+                Article = found.Value,
+                Chosen = typed?.GetText("newsletter") ?? context.Request.Query["newsletter"].ToString(),
+                Time = typed?.GetText("time"),
+                Error = problem?.Detail,
+                Done = typed is not null && problem is null ? "tested" : null,
+            },
+            problem?.Status ?? StatusCodes.Status200OK
+        );
+    }
+
+    public async Task<IResult> SendAsync(IFormCollection form)
+    {
+        var articleId = form.GetText("article") is { Length: > 0 } id ? id : null;
+        var order = new SendingOrder(form.GetText("newsletter"), articleId);
+        if (form.ContainsKey("test") || articleId is null)
+        {
+            var test = await audience.PreviewAsync(order with { TestTo = context.Features.Get<Person>()!.Email });
+            return await ShowAsync(articleId, form, test.Problem);
+        }
+        var (found, typedTime) = (await api.Articles.FindAsync(articleId), form.GetText("time"));
+        var time = typedTime == "" ? null : WallTime.Parse(typedTime, site.Value.FindZone());
+        if (found.Value?.State is not (ArticleStates.Published or ArticleStates.Embargoed))
+            return await ShowAsync(articleId, form, new(text["newsletters.notPublic"], StatusCodes.Status409Conflict));
+        if (typedTime != "" && !(time > clock.GetUtcNow()))
+            return await ShowAsync(articleId, form, new(text["publish.error.time"]));
+        var due = new[] { time, found.Value.ReadArticle()!.Embargo }.Max();
+        var sent = await audience.SendAsync(order with { ArticleId = found.Value.Id, Due = due });
+        if (!sent.Ok)
+            return await ShowAsync(articleId, form, sent.Problem);
+        var name = site.Value.FindNewsletter(order.Newsletter)?.Name;
+        await audit.RecordAsync(actor, "sending.ordered", name, $"/newsroom/articles/{found.Value.Id}");
+        return Results.Redirect(NewsletterRoutes.Url + "?done=ordered");
+    }
+
+    public async Task<IResult> PreviewAsync(string newsletter, string? articleId)
+    {
+        var preview = await audience.PreviewAsync(new(newsletter, string.IsNullOrEmpty(articleId) ? null : articleId));
+        return preview.Ok
+            ? Results.Content(preview.Value.Html, "text/html; charset=utf-8")
+            : PageResults.Error(preview.Problem);
+    }
+
+    public async Task<IResult> ActAsync(string id, SendingAction action)
+    {
+        var changed = await audience.ActAsync(id, action);
+        if (!changed.Ok)
+            return await ShowListAsync(changed.Problem);
+        await audit.RecordAsync(actor, $"sending.{action}", id, NewsletterRoutes.Url);
+        return Results.Redirect(NewsletterRoutes.Url + (changed.Value.IsPush ? "?push" : ""));
+    }
+
+    public async Task<IResult> ReleaseAsync()
+    {
+        if (await audience.ReleaseHoldAsync() is { } problem)
+            return await ShowListAsync(problem);
+        await audit.RecordAsync(actor, "sending.released", url: NewsletterRoutes.Url);
+        return Results.Redirect(NewsletterRoutes.Url);
+    }
+
+    public async Task<IResult> CorrectAsync(string id)
+    {
+        var found = await articles.FindAsync(id);
+        if (found.Value is not { Article: var article })
+            return PageResults.Error(found.Problem!);
+        if (FindCorrectionKey(found.Value.State, article) is not { } key)
+            return PageResults.Error(new(text["newsletters.noNote"], StatusCodes.Status409Conflict));
+        var sent = await audience.CorrectAsync(new(article.Id, article.Language, key));
+        if (!sent.Ok)
+            return PageResults.Error(sent.Problem);
+        await audit.RecordAsync(actor, "sending.corrected", article.Headline, $"/newsroom/articles/{article.Id}");
+        return Results.Redirect($"/newsroom/articles/{article.Id}?corrected#mail");
+    }
+
+    /// <summary>Names what there is to tell those who got an article; null if there is nothing.</summary>
+    public static string? FindCorrectionKey(string? state, Article article) =>
+        state != ArticleStates.Published ? "withdrawn"
+        : article.Notes.MaxBy(note => note.Time) is { } latest ? $"{latest.Kind} {latest.Text}"
+        : null;
+}

@@ -1,0 +1,76 @@
+using Broadsheet.Contracts;
+using Broadsheet.Rendering.Branding;
+using Broadsheet.Rendering.Pages;
+using Broadsheet.Rendering.ReadModel;
+using Broadsheet.Site;
+using Broadsheet.Site.Newsletters;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Rendering.Newsletters;
+
+/// <summary>The endpoints for Audience. They give only stories that readers get at this moment.</summary>
+internal sealed class AudienceRoutes(
+    IReadModel model,
+    ReadModelUpdater updater,
+    PageContextBuilder contexts,
+    MessageRenderer messages,
+    IOptions<SiteOptions> site
+)
+{
+    private const int MaxCandidates = 1000;
+
+    public static void Map(IEndpointRouteBuilder routes)
+    {
+        var group = routes.MapGroup("").ExcludeFromDescription();
+        group.MapPost(AccountView.RenderPath, (AccountView view, HttpContext context) =>
+            Find(context).RenderAccountAsync(view, context.RequestAborted)
+        );
+        group.MapPost(MessageOrder.RenderPath, (MessageOrder order, HttpContext context) =>
+            Find(context).RenderMessageAsync(order, context.RequestAborted)
+        );
+        group.MapPost(NewStoryQuery.Path, (NewStoryQuery query, HttpContext context) =>
+            Find(context).ListStoriesAsync(query, context.RequestAborted)
+        );
+    }
+
+    private static AudienceRoutes Find(HttpContext context) =>
+        context.RequestServices.GetRequiredService<AudienceRoutes>();
+
+    private Edition FindEdition(string language) =>
+        PublicationProfile.For(site.Value).EditionAt(site.Value.EditionFor(language)?.Segment ?? "");
+
+    private async Task<IResult> RenderAccountAsync(AccountView view, CancellationToken cancellation)
+    {
+        var shared = await contexts.BuildAsync(FindEdition(view.Language), cancellation);
+        var context = shared with { IsPrivate = true, Breaking = null };
+        var stories = await messages.FindPublicAsync(view.Issues.SelectMany(issue => issue.ArticleIds), cancellation);
+        return PageResponse.FromPage(context, new AccountPageView(context, view, stories).Render());
+    }
+
+    // A read model that is being rebuilt may lack a story, or its kill.
+    private async Task<IResult> RenderMessageAsync(MessageOrder order, CancellationToken cancellation)
+    {
+        if (!updater.IsComplete)
+            return Results.StatusCode(StatusCodes.Status503ServiceUnavailable);
+        return await messages.RenderAsync(order, FindEdition(order.Language), cancellation) is { } message
+            ? Results.Ok(message)
+            : Results.Problem("There is no published story to send.", statusCode: StatusCodes.Status404NotFound);
+    }
+
+    private async Task<IResult> ListStoriesAsync(NewStoryQuery query, CancellationToken cancellation)
+    {
+        if (!updater.IsComplete)
+            return Results.StatusCode(StatusCodes.Status503ServiceUnavailable);
+        var (publication, edition) = (PublicationProfile.For(site.Value), FindEdition(query.Language));
+        var published = await model.ListPublishedAsync(query.From, query.To, 0, MaxCandidates, cancellation);
+        var own = published.Where(article => !article.IsAsImported() && publication.EditionOf(article) == edition);
+        return Results.Ok(
+            HomeRanking
+                .Rank(own, publication.WeightOf)
+                .Select(article => new NewStory(article.Id, SectionLimit.ToPath(article.Section), article.Urgency == 1)
+                {
+                    Published = article.FirstPublished,
+                })
+        );
+    }
+}

@@ -1,0 +1,188 @@
+using Broadsheet.Contracts;
+using Broadsheet.Rendering.Branding;
+using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Views;
+using Broadsheet.Site;
+using Broadsheet.Site.Newsletters;
+
+namespace Broadsheet.Rendering.Newsletters;
+
+/// <summary>
+/// The HTML of a mail. Mail programs support little CSS, so it is one table with inline styles. Its pictures have the
+/// same URLs for every reader, and tell nothing about who opens it.
+/// </summary>
+internal sealed class MailView(SiteOptions site, Edition edition, MessageOrder order)
+{
+    private const int Width = 600;
+    private const int ThumbnailWidth = 120;
+    private const string DefaultAccent = "#9a1f2e";
+    private const string Quiet = "class=\"quiet\" style=\"color:#5a5a60;font-size:14px;margin:8px 0\"";
+
+    private readonly string accent = AccentColours.MakeReadable(
+        AccentColours.LightBackground,
+        site.Colour.Light ?? DefaultAccent
+    );
+
+    private UiStrings Strings => edition.Strings;
+
+    private string? Newsletter => order is { Kind: not MessageKind.Confirmation, Newsletters: [var id] } ? id : null;
+
+    /// <summary>Adds both parts of a mail to a message. A notification needs none.</summary>
+    public RenderedMessage Complete(RenderedMessage message, SafeHtml content)
+    {
+        if (order.Token is null)
+            return message;
+        var body = SafeHtml.Format($"{RenderMasthead()}{content}{RenderFooter(order.Token)}");
+        return message with { Html = Frame(message.Subject, body).ToString(), Text = MailBody.ToText(body) };
+    }
+
+    /// <summary>An article with its text, or only with a summary. Ingestion has sanitised the text.</summary>
+    public SafeHtml Open(Article article, string? standfirst, string body = "")
+    {
+        var names = Strings.JoinNames([.. article.Bylines.Select(byline => SafeHtml.Format($"{byline.Name}"))]);
+        var notes = article.Notes.Select(note =>
+            SafeHtml.Format($"<p><b>{NotesView.GetName(note.Kind, Strings)}:</b> {note.Text}</p>\n")
+        );
+        var lead =
+            PictureView.FindFirst(article) is { } first && !(body.Length > 0 && PictureView.IsInText(first, article))
+                ? SafeHtml.Format(
+                    $"{RenderPicture(first, Width)}{Whisper(SafeHtml.Format($"{first.Caption} {first.Credit}"))}"
+                )
+                : SafeHtml.None;
+        var by = Whisper(names.IsEmpty ? names : PageLayout.Fill(Strings.By, "{names}", names));
+        return SafeHtml.Format(
+            $"""
+            <div{PageLayout.LangAttributes(article.Language)}>
+            <h1 style="font-size:30px;line-height:1.2;margin:0 0 12px">{article.Headline}</h1>
+            <p style="font-size:20px;margin:0">{standfirst}</p>
+            {by}{lead}{notes}{MailBody.Prepare(body, site, accent)}</div>
+            {RenderButton(site.AddressOf(article.Path!), Strings.ReadOnline)}
+            """
+        );
+    }
+
+    public SafeHtml RenderCard(Article story, bool isLead)
+    {
+        var (url, picture) = (site.AddressOf(story.Path!), PictureView.FindFirst(story));
+        var (level, size) = isLead ? (1, 26) : (2, 20);
+        var above = isLead && picture is not null ? RenderPicture(picture, Width) : SafeHtml.None;
+        var beside = SafeHtml.If(!isLead && picture is not null, () =>
+            SafeHtml.Format(
+                $"<td width=\"12\"></td><td width=\"{ThumbnailWidth}\" valign=\"top\">"
+                    + $"{RenderPicture(picture!, ThumbnailWidth)}</td>"
+            )
+        );
+        return SafeHtml.Format(
+            $"""
+            <table role="presentation" width="100%" cellpadding="0" cellspacing="0" style="margin:0 0 24px"
+            {PageLayout.LangAttributes(story.Language)}><tr><td valign="top">{above}
+            <h{level} style="font-size:{size}px;line-height:1.25;margin:0 0 6px"><a href="{url}" class="ink"
+             style="color:#1a1a1c;text-decoration:none">{story.Headline}</a></h{level}>
+            <p style="font-size:16px;margin:0">{BodyView.Truncate(story.Standfirst ?? "", 300)}</p>
+            </td>{beside}</tr></table>
+
+            """
+        );
+    }
+
+    public SafeHtml Correct(RenderedMessage message) =>
+        SafeHtml.Format(
+            $"""
+            {Whisper(SafeHtml.Format($"{Strings.MailCorrection}"))}
+            <h1 dir="auto" style="font-size:24px;line-height:1.25">{message.Subject}</h1>
+            <p dir="auto">{message.Summary}</p>
+            {RenderButton(message.Url, Strings.ReadOnline)}
+            """
+        );
+
+    // It has nothing that the visitor typed, so that the form cannot carry a message to a stranger.
+    public SafeHtml AskToConfirm()
+    {
+        var names = order
+            .Newsletters.Select(site.FindNewsletter)
+            .Select(newsletter => SafeHtml.Format($"<p><b>{newsletter?.Name}</b></p>\n"));
+        var url = site.AddressOf(AccountPaths.WithToken(AccountPaths.Confirm, order.Token ?? ""));
+        return SafeHtml.Format($"<p>{Strings.ConfirmText}</p>\n{names}{RenderButton(url, Strings.Confirm)}");
+    }
+
+    private static SafeHtml Whisper(SafeHtml text) =>
+        string.IsNullOrWhiteSpace(text.ToString())
+            ? SafeHtml.None
+            : SafeHtml.Format($"<p {SafeHtml.FromTrusted(Quiet)}>{text}</p>\n");
+
+    private SafeHtml RenderButton(string url, string label) =>
+        SafeHtml.Format(
+            $"""
+            <p style="margin:24px 0"><a href="{url}" class="button" style="display:inline-block;padding:10px 20px;
+            background:{accent};color:#ffffff;font-weight:bold;text-decoration:none">{label}</a></p>
+            """
+        );
+
+    private SafeHtml RenderPicture(Picture picture, int width)
+    {
+        var url = site.AddressOf(PictureView.FindAddress(picture, 2 * width, AspectRatio.Standard)!);
+        return SafeHtml.Format(
+            $"<img src=\"{url}\" alt=\"{picture.Alt}\" width=\"{width}\" "
+                + $"style=\"display:block;max-width:100%;height:auto;margin:4px 0 12px\">"
+        );
+    }
+
+    private SafeHtml RenderMasthead() =>
+        SafeHtml.Format(
+            $"""
+            <div style="border-bottom:3px solid {accent};margin:0 0 24px">
+            <p style="font-size:26px;font-weight:bold;margin:0 0 8px">{edition.Name}</p>
+            {Whisper(SafeHtml.Format($"{site.FindNewsletter(Newsletter)?.Name}"))}</div>
+
+            """
+        );
+
+    private SafeHtml RenderFooter(string token)
+    {
+        var leave = site.AddressOf(AccountPaths.GetUnsubscribePath(token, Newsletter));
+        var manage = site.AddressOf(AccountPaths.WithToken(AccountPaths.Manage, token));
+        var links = new[] { (Url: leave, Label: Strings.Unsubscribe), (Url: manage, Label: Strings.Manage) }
+            .Where(_ => order.Kind != MessageKind.Confirmation)
+            .Select(link =>
+                Whisper(SafeHtml.Format($"<a href=\"{link.Url}\" style=\"color:inherit\">{link.Label}</a>"))
+            );
+        var lines = (site.Footer ?? "").Split('\n').Select(line => SafeHtml.Format($"{line}"));
+        return SafeHtml.Format(
+            $"""
+
+            <div style="border-top:1px solid #8a8a90;margin:24px 0 0;padding:8px 0 0">
+            {links}{Whisper(SafeHtml.Join(lines, "<br>"))}</div>
+            """
+        );
+    }
+
+    private SafeHtml Frame(string title, SafeHtml body)
+    {
+        var (light, dark) = (AccentColours.LightBackground, AccentColours.DarkBackground);
+        var darkAccent = AccentColours.MakeReadable(dark, site.Colour.Dark ?? site.Colour.Light ?? "#ff9b93");
+        var font = Typefaces.All.First(preset => preset.Name == site.Typeface).Text;
+        // Gmail drops the attributes of html and body, so the table repeats language and direction.
+        var language = PageLayout.LangAttributes(Strings.Language);
+        return SafeHtml.Format(
+            $$"""
+            <!doctype html>
+            <html{{language}}><head><meta charset="utf-8">
+            <meta name="viewport" content="width=device-width, initial-scale=1">
+            <meta name="color-scheme" content="light dark"><title>{{title}}</title>
+            <style>figure{margin:16px 0} figcaption{font-size:14px} pre{white-space:pre-wrap} td{overflow-wrap:anywhere}
+            @media (prefers-color-scheme:dark){
+            body,.page{background:{{dark}}!important} .page,.ink{color:#ecebe6!important} .quiet{color:#a6a8ae!important}
+            .link{color:{{darkAccent}}!important} .button{background:{{darkAccent}}!important;color:{{dark}}!important}
+            }</style></head>
+            <body style="margin:0;background:{{light}}"><div role="main">
+            <table role="presentation" class="page" width="100%" cellpadding="0" cellspacing="0" align="center"{{language}}
+             style="max-width:{{Width
+                + 32}}px;table-layout:fixed;background:{{light}};color:#1a1a1c;font-family:{{font}}">
+            <tr><td style="padding:24px 16px;font-size:18px;line-height:1.5">
+            {{body}}
+            </td></tr></table></div></body></html>
+
+            """
+        );
+    }
+}

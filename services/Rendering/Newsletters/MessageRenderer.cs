@@ -1,0 +1,140 @@
+using System.Text;
+using System.Text.RegularExpressions;
+using Broadsheet.Contracts;
+using Broadsheet.Rendering.Branding;
+using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.ReadModel;
+using Broadsheet.Rendering.Syndication;
+using Broadsheet.Rendering.Views;
+using Broadsheet.Site;
+using Broadsheet.Site.Newsletters;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Rendering.Newsletters;
+
+/// <summary>Decides what a mail or a notification says.</summary>
+internal sealed partial class MessageRenderer(
+    IReadModel model,
+    IOptions<SiteOptions> site,
+    IOptions<SyndicationOptions> syndication
+)
+{
+    // Gmail cuts a message at 102 KB. Base64 adds a third to both parts.
+    private const int MaxBytes = 70_000;
+    private const int SummaryLength = 240;
+
+    /// <summary>The message; null if none of its stories may be sent.</summary>
+    public async Task<RenderedMessage?> RenderAsync(MessageOrder order, Edition edition, CancellationToken cancellation)
+    {
+        var view = new MailView(site.Value, edition, order);
+        if (order.Kind == MessageKind.Confirmation)
+            return view.Complete(new($"{edition.Name}: {edition.Strings.Confirm}", "", "", []), view.AskToConfirm());
+        if (order.Kind == MessageKind.Digest)
+            return CreateDigest(view, await FindPublicAsync(order.ArticleIds, cancellation));
+        if (await model.FindAsync(order.ArticleIds[0], cancellation) is not { } article)
+            return null;
+        if (order.Kind == MessageKind.Correction)
+            return CreateCorrection(view, edition.Strings, article);
+        if (article.Status != ArticleStatus.Published)
+            return null;
+        var brief = Describe(article);
+        var whole = order.Token is null ? null : await CreateLetterAsync(view, brief, article, cancellation);
+        return whole is not null && Fits(whole) ? whole : view.Complete(brief, view.Open(article, brief.Summary));
+    }
+
+    /// <summary>Those of some articles that readers get, in their order.</summary>
+    public async Task<List<Article>> FindPublicAsync(IEnumerable<string> ids, CancellationToken cancellation) =>
+        ids.Distinct().ToList() is [_, ..] wanted
+            ? [.. (await model.FindAsync(wanted, cancellation)).Where(found => found.Status == ArticleStatus.Published)]
+            : [];
+
+    private static bool Fits(RenderedMessage message) =>
+        Encoding.UTF8.GetByteCount(message.Html) + Encoding.UTF8.GetByteCount(message.Text) <= MaxBytes;
+
+    private RenderedMessage Describe(Article article) =>
+        new(
+            article.Headline,
+            BodyView.Truncate(FeedContent.SummaryOf(article), SummaryLength),
+            site.Value.AddressOf(article.Path!),
+            [article.Id]
+        );
+
+    private RenderedMessage? CreateDigest(MailView view, List<Article> stories)
+    {
+        for (var count = Math.Min(stories.Count, MessageOrder.MaxStories); count > 0; count--)
+        {
+            var shown = stories[..count];
+            var digest = view.Complete(
+                Describe(shown[0]) with
+                {
+                    ArticleIds = [.. shown.Select(story => story.Id)],
+                },
+                SafeHtml.Join(shown.Select((story, at) => view.RenderCard(story, isLead: at == 0)))
+            );
+            if (count == 1 || Fits(digest))
+                return digest;
+        }
+        return null;
+    }
+
+    // The message about a withdrawn article has none of its words, and its URL has no slug.
+    private RenderedMessage? CreateCorrection(MailView view, UiStrings strings, Article article)
+    {
+        var isGone = article.Status != ArticleStatus.Published;
+        var note = article.Notes.MaxBy(note => note.Time);
+        if (!isGone && note is null)
+            return null;
+        RenderedMessage message = isGone
+            ? new(
+                strings.GoneTitle,
+                article.Kill?.Note ?? strings.GoneText,
+                site.Value.AddressOf("/articles/" + article.Id),
+                []
+            )
+            : Describe(article) with
+            {
+                Subject = $"{NotesView.GetName(note!.Kind, strings)}: {article.Headline}",
+                Summary = note.Text,
+            };
+        return view.Complete(message, view.Correct(message));
+    }
+
+    // Rights that allow feeds only a summary allow a mail no more. A live blog would be outdated when it is read.
+    private async Task<RenderedMessage?> CreateLetterAsync(
+        MailView view,
+        RenderedMessage brief,
+        Article article,
+        CancellationToken cancellation
+    )
+    {
+        if (article.Kind == ArticleKind.Live || syndication.Value.IsSummaryOnly(article.Source.Name))
+            return null;
+        var body = FeedBodyWriter.WriteText(site.Value, article);
+        var linked = LoneLink().Matches(body).Select(FindOwnId).OfType<string>().Take(MessageOrder.MaxStories);
+        var cards = await FindPublicAsync(linked, cancellation);
+        // The words of a link to a story that is not public are likely its headline, so its paragraph is left out.
+        body = LoneLink()
+            .Replace(body, link => FindOwnId(link) is not { } id ? link.Value
+                : cards.Find(card => card.Id == id) is { } story ? view.RenderCard(story, isLead: false).ToString()
+                : "");
+        return view.Complete(
+            brief with
+            {
+                ArticleIds = [.. cards.Select(card => card.Id).Prepend(article.Id).Distinct()],
+            },
+            view.Open(article, article.Standfirst, body)
+        );
+    }
+
+    private string? FindOwnId(Match link) =>
+        link.Groups["url"].Value is var url && url.StartsWith(site.Value.AddressOf("/"), StringComparison.Ordinal)
+            ? ArticleAddress.FindId(url)
+            : null;
+
+    [GeneratedRegex(
+        """<p><a href="(?<url>[^"]*)"[^<>]*>[^<>]*</a></p>""",
+        RegexOptions.None,
+        RegexTimeout.Milliseconds
+    )]
+    private static partial Regex LoneLink();
+}

@@ -1,0 +1,87 @@
+using System.Globalization;
+using Broadsheet.Contracts;
+using Broadsheet.Site.Newsletters;
+
+namespace Broadsheet.Clients.Audience;
+
+/// <summary>Calls the internal endpoints of Audience. The caller checks the person's rights.</summary>
+public sealed class AudienceClient(IHttpClientFactory clients, ServiceForwarder forwarder)
+    : ServiceClient(clients, nameof(AudienceClient), Unavailable)
+{
+    /// <summary>The path below which the endpoints are. The gateway does not forward it.</summary>
+    public const string Root = "/audience";
+
+    /// <summary>The most entries of a list.</summary>
+    public const int PageSize = 50;
+
+    private static readonly Problem Unavailable = new(
+        "Audience, the service for newsletters, is not responding. Try again in a few seconds.",
+        StatusCodes.Status503ServiceUnavailable
+    );
+
+    public Task<Result<AudienceOverview>> ReadOverviewAsync(bool hasCharts) =>
+        GetAsync<AudienceOverview>($"{Root}/overview?hasCharts={hasCharts}", default);
+
+    /// <summary>Lets a restored site send digests and notifications.</summary>
+    public Task<Problem?> ReleaseHoldAsync() => ExecuteAsync(new(HttpMethod.Delete, $"{Root}/hold"), default);
+
+    /// <summary>The sendings of mail or of notifications, the latest first.</summary>
+    public Task<Result<List<SendingReport>>> ListSendingsAsync(bool isPush, DateTimeOffset? before) =>
+        GetAsync<List<SendingReport>>(
+            $"{Root}/sendings?isPush={isPush}"
+                + (before is { } time ? "&before=" + time.UtcDateTime.ToString("O", CultureInfo.InvariantCulture) : ""),
+            default
+        );
+
+    public Task<Result<SendingReport>> SendAsync(SendingOrder order) =>
+        PostAsync<SendingReport>($"{Root}/sendings", order, default);
+
+    /// <summary>The mail that an order would send now. With <see cref="SendingOrder.TestTo"/>, it is sent there.</summary>
+    public Task<Result<RenderedMessage>> PreviewAsync(SendingOrder order) =>
+        PostAsync<RenderedMessage>($"{Root}/previews", order, default);
+
+    /// <summary>Starts a correction by mail, by notification or by both, as the article was sent.</summary>
+    public Task<Result<List<SendingReport>>> CorrectAsync(CorrectionOrder order) =>
+        PostAsync<List<SendingReport>>($"{Root}/corrections", order, default);
+
+    public Task<Result<SendingReport>> ActAsync(string id, SendingAction action) =>
+        PostAsync<SendingReport>($"{Root}/sendings/{Uri.EscapeDataString(id)}/{action}", null, default);
+
+    /// <summary>The messages that have left with an article. It waits only briefly, since pages go on without.</summary>
+    public Task<Result<SentCount>> CountSentAsync(string articleId) =>
+        SendAsync<SentCount>(
+            new(HttpMethod.Get, $"{Root}/sent/{Uri.EscapeDataString(articleId)}") { Timeout = TimeSpan.FromSeconds(2) },
+            default
+        );
+
+    /// <summary>The readers whose address has a text. It travels in the body, so that no log or trace has it.</summary>
+    public Task<Result<List<ListedReader>>> SearchReadersAsync(string text) =>
+        PostAsync<List<ListedReader>>($"{Root}/readers/search", JsonContent.Create(text), default);
+
+    /// <summary>Blocks an address, or lifts its suppression.</summary>
+    public Task<Problem?> SetBlockedAsync(string id, bool isBlocked) =>
+        ExecuteAsync(new(isBlocked ? HttpMethod.Put : HttpMethod.Delete, $"{GetReaderPath(id)}/block"), default);
+
+    public Task<Problem?> EraseReaderAsync(string id) =>
+        ExecuteAsync(new(HttpMethod.Delete, GetReaderPath(id)), default);
+
+    public Task<Result<ReaderImportReport>> ImportAsync(byte[] file, string newsletter, bool isDryRun) =>
+        PostAsync<ReaderImportReport>(
+            $"{Root}/readers/csv?newsletter={Uri.EscapeDataString(newsletter)}&isDryRun={isDryRun}",
+            new ByteArrayContent(file),
+            default
+        );
+
+    /// <summary>Responds with all readers as CSV, or with the result of <paramref name="fail"/>.</summary>
+    public async Task ExportAsync(HttpContext context, Func<Problem, IResult> fail)
+    {
+        var request = new ForwardedRequest(nameof(AudienceClient), $"{Root}/readers/csv")
+        {
+            Intercept = response => Task.FromResult(response.IsSuccessStatusCode ? null : fail(Unavailable)),
+        };
+        if (!await forwarder.TryForwardAsync(context, request))
+            await fail(Unavailable).ExecuteAsync(context);
+    }
+
+    private static string GetReaderPath(string id) => $"{Root}/readers/{Uri.EscapeDataString(id)}";
+}

@@ -1,0 +1,26 @@
+namespace Broadsheet.Clients.Audience;
+
+/// <summary>The effect of a list of readers. A dry run reports what the import would do.</summary>
+public sealed record ReaderImportReport
+{
+    /// <summary>The most bytes of a list.</summary>
+    public const int MaxBytes = 12_000_000;
+
+    /// <summary>Addresses that get the newsletter from now on.</summary>
+    public int Added { get; init; }
+
+    /// <summary>Addresses that got it already.</summary>
+    public int Unchanged { get; init; }
+
+    /// <summary>Addresses that stay out, because the file or the site knows that they have left.</summary>
+    public int OptedOut { get; init; }
+
+    /// <summary>Addresses that were not reached in the time of one request. Importing again goes on.</summary>
+    public int Remaining { get; init; }
+
+    /// <summary>The columns from which consent was read.</summary>
+    public IReadOnlyList<string> ConsentColumns { get; init; } = [];
+
+    /// <summary>One sentence for each row that was left out as unreadable.</summary>
+    public IReadOnlyList<string> Rejected { get; init; } = [];
+}

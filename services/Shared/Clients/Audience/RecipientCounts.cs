@@ -1,0 +1,8 @@
+namespace Broadsheet.Clients.Audience;
+
+/// <summary>The recipients of a sending, by what became of their messages.</summary>
+/// <param name="Accepted">The relay or push service has taken them.</param>
+/// <param name="Waiting">They will be tried again.</param>
+/// <param name="Refused">They will never arrive.</param>
+/// <param name="Unknown">A connection or a process broke off while they were on their way.</param>
+public sealed record RecipientCounts(long Accepted, long Waiting, long Refused, long Unknown);

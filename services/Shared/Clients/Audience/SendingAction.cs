@@ -1,0 +1,12 @@
+namespace Broadsheet.Clients.Audience;
+
+/// <summary>The orders that a person can give to a sending.</summary>
+public enum SendingAction
+{
+    Pause,
+    Resume,
+    Cancel,
+
+    /// <summary>Sends the messages whose outcome is unknown again. Some readers may then get two.</summary>
+    RepeatUnknown,
+}

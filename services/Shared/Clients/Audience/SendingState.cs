@@ -1,0 +1,16 @@
+using System.Text.Json.Serialization;
+
+namespace Broadsheet.Clients.Audience;
+
+/// <summary>The states of a sending.</summary>
+[JsonConverter(typeof(JsonStringEnumConverter<SendingState>))]
+public enum SendingState
+{
+    /// <summary>It is under way, or will be when it is due.</summary>
+    Active,
+
+    /// <summary>It waits for a person.</summary>
+    Paused,
+    Done,
+    Cancelled,
+}

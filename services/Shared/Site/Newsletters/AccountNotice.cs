@@ -1,0 +1,14 @@
+namespace Broadsheet.Site.Newsletters;
+
+/// <summary>The outcomes that readers are told. Each has the name of its key in <see cref="ReaderText"/>.</summary>
+public enum AccountNotice
+{
+    CheckMail,
+    BadEmail,
+    TooMany,
+    LinkExpired,
+    ChoicesSaved,
+    Unsubscribed,
+    DataErased,
+    MissingText,
+}

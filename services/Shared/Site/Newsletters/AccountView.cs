@@ -1,0 +1,30 @@
+namespace Broadsheet.Site.Newsletters;
+
+/// <summary>The content of one of Audience's pages. Rendering gives it the site's words and look.</summary>
+/// <param name="Step">The page.</param>
+/// <param name="Language">Language of the edition.</param>
+/// <param name="Notice">The outcome of the last request.</param>
+public sealed record AccountView(AccountStep Step, string Language, AccountNotice? Notice = null)
+{
+    /// <summary>Rendering's endpoint.</summary>
+    public const string RenderPath = "/render/account";
+
+    /// <summary>The secret of the link that opened the page.</summary>
+    public string? Token { get; init; }
+
+    public string? Email { get; init; }
+
+    /// <summary>Ids of the chosen newsletters.</summary>
+    public IReadOnlyList<string> Newsletters { get; init; } = [];
+
+    /// <summary>Paths of the chosen sections.</summary>
+    public IReadOnlyList<string> Sections { get; init; } = [];
+
+    /// <summary>The site's public VAPID key; null if it offers no notifications.</summary>
+    public string? PushKey { get; init; }
+
+    public IReadOnlyList<PastIssue> Issues { get; init; } = [];
+
+    /// <summary>Whether there are issues before the listed ones.</summary>
+    public bool HasOlder { get; init; }
+}

@@ -1,0 +1,13 @@
+using System.Text.Json.Serialization;
+
+namespace Broadsheet.Site.Newsletters;
+
+/// <summary>The rhythm in which a newsletter sends the new stories by itself.</summary>
+[JsonConverter(typeof(JsonStringEnumConverter<DigestFrequency>))]
+public enum DigestFrequency
+{
+    /// <summary>It has only what editors send.</summary>
+    None,
+    Daily,
+    Weekly,
+}

@@ -1,0 +1,22 @@
+namespace Broadsheet.Site.Newsletters;
+
+/// <summary>Asks Rendering for a message with the stories as readers get them now.</summary>
+/// <param name="Kind">The kind of message.</param>
+/// <param name="Language">Language of the edition.</param>
+/// <param name="Newsletters">Id of its newsletter, or of those that are to be confirmed.</param>
+/// <param name="ArticleIds">Its stories.</param>
+/// <param name="Token">The secret in its links, or a placeholder for it; null for a notification.</param>
+public sealed record MessageOrder(
+    MessageKind Kind,
+    string Language,
+    IReadOnlyList<string> Newsletters,
+    IReadOnlyList<string> ArticleIds,
+    string? Token
+)
+{
+    /// <summary>Rendering's endpoint. It answers 404 if none of the stories may be sent.</summary>
+    public const string RenderPath = "/render/message";
+
+    /// <summary>The most stories of a digest.</summary>
+    public const int MaxStories = 20;
+}

@@ -1,0 +1,11 @@
+namespace Broadsheet.Site.Newsletters;
+
+/// <summary>A story that a message may have. Audience keeps no word of an article.</summary>
+/// <param name="Id">Id of the article.</param>
+/// <param name="Section">Path of its section, see <see cref="SectionLimit"/>; empty if it does not matter.</param>
+/// <param name="IsBreaking">Whether it is breaking news.</param>
+public sealed record NewStory(string Id, string Section = "", bool IsBreaking = false)
+{
+    /// <summary>Time of its first publication.</summary>
+    public DateTimeOffset Published { get; init; }
+}

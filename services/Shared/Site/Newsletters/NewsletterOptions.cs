@@ -1,0 +1,63 @@
+using System.Text.Json.Serialization;
+
+namespace Broadsheet.Site.Newsletters;
+
+/// <summary>A mailing list to which readers can subscribe.</summary>
+public sealed class NewsletterOptions
+{
+    private const int MaxId = 40;
+    private const int MaxName = 120;
+    private const int MaxDescription = 300;
+
+    /// <summary>Names it in subscriptions, so it must never change: lower-case letters, digits and hyphens.</summary>
+    public string Id { get; set; } = "";
+
+    /// <summary>The name that readers see.</summary>
+    public string Name { get; set; } = "";
+
+    /// <summary>One sentence that says what readers will get.</summary>
+    public string? Description { get; set; }
+
+    /// <summary>Language of its edition; by default the first.</summary>
+    public string? Language { get; set; }
+
+    /// <summary>Whether it sends the new stories by itself: <c>None</c>, <c>Daily</c> or <c>Weekly</c>.</summary>
+    public DigestFrequency Digest { get; set; }
+
+    /// <summary>Hour of the digest in the publication's time zone, from 0 to 23.</summary>
+    public int Hour { get; set; } = 7;
+
+    /// <summary>Day of a weekly digest, such as <c>Friday</c>.</summary>
+    [JsonConverter(typeof(JsonStringEnumConverter<DayOfWeek>))]
+    public DayOfWeek Day { get; set; } = DayOfWeek.Friday;
+
+    /// <summary>The first fault of a list, with the number of its entry; null if there is none.</summary>
+    public static string? FindProblem(IReadOnlyList<NewsletterOptions> newsletters) =>
+        newsletters
+            .Select(
+                (entry, at) => Check(entry, newsletters.Take(at)) is { } problem ? $"number {at + 1}: {problem}" : null
+            )
+            .FirstOrDefault(problem => problem is not null);
+
+    private static string? Check(NewsletterOptions? entry, IEnumerable<NewsletterOptions> earlier)
+    {
+        if (entry is null || string.IsNullOrWhiteSpace(entry.Name) || !IsLine(entry.Name, MaxName))
+            return $"give it a name of at most {MaxName} characters, on one line.";
+        if (entry.Id is not { Length: > 0 and <= MaxId } || !entry.Id.All(IsIdCharacter))
+            return $"give it an id of at most {MaxId} lower-case letters, digits and hyphens, such as morning.";
+        if (earlier.Any(other => other?.Id == entry.Id))
+            return $"another newsletter has the id {entry.Id}.";
+        if (!IsLine(entry.Description ?? "", MaxDescription))
+            return $"shorten its description to one line of {MaxDescription} characters.";
+        if (entry.Language is not null && !SiteOptions.IsLanguageTag(entry.Language))
+            return "give the language as a BCP 47 tag like en or fa.";
+        return entry.Hour is < 0 or > 23 || !Enum.IsDefined(entry.Digest) || !Enum.IsDefined(entry.Day)
+            ? "give a digest of None, Daily or Weekly, an hour from 0 to 23, and a day such as Friday."
+            : null;
+    }
+
+    private static bool IsIdCharacter(char sign) =>
+        char.IsAsciiLetterLower(sign) || char.IsAsciiDigit(sign) || sign == '-';
+
+    private static bool IsLine(string text, int limit) => text.Length <= limit && !text.Any(char.IsControl);
+}

@@ -1,0 +1,15 @@
+namespace Broadsheet.Site.Newsletters;
+
+/// <summary>The response to a <see cref="MessageOrder"/>.</summary>
+/// <param name="Subject">The subject of a mail, or the title of a notification.</param>
+/// <param name="Summary">The text of a notification.</param>
+/// <param name="Url">The page that a notification opens.</param>
+/// <param name="ArticleIds">The stories that it has.</param>
+public sealed record RenderedMessage(string Subject, string Summary, string Url, IReadOnlyList<string> ArticleIds)
+{
+    /// <summary>The HTML part of a mail.</summary>
+    public string Html { get; init; } = "";
+
+    /// <summary>The text part of a mail.</summary>
+    public string Text { get; init; } = "";
+}

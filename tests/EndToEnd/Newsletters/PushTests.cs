@@ -1,0 +1,120 @@
+using Broadsheet.Tests.EndToEnd.Guarantees;
+using Broadsheet.Tests.EndToEnd.Shapes;
+using Xunit;
+
+namespace Broadsheet.Tests.EndToEnd.Newsletters;
+
+/// <summary>Browsers get notifications of breaking news and of the sections that they follow.</summary>
+public sealed class PushTests(MailSite site) : MailTestBase(site)
+{
+    private static readonly (string, string) Breaking = ("breaking", "true");
+
+    [Fact]
+    public async Task A_device_gets_what_it_follows_once_and_a_correction_replaces_it()
+    {
+        await using var breaking = await SubscribeAsync(Breaking);
+        await using var sport = await SubscribeAsync(("section", "sport"));
+
+        await Letter.PublishAsync();
+        await Letter.PublishAsync(new { urgency = 1, embargo = Site.Now.AddDays(300) });
+        var match = await Letter.PublishAsync(new { section = "Sport / Rowing", standfirst = "By a length." });
+        Assert.Empty(breaking.Requests);
+        await match.SendAsync("PATCH", new { urgency = 1 });
+        await Site.SettleAsync();
+        Assert.All([breaking, sport], device =>
+            Assert.Equal("By a length.", (string?)Assert.Single(device.Notifications)["body"])
+        );
+
+        await using var late = await SubscribeAsync(Breaking);
+        await match.SendAsync("POST /notes", new { text = "By two." });
+        await Site.SettleAsync();
+        await Letter.Desk.SubmitAsync($"/newsroom/articles/{match.Id}/send-correction");
+        await Site.SettleAsync();
+
+        Assert.Empty(late.Requests);
+        Assert.Equal("Correction: First " + match.Marker, (string?)sport.Notifications[1]["title"]);
+        Assert.All(sport.Notifications, shown => Assert.Equal(match.Id, (string?)shown["tag"]));
+        Assert.All(sport.Requests, sent =>
+            Assert.Equal((match.Id, "14400"), (sent.Headers["Topic"], sent.Headers["TTL"]))
+        );
+    }
+
+    [Fact]
+    public async Task The_daily_limit_keeps_room_for_breaking_news()
+    {
+        await Site.AdvancePastAsync(new(Site.Now.AddDays(1).Date, TimeSpan.Zero));
+        await using var device = await SubscribeAsync(Breaking, ("section", "ferries"));
+
+        for (var number = 0; number < 4; number++)
+            await Letter.PublishAsync(new { section = "Ferries" });
+        Assert.Equal(3, device.Requests.Count);
+        for (var number = 0; number < 4; number++)
+            await Letter.PublishAsync(new { urgency = 1 });
+        Assert.Equal(6, device.Requests.Count);
+
+        await Site.AdvanceAsync(TimeSpan.FromDays(1));
+        await Letter.PublishAsync(new { urgency = 1 });
+        Assert.Equal(7, device.Requests.Count);
+    }
+
+    [Theory]
+    [InlineData(410, 1)]
+    [InlineData(429, 3)]
+    [InlineData(400, 2)]
+    public async Task A_device_that_is_gone_is_removed_and_a_busy_service_is_asked_again(int status, int requests)
+    {
+        await using var device = await SubscribeAsync(Breaking);
+        device.Status = status;
+
+        await Letter.PublishAsync(new { urgency = 1 });
+        device.Status = 201;
+        await Site.AdvanceAsync(TimeSpan.FromMinutes(6));
+        await Letter.PublishAsync(new { urgency = 1 });
+
+        Assert.Equal(requests, device.Requests.Count);
+    }
+
+    [Fact]
+    public async Task An_endpoint_in_a_private_network_is_never_called()
+    {
+        await using var own = new MailSite
+        {
+            Settings = { ["Audience__AllowedNetworks__0"] = "127.0.0.2/32", ["Site__Notifications"] = "true" },
+        };
+        await own.InitializeAsync();
+        await using var device = await TestDevice.StartAsync();
+        using var desk = await NewsroomClient.CreateAsync(own);
+        Assert.Equal(204, (await desk.SendFormAsync("/_account/push", [.. device.ListFields(), Breaking])).Status);
+        Assert.Contains("Devices: 1", await desk.GetPageAsync(TestNewsletter.Url));
+
+        own.SkipTime(TimeSpan.FromSeconds(1));
+        await new TestStory(own).PostAsync(new { urgency = 1 });
+        await own.SettleAsync();
+
+        Assert.Empty(device.Requests);
+        Assert.Contains("Devices: 0", await desk.GetPageAsync(TestNewsletter.Url));
+    }
+
+    [Theory]
+    [InlineData("endpoint", "ftp://push.example/a")]
+    [InlineData("p256dh", "BAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAE")]
+    [InlineData("auth", "short")]
+    public async Task A_subscription_that_no_browser_would_make_is_rejected(string name, string value)
+    {
+        await using var device = await SubscribeAsync();
+        var fields = device.ListFields().Select(field => field.Name == name ? (name, value) : field);
+
+        Assert.Equal(400, (await Visitor.SendFormAsync("/_account/push", [.. fields, Breaking])).Status);
+    }
+
+    private async Task<TestDevice> SubscribeAsync(params (string, string)[] choices)
+    {
+        await ApiCall.SendAsync(Site, "PATCH /api/site/settings", new { notifications = true });
+        await Site.SettleAsync();
+        var device = await TestDevice.StartAsync();
+        Assert.Equal(204, (await Visitor.SendFormAsync("/_account/push", [.. device.ListFields(), .. choices])).Status);
+        // Times of publication are whole seconds, and a device gets no story from before its time.
+        Site.SkipTime(TimeSpan.FromSeconds(1));
+        return device;
+    }
+}

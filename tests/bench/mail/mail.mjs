@@ -1,0 +1,130 @@
+#!/usr/bin/env node
+// Mails a second of a newsletter, beside a bare MailKit loop with the same message, signing, connections and sink.
+//
+//   tests/bench/run mail [--small 10000] [--large 100000] [--no-build]
+//
+// An all-in-one site imports a list, restarts, and mails an article of 600 words to a sink on loopback. Meanwhile a
+// reader requests a cached page 100 times a second. Exits with 1 if a rate is below half the loop's.
+import { generateKeyPairSync } from 'node:crypto';
+import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { join } from 'node:path';
+import { Worker } from 'node:worker_threads';
+import { folder, options, pause, resident, root, start, table, until, uptime } from '../edge/servers.mjs';
+import { KEY, article, launch, percentile, publish, ready } from '../edge/platform.mjs';
+
+const { small, large } = options(import.meta.url, { small: 10_000, large: 100_000 });
+const connections = 4,
+  quietSeconds = 20,
+  patienceSeconds = 1800;
+const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
+const dkimKey = privateKey.export({ type: 'pkcs8', format: 'der' }).toString('base64');
+
+let got;
+const sink = createServer({ noDelay: true }, socket => {
+  let data = null;
+  socket.setEncoding('latin1').on('error', () => socket.destroy());
+  socket.write('220 sink\r\n');
+  socket.on('data', chunk => {
+    if (data === null) {
+      data = chunk.startsWith('DATA') ? '' : null;
+      return socket.write(data === '' ? '354 go on\r\n' : '250 ok\r\n');
+    }
+    data += chunk;
+    if (!data.endsWith('\r\n.\r\n')) return;
+    got.first ??= performance.now();
+    Object.assign(got, { count: got.count + 1, last: performance.now(), sample: data });
+    data = null;
+    socket.write('250 taken\r\n');
+  });
+}).listen(0, '127.0.0.1');
+await once(sink, 'listening');
+const getRate = () => ((got.count - 1) * 1000) / (got.last - got.first);
+
+// The reader has a thread of its own, so that the sink's work is not in its times.
+async function measureReader(url, during) {
+  const worker = new Worker(new URL('reader.mjs', import.meta.url), { workerData: url });
+  await during();
+  worker.postMessage('stop');
+  const [times] = await once(worker, 'message');
+  await worker.terminate();
+  return percentile(times, 0.99);
+}
+
+async function post(site, path, body, headers) {
+  const init = { method: 'POST', body, redirect: 'manual', headers: { Origin: site.site, ...headers } };
+  const response = await fetch(site.site + path, init);
+  if (response.status >= 400) throw new Error(`${path}: ${response.status}`);
+  return response;
+}
+
+async function signIn(site) {
+  const headers = { Authorization: 'Bearer ' + KEY };
+  const { url } = await (await post(site, '/api/people/first-link', undefined, headers)).json();
+  const token = new URL(url).searchParams.get('token');
+  const form = { token, email: 'desk@paper.example', name: 'Desk', password: 'a password of the benchmark' };
+  const cookies = (await post(site, '/newsroom/join', new URLSearchParams(form))).headers.getSetCookie();
+  return { Cookie: cookies.map(cookie => cookie.split(';')[0]).join('; ') };
+}
+
+async function importReaders(site, count, cookie) {
+  const form = new FormData();
+  form.set('newsletter', 'bench');
+  form.set('import', 'true');
+  form.set('file', new Blob([Array.from({ length: count }, (_, at) => `${at}@readers.example\n`).join('')]));
+  const isDone = async () =>
+    !(await (await post(site, '/newsroom/newsletters/readers/import', form, cookie)).text()).includes('Not reached');
+  await until('the import', isDone, patienceSeconds);
+}
+
+async function measure(count) {
+  const settings = {
+    'ConnectionStrings:Smtp': `smtp://127.0.0.1:${sink.address().port}?tls=off`,
+    'Mail:From': 'news@paper.example',
+    'Mail:DkimKey': dkimKey,
+    'Audience:Connections': connections,
+    'Site:Newsletters:0:Id': 'bench',
+    'Site:Newsletters:0:Name': 'Bench',
+  };
+  let site = await launch('deploy/AllInOne', settings, { args: ['--no-samples'] });
+  await ready(site);
+  const cookie = await signIn(site);
+  const [id] = await publish(site, [article(1, { words: 600 })]);
+  await importReaders(site, count, cookie);
+  // The memory of the import must not count.
+  site.process.kill();
+  await once(site.process, 'exit');
+  site = await launch('deploy/AllInOne', settings, { args: ['--no-samples'], own: site.own, port: site.port });
+  await ready(site);
+  await measureReader(site.site, () => pause(quietSeconds * 1000));
+  const quiet = await measureReader(site.site, () => pause(quietSeconds * 1000));
+
+  got = { count: 0 };
+  let memory = 0;
+  await post(site, '/newsroom/newsletters/send', new URLSearchParams({ article: id, newsletter: 'bench' }), cookie);
+  const isSent = () => {
+    memory = Math.max(memory, resident(site.process));
+    return got.count >= count;
+  };
+  const busy = await measureReader(site.site, () => until('all mails', isSent, patienceSeconds, 1000));
+  const [rate, sample] = [getRate(), join(folder('mail'), 'sample.eml')];
+  writeFileSync(sample, got.sample.slice(0, -'.\r\n'.length), 'latin1');
+
+  got = { count: 0 };
+  const program = join(root, 'tests/bench/mail/bin/Release/net10.0/Broadsheet.Bench.Mail.dll');
+  const loop = start('dotnet', [program, sample, sink.address().port, count, connections, dkimKey].map(String));
+  const beside = await measureReader(site.site, () => once(loop, 'exit'));
+  if (got.count !== count) throw new Error(`The loop sent ${got.count} of ${count} mails.`);
+  site.process.kill();
+  if (rate < getRate() / 2) process.exitCode = 1;
+  return [count, rate, getRate(), rate / getRate(), memory, quiet, busy, beside];
+}
+
+table([
+  ['readers', 'mails/s', 'bare loop', 'ratio', 'peak MiB', 'p99 ms: idle', 'sending', 'beside the loop'],
+  await measure(small),
+  await measure(large),
+]);
+console.log('Load average: ' + uptime());
+process.exit();
