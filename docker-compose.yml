@@ -7,8 +7,8 @@ name: broadsheet
 #   BROADSHEET_PORTS=8080-8082 docker compose up -d --scale gateway=3
 
 # Two networks:
-#   edge     the gateway and Caddy, which have public ports; Ingestion, which fetches feeds and pictures; and
-#            Newsroom, which may ask an OpenID Connect provider
+#   edge     the gateway and Caddy, which have public ports; Ingestion, which fetches feeds and pictures;
+#            Newsroom, which may ask an OpenID Connect provider; and Audience, which sends mail and notifications
 #   inside   all containers but Caddy; it has no route to the internet
 x-hardened: &hardened
   restart: unless-stopped
@@ -41,6 +41,7 @@ x-environment: &environment
   ConnectionStrings__RabbitMQ: ${ConnectionStrings__RabbitMQ:-${BROADSHEET_RABBITMQ:-amqp://broadsheet:${RABBITMQ_PASSWORD:?run deploy/up first}@rabbitmq}}
   ConnectionStrings__MongoDB: ${ConnectionStrings__MongoDB:-${BROADSHEET_MONGODB:-mongodb://broadsheet:${MONGODB_PASSWORD:?run deploy/up first}@mongo/?authSource=admin&directConnection=true}}
   Services__Newsroom: http://newsroom:8080
+  Services__Audience: http://audience:8080
   Services__Token: ${Services__Token:-${SERVICES_TOKEN:?run deploy/up first}}
   Shutdown__Drain: ${Shutdown__Drain:-00:00:03}
   Site__Address: ${Site__Address:-${BROADSHEET_ADDRESS:-}}
@@ -58,6 +59,12 @@ x-environment: &environment
   ConnectionStrings__OpenSearch: ""
   BROADSHEET_OIDC_CLIENT_SECRET: ""
   Newsroom__Oidc__ClientSecret: ""
+  ConnectionStrings__Smtp: ""
+  Mail__DkimKey: ""
+
+x-mail: &mail
+  ConnectionStrings__Smtp: ${ConnectionStrings__Smtp:-}
+  Mail__DkimKey: ${Mail__DkimKey:-}
 
 x-without-keys: &without-keys
   BROADSHEET_KEY: ""
@@ -153,10 +160,16 @@ services:
     command: [Broadsheet.Newsroom.dll]
     networks: [inside, edge]
     environment:
-      <<: [*environment, *without-keys]
+      <<: [*mail, *environment, *without-keys]
       Newsroom__Oidc__Authority: ${Newsroom__Oidc__Authority:-${BROADSHEET_OIDC_AUTHORITY:-}}
       Newsroom__Oidc__ClientId: ${Newsroom__Oidc__ClientId:-${BROADSHEET_OIDC_CLIENT_ID:-}}
       Newsroom__Oidc__ClientSecret: ${Newsroom__Oidc__ClientSecret:-${BROADSHEET_OIDC_CLIENT_SECRET:-}}
+
+  audience:
+    <<: *service
+    command: [Broadsheet.Audience.dll]
+    networks: [inside, edge]
+    environment: { <<: [*mail, *environment, *without-keys] }
 
   gateway:
     <<: *service

@@ -27,7 +27,7 @@ FROM $DOTNET_RUNTIME_IMAGE
 ARG VERSION=0.4.0
 ARG COMMIT=
 LABEL org.opencontainers.image.title="Broadsheet" \
-      org.opencontainers.image.description="A news platform: ingestion, storage, search, rendering, newsroom, gateway" \
+      org.opencontainers.image.description="A news platform: its services and their gateway" \
       org.opencontainers.image.licenses="Apache-2.0" \
       org.opencontainers.image.version="$VERSION" \
       org.opencontainers.image.revision="$COMMIT"

@@ -28,6 +28,7 @@ services:
   search: { environment: *watched }
   rendering: { environment: *watched }
   newsroom: { environment: *watched }
+  audience: { environment: *watched }
 
   collector:
     <<: *tool

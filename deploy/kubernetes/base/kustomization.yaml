@@ -13,6 +13,7 @@ components:
   - search
   - rendering
   - newsroom
+  - audience
 labels:
   - pairs:
       app.kubernetes.io/part-of: broadsheet

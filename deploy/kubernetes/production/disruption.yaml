@@ -30,6 +30,15 @@ spec:
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
+  name: audience
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector: { matchLabels: { app.kubernetes.io/name: audience } }
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
   name: ingestion
 spec:
   maxUnavailable: 1

@@ -41,9 +41,10 @@ patches:
     target: { kind: StatefulSet, labelSelector: broadsheet/role }
   - path: database.yaml
     target: { labelSelector: broadsheet/database=true }
-# Two processes let people go on writing while one is replaced. They need no autoscaling.
+# Two processes let people go on writing and subscribing while one is replaced. They need no autoscaling.
 replicas:
   - { name: newsroom, count: 2 }
+  - { name: audience, count: 2 }
 components:
   - ../hosts
 replacements:

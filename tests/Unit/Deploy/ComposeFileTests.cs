@@ -90,7 +90,9 @@ public sealed partial class ComposeFileTests
             Assert.Contains("env_file", ((Dictionary<object, object>)Services[name]).Keys);
             var settings = GetEnvironment(name)
                 .Where(pair => pair.Key.Contains("__") && pair.Value.Length > 0)
-                .Where(pair => !Regex.IsMatch(pair.Key, "^(Services__Newsroom|Site__LocalPort|.*Proxies__10.)$"));
+                .Where(pair =>
+                    !Regex.IsMatch(pair.Key, "^(Services__(Newsroom|Audience)|Site__LocalPort|.*Proxies__10.)$")
+                );
             Assert.All(settings, pair => Assert.StartsWith($"${{{pair.Key}:-", pair.Value));
         });
 
@@ -111,6 +113,15 @@ public sealed partial class ComposeFileTests
             ServiceOptions.Names.Append("gateway").Where(name => GetEnvironment(name)[setting].Length > 0)
         );
     }
+
+    [Theory]
+    [InlineData("ConnectionStrings__Smtp")]
+    [InlineData("Mail__DkimKey")]
+    public void Only_the_services_that_send_mail_have_its_secrets(string setting) =>
+        Assert.Equal(
+            ["audience", "newsroom"],
+            ServiceOptions.Names.Append("gateway").Where(name => GetEnvironment(name)[setting].Length > 0).Order()
+        );
 
     [Fact]
     public void Samples_are_loaded_only_on_request() =>

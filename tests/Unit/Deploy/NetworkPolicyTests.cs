@@ -87,9 +87,9 @@ public sealed class NetworkPolicyTests
                 )
                 .Select(pod => pod.Name)
                 .Order();
-        // CDN purges; sources and webhooks; OpenID Connect.
-        Assert.Equal(["gateway", "ingestion", "newsroom"], ListCallers(Internet));
-        Assert.Equal(["gateway", "ingestion", "newsroom"], ListCallers("2001:db8::1"));
+        // Push services; CDN purges; sources and webhooks; OpenID Connect.
+        Assert.Equal(["audience", "gateway", "ingestion", "newsroom"], ListCallers(Internet));
+        Assert.Equal(["audience", "gateway", "ingestion", "newsroom"], ListCallers("2001:db8::1"));
         Assert.Empty(ListCallers("10.1.2.3"));
     }
 

@@ -1,3 +1,4 @@
+using Broadsheet.Audience;
 using Broadsheet.Gateway;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Messaging;
@@ -22,6 +23,7 @@ internal static class RegisteredClients
 {
     private static readonly Dictionary<string, Action<WebApplicationBuilder>> Programs = new()
     {
+        ["Broadsheet.Audience.dll"] = new AudienceService().Add,
         ["Broadsheet.Gateway.dll"] = GatewayService.Add,
         ["Broadsheet.Ingestion.dll"] = builder => IngestionService.Modules.ToList().ForEach(builder.AddModule),
         ["Broadsheet.Newsroom.dll"] = new NewsroomService().Add,

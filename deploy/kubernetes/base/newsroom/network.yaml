@@ -16,10 +16,10 @@ spec:
     - to:
         - podSelector:
             matchExpressions:
-              - { key: app.kubernetes.io/name, operator: In, values: [ingestion, rendering, search] }
+              - { key: app.kubernetes.io/name, operator: In, values: [ingestion, rendering, search, audience] }
       ports:
         - { port: http, protocol: TCP }
-    # An OpenID Connect provider: the internet, but no private networks.
+    # An OpenID Connect provider and the mail relay: the internet, but no private networks.
     - to:
         - ipBlock:
             cidr: 0.0.0.0/0
@@ -27,3 +27,7 @@ spec:
         - ipBlock: { cidr: "::/0", except: ["fc00::/7", "fe80::/10"] }
       ports:
         - { port: 443, protocol: TCP }
+        - { port: 25, protocol: TCP }
+        - { port: 465, protocol: TCP }
+        - { port: 587, protocol: TCP }
+        - { port: 2525, protocol: TCP }

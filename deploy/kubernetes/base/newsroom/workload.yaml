@@ -25,6 +25,7 @@ spec:
           volumeMounts:
             - { name: database, mountPath: /run/secrets/broadsheet/database, readOnly: true }
             - { name: oidc, mountPath: /run/secrets/broadsheet/oidc, readOnly: true }
+            - { name: mail, mountPath: /run/secrets/broadsheet/mail, readOnly: true }
       volumes:
         - name: data
           emptyDir: { sizeLimit: 1Gi }
@@ -38,6 +39,14 @@ spec:
             secretName: broadsheet
             optional: true
             items: [{ key: Newsroom__Oidc__ClientSecret, path: Newsroom__Oidc__ClientSecret }]
+        # Only a site with a mail relay has these keys in its secret.
+        - name: mail
+          secret:
+            secretName: broadsheet
+            optional: true
+            items:
+              - { key: ConnectionStrings__Smtp, path: ConnectionStrings__Smtp }
+              - { key: Mail__DkimKey, path: Mail__DkimKey }
 ---
 apiVersion: v1
 kind: Service
