@@ -96,7 +96,7 @@ public sealed partial class TestNewsletter : IDisposable
     public async Task<string> ReadRowAsync(string words = "")
     {
         var rows = (await Desk.GetPageAsync(Url))
-            .Split("urls-list sendings")
+            .Split("id=\"sendings\"")
             .Skip(1)
             .SelectMany(list => list.Split("<li>")[1..]);
         return WebUtility.HtmlDecode(Markup().Replace(rows.FirstOrDefault(row => row.Contains(words)) ?? "", " "));
