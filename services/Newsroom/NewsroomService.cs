@@ -18,6 +18,7 @@ using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.Library;
 using Broadsheet.Newsroom.Live;
 using Broadsheet.Newsroom.Newsletters;
+using Broadsheet.Newsroom.Mail;
 using Broadsheet.Newsroom.Operations;
 using Broadsheet.Newsroom.Overview;
 using Broadsheet.Newsroom.People;
@@ -63,6 +64,7 @@ public sealed class NewsroomService() : SiteModule(ModuleManifest.Find("newsroom
         builder.Services.AddScoped<IngestionClientFactory>().AddScoped<OpsForwarder>().AddScoped<KnownSections>();
         builder.Services.AddScoped(services => services.GetRequiredService<IngestionClientFactory>().Create());
         builder.AddPeople();
+        builder.AddStaffMail();
         builder.Services.AddHostedService<StartBanner>();
         builder.Services.AddDocuments(Name, AuditEntry.Schema);
         builder.Services.AddScoped<AuditLog>();
@@ -101,6 +103,7 @@ public sealed class NewsroomService() : SiteModule(ModuleManifest.Find("newsroom
 
         routes.MapDraftImport();
         routes.MapPeople(pages);
+        pages.MapStaffMail();
         routes.MapAudit(pages);
         pages.MapSetup();
         pages.MapSettings();

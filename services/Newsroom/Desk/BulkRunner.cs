@@ -12,6 +12,7 @@ namespace Broadsheet.Newsroom.Desk;
 internal sealed class BulkRunner(
     DraftStore drafts,
     DraftWorkflow workflow,
+    ReviewNotices notices,
     DraftPublisher publisher,
     SiteChecklist checklist,
     StoredArticles articles,
@@ -100,6 +101,8 @@ internal sealed class BulkRunner(
                 _ => ChangeSectionAsync(draft, order.Section!, cancellation),
             }
         );
+        if (changed.Ok && order.Action.Name == "assign")
+            await notices.QueueAsync(draft, changed.Value);
         return new(row, changed.Ok, changed.Problem?.Detail);
     }
 

@@ -24,6 +24,7 @@ internal static class DraftRegistration
         services.AddScoped<DraftOpener>().AddScoped<DraftSync>().AddScoped<DraftChecker>().AddScoped<DraftPublisher>();
         services.AddScoped<DraftPreview>().AddScoped<DraftSections>().AddJob<DraftUpkeep>();
         services.AddScoped<DraftHistory>().AddScoped<DraftSchedule>().AddScoped<SiteChecklist>();
+        services.AddScoped<ReviewNotices>();
         services
             .AddScoped<PageDrafts>()
             .AddScoped<PagePublisher>()

@@ -47,6 +47,7 @@ internal sealed record NavigationLink(string Group, string Name, string Url, Per
         new(Site, "settings", "/newsroom/settings", Permissions.Administer),
         new(Site, "imports", "/newsroom/imports", Permissions.Administer),
         new(Administration, "people", "/newsroom/people", Permissions.Administer),
+        new(Administration, "mail", "/newsroom/mail", Permissions.Administer),
         new(Administration, "audit", "/newsroom/audit", Permissions.Administer),
         new(Administration, "sources", "/newsroom/sources", Permissions.Administer),
         new(Administration, "keys", "/newsroom/keys", Permissions.Administer),

@@ -5,6 +5,7 @@ using Broadsheet.Newsroom.People.Links;
 using Broadsheet.Newsroom.People.Management;
 using Broadsheet.Newsroom.People.Oidc;
 using Broadsheet.Newsroom.People.Passkeys;
+using Broadsheet.Newsroom.People.PasswordReset;
 using Broadsheet.Newsroom.People.Sessions;
 using Broadsheet.Newsroom.People.SignIn;
 using Broadsheet.Stores.Documents;
@@ -22,15 +23,16 @@ internal static class PeopleRegistration
         services.AddDocuments(NewsroomService.Name, Person.Schema);
         services.AddDocuments(NewsroomService.Name, Session.Schema);
         services.AddDocuments(NewsroomService.Name, OneTimeLink.Schema);
+        services.AddDocuments(NewsroomService.Name, PasswordResetLink.Schema);
         services.AddDocuments(NewsroomService.Name, AttemptCount.Schema);
         AddIdentity(services);
         builder.AddOidc();
         KeyRingRepository.Register(services);
-        services.AddSingleton<OneTimeLinks>().AddSingleton<StepTickets>();
+        services.AddSingleton<OneTimeLinks>().AddSingleton<PasswordResetLinks>().AddSingleton<StepTickets>();
         services.AddScoped<PeopleDirectory>().AddScoped<PersonFields>().AddScoped<SessionManager>();
         services.AddScoped<SignInThrottle>().AddScoped<SignInOutcomes>().AddScoped<SecondFactor>();
         services.AddScoped<JoinForm>().AddScoped<PasswordSignIn>().AddScoped<PasskeyCeremonies>();
-        services.AddScoped<PasswordConfirmation>().AddScoped<AccountForms>();
+        services.AddScoped<PasswordConfirmation>().AddScoped<AccountForms>().AddScoped<PasswordResetForms>();
         services.AddScoped<RemovedKeys>().AddScoped<LinkIssuer>().AddScoped<PeopleAdministration>();
     }
 
@@ -38,6 +40,7 @@ internal static class PeopleRegistration
     {
         JoinForm.Map(pages);
         PasswordSignIn.Map(pages);
+        PasswordResetForms.Map(pages);
         PasskeyCeremonies.Map(pages);
         pages.MapOidc();
         AccountForms.Map(pages);

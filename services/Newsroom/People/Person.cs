@@ -64,6 +64,12 @@ public sealed record Person : IDocument
 
     public bool IsChecklistHidden { get; set; }
 
+    /// <summary>Whether the person has switched off the mail about review requests.</summary>
+    public bool IsReviewMailOff { get; set; }
+
+    /// <summary>Whether the person has switched off the mail about their returned drafts.</summary>
+    public bool IsReturnMailOff { get; set; }
+
     internal string PageUrl => "/newsroom/people/" + Id;
 
     internal bool IsAdministrator => Role == Role.Administrator && !IsDisabled;

@@ -38,6 +38,7 @@ internal static class ProductAssemblies
         typeof(Health).Assembly,
         typeof(VipsSetup).Assembly,
         typeof(S3Settings).Assembly,
+        typeof(Mailer).Assembly,
         typeof(SiteOptions).Assembly,
         typeof(SqliteDatabase).Assembly,
         typeof(SafeHtml).Assembly,

@@ -51,7 +51,7 @@ public sealed class ProjectReferenceTests
         ["services/Rendering"] = ("Clients Contracts Hosting Imaging Site Stores Web", "Markdig System.IO.Hashing"),
         ["services/Newsroom"] = (
             "Clients Contracts Hosting Mail Site Stores Text Web",
-            "Markdig Microsoft.AspNetCore.Authentication.OpenIdConnect QRCoder"
+            "DnsClient Markdig Microsoft.AspNetCore.Authentication.OpenIdConnect QRCoder"
         ),
         ["services/Audience"] = ("Clients Contracts Fetching Hosting Mail Site Stores Web", "Lib.Net.Http.WebPush"),
         ["gateway"] = ("Contracts Hosting Site", "Yarp.ReverseProxy"),

@@ -145,6 +145,7 @@ internal static class DraftsApi
         DraftStore store,
         DraftWorkflow workflow,
         PeopleDirectory people,
+        ReviewNotices notices,
         UiText text
     ) => JsonBody.HandleAsync<DraftChange>(request, async change =>
         {
@@ -155,12 +156,15 @@ internal static class DraftsApi
             var draft = await store.FindAsync(id, cancellation);
             if (draft.Ok && change.AssigneeId is { Length: > 0 } && assignee?.Reaches(draft.Value.SectionPath) != true)
                 return new Problem(text["draft.error.assignee"]).ToResult();
+            var before = draft.Value;
             if (draft.Ok && change.State is { } state)
                 draft = Enum.IsDefined(state)
                     ? await workflow.MoveAsync(id, state, cancellation, change.StopsSchedule)
                     : new Problem(text["draft.error.state"]);
             if (draft.Ok && change.AssigneeId is not null)
                 draft = await workflow.AssignAsync(id, assignee, cancellation);
+            if (draft.Ok)
+                await notices.QueueAsync(before!, draft.Value);
             return ToResponse(draft);
         });
 

@@ -35,6 +35,7 @@ internal sealed class AccountForms(
         var own = pages.MapGroup("/account").Require(Permissions.Read);
         own.MapGet("", (string? done) => PageResults.Render<AccountPage>(new { done }));
         own.MapPost("", (IFormCollection form, AccountForms account) => account.SaveProfileAsync(form));
+        own.MapPost("/mail", (IFormCollection form, AccountForms account) => account.SaveMailChoiceAsync(form));
         own.MapPost("/password", (IFormCollection form, AccountForms account) => account.ChangePasswordAsync(form));
         own.MapPost("/totp/begin", (IFormCollection form, AccountForms account) => account.BeginTotpAsync(form));
         own.MapPost("/totp", (IFormCollection form, AccountForms account) => account.EnableTotpAsync(form));
@@ -56,6 +57,18 @@ internal sealed class AccountForms(
         var language = UiText.Catalogues.Keys.FirstOrDefault(form.GetText("language").Equals);
         await people.EditAsync(Person.Id, person => person with { Name = name, Language = language });
         return await FinishAsync("saved", name);
+    }
+
+    private async Task<IResult> SaveMailChoiceAsync(IFormCollection form)
+    {
+        await people.EditAsync(Person.Id, person =>
+            person with
+            {
+                IsReviewMailOff = !form.ContainsKey("reviews"),
+                IsReturnMailOff = !form.ContainsKey("returns"),
+            }
+        );
+        return await FinishAsync("mailChosen");
     }
 
     private async Task<IResult> ChangePasswordAsync(IFormCollection form)

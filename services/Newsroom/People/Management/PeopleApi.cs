@@ -1,6 +1,8 @@
 using System.Text.Json.Serialization;
 using Broadsheet.Contracts;
+using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
+using Broadsheet.Newsroom.Mail.Sending;
 using Broadsheet.Newsroom.People.Links;
 using Broadsheet.Stores.Documents;
 
@@ -17,9 +19,7 @@ internal static class PeopleApi
         api.MapPost("/recovery-link", async (PersonRequest request, LinkIssuer issuer) =>
             (await issuer.IssueRecoveryAsync(Person.DeriveId(request.Email ?? ""))).ToResult()
         );
-        api.MapPost("/invitations", async (PersonRequest request, LinkIssuer issuer) =>
-            (await issuer.InviteAsync(request.Email?.Trim() ?? "", request.Role, request.Sections)).ToResult()
-        );
+        api.MapPost("/invitations", InviteAsync);
         api.MapPost("/invitations/{id}/revoke", async (string id, LinkIssuer issuer) =>
             (await issuer.RevokeInvitationAsync(id))?.ToResult() ?? Results.NoContent()
         );
@@ -49,6 +49,23 @@ internal static class PeopleApi
             ))
         );
 
+    // Mailing is opt-in, because a program that passes the link on by itself would cause a second mail.
+    private static async Task<IResult> InviteAsync(
+        InvitationRequest request,
+        LinkIssuer issuer,
+        DirectMailer mailer,
+        Actor actor
+    )
+    {
+        var email = request.Email?.Trim() ?? "";
+        var issued = await issuer.InviteAsync(email, request.Role, request.Sections);
+        if (issued.Value is not { } link)
+            return issued.ToResult();
+        var attempt = request.SendMail is true ? await mailer.SendInvitationAsync(email, actor.Name, link) : null;
+        var status = attempt?.Status.ToString().ToLowerInvariant() ?? "none";
+        return Results.Ok(new InvitationResponse(link.Url, link.Expires, status, attempt?.Result.Reason));
+    }
+
     private static IResult Summarize(Result<Person> result) =>
         result.Then<PersonSummary>(person => PersonSummary.From(person)).ToResult();
 
@@ -65,4 +82,9 @@ internal static class PeopleApi
     // A misspelt "sections" would otherwise give every section.
     [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
     internal sealed record PersonRequest(string? Email, string? Role, string?[]? Sections);
+
+    [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+    internal sealed record InvitationRequest(string? Email, string? Role, string?[]? Sections, bool? SendMail);
+
+    internal sealed record InvitationResponse(string Url, DateTimeOffset Expires, string Mail, string? MailError);
 }

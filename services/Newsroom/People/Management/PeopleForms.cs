@@ -1,6 +1,8 @@
 using Broadsheet.Contracts;
+using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Layout;
+using Broadsheet.Newsroom.Mail.Sending;
 
 namespace Broadsheet.Newsroom.People.Management;
 
@@ -47,15 +49,26 @@ internal static class PeopleForms
     private static async Task<IResult> InviteAsync(
         IFormCollection form,
         LinkIssuer issuer,
+        DirectMailer mailer,
+        Actor actor,
         KnownSections sections,
         UiText text
     )
     {
+        var invited = form.GetText("email");
         var link = await CheckSectionsAsync(form, sections, text)
-            ?? await issuer.InviteAsync(form.GetText("email"), form.GetText("role"), form.GetList("sections"));
-        return link.Ok
-            ? PageResults.Render<PeoplePage>(new { Link = link.Value, Invited = form.GetText("email") })
-            : PageResults.Render<PeoplePage>(new { Typed = form, Error = link.Problem.Detail }, link.Problem.Status);
+            ?? await issuer.InviteAsync(invited, form.GetText("role"), form.GetList("sections"));
+        if (link.Problem is { } problem)
+            return PageResults.Render<PeoplePage>(new { Typed = form, Error = problem.Detail }, problem.Status);
+        var attempt = await mailer.SendInvitationAsync(invited, actor.Name, link.Value!);
+        return PageResults.Render<PeoplePage>(
+            new
+            {
+                Link = link.Value,
+                invited,
+                attempt,
+            }
+        );
     }
 
     // A limit to a mistyped section would give its person an empty desk.

@@ -20,17 +20,23 @@ internal sealed record AttemptLimit(string Name, int FreeAttempts, TimeSpan Wind
 
     public static AttemptLimit ForSession(string sessionId) => ForSecret("session " + sessionId);
 
-    /// <summary>The counter of an IPv4 address or of an IPv6 /64 network, which one client usually has whole.</summary>
-    public static AttemptLimit ForAddress(IPAddress? address)
-    {
-        var client = address switch
+    public static AttemptLimit ForAddress(IPAddress? address) =>
+        new("address " + NameClient(address), 30, TimeSpan.FromHours(1)) { IsShared = true };
+
+    /// <summary>Counts requests for a reset link apart from sign-ins, so that they cannot lock anybody out.</summary>
+    public static AttemptLimit ForResetsOf(string personId) => new("resets of " + personId, 3, TimeSpan.FromDays(1));
+
+    public static AttemptLimit ForResetsFrom(IPAddress? address) =>
+        new("resets from " + NameClient(address), 10, TimeSpan.FromHours(1)) { IsShared = true };
+
+    // An IPv4 address, or an IPv6 /64 network, which one client usually has whole.
+    private static string? NameClient(IPAddress? address) =>
+        address switch
         {
             { IsIPv4MappedToIPv6: true } => address.MapToIPv4().ToString(),
             { AddressFamily: AddressFamily.InterNetworkV6 } => Convert.ToHexString(address.GetAddressBytes(), 0, 8),
             _ => address?.ToString(),
         };
-        return new("address " + client, 30, TimeSpan.FromHours(1)) { IsShared = true };
-    }
 
     private static AttemptLimit ForSecret(string name) => new(name, 5, TimeSpan.FromDays(1));
 }

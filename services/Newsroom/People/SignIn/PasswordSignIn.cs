@@ -22,7 +22,9 @@ internal sealed class PasswordSignIn(
     public static void Map(IEndpointRouteBuilder pages)
     {
         var open = pages.MapGroup("").AllowAnonymous();
-        open.MapGet("/sign-in", (string? @return) => PageResults.Render<SignInPage>(new { @return }));
+        open.MapGet("/sign-in", (string? @return, string? done) =>
+            PageResults.Render<SignInPage>(new { @return, done })
+        );
         open.MapPost("/sign-in", (IFormCollection form, PasswordSignIn signIn) => signIn.CheckPasswordAsync(form));
         open.MapPost("/sign-in/code", (IFormCollection form, PasswordSignIn signIn) => signIn.CheckCodeAsync(form));
         open.MapPost("/sign-out", SignOutAsync);

@@ -1,0 +1,65 @@
+namespace Broadsheet.Newsroom.Mail.Dns;
+
+/// <summary>Judges the TXT records at a DNS name. Null instead of records means that DNS did not answer.</summary>
+internal static class SenderRecordRules
+{
+    private const StringComparison AnyCase = StringComparison.OrdinalIgnoreCase;
+
+    /// <summary>
+    /// Checks that there is one SPF record (RFC 7208), which allows somebody but not everybody. Only the provider knows
+    /// from which addresses the relay delivers, so this cannot tell whether the record covers them.
+    /// </summary>
+    public static DnsFinding JudgeSpf(string name, IReadOnlyList<string>? records) =>
+        Judge(
+            "SPF",
+            name,
+            records?.Where(record => record.Split(' ')[0].Equals("v=spf1", AnyCase)),
+            record =>
+                record.ToLowerInvariant().Split(' ', StringSplitOptions.RemoveEmptyEntries)[1..]
+                    is [not ("-all" or "~all" or "?all"), ..] terms
+                && !terms.Any(term => term is "all" or "+all"),
+            "v=spf1 include:YOUR-PROVIDER ~all"
+        );
+
+    /// <summary>Checks that the one record has the site's public key (RFC 6376, section 3.6.1).</summary>
+    public static DnsFinding JudgeDkim(string name, IReadOnlyList<string>? records, string publicKey) =>
+        Judge(
+            "DKIM",
+            name,
+            records?.Where(record => ReadTag(record, "p") is not null),
+            record => ReadTag(record, "p") == publicKey && ReadTag(record, "k") is null or "rsa",
+            "v=DKIM1; k=rsa; p=" + publicKey
+        );
+
+    /// <summary>Checks that there is one DMARC record with a policy (RFC 7489, section 6.3).</summary>
+    public static DnsFinding JudgeDmarc(string name, IReadOnlyList<string>? records) =>
+        Judge(
+            "DMARC",
+            name,
+            records?.Where(record => ReadTag(record.Split(';')[0], "v") == "DMARC1"),
+            record => ReadTag(record, "p")?.ToLowerInvariant() is "none" or "quarantine" or "reject",
+            "v=DMARC1; p=none"
+        );
+
+    private static DnsFinding Judge(
+        string standard,
+        string name,
+        IEnumerable<string>? records,
+        Func<string, bool> isValid,
+        string proposal
+    ) =>
+        records?.ToList() switch
+        {
+            null => new(standard, DnsStatus.Unanswered, name, []),
+            [] => new(standard, DnsStatus.Missing, name, [], proposal),
+            [var only] when isValid(only) => new(standard, DnsStatus.Found, name, [only]),
+            var found => new(standard, DnsStatus.Wrong, name, found, proposal),
+        };
+
+    // White space may stand anywhere in a list of tags, also inside a key.
+    private static string? ReadTag(string record, string tag) =>
+        string.Concat(record.Where(sign => !char.IsWhiteSpace(sign)))
+            .Split(';')
+            .FirstOrDefault(pair => pair.StartsWith(tag + "=", StringComparison.Ordinal))
+            ?[(tag.Length + 1)..];
+}
