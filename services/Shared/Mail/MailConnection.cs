@@ -73,6 +73,7 @@ public sealed class MailConnection : IAsyncDisposable
             AuthenticationException or ServiceNotAuthenticatedException or NotSupportedException =>
                 MailOutcome.Rejected,
             IOException
+            or UnauthorizedAccessException
             or SocketException
             or ProtocolException
             or SslHandshakeException
