@@ -1,9 +1,10 @@
+using Broadsheet.Tests.EndToEnd.Mail;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.People;
 
-/// <summary>A site without people, with an OpenID Connect provider and an empty home folder.</summary>
+/// <summary>A site without people, with an OpenID Connect provider, a mail relay and an empty home folder.</summary>
 public abstract class PeopleSite : IAsyncLifetime
 {
     private int clients;
@@ -11,6 +12,8 @@ public abstract class PeopleSite : IAsyncLifetime
     public abstract TestSite Site { get; }
 
     public OidcProvider Provider { get; } = new();
+
+    public ScriptedRelay Relay { get; } = new();
 
     public string Home { get; } = TestEnvironment.CreateFolder("home");
 
@@ -36,12 +39,14 @@ public abstract class PeopleSite : IAsyncLifetime
     {
         await Site.DisposeAsync();
         await Provider.DisposeAsync();
+        Relay.Dispose();
         GC.SuppressFinalize(this);
     }
 
     protected Task ConfigureAsync(Dictionary<string, string> settings)
     {
         (settings["HOME"], settings["Site__Name"]) = (Home, "The Harbour Post");
+        settings["ConnectionStrings__Smtp"] = Relay.Connection;
         return Provider.StartAsync(settings);
     }
 }

@@ -1,5 +1,6 @@
 using System.Net.Http.Json;
 using System.Text.RegularExpressions;
+using Broadsheet.Tests.EndToEnd.Mail;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Xunit;
 
@@ -229,6 +230,52 @@ public abstract class SignInTests(PeopleSite fixture)
         Assert.Equal("/newsroom", accepted.Headers.Location?.OriginalString);
     }
 
+    [Fact]
+    public async Task A_mailed_link_sets_the_password_once_and_leaves_two_step_verification_on()
+    {
+        using var person = await NewsroomClient.CreateAsync(Site);
+        var (_, recoveryCode) = await EnableTotpAsync(person);
+        using var visitor = fixture.CreateVisitor();
+        var token = await RequestResetAsync(person.Email);
+        Assert.Contains(person.Email, await visitor.GetPageAsync("/newsroom/reset-password?token=" + token));
+        Assert.Equal(410, (await PostAsync(visitor, "/newsroom/join", ("token", token))).Status);
+        var tooShort = await PostAsync(visitor, "/newsroom/reset-password", ("token", token), ("password", "short"));
+        Assert.Equal(400, tooShort.Status);
+        Assert.True(await IsSignedInAsync(person));
+
+        var statuses = await RaceAsync(4, "/newsroom/reset-password", ("token", token), ("password", "a new password"));
+        Assert.Equal([302, 410, 410, 410], statuses.Order());
+        Assert.False(await IsSignedInAsync(person));
+        Assert.Equal(400, (await SignInAsync(visitor, person.Email)).Status);
+        var (_, page) = await SignInAsync(visitor, person.Email, "a new password");
+        Assert.False(await IsSignedInAsync(visitor));
+        await visitor.SubmitAsync(
+            "/newsroom/sign-in/code",
+            ("ticket", ReadField(page, "ticket")),
+            ("code", recoveryCode)
+        );
+        Assert.True(await IsSignedInAsync(visitor));
+        Assert.Single(fixture.Relay.ListTo(person.Email));
+    }
+
+    [Fact]
+    public async Task Strangers_disabled_people_and_people_of_the_provider_get_no_reset_link()
+    {
+        using var disabled = await NewsroomClient.CreateAsync(Site);
+        using var other = await NewsroomClient.CreateAsync(Site);
+        await CallAsync($"{disabled.Id}/disable");
+        await NewsroomClient.InviteAsync(Site, "provided@example.org", "writer");
+        Assert.NotNull(await SignInByProviderAsync("provided", "provided@example.org", isVerified: true));
+        string[] addresses = ["stranger@example.org", disabled.Email, "provided@example.org"];
+        using var visitor = fixture.CreateVisitor();
+        foreach (var address in addresses)
+            await visitor.SubmitAsync("/newsroom/forgot-password", ("email", address));
+
+        // The outbox works in order, so this mail shows that the others have had their turn.
+        await RequestResetAsync(other.Email);
+        Assert.Empty(addresses.SelectMany(fixture.Relay.ListTo));
+    }
+
     protected static async Task<(int Status, string Page)> PostAsync(
         NewsroomClient client,
         string path,
@@ -287,6 +334,15 @@ public abstract class SignInTests(PeopleSite fixture)
     {
         using var response = await Site.Operator.PostAsJsonAsync("/api/people/" + path, body);
         return (int)response.StatusCode;
+    }
+
+    private async Task<string> RequestResetAsync(string email)
+    {
+        using var visitor = fixture.CreateVisitor();
+        await visitor.SubmitAsync("/newsroom/forgot-password", ("email", email));
+        return await Site.ExpectValueAsync("a reset link", () =>
+            Task.FromResult(fixture.Relay.ListTo(email) is [var mail, ..] ? StaffMailSite.ReadToken(mail) : null)
+        );
     }
 
     private static string Find(string page, string pattern)
