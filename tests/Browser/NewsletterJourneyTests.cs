@@ -128,7 +128,8 @@ public sealed class NewsletterJourneyTests : IAsyncLifetime
             }
         );
         var body =
-            $"<p>{headline} <a href='https://port.example/'>{headline}</a></p><p><a href='{browser.Site.Address}articles/{card.Id}'>x</a></p>";
+            $"<p>{headline} <a href='https://port.example/'>{headline}</a></p><p><a "
+            + $"href='{browser.Site.Address}articles/{card.Id}'>x</a></p>";
         var story = await letter.PublishAsync(
             new
             {

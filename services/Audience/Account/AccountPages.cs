@@ -14,7 +14,9 @@ internal sealed class AccountPages(RenderingServiceClient rendering, IOptions<Si
         site.Value.InterfaceText.GetValueOrDefault(language)?.GetValueOrDefault(key)
         ?? ReaderText.GetDefaults(language)[key];
 
-    /// <summary>The page. While Rendering is down, a reader still learns the outcome of a form, as plain text.</summary>
+    /// <summary>
+    /// The page. While Rendering is down, a reader still learns the outcome of a form, as plain text.
+    /// </summary>
     public async Task<IResult> ShowAsync(AccountView view, int status = StatusCodes.Status200OK)
     {
         if ((await rendering.RenderAccountAsync(view, CancellationToken.None)).Value is { } page)

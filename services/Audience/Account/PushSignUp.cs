@@ -9,7 +9,9 @@ using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Audience.Account;
 
-/// <summary>Saves what a browser wants to be told. Only that browser knows its endpoint, so it is the credential.</summary>
+/// <summary>
+/// Saves what a browser wants to be told. Only that browser knows its endpoint, so it is the credential.
+/// </summary>
 internal sealed class PushSignUp(
     DocumentCollection<Device> devices,
     SignUpLimits limits,

@@ -4,7 +4,9 @@ using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Audience.Push;
 
-/// <summary>Creates the site's key when it is first needed. It is read each time, since a restore replaces it.</summary>
+/// <summary>
+/// Creates the site's key when it is first needed. It is read each time, since a restore replaces it.
+/// </summary>
 internal sealed class VapidKeys(DocumentCollection<VapidKey> keys)
 {
     private const string Id = "site";

@@ -25,7 +25,9 @@ internal sealed class ConsentColumns(string[] header)
     /// <summary>A name or a value in lower case, with only its letters and digits.</summary>
     public static string Normalise(string text) => string.Concat(text.Where(char.IsLetterOrDigit)).ToLowerInvariant();
 
-    /// <summary>Whether a row's reader wants mail; null if the column <paramref name="unreadable"/> is unclear.</summary>
+    /// <summary>
+    /// Whether a row's reader wants mail; null if the column <paramref name="unreadable"/> is unclear.
+    /// </summary>
     public bool? Read(string[] cells, out string? unreadable)
     {
         unreadable = null;

@@ -17,7 +17,9 @@ internal interface IChannel
     /// <summary>Looks at the next readers after the cursor. Returns those who want it, and the last one seen.</summary>
     Task<(List<string> Ids, string? Last)> ListAsync(Sending sending, int limit, CancellationToken cancellation);
 
-    /// <summary>Waits for the rate limit, then reads a reader again; null if the message is not wanted any more.</summary>
+    /// <summary>
+    /// Waits for the rate limit, then reads a reader again; null if the message is not wanted any more.
+    /// </summary>
     Task<Addressee?> FindAsync(Sending sending, string id, CancellationToken cancellation);
 
     /// <summary>Closes idle connections.</summary>

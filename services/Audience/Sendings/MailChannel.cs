@@ -40,7 +40,9 @@ internal sealed class MailChannel(
     // Random, so that no article can have it in its text.
     public string TokenPlaceholder { get; } = Secrets.CreateToken();
 
-    /// <summary>The Message-ID of a reader's mail, before its domain. A bounce quotes it, and nobody can guess it.</summary>
+    /// <summary>
+    /// The Message-ID of a reader's mail, before its domain. A bounce quotes it, and nobody can guess it.
+    /// </summary>
     public static string CreateKey(string sendingId, Reader reader) =>
         $"{sendingId}.{reader.Id}.{Secrets.Sign(reader.Token, sendingId)}";
 

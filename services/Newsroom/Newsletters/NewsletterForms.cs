@@ -14,7 +14,9 @@ using Broadsheet.Site.Newsletters;
 
 namespace Broadsheet.Newsroom.Newsletters;
 
-/// <summary>The forms for the newsletters and notifications that a site offers. They are part of its settings.</summary>
+/// <summary>
+/// The forms for the newsletters and notifications that a site offers. They are part of its settings.
+/// </summary>
 internal sealed class NewsletterForms(IngestionClient api, AuditLog audit, Actor actor, UiText text)
 {
     private const int MaxIdStem = 24;

@@ -171,11 +171,13 @@ internal sealed class MailView(SiteOptions site, Edition edition, MessageOrder o
             <meta name="color-scheme" content="light dark"><title>{{title}}</title>
             <style>figure{margin:16px 0} figcaption{font-size:14px} pre{white-space:pre-wrap} td{overflow-wrap:anywhere}
             @media (prefers-color-scheme:dark){
-            body,.page{background:{{dark}}!important} .page,.ink{color:#ecebe6!important} .quiet{color:#a6a8ae!important}
+            body,.page{background:{{dark}}!important} .page,.ink{color:#ecebe6!important}
+            .quiet{color:#a6a8ae!important}
             .link{color:{{darkAccent}}!important} .button{background:{{darkAccent}}!important;color:{{dark}}!important}
             }</style></head>
             <body style="margin:0;background:{{light}}"><div role="main">
-            <table role="presentation" class="page" width="100%" cellpadding="0" cellspacing="0" align="center"{{language}}
+            <table role="presentation" class="page" width="100%" cellpadding="0" cellspacing="0" align="center"
+            {{language}}
              style="max-width:{{Width
                 + 32}}px;table-layout:fixed;background:{{light}};color:#1a1a1c;font-family:{{font}}">
             <tr><td style="padding:24px 16px;font-size:18px;line-height:1.5">

@@ -42,7 +42,9 @@ public sealed class ModuleClient(IHttpClientFactory clients, ServiceForwarder fo
         CancellationToken cancellation
     ) => PostAsync<string[]>(GetUrl(service, service.ErasurePath + DraftErasure.EditedPath), articleIds, cancellation);
 
-    /// <summary>The messages that a service has sent with an article. A kill report must not wait long for it.</summary>
+    /// <summary>
+    /// The messages that a service has sent with an article. A kill report must not wait long for it.
+    /// </summary>
     public Task<Result<SentCount>> CountSentAsync(ModuleManifest service, string id, CancellationToken cancellation) =>
         SendAsync<SentCount>(
             new(HttpMethod.Get, GetUrl(service, $"{service.SentCountPath}/{id}")) { Timeout = TimeSpan.FromSeconds(2) },

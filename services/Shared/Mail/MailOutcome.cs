@@ -21,6 +21,8 @@ public enum MailOutcome
     /// <summary>The relay cannot be reached. Nothing was sent.</summary>
     Unreachable,
 
-    /// <summary>The connection broke while the message was on its way. Another attempt might deliver it twice.</summary>
+    /// <summary>
+    /// The connection broke while the message was on its way. Another attempt might deliver it twice.
+    /// </summary>
     Unknown,
 }

@@ -6,7 +6,9 @@ using MimeKit;
 
 namespace Broadsheet.Tests.EndToEnd.Mail;
 
-/// <summary>An SMTP server in the test process whose replies a test chooses, for faults that no real one shows.</summary>
+/// <summary>
+/// An SMTP server in the test process whose replies a test chooses, for faults that no real one shows.
+/// </summary>
 public sealed class ScriptedRelay : IDisposable
 {
     /// <summary>A reply that closes the connection instead.</summary>

@@ -1,4 +1,5 @@
 using Broadsheet.Tests.EndToEnd.Guarantees;
+using Broadsheet.Tests.EndToEnd.Mail;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Xunit;
 
@@ -37,6 +38,22 @@ public sealed class PushTests(MailSite site) : MailTestBase(site)
         Assert.All(sport.Requests, sent =>
             Assert.Equal((match.Id, "14400"), (sent.Headers["Topic"], sent.Headers["TTL"]))
         );
+    }
+
+    [Fact, Trait("level", "all")]
+    public async Task An_independent_library_decrypts_a_notification()
+    {
+        await using var device = await SubscribeAsync(Breaking);
+        await Letter.PublishAsync(new { urgency = 1, headline = "پل بسته شد" });
+        var (headers, body) = Assert.Single(device.Requests);
+
+        var payload = await NodeScript.RunAsync([
+            "decrypt-push.js",
+            .. new[] { body, device.PrivateKey, device.Secret }.Select(Convert.ToBase64String),
+        ]);
+
+        Assert.StartsWith("""{"web_push":8030,"notification":{"title":"پل بسته شد",""", payload);
+        Assert.StartsWith("vapid t=", headers["Authorization"]);
     }
 
     [Fact]

@@ -215,7 +215,8 @@ public sealed class SendingTests(MailSite site) : MailTestBase(site)
         await Letter.SendAsync(
             new
             {
-                body = $"<p>Good morning.</p>{string.Concat(links)}<p><a href='https://else.example/'>Elsewhere</a></p>",
+                body = $"<p>Good morning.</p>{string.Concat(links)}"
+                    + "<p><a href='https://else.example/'>Elsewhere</a></p>",
             }
         );
 

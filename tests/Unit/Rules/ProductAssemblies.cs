@@ -47,7 +47,6 @@ internal static class ProductAssemblies
         typeof(ServiceClient).Assembly,
         typeof(PictureAttacher).Assembly,
         typeof(Fetcher).Assembly,
-        typeof(Mailer).Assembly,
         typeof(IngestionService).Assembly,
         typeof(PublicationModule).Assembly,
         typeof(WebhooksModule).Assembly,

@@ -36,7 +36,9 @@ public sealed class AudienceClient(IHttpClientFactory clients, ServiceForwarder 
     public Task<Result<SendingReport>> SendAsync(SendingOrder order) =>
         PostAsync<SendingReport>($"{Root}/sendings", order, default);
 
-    /// <summary>The mail that an order would send now. With <see cref="SendingOrder.TestTo"/>, it is sent there.</summary>
+    /// <summary>
+    /// The mail that an order would send now. With <see cref="SendingOrder.TestTo"/>, it is sent there.
+    /// </summary>
     public Task<Result<RenderedMessage>> PreviewAsync(SendingOrder order) =>
         PostAsync<RenderedMessage>($"{Root}/previews", order, default);
 
@@ -47,7 +49,9 @@ public sealed class AudienceClient(IHttpClientFactory clients, ServiceForwarder 
     public Task<Result<SendingReport>> ActAsync(string id, SendingAction action) =>
         PostAsync<SendingReport>($"{Root}/sendings/{Uri.EscapeDataString(id)}/{action}", null, default);
 
-    /// <summary>The messages that have left with an article. It waits only briefly, since pages go on without.</summary>
+    /// <summary>
+    /// The messages that have left with an article. It waits only briefly, since pages go on without.
+    /// </summary>
     public Task<Result<SentCount>> CountSentAsync(string articleId) =>
         SendAsync<SentCount>(
             new(HttpMethod.Get, $"{Root}/sent/{Uri.EscapeDataString(articleId)}") { Timeout = TimeSpan.FromSeconds(2) },
