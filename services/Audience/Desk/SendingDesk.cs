@@ -44,14 +44,11 @@ internal sealed class SendingDesk(
             Language = site.Value.GetEditionLanguage(newsletter.Language),
             Articles = articleId,
         }.Activate(order.Due > time.Now() ? order.Due.Value.ToUniversalTime() : time.Now());
-        var stored = await sendings.UpsertAsync(
-            sending.Id,
-            known => known is { IsBegun: true } ? known : sending,
-            default
-        );
+        Sending? ordered = null;
+        await sendings.UpsertAsync(sending.Id, known => (ordered = Renew(known, sending)) ?? known, default);
         mail.Wake();
-        return ReferenceEquals(stored, sending)
-            ? await store.ReportAsync(sending, default)
+        return ordered is not null
+            ? await store.ReportAsync(ordered, default)
             : new Problem("This newsletter has had this article already.", StatusCodes.Status409Conflict);
     }
 
@@ -101,6 +98,15 @@ internal sealed class SendingDesk(
             ? new Problem("The sending has changed meanwhile. Look at it again.", StatusCodes.Status409Conflict)
             : await store.ReportAsync(changed, default);
     }
+
+    // The records of its recipients let a cancelled sending go on with those who lack the mail.
+    private static Sending? Renew(Sending? known, Sending order) =>
+        known switch
+        {
+            null or { IsBegun: false } => order,
+            { State: SendingState.Cancelled, Counts: null } => known.Activate(order.Due),
+            _ => null,
+        };
 
     private void Wake()
     {

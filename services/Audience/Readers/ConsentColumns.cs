@@ -4,8 +4,8 @@ namespace Broadsheet.Audience.Readers;
 internal sealed class ConsentColumns(string[] header)
 {
     // Ghost has subscribed_to_emails and deleted_at, Substack email_disabled, Mailchimp UNSUB_TIME and CLEAN_TIME.
-    private static readonly string[] SayingYes = ["subscribedtoemails", "subscribed"];
-    private static readonly string[] SayingNo = ["emaildisabled", "unsubscribed", "optout", "optedout"];
+    private static readonly string[] SayingYes = ["subscribedtoemails", "subscribed", "consent"];
+    private static readonly string[] SayingNo = ["emaildisabled", "unsubscribed", "optout", "optedout", "donotemail"];
     private static readonly string[] TimesOfLeaving = ["unsubtime", "cleantime", "deletedat", "unsubscribedat"];
     private static readonly string[] Statuses = ["status", "emailstatus", "emailmarketingstatus"];
 

@@ -54,11 +54,16 @@ internal sealed record ReaderCsv(
         if (headerAt < 0)
             headerAt = above.FindLastIndex(row => !row.Cells!.Any(cell => cell.Contains('@')));
         var header = headerAt < 0 ? [] : rows[headerAt].Cells!;
-        var column = Array.FindIndex(header, IsAddressName) is >= 0 and var named
-            ? named
-            : Array.FindIndex(rows[first].Cells!, IsAddress);
-        return ReadEntries(rows[(headerAt + 1)..], column, new(header));
+        int[] columns = Array.FindIndex(header, IsAddressName) is >= 0 and var named
+            ? [named]
+            : [.. rows.Skip(first).Take(SampleRows).SelectMany(row => ListAddressColumns(row.Cells!)).Distinct()];
+        return columns is [var column]
+            ? ReadEntries(rows[(headerAt + 1)..], column, new(header))
+            : new Problem("Several columns have addresses. Name the readers' column “email” in the first row.");
     }
+
+    private static IEnumerable<int> ListAddressColumns(string[] cells) =>
+        Enumerable.Range(0, cells.Length).Where(at => IsAddress(cells[at]));
 
     private static ReaderCsv ReadEntries(List<(long Line, string[]? Cells)> rows, int column, ConsentColumns consent)
     {

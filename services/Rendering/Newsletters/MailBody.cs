@@ -22,9 +22,10 @@ internal static partial class MailBody
                         "img" when tag.Value.StartsWith(own, StringComparison.Ordinal) =>
                             "<img style=\"max-width:100%;height:auto\"" + tag.Value["<img".Length..],
                         "img" => "",
-                        // The links of story cards are styled already.
-                        "a" when !tag.Value.Contains(" style=\"", StringComparison.Ordinal) =>
-                            $"<a class=\"link\" style=\"color:{accent}\"" + tag.Value["<a".Length..],
+                        // The elements of story cards are styled already.
+                        _ when tag.Value.Contains(" style=\"", StringComparison.Ordinal) => tag.Value,
+                        "a" => $"<a class=\"link\" style=\"color:{accent}\"" + tag.Value["<a".Length..],
+                        "table" => "<table class=\"data\" cellpadding=\"6\"" + tag.Value["<table".Length..],
                         _ => tag.Value,
                     })
         );

@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Syndication;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;
@@ -37,25 +38,28 @@ internal sealed class MailView(SiteOptions site, Edition edition, MessageOrder o
     }
 
     /// <summary>An article with its text, or only with a summary. Ingestion has sanitised the text.</summary>
-    public SafeHtml Open(Article article, string? standfirst, string body = "")
+    public SafeHtml Open(Article article, string? standfirst, string? body = null)
     {
         var names = Strings.JoinNames([.. article.Bylines.Select(byline => SafeHtml.Format($"{byline.Name}"))]);
         var notes = article.Notes.Select(note =>
             SafeHtml.Format($"<p><b>{NotesView.GetName(note.Kind, Strings)}:</b> {note.Text}</p>\n")
         );
-        var lead =
-            PictureView.FindFirst(article) is { } first && !(body.Length > 0 && PictureView.IsInText(first, article))
-                ? SafeHtml.Format(
-                    $"{RenderPicture(first, Width)}{Whisper(SafeHtml.Format($"{first.Caption} {first.Credit}"))}"
-                )
-                : SafeHtml.None;
+        var isWhole = body is not null;
+        var pictures = article
+            .Pictures.Where(picture =>
+                PictureView.HasOwnCopy(picture) && !(isWhole && PictureView.IsInText(picture, article))
+            )
+            .Take(isWhole ? int.MaxValue : 1)
+            .Select(RenderFigure)
+            .ToList();
+        var text = MailBody.Prepare(isWhole ? body + FeedBodyWriter.Media(article) : "", site, accent);
         var by = Whisper(names.IsEmpty ? names : PageLayout.Fill(Strings.By, "{names}", names));
         return SafeHtml.Format(
             $"""
             <div{PageLayout.LangAttributes(article.Language)}>
             <h1 style="font-size:30px;line-height:1.2;margin:0 0 12px">{article.Headline}</h1>
             <p style="font-size:20px;margin:0">{standfirst}</p>
-            {by}{lead}{notes}{MailBody.Prepare(body, site, accent)}</div>
+            {by}{pictures.Take(1)}{notes}{text}{pictures.Skip(1)}</div>
             {RenderButton(site.AddressOf(article.Path!), Strings.ReadOnline)}
             """
         );
@@ -85,10 +89,11 @@ internal sealed class MailView(SiteOptions site, Edition edition, MessageOrder o
         );
     }
 
-    public SafeHtml Correct(RenderedMessage message) =>
+    // The time tells a reader which story is meant where its words must not.
+    public SafeHtml Correct(RenderedMessage message, DateTimeOffset published) =>
         SafeHtml.Format(
             $"""
-            {Whisper(SafeHtml.Format($"{Strings.MailCorrection}"))}
+            {Whisper(SafeHtml.Format($"{Strings.MailCorrection} {Strings.FormatDayAndTime(published)}"))}
             <h1 dir="auto" style="font-size:24px;line-height:1.25">{message.Subject}</h1>
             <p dir="auto">{message.Summary}</p>
             {RenderButton(message.Url, Strings.ReadOnline)}
@@ -117,6 +122,9 @@ internal sealed class MailView(SiteOptions site, Edition edition, MessageOrder o
             background:{accent};color:#ffffff;font-weight:bold;text-decoration:none">{label}</a></p>
             """
         );
+
+    private SafeHtml RenderFigure(Picture picture) =>
+        SafeHtml.Join([RenderPicture(picture, Width), Whisper(SafeHtml.Format($"{picture.Caption} {picture.Credit}"))]);
 
     private SafeHtml RenderPicture(Picture picture, int width)
     {
@@ -169,7 +177,9 @@ internal sealed class MailView(SiteOptions site, Edition edition, MessageOrder o
             <html{{language}}><head><meta charset="utf-8">
             <meta name="viewport" content="width=device-width, initial-scale=1">
             <meta name="color-scheme" content="light dark"><title>{{title}}</title>
-            <style>figure{margin:16px 0} figcaption{font-size:14px} pre{white-space:pre-wrap} td{overflow-wrap:anywhere}
+            <style>figure{margin:16px 0} figcaption{font-size:14px} pre{white-space:pre-wrap}
+            td{overflow-wrap:break-word}
+            .data{border-collapse:collapse;font-size:15px} .data tr{border-bottom:1px solid #8a8a90;text-align:start}
             @media (prefers-color-scheme:dark){
             body,.page{background:{{dark}}!important} .page,.ink{color:#ecebe6!important}
             .quiet{color:#a6a8ae!important}

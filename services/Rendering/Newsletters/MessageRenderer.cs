@@ -1,5 +1,4 @@
 using System.Text;
-using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
@@ -13,7 +12,7 @@ using Microsoft.Extensions.Options;
 namespace Broadsheet.Rendering.Newsletters;
 
 /// <summary>Decides what a mail or a notification says.</summary>
-internal sealed partial class MessageRenderer(
+internal sealed class MessageRenderer(
     IReadModel model,
     IOptions<SiteOptions> site,
     IOptions<SyndicationOptions> syndication
@@ -96,7 +95,7 @@ internal sealed partial class MessageRenderer(
                 Subject = $"{NotesView.GetName(note!.Kind, strings)}: {article.Headline}",
                 Summary = note.Text,
             };
-        return view.Complete(message, view.Correct(message));
+        return view.Complete(message, view.Correct(message, article.FirstPublished));
     }
 
     // Rights that allow feeds only a summary allow a mail no more. A live blog would be outdated when it is read.
@@ -109,32 +108,16 @@ internal sealed partial class MessageRenderer(
     {
         if (article.Kind == ArticleKind.Live || syndication.Value.IsSummaryOnly(article.Source.Name))
             return null;
-        var body = FeedBodyWriter.WriteText(site.Value, article);
-        var linked = LoneLink().Matches(body).Select(FindOwnId).OfType<string>().Take(MessageOrder.MaxStories);
-        var cards = await FindPublicAsync(linked, cancellation);
-        // The words of a link to a story that is not public are likely its headline, so its paragraph is left out.
-        body = LoneLink()
-            .Replace(body, link => FindOwnId(link) is not { } id ? link.Value
-                : cards.Find(card => card.Id == id) is { } story ? view.RenderCard(story, isLead: false).ToString()
-                : "");
+        var links = new StoryLinks(FeedBodyWriter.WriteText(site.Value, article), site.Value);
+        var (body, cards) = links.Resolve(await FindPublicAsync(links.ListIds(), cancellation), story =>
+            view.RenderCard(story, isLead: false)
+        );
         return view.Complete(
             brief with
             {
-                ArticleIds = [.. cards.Select(card => card.Id).Prepend(article.Id).Distinct()],
+                ArticleIds = [.. cards.Prepend(article.Id).Distinct()],
             },
             view.Open(article, article.Standfirst, body)
         );
     }
-
-    private string? FindOwnId(Match link) =>
-        link.Groups["url"].Value is var url && url.StartsWith(site.Value.AddressOf("/"), StringComparison.Ordinal)
-            ? ArticleAddress.FindId(url)
-            : null;
-
-    [GeneratedRegex(
-        """<p><a href="(?<url>[^"]*)"[^<>]*>[^<>]*</a></p>""",
-        RegexOptions.None,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex LoneLink();
 }

@@ -87,8 +87,8 @@ internal static class FeedBodyWriter
             ? article.Body.Replace("<a href=\"#", $"<a href=\"{site.AddressOf(path)}#", StringComparison.Ordinal)
             : article.Body;
 
-    // Feed readers remove players, so a link is used.
-    private static SafeHtml Media(Article article) =>
+    /// <summary>Links to an article's video and audio. Feed readers and mail programs remove players.</summary>
+    public static SafeHtml Media(Article article) =>
         SafeHtml.Join(
             article
                 .Videos.Select(video => (video.Address, Title: video.Title ?? video.Caption))

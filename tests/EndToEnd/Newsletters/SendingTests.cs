@@ -159,6 +159,36 @@ public sealed class SendingTests(MailSite site) : MailTestBase(site)
     }
 
     [Fact]
+    public async Task A_cancelled_sending_that_is_ordered_again_reaches_only_the_rest()
+    {
+        var (story, release) = await StopInTheMiddleAsync();
+        await Letter.ActAsync(story, "Cancel");
+        release();
+        await Site.SettleAsync();
+        Assert.InRange(Mails.Count, 10, 20);
+
+        Assert.Equal(302, await Letter.OrderAsync(story));
+
+        await Site.SettleAsync();
+        AssertEachHasOne(60);
+    }
+
+    [Fact]
+    public async Task A_mail_has_all_pictures_of_a_gallery_and_a_link_to_its_video()
+    {
+        await Letter.AddReadersAsync(1);
+        var pictures = new List<object>();
+        foreach (var caption in (string[])["North light", "South light"])
+            pictures.Add(new { mediaId = (await Library.TestPicture.UploadAsync(Site, caption)).Id, caption });
+
+        await Letter.SendAsync(new { pictures, videos = new[] { new { address = "https://films.example/a.mp4" } } });
+
+        var mail = Assert.Single(Mails);
+        Assert.Equal(2, mail.HtmlBody!.Split($"<img src=\"{Site.Address}media/").Length - 1);
+        Assert.All(["South light", "<https://films.example/a.mp4>"], words => Assert.Contains(words, mail.TextBody));
+    }
+
+    [Fact]
     public async Task A_kill_stops_the_sending_is_counted_and_can_be_told_to_exactly_those_who_got_the_story()
     {
         var (story, release) = await StopInTheMiddleAsync();

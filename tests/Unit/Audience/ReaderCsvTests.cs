@@ -37,6 +37,7 @@ public sealed class ReaderCsvTests
     }
 
     [Theory]
+    [InlineData("Referrer,Subscriber\nz@x.org,a@x.org", "Several columns")]
     [InlineData("", "no e-mail address")]
     [InlineData("name\nAda", "no e-mail address")]
     [InlineData("email,name\na@x.org,A\nb@x.org,\"B", "Line 3 has a quotation mark")]

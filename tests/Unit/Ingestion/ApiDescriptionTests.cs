@@ -17,7 +17,7 @@ public sealed class ApiDescriptionTests
 {
     // Pages for a browser, the callback for WebSub hubs, and the parts of a backup, whose form is known to
     // the command line only.
-    private static readonly string[] UndescribedPrefixes = ["/ops", "/newsroom", "/websub", "/api/backup"];
+    private static readonly string[] UndescribedPrefixes = ["/ops", "/newsroom", "/_account", "/websub", "/api/backup"];
 
     [Fact]
     public async Task Every_public_address_of_the_API_is_described()
