@@ -1,4 +1,5 @@
 using Broadsheet.Audience;
+using Broadsheet.Clients;
 using Broadsheet.Gateway;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Messaging;
@@ -54,7 +55,13 @@ internal static class RegisteredClients
             .SelectMany(proxy => proxy.GetConfig().Clusters)
             .SelectMany(cluster => cluster.Destinations!.Values)
             .Select(destination => new Uri(destination.Address));
-        return [.. clients.OfType<Uri>().Concat(routes).Distinct()];
+        // The client of the module contract has no base address, because it calls every other service.
+        var modules = services
+            .GetRequiredService<ModuleCatalog>()
+            .ListServicesExcept(ServiceOptions.IngestionName)
+            .Where(_ => builder.Services.Any(service => service.ServiceType == typeof(ModuleClient)))
+            .Select(module => builder.Configuration.GetServiceAddress(module.Service));
+        return [.. clients.OfType<Uri>().Concat(routes).Concat(modules).Distinct()];
     }
 
     // A client without a base address calls the internet.
