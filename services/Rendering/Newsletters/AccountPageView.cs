@@ -121,10 +121,13 @@ internal sealed class AccountPageView(PageContext context, AccountView view, IRe
     {
         if (view.PushKey is null)
             return SafeHtml.None;
+        var heading = SafeHtml.If(context.Site.Newsletters.Count > 0, () =>
+            SafeHtml.Format($"<h2>{Strings.Notifications}</h2>")
+        );
         var breaking = SignUpView.RenderChoice("breaking", "true", SafeHtml.Format($"{Strings.Breaking}"), false);
         return SafeHtml.Format(
             $"""
-            <h2 id="push">{Strings.Notifications}</h2>
+            <div id="push">{heading}</div>
             <form id="push-form" action="{AccountPaths.Push}" data-key="{view.PushKey}"
              data-saved="{Strings.ChoicesSaved}" data-failed="{Strings.PushFailed}" hidden>
             <input type="hidden" name="language" value="{view.Language}">
