@@ -57,7 +57,7 @@ internal static partial class MailBody
     }
 
     [GeneratedRegex(
-        """<(?<name>/?[a-z][a-z0-9]*)(?>\shref="(?<url>[^"]*)"|"[^"]*"|[^">])*>""",
+        """<(?<name>(?>/?[a-z][a-z0-9]*))(?>\shref="(?<url>[^"]*)"|"[^"]*"|[^"<>])*>""",
         RegexOptions.None,
         RegexTimeout.Milliseconds
     )]
