@@ -31,6 +31,8 @@ function skipViewTransition(): void {
   const sheet = new view.CSSStyleSheet();
   sheet.replaceSync('@view-transition { navigation: none; }');
   view.document.adoptedStyleSheets = [sheet];
+  // The rule counts only once styles are computed, and the next page may arrive before the browser does that by itself.
+  view.document.documentElement.getBoundingClientRect();
 }
 
 export function placeRows(): void {
