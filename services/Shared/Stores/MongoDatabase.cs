@@ -13,6 +13,10 @@ namespace Broadsheet.Stores;
 /// </summary>
 public static class MongoDatabase
 {
+    // One batch starts hundreds of operations at once, and all services of a process share a pool. The driver's own
+    // limit, five waiting operations for each connection, fails such a batch although the server is healthy.
+    private const int MaxWaitingOperations = 20_000;
+
     // A separate class, so that a process without MongoDB does not initialise the driver.
     private static class Conventions
     {
@@ -71,6 +75,10 @@ public static class MongoDatabase
         var settings = MongoClientSettings.FromUrl(url);
         settings.WriteConcern = settings.WriteConcern.With(journal: true);
         settings.ServerSelectionTimeout = TimeSpan.FromSeconds(10);
+#pragma warning disable CS0618 // The driver has deprecated these settings, but still enforces the limit.
+        if (url.ComputedWaitQueueSize == (int)(MongoDefaults.WaitQueueMultiple * url.MaxConnectionPoolSize))
+            settings.WaitQueueSize = MaxWaitingOperations;
+#pragma warning restore CS0618
         return new MongoClient(settings).GetDatabase($"{url.DatabaseName ?? "broadsheet"}-{service}");
     }
 

@@ -98,6 +98,7 @@ internal readonly record struct StoreFailure(int Status, string Detail)
             MongoAuthenticationException => Refused,
             MongoConnectionException
             or MongoConnectionPoolPausedException
+            or MongoWaitQueueFullException
             or MongoNotPrimaryException
             or MongoNodeIsRecoveringException
             or TimeoutException => Unavailable,
