@@ -19,7 +19,10 @@ internal static class RedirectCsv
 
     /// <summary>A line. Its URLs begin with /, ^ or http, so no spreadsheet takes them for formulas.</summary>
     public static string WriteRow(string from, RedirectRule rule) =>
-        string.Create(CultureInfo.InvariantCulture, $"{Quote(from)},{Quote(rule.To)},{rule.Status}\r\n");
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"{Quote(RedirectRequest.EscapeKey(from))},{Quote(rule.To)},{rule.Status}\r\n"
+        );
 
     /// <summary>
     /// Reads the rows. A header may give the columns in another order, and may name them as the plugins of WordPress
@@ -29,6 +32,12 @@ internal static class RedirectCsv
     {
         using var parser = new TextFieldParser(new StringReader(text));
         parser.SetDelimiters(FindDelimiter(text));
+        // Excel takes the delimiter from such a first line.
+        if (text.Split(['\r', '\n'], 2)[0].Trim('"').ToLowerInvariant().Split('=') is ["sep", [var delimiter]])
+        {
+            parser.SetDelimiters($"{delimiter}");
+            parser.ReadLine();
+        }
         var (rows, unknown, header) = (new List<RedirectRequest>(), new List<string>(), (string?[]?)null);
         try
         {
@@ -95,9 +104,7 @@ internal static class RedirectCsv
             To = to,
             Status = ParseStatus(Find("code") ?? (isState ? null : status) ?? (ParseStatus(type) > 0 ? type : null)),
             Objection =
-                status is "disabled" or "inactive" || Find("enabled")?.ToLowerInvariant() is "0" or "false" or "no"
-                    ? "The rule is switched off in the file, so it was not imported. "
-                        + "One that this site has already stays."
+                status is "disabled" or "inactive" || RedirectFile.IsOff(Find("enabled")) ? RedirectFile.SwitchedOff
                 : columns.Contains("regex") && (to == "/unknown" || type is "error" or "pass" or "random" or "nothing")
                     ? "The plugin's rule has a condition or an action that a redirect cannot have."
                 : null,

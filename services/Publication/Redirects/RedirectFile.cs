@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Archives.Ghost;
@@ -11,6 +12,12 @@ internal sealed record RedirectFile(IReadOnlyList<RedirectRequest> Rules, IReadO
 {
     public const int MaxRules = 50_000;
 
+    public const string SwitchedOff =
+        "The rule is switched off in the file, so it was not imported. One that this site has already stays.";
+
+    /// <summary>Whether the value of a rule's field <c>enabled</c> switches it off.</summary>
+    public static bool IsOff(string? enabled) => enabled?.ToLowerInvariant() is "0" or "false" or "no";
+
     /// <summary>Reads CSV, or Ghost's YAML or JSON. The content tells which it is.</summary>
     public static Result<RedirectFile> Read(string text)
     {
@@ -18,7 +25,7 @@ internal sealed record RedirectFile(IReadOnlyList<RedirectRequest> Rules, IReadO
             .Select(line => line.Trim())
             .FirstOrDefault(line => line is not ("" or "---" or ['#', ..]), "");
         var file =
-            first is ['[' or '{', ..] ? ReadJson(text)
+            first is ['[' or '{', ..] || BeginsLikeJson(text) ? ReadJson(text)
             : first.Split(':', 2) is [var key, _] && key.Trim('"', '\'').All(char.IsAsciiDigit) || first.EndsWith(':')
                 ? ReadYaml(text)
             : RedirectCsv.Read(text);
@@ -30,6 +37,23 @@ internal sealed record RedirectFile(IReadOnlyList<RedirectRequest> Rules, IReadO
                 _ => read,
             }
         );
+    }
+
+    // A comment and a row of CSV may both begin with /*, so only the token after it tells.
+    private static bool BeginsLikeJson(string text)
+    {
+        var reader = new Utf8JsonReader(
+            Encoding.UTF8.GetBytes(text),
+            new JsonReaderOptions { CommentHandling = JsonCommentHandling.Skip }
+        );
+        try
+        {
+            return reader.Read() && reader.TokenType is JsonTokenType.StartArray or JsonTokenType.StartObject;
+        }
+        catch (JsonException)
+        {
+            return false;
+        }
     }
 
     private static Result<RedirectFile> ReadYaml(string text) =>
@@ -76,7 +100,10 @@ internal sealed record RedirectFile(IReadOnlyList<RedirectRequest> Rules, IReadO
                                 Find(rule, "from"),
                                 Find(rule, "to"),
                                 Find(rule, "permanent") is "True" or "true" or "1"
-                            )
+                            ) with
+                            {
+                                Objection = IsOff(Find(rule, "enabled")) ? SwitchedOff : null,
+                            }
                         ),
                 ],
                 []

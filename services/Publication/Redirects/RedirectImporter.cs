@@ -24,12 +24,13 @@ internal sealed class RedirectImporter(
     private static readonly TimeSpan MaxFileTime = TimeSpan.FromSeconds(15);
 
     /// <summary>
-    /// Adds the rules of an archive. A rule that exists or was deleted is left alone, as is a URL that stays.
+    /// Adds the old URLs of a page or an archive. They are never patterns, which would reach beyond the sender's
+    /// rights. A rule that exists or was deleted is left alone, as is a URL that stays.
     /// </summary>
     public Task<RedirectImportReport> AddMissingAsync(
         IReadOnlyList<RedirectRequest> rules,
         CancellationToken cancellation
-    ) => ImportAsync(rules, overwrites: false, cancellation);
+    ) => ImportAsync([.. rules.Select(rule => rule with { IsLiteral = true })], overwrites: false, cancellation);
 
     /// <summary>Adds the rules of an editor's file, and replaces those with the same old URL.</summary>
     public async Task<RedirectImportReport> ReplaceAsync(

@@ -22,23 +22,18 @@ internal sealed partial record RedirectRequest
     /// <summary>The reason why a row of a file must not be stored, whatever its URLs are.</summary>
     internal string? Objection { get; init; }
 
+    /// <summary>Whether <see cref="From"/> is one URL, even if it looks like a pattern.</summary>
+    internal bool IsLiteral { get; init; }
+
     /// <summary>The rule under its key, or what is wrong with it.</summary>
     public Result<KeyedRule> Parse(SiteOptions site)
     {
         if (Objection is not null)
             return new Problem(Objection);
         var (from, to) = (From?.Trim() ?? "", To?.Trim() ?? "");
-        if (from.Contains("(.*)", StringComparison.Ordinal) || from.Contains("(.+)", StringComparison.Ordinal))
-            from = Anchor(from);
-        else if (from.Contains('*', StringComparison.Ordinal) && FormerUrl.ToKey(from) is { } wild)
-        {
-            var group = 0;
-            from = $"^{string.Join("(.*)", wild.Split('*').Select(Regex.Escape))}$";
-            to = string.Concat(to.Select(sign => sign == '*' ? $"${++group}" : $"{sign}"));
-        }
-        if (RedirectPattern.IsPattern(from) && !to.Contains('$', StringComparison.Ordinal))
-            from = RedirectPattern.FindOnlyUrl(from) ?? from;
-        var isPattern = RedirectPattern.IsPattern(from);
+        if (!IsLiteral)
+            (from, to) = ReadPattern(from, to);
+        var isPattern = !IsLiteral && RedirectPattern.IsPattern(from);
         if (
             (isPattern ? from : FormerUrl.ToKey(from)) is not { Length: <= FormerUrl.MaxLength } key
             || key.Any(char.IsControl)
@@ -66,6 +61,27 @@ internal sealed partial record RedirectRequest
             ? "^/" + path
             : "^" + path;
 
+    /// <summary>Spells a rule's key so that <see cref="Parse"/> does not take an exact URL for a pattern.</summary>
+    public static string EscapeKey(string key) =>
+        RedirectPattern.IsPattern(key)
+            ? key
+            : key.Replace("*", "%2A", StringComparison.Ordinal).Replace("(.+)", "(.%2B)", StringComparison.Ordinal);
+
+    private static (string From, string To) ReadPattern(string from, string to)
+    {
+        if (from.Contains("(.*)", StringComparison.Ordinal) || from.Contains("(.+)", StringComparison.Ordinal))
+            from = Anchor(from);
+        else if (from.Contains('*', StringComparison.Ordinal) && FormerUrl.ToKey(from) is { } wild)
+        {
+            var group = 0;
+            from = $"^{string.Join("(.*)", wild.Split('*').Select(Regex.Escape))}$";
+            to = string.Concat(to.Select(sign => sign == '*' ? $"${++group}" : $"{sign}"));
+        }
+        if (RedirectPattern.IsPattern(from) && !to.Contains('$', StringComparison.Ordinal))
+            from = RedirectPattern.FindOnlyUrl(from) ?? from;
+        return (from, to);
+    }
+
     // A slash before the first group keeps a reader's URL from choosing the host.
     private static string SeparateGroups(string target) =>
         GroupInOrigin().Replace(BracedGroup().Replace(target, "$$$1"), "$1/");
@@ -74,7 +90,8 @@ internal sealed partial record RedirectRequest
     public static bool IsReserved(string path) =>
         path.ToLowerInvariant().Split('/') switch
         {
-            [_, "api" or "health" or "ops" or ReservedPaths.Newsroom, ..] => true,
+            [_, "api" or "ops" or ReservedPaths.Newsroom, ..] => true,
+            [_, "health", "live" or "ready" or "startup" or "certificate"] => true,
             [_, "live" or "websub"] or [_, "websub", _] => true,
             [_, "media", var id, ..] => Rendition.IsMediumId(id),
             _ => path == FormerUrl.LookupPath,

@@ -155,7 +155,10 @@ internal sealed class RedirectTable(
             return Missing;
         if (old is not null && version is not null && version != old.Version)
             return new Problem("Somebody else has changed this redirect. Read it again, then repeat the change.", 412);
-        var parsed = (request with { From = request.From ?? old?.Key }).Parse(site.Value);
+        var from = request.From ?? old?.Key;
+        var parsed = (request with { From = from, IsLiteral = old is { Kind: Kind } && old.Key == from }).Parse(
+            site.Value
+        );
         if (!parsed.Ok)
             return parsed.Problem;
         var (key, rule) = parsed.Value;

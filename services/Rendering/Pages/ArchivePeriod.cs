@@ -30,7 +30,9 @@ internal readonly record struct ArchivePeriod(int Year, int Month = 0, int Day =
     public static ArchivePeriod? Parse(string key)
     {
         var (path, parameters) = FormerUrl.Split(key);
-        var parts = path.Split('/', StringSplitOptions.RemoveEmptyEntries)
+        // With numeric permalinks, /archives/2019 is a post, and /archives/date/2019 a year.
+        var parts = path.Replace("/archives/date/", "/date/", StringComparison.Ordinal)
+            .Split('/', StringSplitOptions.RemoveEmptyEntries)
             .SkipWhile(part => part is "index.php" or "date")
             .ToArray();
         if (

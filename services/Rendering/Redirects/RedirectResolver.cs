@@ -144,9 +144,14 @@ internal sealed class RedirectResolver(
                 FormerUrl.ToKey(location) is not { } key
                 || key.Contains('.', StringComparison.Ordinal)
                 || await FindStepAsync([key], cancellation) is not { } next
-                || !GivesWay(await ProbeAsync(key, cancellation))
             )
                 break;
+            var page = await ProbeAsync(key, cancellation);
+            if (!GivesWay(page))
+                break;
+            // A rule follows its renamed section, although an article's old URL has taken over the path.
+            if (next.Article is not null && page.Location is not null)
+                next = page;
             found =
                 next.Location is not null && found.Status == StatusCodes.Status302Found
                     ? next with

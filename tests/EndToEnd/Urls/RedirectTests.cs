@@ -46,6 +46,29 @@ public abstract class RedirectTests(TestSite site)
     }
 
     [Fact]
+    public async Task A_former_url_of_a_page_is_no_pattern_even_after_its_rule_is_edited()
+    {
+        await site.CallAsync(
+            201,
+            "POST /api/site/pages",
+            new { title = name, formerUrls = new[] { $"/{name}-old/*" } }
+        );
+        await site.ExpectAsync($"301 /{name}", $"/{name}-old/*");
+        await site.ExpectAsync("404", $"/{name}-old/other");
+
+        var id = (await site.CallAsync(200, $"GET {Api}?q={name}-old"))["redirects.0.id"];
+        Assert.Equal($"/{name}-old/*", (await site.CallAsync(200, $"PUT {Api}/{id}", new { to = "/latest" }))["from"]);
+    }
+
+    [Fact]
+    public async Task A_rule_below_health_applies()
+    {
+        await site.CallAsync(201, $"POST {Api}", new { from = $"/health/{name}", to = "/latest" });
+
+        await site.ExpectAsync("301 /latest", $"/health/{name}", $"/health/{name}/");
+    }
+
+    [Fact]
     public async Task Old_sitemaps_and_archives_lead_to_this_sites_and_a_rule_keeps_its_year()
     {
         var story = new TestStory(site);
@@ -63,6 +86,8 @@ public abstract class RedirectTests(TestSite site)
         await site.ExpectAsync("301 /latest", "/1987");
         await site.ExpectAsync("404", "/1987/06", "/1987/02/30", "/1987/05?page=2");
         await site.ExpectAsync("200", "/?m=1");
+        await site.ExpectAsync("301 /1987/05", "/archives/date/1987/05");
+        await site.ExpectAsync("404", "/archives/1987");
         Assert.Matches($"(?s)<h1>May 1987</h1>.*href=\"/1987/05/04\".*{story.Id}", await site.GetTextAsync("/1987/05"));
         await site.ExpectTextAsync("/1987/05/04", story.Id);
         await story.SendAsync("POST /kill", new { reason = "Libel" });

@@ -34,6 +34,15 @@ public sealed class RedirectFileTests
     [InlineData("""[{"from":"^\\/a\\-b(\\/)?$","to":"/c"}]""", "/a-b /c 302")]
     [InlineData("""[{"from":"/^\\/A\\/?$/i","to":"/c","permanent":true}]""", "/a /c 301")]
     [InlineData("""[{"to":"/c"}]""", "from: give")]
+    [InlineData("[{\"from\":\"/a\",\"to\":\"/b\",\"enabled\":false}]", "switched off")]
+    [InlineData("[{\"from\":\"/a\",\"to\":\"/b\",\"enabled\":true}]", "/a /b 302")]
+    [InlineData("// Old\n[{\"from\":\"/a\",\"to\":\"/b\"}]", "/a /b 302")]
+    [InlineData("/* Old\nrules */ [{\"from\":\"/a\",\"to\":\"/b\"}]", "/a /b 302")]
+    [InlineData("/*,/news/*", "^/(.*)$ /news/$1 301")]
+    [InlineData("//a,/b", "/a /b 301")]
+    [InlineData("sep=;\r\nfrom;to\r\n/a;/b", "/a /b 301")]
+    [InlineData("sep=|\n/a|/b", "/a /b 301")]
+    [InlineData("/a?sep=1,/b", "/a?sep=1 /b 301")]
     public void A_rule_is_read_or_rejected_with_its_reason(string file, string expected)
     {
         var parsed = Assert.Single(RedirectFile.Read(file).Value!.Rules).Parse(new());

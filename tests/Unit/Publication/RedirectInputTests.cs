@@ -30,6 +30,33 @@ public sealed class RedirectInputTests
         Assert.Equal(key, FormerUrl.ToKey(key ?? url));
     }
 
+    [Theory]
+    [InlineData("/old/*", "/old/*")]
+    [InlineData("/old/(.+)", "/old/(.+)")]
+    [InlineData("^/old/(.*)", null)]
+    public void A_literal_url_is_never_a_pattern(string from, string? key) =>
+        Assert.Equal(
+            key,
+            new RedirectRequest
+            {
+                From = from,
+                To = "/news",
+                IsLiteral = true,
+            }
+                .Parse(Site)
+                .Value?.Key
+        );
+
+    [Theory]
+    [InlineData("/old/*")]
+    [InlineData("/old/(.+)")]
+    [InlineData("^/old/(.*)$")]
+    public void An_exported_rule_is_imported_with_the_same_key(string key) =>
+        Assert.Equal(
+            key,
+            RedirectFile.Read(RedirectCsv.WriteRow(key, new("/news", 301))).Value!.Rules[0].Parse(Site).Value?.Key
+        );
+
     [Fact]
     public void Former_urls_that_are_left_out_are_reported()
     {
@@ -47,6 +74,8 @@ public sealed class RedirectInputTests
     [InlineData("/live/election", true)]
     [InlineData("/media/2020/a.jpg", true)]
     [InlineData("/articles/slug", true)]
+    [InlineData("/health/ready", false)]
+    [InlineData("/health/tips", true)]
     public void Only_urls_that_never_reach_the_table_are_rejected(string from, bool isAccepted) =>
         Assert.Equal(
             isAccepted,
