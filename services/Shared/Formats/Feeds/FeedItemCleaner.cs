@@ -47,9 +47,10 @@ internal static partial class FeedItemCleaner
                         // Notes of social networks have their whole text in the title.
                         Headline = isText ? PlainText.Truncate(headline!, 100) : headline,
                         Body =
-                            isText && draft.Body is null
-                                ? HtmlCleaner.TextToHtml(headline!)
-                                : GhostCards.ConvertInFeed(draft.Body),
+                            isText && draft.Body is null ? HtmlCleaner.TextToHtml(headline!)
+                            // The id of such an item is made of its text, which must not change.
+                            : draft is { Guid: null, Address: null } ? draft.Body
+                            : GhostCards.ConvertInFeed(draft.Body),
                         Language = CorrectLanguage(draft),
                     }
                 );

@@ -9,16 +9,18 @@ internal static partial class FeedShortcodes
 {
     /// <summary>
     /// Removes codes in square brackets, which WordPress replaces on its own pages only. A picture with a caption
-    /// becomes a figure, and a film a link.
+    /// becomes a figure. Embeds, quotations and buttons are converted as in an import.
     /// </summary>
     /// <param name="html">The text of a post.</param>
     /// <param name="removed">Receives the codes that were removed.</param>
-    public static string RemoveCodes(string html, List<string> removed)
+    /// <param name="isTextId">Whether the item's id is made of its text, which must then gain no words.</param>
+    public static string RemoveCodes(string html, List<string> removed, bool isTextId)
     {
         if (!html.Contains('['))
             return html;
-        html = Caption()
-            .Replace(ShortcodeLinks.Replace(html), "<figure>${picture}<figcaption>${text}</figcaption></figure>");
+        if (!isTextId)
+            html = ShortcodeConverter.ConvertLayout(ShortcodeLinks.Replace(html), removed);
+        html = Caption().Replace(html, "<figure>${picture}<figcaption>${text}</figcaption></figure>");
         var closed = Shortcode().Matches(html).Select(code => code.Groups["closed"].Value).ToHashSet();
         return Shortcode()
             .Replace(html, code =>

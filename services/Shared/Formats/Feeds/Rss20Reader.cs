@@ -107,7 +107,10 @@ internal static class Rss20Reader
         );
         var descriptionElement = FeedElements.FindChild(item, "description");
         var removed = new List<string>();
-        var (bodyElement, body) = FindBody(item, headline, sourceName, removed);
+        var id = FeedElements.GetText(guid) ?? PlainText.ToLine(identifier);
+        var address = FindAddress(item, guid, documentAddress);
+        var isTextId = id is null && address is null;
+        var (bodyElement, body) = FindBody(item, headline, sourceName, removed, isTextId);
         var enclosures = FeedElements
             .FindChildren(item, "enclosure")
             .Select(enclosure => new FeedEnclosure(
@@ -121,15 +124,15 @@ internal static class Rss20Reader
         var media = MediaRssReader.Read(item, enclosures, documentAddress, hasText: body is not null);
         var draft = new ArticleDraft
         {
-            Guid = FeedElements.GetText(guid) ?? PlainText.ToLine(identifier),
-            Address = FindAddress(item, guid, documentAddress)?.AbsoluteUri,
+            Guid = id,
+            Address = address?.AbsoluteUri,
             Headline = headline,
             // A description that became the body must not be repeated as the standfirst.
             Standfirst =
                 descriptionElement is null || bodyElement == descriptionElement
                     ? null
                     : CleanTeaser(
-                        HtmlCleaner.ExtractText(ReadText(descriptionElement, headline, sourceName, removed)),
+                        HtmlCleaner.ExtractText(ReadText(descriptionElement, headline, sourceName, removed, isTextId)),
                         headline
                     ),
             Body = media.AddLinksTo(body ?? media.Text),
@@ -194,7 +197,8 @@ internal static class Rss20Reader
         XElement item,
         string? headline,
         string? sourceName,
-        List<string> removed
+        List<string> removed,
+        bool isTextId
     )
     {
         XElement?[] texts =
@@ -216,7 +220,9 @@ internal static class Rss20Reader
         ];
         return texts
             .OfType<XElement>()
-            .Select(element => (Element: (XElement?)element, Html: ReadText(element, headline, sourceName, removed)))
+            .Select(element =>
+                (Element: (XElement?)element, Html: ReadText(element, headline, sourceName, removed, isTextId))
+            )
             .FirstOrDefault(text => text.Html is not null);
     }
 
@@ -229,12 +235,18 @@ internal static class Rss20Reader
             : headline;
 
     // The HTML of a text; null if it says no more than the headline and the source.
-    private static string? ReadText(XElement element, string? headline, string? sourceName, List<string> removed)
+    private static string? ReadText(
+        XElement element,
+        string? headline,
+        string? sourceName,
+        List<string> removed,
+        bool isTextId
+    )
     {
         var html = FeedReader.DecodeMarkup(LenientXmlParser.ToHtml(element));
         if (string.IsNullOrWhiteSpace(html))
             return null;
-        html = RemoveOriginLine(FeedShortcodes.RemoveCodes(html, removed), headline, removed);
+        html = RemoveOriginLine(FeedShortcodes.RemoveCodes(html, removed, isTextId), headline, removed);
         return
             sourceName is not null
             && headline is not null

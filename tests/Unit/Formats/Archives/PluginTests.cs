@@ -59,6 +59,27 @@ public sealed class PluginTests
     [InlineData("He said [youtube channel] twice.", "<p>He said [youtube channel] twice.</p>")]
     [InlineData("A [table of fares] follows.", "<p>A [table of fares] follows.</p>")]
     [InlineData("[laughter]", "<p>[laughter]</p>")]
+    [InlineData(
+        "[et_pb_button button_text=\"Read\" button_url=\"https://a.example/a.pdf\"][/et_pb_button]",
+        "<p><a href=\"https://a.example/a.pdf\">Read</a></p>"
+    )]
+    [InlineData(
+        "[et_pb_cta button_url=\"https://a.example/a.pdf\" button_text=\"Read\"]Now[/et_pb_cta]",
+        "<p>Now</p><p><a href=\"https://a.example/a.pdf\">Read</a></p>"
+    )]
+    [InlineData(
+        "[vc_btn title=\"Read\" link=\"url:https%3A%2F%2Fa.example%2Fa.pdf|title:x\"]",
+        "<p><a href=\"https://a.example/a.pdf\">Read</a></p>"
+    )]
+    [InlineData(
+        "[vc_btn title=\"Read\" link=\"https://a.example/a.pdf\"]",
+        "<p><a href=\"https://a.example/a.pdf\">Read</a></p>"
+    )]
+    [InlineData("[et_pb_button button_text=\"Read\" button_url=\"#\" /]", "<p>Read</p>")]
+    [InlineData("Soon.[et_pb_button button_url=\"https://a.example/a.pdf\" disabled=\"on\" /]", "<p>Soon.</p>")]
+    [InlineData("[blockquote who=\"习近平\"]No.[/blockquote]", "<blockquote><p>No.</p><p>习近平</p></blockquote>")]
+    [InlineData("[factbox source=\"Police\"]Three hurt[/factbox]", "<p>Three hurt</p><p>Police</p>")]
+    [InlineData("Soon.[su_slider source=\"media: 1,2\"][/su_slider]", "<p>Soon.</p>")]
     public void Words_stay_and_the_post_is_public(string content, string expected)
     {
         var post = Read(content);
@@ -71,6 +92,8 @@ public sealed class PluginTests
     [InlineData("[newsletter]", "[newsletter] stays as text")]
     [InlineData("[table id=9 /]", "table 9")]
     [InlineData("<script src=\"https://charts.example/a.js\"></script>", "charts.example")]
+    [InlineData("[pullquote person=\"Obama\"]Words[/pullquote]", "Obama")]
+    [InlineData("[pullquote person=\"习近平\"]Words[/pullquote]", "习近平")]
     public void The_report_has_what_cannot_be_converted(string content, string words) =>
         Assert.Contains(Read(content).Notes, note =>
             note.Text.Contains(words, StringComparison.Ordinal) && !note.IsRoutine
@@ -79,6 +102,53 @@ public sealed class PluginTests
     [Fact]
     public void The_words_of_a_hidden_element_do_not_become_public() =>
         Assert.Equal("", Read("[et_pb_cta title=\"Closed offer\" disabled=\"on\" /]").Clean());
+
+    [Fact]
+    public void Technical_and_secret_settings_are_not_reported_as_names() =>
+        Assert.Empty(Read("[box align='left' bg='#FFF' font='Arial' api_key='Abc' to='Ada@a.example']A[/box]").Notes);
+
+    [Theory]
+    [InlineData("JTNDcCUzRVJhdyUyMHclQzMlQjZyZHMlM0MlMkZwJTNF", "<p>Raw wörds</p>")]
+    [InlineData("Tide", "<p>Tide</p>")]
+    [InlineData("<p>Up 5%25</p>", "<p>Up 5%25</p>")]
+    public void Raw_HTML_is_decoded_if_it_is_encoded(string content, string expected) =>
+        Assert.Equal(expected, ReadPost(Wxr(Item(1, $"[vc_raw_html]{content}[/vc_raw_html]")), "vc_raw_html").Clean());
+
+    [Theory]
+    [InlineData("[restrict]Paid[/restrict]", ArchiveState.Restricted)]
+    [InlineData("<p class='members-only'>Paid</p>", ArchiveState.Review)]
+    public void A_guard_in_raw_HTML_holds_the_post(string html, ArchiveState state)
+    {
+        var content = Convert.ToBase64String(Encoding.ASCII.GetBytes(Uri.EscapeDataString(html)));
+
+        Assert.Equal(state, ReadPost(Wxr(Item(1, $"[vc_raw_html]{content}[/vc_raw_html]")), "vc_raw_html").State);
+    }
+
+    [Theory]
+    [InlineData("page", true)]
+    [InlineData("post", false)]
+    public void Only_a_page_is_reported_to_lose_its_translations(string type, bool isReported) =>
+        Assert.Equal(
+            isReported,
+            Read("Text", Wp("post_type", type) + Term("post_translations", "pll_1", "pll_1"))
+                .Notes.Any(note => note.Text.Contains("translations", StringComparison.Ordinal))
+        );
+
+    [Theory]
+    [InlineData("<p>[su_quote cite='Ada']No.[/su_quote]</p>", "<p>No.</p>")]
+    [InlineData("<p>[wpvideo Ab3dEf9h]</p>", "<p>[wpvideo Ab3dEf9h]</p>")]
+    [InlineData("<div class=\"kg-card kg-audio-card\"><audio src=\"/a.mp3\"></audio><span>0:00</span></div>", "0:00")]
+    public void A_feed_item_whose_id_is_made_of_its_text_keeps_that_text(string html, string kept)
+    {
+        var feed =
+            "<rss version='2.0'><channel><item><title>A</title><description>"
+            + $"<![CDATA[{html}]]></description></item></channel></rss>";
+
+        Assert.Contains(
+            kept,
+            Assert.Single(FeedReader.Read(Encoding.UTF8.GetBytes(feed), null, new Uri(Home)).Value!.Items).Body
+        );
+    }
 
     [Fact]
     public void A_credit_joins_its_caption() =>
@@ -237,6 +307,11 @@ public sealed class PluginTests
         "a.mp3",
         "0:00"
     )]
+    [InlineData("[su_quote cite=\"Ada\"]No.[/su_quote]", "<blockquote>No.<p>Ada</p>", "su_quote")]
+    [InlineData("[vc_btn title=\"Read\" link=\"url:%2Fa.pdf\"]", "<a href=\"/a.pdf\">Read</a>", "vc_btn")]
+    [InlineData("[et_pb_cta title=\"Closed offer\" disabled=\"on\" /]", "Text.", "Closed")]
+    [InlineData("A [quote from Ada] stays.", "[quote from Ada]", "blockquote")]
+    [InlineData("[vc_raw_html]JTNDcCUzRVJhdyUyMHdvcmRzJTNDJTJGcCUzRQ==[/vc_raw_html]", "<p>Raw words</p>", "vc_raw")]
     public void A_feed_uses_the_same_converters(string html, string kept, string removed)
     {
         var feed =

@@ -20,17 +20,27 @@ internal static class BuilderTexts
     public static (string Before, string After) FromShortcode(Shortcode code, PostReport report)
     {
         var (before, after) = ("", "");
+        var buttons = ShortcodeLinks.ListButtons(code).ToList();
+        var hasContent = code.Partner?.Start > code.End;
         foreach (
             var (name, value) in code.Settings.Where(setting =>
                 IsForReaders(setting.Value) || setting is { Name: "title", Value.Length: > 0 }
             )
         )
-            if (WordPressPlugins.HeadingSettings.Contains(name))
+            if (buttons.Exists(button => button.TextSetting == name))
+                continue;
+            else if (WordPressPlugins.HeadingSettings.Contains(name))
                 before += $"<h3>{HtmlCleaner.Escape(value)}</h3>";
-            else if (WordPressPlugins.TextSettings.Contains(name))
+            else if (
+                WordPressPlugins.TextSettings.Contains(name)
+                || hasContent && WordPressPlugins.SpeakerSettings.Contains(name)
+            )
                 after += HtmlCleaner.ToParagraph(value);
             else
                 ReportProse(name, value, $"shortcode [{code.Name}]", report);
+        after += string.Concat(
+            buttons.Select(button => ShortcodeLinks.Write(button.Url, code.Find(button.TextSetting)))
+        );
         // Without a heading, a "number" is the count of items in a list.
         return WordPressPlugins.LayoutShortcodes.IsMatch(code.Name) && before.Length > 0
             ? (before + WriteFigures(name => code.Find(name)), after)
@@ -113,11 +123,18 @@ internal static class BuilderTexts
         )
         && WebAddress.Resolve(value) is null;
 
+    // A name begins with a capital, unless its script has none.
+    private static bool IsName(string value) =>
+        value is [var first, _, ..] && char.IsLetter(first) && !char.IsLower(first);
+
     private static void ReportProse(string setting, string value, string label, PostReport report)
     {
         if (
             setting.Length > 0
-            && value.Split(' ').Count(word => word.Length > 1 && word.All(char.IsLetter)) > 1
+            && (
+                value.Split(' ').Count(word => word.Length > 1 && word.All(char.IsLetter)) > 1
+                || IsName(value) && !ShortcodeConverter.IsSecret(setting, value)
+            )
             && !WordPressPlugins.TechnicalSettings.IsMatch(setting)
         )
             report.Lose(

@@ -1,3 +1,4 @@
+using System.Buffers.Text;
 using System.Net;
 using System.Text;
 using System.Text.RegularExpressions;
@@ -16,6 +17,9 @@ internal sealed partial class ShortcodeConverter(MediaShortcodes media, WordPres
     {
         if (!html.Contains('['))
             return html;
+        if (Decode(html) is var decoded && decoded != html)
+            access.JudgeMarkup(decoded, report);
+        html = decoded;
         var (written, at) = (new StringBuilder(), 0);
         var endings = new Dictionary<Shortcode, string>();
         var codes = Shortcode.FindAll(html);
@@ -62,6 +66,70 @@ internal sealed partial class ShortcodeConverter(MediaShortcodes media, WordPres
                 if (code.Partner is { } partner)
                     endings[partner] = end;
             }
+        }
+        return written.Append(html, at, html.Length - at).ToString();
+    }
+
+    /// <summary>
+    /// Converts the layout shortcodes that add words or meaning, such as quotations and buttons, and leaves all others.
+    /// It needs no export, so feeds can use it. <paramref name="replaced"/> receives their start tags.
+    /// </summary>
+    public static string ConvertLayout(string html, List<string> replaced)
+    {
+        html = Decode(html);
+        var (written, at, rules) = (new StringBuilder(), 0, new WordPressAccess([]));
+        var tags = new Dictionary<Shortcode, string>();
+        foreach (var code in Shortcode.FindAll(html))
+        {
+            if (
+                !code.IsEndTag
+                && WordPressPlugins.LayoutShortcodes.IsMatch(code.Name)
+                && !WordPressPlugins.Guards.IsMatch(code.Name)
+                && (code.Partner is not null || IsCode(code, html))
+                && !code.Settings.Any(one => rules.IsHidingSetting(one.Name, one.Value))
+            )
+            {
+                var (before, after) = BuilderTexts.FromShortcode(code, new());
+                var (start, end) = code.GetContent(html).IsWhiteSpace()
+                    ? (before + after, "")
+                    : Wrap(code, html, before, after);
+                if (start + end is "" or "<div></div>")
+                    continue;
+                replaced.Add(code.Markup);
+                tags[code] = start;
+                if (code.Partner is { } partner)
+                    tags[partner] = end;
+            }
+            if (!tags.TryGetValue(code, out var tag))
+                continue;
+            written.Append(html, at, code.Start - at).Append(tag);
+            at = code.End;
+        }
+        return written.Append(html, at, html.Length - at).ToString();
+    }
+
+    /// <summary>Whether a setting may be a password or a mail address, which no report may quote.</summary>
+    public static bool IsSecret(string name, string value) => value.Contains('@') || SecretSetting().IsMatch(name);
+
+    // The tags stay, so that the decoded content is judged like any other.
+    private static string Decode(string html)
+    {
+        if (!Array.Exists(WordPressPlugins.Encoded, name => html.Contains(name, StringComparison.Ordinal)))
+            return html;
+        var (written, at) = (new StringBuilder(), 0);
+        foreach (var code in Shortcode.FindAll(html))
+        {
+            if (code.IsEndTag || !WordPressPlugins.Encoded.Contains(code.Name))
+                continue;
+            var content = code.GetContent(html);
+            if (content.Contains('[') || !Base64.IsValid(content))
+                continue;
+            var bytes = System.Convert.FromBase64String(content.ToString());
+            // Plain words may be valid Base64 too, but do not decode to printable ASCII.
+            if (bytes.AsSpan().ContainsAnyExceptInRange((byte)' ', (byte)'~'))
+                continue;
+            written.Append(html, at, code.End - at).Append(Uri.UnescapeDataString(Encoding.ASCII.GetString(bytes)));
+            at = code.End + content.Length;
         }
         return written.Append(html, at, html.Length - at).ToString();
     }
@@ -113,6 +181,7 @@ internal sealed partial class ShortcodeConverter(MediaShortcodes media, WordPres
         var link =
             setting is null
             && ShortcodeLinks.Find(code, []) is var (url, _)
+            && !after.Contains(ArchiveHtml.Attribute("href", url), StringComparison.Ordinal)
             && !SecretSetting().IsMatch(url.Split('?', 2).ElementAtOrDefault(1) ?? "")
                 ? ShortcodeLinks.Write(url, before.Length > 0 ? null : PlainText.ToLine(code.Find("title")))
                 : "";
@@ -187,7 +256,7 @@ internal sealed partial class ShortcodeConverter(MediaShortcodes media, WordPres
             $"[{code.Name}"
                 + string.Concat(
                     code.Settings.Where(one => one.Value is not ("" or "/"))
-                        .Where(one => !one.Value.Contains('@') && !SecretSetting().IsMatch(one.Name))
+                        .Where(one => !IsSecret(one.Name, one.Value))
                         .Select(one => one.Name.Length == 0 ? $" {one.Value}" : $" {one.Name}=\"{one.Value}\"")
                 ),
             300

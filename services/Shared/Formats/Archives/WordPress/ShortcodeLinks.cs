@@ -42,6 +42,19 @@ internal static class ShortcodeLinks
                 : null;
     }
 
+    /// <summary>The URLs of a shortcode's buttons, each with the name of the setting that has its text.</summary>
+    public static IEnumerable<(string Url, string TextSetting)> ListButtons(Shortcode code)
+    {
+        foreach (var (shortcode, urlSetting, textSetting) in WordPressPlugins.Buttons)
+            if (
+                (shortcode ?? code.Name) == code.Name
+                && code.Find(urlSetting) is { } value
+                && Unpack(value) is var url
+                && (IsUrl(url) || url.Split(':') is ["mailto" or "tel", _])
+            )
+                yield return (url, textSetting);
+    }
+
     /// <summary>The paragraph that stands for it.</summary>
     public static string Write(string url, string? title = null) => $"<p>{ArchiveHtml.Link(url, title)}</p>";
 
@@ -61,6 +74,10 @@ internal static class ShortcodeLinks
             }
         return written.Append(html, at, html.Length - at).ToString();
     }
+
+    // WPBakery writes a link as "url:…|title:…", with percent-encoded parts.
+    private static string Unpack(string link) =>
+        link.StartsWith("url:", StringComparison.Ordinal) ? Uri.UnescapeDataString(link[4..].Split('|')[0]) : link;
 
     private static bool IsUrl(string? text) =>
         text is { Length: > 1 }

@@ -58,6 +58,20 @@ internal static class WordPressPlugins
     /// <summary>The settings that readers see as the content, or below it.</summary>
     public static string[] TextSettings { get; } = List("textSettings");
 
+    /// <summary>The settings that name the speaker or source of the words that a shortcode encloses.</summary>
+    public static string[] SpeakerSettings { get; } = List("speakerSettings");
+
+    /// <summary>The settings with the URL and the text of a button, in one shortcode or else in all.</summary>
+    public static (string? Shortcode, string Url, string Text)[] Buttons { get; } =
+    [
+        .. Plugins
+            .SelectMany(plugin => plugin.List("buttons"))
+            .Select(button => (button.Text("shortcode"), button.Text("url")!, button.Text("text")!)),
+    ];
+
+    /// <summary>Shortcodes around the Base64 of percent-encoded HTML.</summary>
+    public static string[] Encoded { get; } = List("encoded");
+
     /// <summary>The settings that hold the figures of counters and price tables.</summary>
     public static string[] FigureSettings { get; } = List("figureSettings");
 

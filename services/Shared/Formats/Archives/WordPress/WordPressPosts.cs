@@ -47,6 +47,8 @@ internal sealed class WordPressPosts(
                 "front page",
                 "It was the front page. Here the home page shows the news, and this is an ordinary page."
             );
+        if (item.Type == "page" && FindTranslationGroup(item) is not null)
+            report.Mention("translated page", "A static page does not link to its translations here.");
         var guid = ChooseGuid(item, range, link, report);
         var (section, topics) = index.Terms.Classify(item);
         var draft = new ArticleDraft
