@@ -50,7 +50,8 @@ internal sealed class DryRun(
                     .Posts.Where(post => post.IsPage())
                     .Select(page => page with { Article = page.Article with { Body = "" }, IfHarmless = [] })
             );
-            foreach (var post in batch.Posts.Where(post => !post.IsPage() && post.IsPublic()))
+            var articles = batch.Posts.FindAll(post => !post.IsPage() && post.IsPublic());
+            foreach (var post in await posts.ExceptErasedAsync(articles, lease.Token))
             {
                 forecast.Add(post);
                 forecast.AddLists(lists.ListPaths(post.Article));
@@ -130,8 +131,9 @@ internal sealed class DryRun(
             isDryRun: true,
             cancellation
         );
-        var failing = await urls.ForecastAsync(batch, job.Language, forecast, cancellation);
+        var (failing, taken) = await urls.ForecastAsync(batch, job.Language, forecast, cancellation);
         tally.Notes.AddRange(failing);
+        notes.AddRange(taken);
 
         if (isPage.Contains(true) || failing.Count != stored.FailingUrls)
             await store.SetBatchAsync(job.Id, number, batch with { FailingUrls = failing.Count }, cancellation);

@@ -25,6 +25,7 @@ internal sealed partial class ImportRun(
 {
     private const int MediaPerStep = 25;
     private const int MediaPerCheck = 200;
+    private const string OnlyMissingPictures = "It has no text, and its pictures are missing.";
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(5);
 
     /// <summary>Runs a job to its end. While a service or the database is down it waits, and says why.</summary>
@@ -144,7 +145,8 @@ internal sealed partial class ImportRun(
             lease.Token
         );
         var isPage = batch
-            .Posts.Select(post => PostMedia.Attach(post, media, site.Value))
+            .Posts.Select(post => PostMedia.IsLeftEmpty(post, media) ? tally.Hold(post, OnlyMissingPictures) : post)
+            .Select(post => PostMedia.Attach(post, media, site.Value))
             .ToLookup(post => post.IsPage());
         await lists.AddTermsAsync(batch, job.Language, media, lease.Token);
         await lists.AddPagesAsync([.. isPage[true]], tally, isDryRun: false, lease.Token);

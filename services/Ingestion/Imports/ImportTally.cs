@@ -5,6 +5,8 @@ namespace Broadsheet.Ingestion.Imports;
 /// <summary>The outcome of one batch.</summary>
 internal sealed class ImportTally
 {
+    private readonly List<ImportPost> held = [];
+
     public int Added { get; set; }
     public int Updated { get; set; }
     public int Skipped { get; set; }
@@ -16,9 +18,20 @@ internal sealed class ImportTally
         Notes.Add(new(ImportNote.Skipped, post.Article.Headline, reason));
     }
 
+    /// <summary>Sends a post to review that the dry run has counted as published or scheduled.</summary>
+    public ImportPost Hold(ImportPost post, string reason)
+    {
+        held.Add(post);
+        Notes.Add(new(ImportNote.Review, post.Article.Headline, reason));
+        return post with { Target = ImportTarget.Review, Reason = reason };
+    }
+
     public ImportCounts AddTo(ImportCounts counts) =>
         counts with
         {
+            Published = counts.Published - held.Count(post => post.IsPublic()),
+            Scheduled = counts.Scheduled - held.Count(post => !post.IsPublic()),
+            Review = counts.Review + held.Count,
             Added = counts.Added + Added,
             Updated = counts.Updated + Updated,
             Skipped = counts.Skipped + Skipped,

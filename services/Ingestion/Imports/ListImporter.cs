@@ -22,6 +22,8 @@ internal sealed class ListImporter(
     IOptions<SiteOptions> site
 )
 {
+    private const int PagesPerNote = 20;
+
     /// <summary>The kind of list that a term becomes here.</summary>
     public static ArchiveTermKind GetKind(ArchiveTerm term) => term.IsTopicOnly ? ArchiveTermKind.Tag : term.Kind;
 
@@ -64,13 +66,14 @@ internal sealed class ListImporter(
         var results = await pages.AddMissingAsync([.. posts.Select(ToRequest)], isDryRun, cancellation);
         if (!isDryRun)
             await placer.RememberAsync(posts.Where((_, at) => results[at].Ok), cancellation);
+        var known = new List<(string Title, string Url)>();
         foreach (var (post, result) in posts.Zip(results))
             if (result.Problem is { Status: StatusCodes.Status503ServiceUnavailable } outage)
                 throw new HttpRequestException(outage.Detail);
             else if (!result.Ok)
                 tally.Notes.Add(new(ImportNote.Lost, post.Article.Headline, result.Problem.Detail));
             else if (!result.Value.IsAdded)
-                tally.Skip(post, $"This site has or had a page at {result.Value.Url}.");
+                known.Add((post.Article.Headline, result.Value.Url));
             else
             {
                 tally.Added++;
@@ -81,6 +84,16 @@ internal sealed class ListImporter(
                         .Select(text => new ImportNote(ImportNote.Changed, post.Article.Headline, text))
                 );
             }
+        tally.Skipped += known.Count;
+        tally.Notes.AddRange(
+            known
+                .Chunk(PagesPerNote)
+                .Select(group => new ImportNote(
+                    ImportNote.Skipped,
+                    group is [var only] ? only.Title : null,
+                    $"This site has or had a page at {string.Join(", ", group.Select(page => page.Url))}."
+                ))
+        );
     }
 
     /// <summary>

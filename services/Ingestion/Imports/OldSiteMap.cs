@@ -94,7 +94,8 @@ internal sealed class OldSiteMap(Archive archive, SiteOptions site, ImportJob jo
         foreach (var url in article.Videos.Select(video => video.Address).Concat(article.Audio.Select(a => a.Address)))
             if (media.ContainsKey(url) || IsOld(new Uri(url)))
                 Add(url, isRecording: true);
-        return post with { Article = article with { Body = body }, Media = [.. urls] };
+        var canonical = article.CanonicalUrl is { } original ? FindTarget(original) ?? original : null;
+        return post with { Article = article with { Body = body, CanonicalUrl = canonical }, Media = [.. urls] };
 
         string? Report(string url)
         {

@@ -29,7 +29,9 @@ internal sealed record OldUrl(string Url, string? Title)
             : [];
 
     /// <summary>The line of the report if it leads to this place; null if that is right.</summary>
-    public ImportNote? Judge(UrlTarget target)
+    /// <param name="target">The place.</param>
+    /// <param name="pageFiles">The keys of the URLs at which readers get a Markdown file, and no stored page.</param>
+    public ImportNote? Judge(UrlTarget target, IReadOnlySet<string?> pageFiles)
     {
         if (RedirectRequest.IsReserved(FormerUrl.Split(Key).Path))
             target = new(null, null);
@@ -43,10 +45,16 @@ internal sealed record OldUrl(string Url, string? Title)
                 $"The old URL {Url} leads "
                     + $"nowhere{(ListPath is null ? "" : ", because no published article is in this list")}."
             );
+        var reached = FormerUrl.ToKey(target.Location);
+        // Editors may have moved a known page anywhere, unless it is still at its key.
         return
             Post is null
             || Post.Place is { } place
-                && (place.IsKnown || FormerUrl.ToKey(target.Location) == FormerUrl.ToKey(StaticPage.GetUrl(place.Key)))
+                && !pageFiles.Contains(reached)
+                && (
+                    place is { IsKnown: true, IsLive: false }
+                    || reached == FormerUrl.ToKey(StaticPage.GetUrl(place.Key))
+                )
             ? null
             : new(
                 ImportNote.Url,

@@ -20,9 +20,12 @@ internal sealed class OldUrlChecker(RenderingProbe rendering, ListImporter lists
     // Rendering learns of new redirects a moment later. These retries are for the whole job.
     private int retries = 20;
     private bool isDown;
+    private HashSet<string?>? pageFiles;
 
-    /// <summary>The URLs of a batch that will fail.</summary>
-    public async Task<List<ImportNote>> ForecastAsync(
+    /// <summary>
+    /// The URLs of a batch that will fail, and those that it takes from other articles. No later check sees the latter.
+    /// </summary>
+    public async Task<(List<ImportNote> Failing, List<ImportNote> Taken)> ForecastAsync(
         ImportBatch batch,
         string? language,
         UrlForecast forecast,
@@ -43,7 +46,21 @@ internal sealed class OldUrlChecker(RenderingProbe rendering, ListImporter lists
                 { } targets
             )
                 forecast.AddLists(paths.Where((_, at) => targets[at].Location is not null));
-        return await JudgeAsync(urls, forecast.Find, cancellation);
+        var taken = new List<ImportNote>();
+        return (await JudgeAsync(urls, Foresee, cancellation), taken);
+
+        UrlTarget Foresee(OldUrl url, UrlTarget now)
+        {
+            if (forecast.TakesOver(url, now))
+                taken.Add(
+                    new(
+                        ImportNote.Url,
+                        url.Title,
+                        $"The old URL {url.Url} is also that of {now.Location}, and no longer leads there."
+                    )
+                );
+            return forecast.Find(url, now);
+        }
     }
 
     /// <summary>The URLs of an imported batch that fail.</summary>
@@ -87,10 +104,15 @@ internal sealed class OldUrlChecker(RenderingProbe rendering, ListImporter lists
             var targets = await rendering.ListTargetsAsync(keys, cancellation)
                 ?? await rendering.ListTargetsAsync(keys, cancellation);
             isDown = targets is null;
+            if (!isDown)
+                pageFiles ??= (await rendering.ListPageFilesAsync(cancellation))
+                    ?.Select(file => FormerUrl.ToKey(StaticPage.GetUrl(file.Path)))
+                    .ToHashSet();
             notes.AddRange(
                 targets is null
                     ? [Unchecked]
-                    : part.Zip(targets, (url, target) => url.Judge(conclude(url, target))).OfType<ImportNote>()
+                    : part.Zip(targets, (url, target) => url.Judge(conclude(url, target), pageFiles ?? []))
+                        .OfType<ImportNote>()
             );
         }
         return notes;

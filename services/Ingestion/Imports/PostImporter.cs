@@ -58,6 +58,16 @@ internal sealed class PostImporter(
         return pending.FindLast(one => one.Doubts.Count == 0 && one.Article.Embargo is null)?.Article;
     }
 
+    /// <summary>The posts without those whose articles were erased here, and can never return.</summary>
+    public async Task<IEnumerable<ImportPost>> ExceptErasedAsync(List<ImportPost> posts, CancellationToken cancellation)
+    {
+        if (posts.Count == 0)
+            return posts;
+        var receipts = await acceptances.ListReceiptsAsync(posts.ConvertAll(post => post.Article.Id), cancellation);
+        var erased = receipts.Where(known => known.Version == Erasure.Version).Select(known => known.Id);
+        return posts.ExceptBy(erased, post => post.Article.Id);
+    }
+
     private static PendingArticle? Decide(
         ImportJob job,
         ImportPost post,

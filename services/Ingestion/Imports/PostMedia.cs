@@ -1,6 +1,7 @@
 using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
 using Broadsheet.Site;
+using Broadsheet.Text.Html;
 
 namespace Broadsheet.Ingestion.Imports;
 
@@ -63,6 +64,12 @@ internal static class PostMedia
                 }
                 : file;
     }
+
+    /// <summary>Whether a post would be published empty, because it has only pictures and all are missing.</summary>
+    public static bool IsLeftEmpty(ImportPost post, IReadOnlyDictionary<string, ImportMedium> media) =>
+        post is { Target: ImportTarget.Article, Media.Count: > 0, Article: { Videos: [], Audio: [] } }
+        && post.Media.All(url => media[url].Stored is null)
+        && HtmlCleaner.ExtractText(post.Media.Aggregate(post.Article.Body, BodyPictures.Remove)) is null;
 
     // A page shows a picture of the text only there. The featured image's caption and credit need it at the top too.
     private static Article KeepFeatured(Article article) =>

@@ -44,6 +44,13 @@ internal sealed class UrlForecast
             ? claim
         : now;
 
+    /// <summary>Whether a permalink will stop leading to an article that the export does not have.</summary>
+    public bool TakesOver(OldUrl url, UrlTarget now) =>
+        url is { Post: not null, Rank: 0 }
+        && now is { Location: not null, ArticleId: { } holder }
+        && !articleIds.Contains(holder)
+        && Find(url, now).ArticleId != holder;
+
     /// <summary>Whether the import will put a page at a path.</summary>
     public bool IsLive(string path) => liveKeys.Contains(FormerUrl.ToKey(path)!);
 

@@ -1,3 +1,4 @@
+using System.Net.Http.Json;
 using System.Text;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Broadsheet.Tests.EndToEnd.Urls;
@@ -213,9 +214,124 @@ public sealed class WholeSiteTests(OneProcessSite site)
         Assert.StartsWith("/media/", await site.WaitForTargetAsync(picture));
     }
 
+    [Fact]
+    public async Task A_post_that_has_only_a_missing_picture_waits_in_review()
+    {
+        var gone = $"<img src='{Export.GetUploadPath("gone.png")}'>";
+
+        var id = await ImportAsync(
+            Export.WordPress(
+                Export.Post(1, "Empty", gone),
+                Export.Post(2, "Words", gone + "Words."),
+                Export.Post(3, "Picture", $"{gone}<img src='{Export.GetUploadPath("3.webp")}'>")
+            )
+        );
+
+        var counts = (await site.WaitForImportAsync(id)).Counts;
+        Assert.Equal((2, 1), (counts.Published, counts.Review));
+        Assert.Contains("review: “Empty", await site.ReadReportAsync(id));
+        Assert.Equal(["Picture", "Words"], (await site.ListArticlesAsync(Export, "published")).Keys.Order());
+    }
+
+    [Fact]
+    public async Task A_second_import_lists_a_URL_that_still_fails_and_groups_the_known_pages()
+    {
+        Export = new(Export.Origin) { FirstId = 7_000 };
+        var file = Export.WordPress(
+            Export.Post(1, "Search", type: "page", slug: "search"),
+            Export.Post(2, "Team", type: "page", slug: Export.Run)
+        );
+        await ImportAsync(file);
+
+        var lines = (await site.ReadReportAsync(await ImportAsync(file))).Split('\n');
+
+        Assert.Single(lines, line => line.Contains("/search/ shows something else"));
+        Assert.DoesNotContain(lines, line => line.Contains("url: “Team"));
+        Assert.Contains(Export.Run, Assert.Single(lines, line => line.Contains("has or had")));
+    }
+
+    [Fact]
+    public async Task A_post_that_takes_the_URL_of_an_earlier_files_post_is_reported()
+    {
+        Export = new(Export.Origin) { FirstId = 7_100 };
+        var first = Export.WordPress(Export.Post(1, "First", slug: Export.Run));
+        await ImportAsync(first);
+        Assert.DoesNotContain("is also that of", await site.ReadReportAsync(await ImportAsync(first)));
+        var path = await site.WaitForTargetAsync($"/{Export.Run}/");
+
+        var id = await ImportAsync(
+            Export.WordPress(Export.Post(2, "Second", time: new DateTime(2013, 5, 4), slug: Export.Run))
+        );
+
+        Assert.Contains($"/{Export.Run}/ is also that of {path}", await site.ReadReportAsync(id));
+    }
+
+    [Fact]
+    public async Task A_dry_run_lists_the_URLs_of_an_erased_post()
+    {
+        Export = new(Export.Origin) { FirstId = 7_200 };
+        var file = Export.WordPress(Export.Post(1, "Erased"), Export.Post(2, "Kept"));
+        await ImportAsync(file);
+        var article = (await site.ListArticlesAsync(Export, "published"))["Erased"];
+        using var erased = await site.Operator.PostAsync($"/api/articles/{article}/erase", null);
+        erased.EnsureSuccessStatusCode();
+        await site.SettleAsync();
+
+        var id = await site.UploadExportAsync(file, "?dryRun=true");
+        await site.WaitForImportAsync(id, "ready");
+        var report = await site.ReadReportAsync(id);
+        await site.CallAsync(200, $"POST /api/imports/{id}/cancel");
+
+        Assert.Contains($"{Export.GetPermalink(1)} leads nowhere", report);
+        Assert.DoesNotContain(Export.GetPermalink(2), report);
+    }
+
+    [Fact]
+    public async Task Renaming_a_section_frees_the_URL_of_a_post_and_the_old_category_follows_the_section()
+    {
+        Export = new(Export.Origin) { FirstId = 7_300 };
+        var run = Export.Run;
+        await ImportAsync(Export.WordPress(Export.Post(1, "Sport", slug: "sport-" + run)));
+
+        using var renamed = await site.Operator.PatchAsJsonAsync(
+            $"/api/site/sections/sport-{run}",
+            new { name = "Docks " + run }
+        );
+        renamed.EnsureSuccessStatusCode();
+
+        await site.ExpectAsync($"301 /docks-{run}", $"/category/sport-{run}/");
+        Assert.Contains("/2012/05/", await site.WaitForTargetAsync($"/sport-{run}/"));
+    }
+
+    [Fact]
+    public async Task A_canonical_URL_moves_only_if_its_post_does()
+    {
+        const string Field = "_yoast_wpseo_canonical";
+        Export = new(Export.Origin) { FirstId = 7_400 };
+
+        await ImportAsync(
+            Export.WordPress(
+                Export.Post(1, "First", more: TestExport.Meta(Field, Export.Origin + "/elsewhere/")),
+                Export.Post(2, "Copy", more: TestExport.Meta(Field, Export.Origin + Export.GetPermalink(1)))
+            )
+        );
+
+        var ids = await site.ListArticlesAsync(Export, "published");
+        Assert.Matches(
+            $"canonical\" href=\"[^\"]*/articles/{ids["First"]}",
+            await site.GetArticlePageAsync(ids["Copy"])
+        );
+        Assert.Contains($"canonical\" href=\"{Export.Origin}/elsewhere/", await site.GetArticlePageAsync(ids["First"]));
+    }
+
     protected override async Task RespondAsync(HttpContext context)
     {
         var path = context.Request.Path.Value!;
+        if (path.EndsWith("gone.png", StringComparison.Ordinal))
+        {
+            context.Response.StatusCode = StatusCodes.Status404NotFound;
+            return;
+        }
         await context.Response.Body.WriteAsync(
             path.EndsWith(".pdf", StringComparison.Ordinal)
                 ? Encoding.ASCII.GetBytes("%PDF-1.4\n" + path)
