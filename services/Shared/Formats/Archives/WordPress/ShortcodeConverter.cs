@@ -124,11 +124,11 @@ internal sealed partial class ShortcodeConverter(MediaShortcodes media, WordPres
             var content = code.GetContent(html);
             if (content.Contains('[') || !Base64.IsValid(content))
                 continue;
-            var bytes = System.Convert.FromBase64String(content.ToString());
-            // Plain words may be valid Base64 too, but do not decode to printable ASCII.
-            if (bytes.AsSpan().ContainsAnyExceptInRange((byte)' ', (byte)'~'))
+            var encoded = Encoding.ASCII.GetString(System.Convert.FromBase64String(content.ToString()));
+            // Plain words may be valid Base64 too, but do not decode to percent-encoded text.
+            if (!encoded.All(sign => char.IsAsciiLetterOrDigit(sign) || "%-_.~!*'()".Contains(sign)))
                 continue;
-            written.Append(html, at, code.End - at).Append(Uri.UnescapeDataString(Encoding.ASCII.GetString(bytes)));
+            written.Append(html, at, code.End - at).Append(Uri.UnescapeDataString(encoded));
             at = code.End + content.Length;
         }
         return written.Append(html, at, html.Length - at).ToString();
