@@ -273,6 +273,12 @@ public sealed class WholeSiteTests(OneProcessSite site)
         var file = Export.WordPress(Export.Post(1, "Erased"), Export.Post(2, "Kept"));
         await ImportAsync(file);
         var article = (await site.ListArticlesAsync(Export, "published"))["Erased"];
+        using var killed = await site.Operator.PostAsJsonAsync(
+            $"/api/articles/{article}/kill",
+            new { reason = "Libel" }
+        );
+        killed.EnsureSuccessStatusCode();
+        await site.SettleAsync();
         using var erased = await site.Operator.PostAsync($"/api/articles/{article}/erase", null);
         erased.EnsureSuccessStatusCode();
         await site.SettleAsync();
