@@ -24,13 +24,21 @@ internal sealed class DraftSchedule(PageDrafts pages, IngestionClient api, Actor
         var read = await api.Articles.FindAsync(id);
         if (read.Value is not { State: not null } article)
             return read.Problem ?? new Problem(text["error.down"], StatusCodes.Status503ServiceUnavailable);
+        var stored = article.State is ArticleStates.Published or ArticleStates.Embargoed ? article.ReadArticle() : null;
+        var state = new ScheduleState(article.State, article.Version, null, EndTime: stored?.UnpublishAt);
         if (article.State == ArticleStates.Embargoed)
-            return new ScheduleState(article.State, article.Version, article.ReadArticle()!.Embargo);
+            return state with { Time = stored!.Embargo };
         var plans = draft.Origin?.PlanId is null ? Array.Empty<ListedPlan>() : await api.Articles.ListPlansAsync(id);
         return plans.Then<ScheduleState>(all =>
             all.FirstOrDefault(plan => plan.Id == draft.Origin!.PlanId) is var plan && plan?.Problem is null
-                ? new ScheduleState(article.State, article.Version, plan?.Time)
-                : new ScheduleState(article.State, article.Version, null, plan.Time)
+                ? state with
+                {
+                    Time = plan?.Time,
+                }
+                : state with
+                {
+                    StoppedTime = plan.Time,
+                }
         );
     }
 
@@ -44,42 +52,9 @@ internal sealed class DraftSchedule(PageDrafts pages, IngestionClient api, Actor
             return await SendAsync(draft, "planCancelled", () =>
                 api.Articles.CancelPlanAsync(draft.ArticleId!, draft.Origin!.PlanId!)
             );
-        return await HoldTranslationsAsync(draft.ArticleId!, state.Time.Value, null)
-            ?? await SendAsync(draft, "unscheduled", () =>
-                api.Articles.UnscheduleAsync(draft.ArticleId!, state.Version)
-            );
-    }
-
-    /// <summary>
-    /// Keeps the translations that wait for an article from overtaking it. Call it before the article moves.
-    /// </summary>
-    /// <param name="articleId">Id of the original.</param>
-    /// <param name="embargo">Its embargo so far. A translation with an earlier one was meant to be first.</param>
-    /// <param name="later">Its new embargo; null if it is unscheduled.</param>
-    public async Task<Problem?> HoldTranslationsAsync(string articleId, DateTimeOffset embargo, DateTimeOffset? later)
-    {
-        var listed = await api.Articles.ListAsync(new(SiteChecklist.MaxTranslations) { TranslationOf = articleId });
-        foreach (
-            var (id, version) in (listed.Value?.Articles ?? [])
-                .Where(one => one.State == ArticleStates.Embargoed)
-                .Select(one => (one.Id, one.Version))
-        )
-        {
-            var read = await api.Articles.FindAsync(id);
-            var problem =
-                read.Value?.ReadArticle()?.Embargo is not { } own || own < embargo || own >= later
-                    ? read.Problem
-                    : (
-                        await (
-                            later is null
-                                ? api.Articles.UnscheduleAsync(id, version)
-                                : api.Articles.ChangeAsync(id, new() { ["embargo"] = later }, version)
-                        )
-                    ).Problem;
-            if (problem is not null)
-                return problem;
-        }
-        return listed.Problem;
+        return await SendAsync(draft, "unscheduled", () =>
+            api.Articles.UnscheduleAsync(draft.ArticleId!, state.Version)
+        );
     }
 
     /// <summary>Takes a draft's article or page off the site, and the draft off the schedule.</summary>
@@ -132,11 +107,12 @@ internal sealed class DraftSchedule(PageDrafts pages, IngestionClient api, Actor
         return sent.Problem;
     }
 
-    /// <summary>The state and version of an article, and the time of its draft's running or stopped schedule.</summary>
+    /// <summary>An article's state, version and expiry, and the time of a running or stopped schedule.</summary>
     internal sealed record ScheduleState(
         string? State,
         int Version,
         DateTimeOffset? Time,
-        DateTimeOffset? StoppedTime = null
+        DateTimeOffset? StoppedTime = null,
+        DateTimeOffset? EndTime = null
     );
 }

@@ -39,6 +39,11 @@ internal abstract record ArticleCommand
 
     public sealed record LinkStory(string Story) : ArticleCommand;
 
+    /// <summary>The original of this translation is stopped or postponed.</summary>
+    /// <param name="From">Its embargo so far. A translation with an earlier one was meant to be first.</param>
+    /// <param name="Until">Its new embargo; null if it does not come out.</param>
+    public sealed record HoldTranslation(DateTimeOffset? From, DateTimeOffset? Until) : ArticleCommand;
+
     /// <summary>Another article was pinned at this place.</summary>
     public sealed record DisplacePin(int Place) : ArticleCommand;
 

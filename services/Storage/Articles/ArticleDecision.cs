@@ -125,6 +125,7 @@ internal static class ArticleDecision
                 null,
                 "Linked to near copies or translations of the same report"
             ),
+            HoldTranslation hold => TranslationHold.Apply(stored, hold),
             DisplacePin(var place) => ArticleOrders.DisplacePin(stored, place),
             ApplyDue => ArticleSchedule.ApplyDue(stored, now),
             _ => throw new ArgumentException($"{command.GetType().Name} needs a new article.", nameof(command)),

@@ -17,6 +17,9 @@ internal sealed partial class ArticleEditor(
     ILogger<ArticleEditor> logger
 )
 {
+    // Far more than a site has editions.
+    private const int MaxTranslations = 500;
+
     // Well below the time for which Ingestion waits for the response.
     private static readonly TimeSpan AnnounceTimeout = TimeSpan.FromSeconds(5);
 
@@ -92,6 +95,9 @@ internal sealed partial class ArticleEditor(
     {
         if (next.Article.Body != current?.Article.Body && (current is not null || next.Bands.Count == 0))
             next = next with { Bands = TextSignature.FromArticle(next.Article).GetBands() };
+        // First, so that a crash in between leaves no translation on its way out.
+        if (current is not null && TranslationHold.Create(current, next, time.Now()) is { } hold)
+            await HoldTranslationsAsync(next.Id, hold, cancellation);
         if (!await store.SaveAsync(next, current, cancellation))
             return null;
         foreach (var plan in current is null ? [] : ChangeEffects.FindStoppedPlans(current, next))
@@ -99,6 +105,25 @@ internal sealed partial class ArticleEditor(
         if (current is { IsKeptByDesk: true, StatusBeforeOrder: null } && next.StatusBeforeOrder is not null)
             Log.WithdrawnBySource(logger, next.Id);
         return next;
+    }
+
+    // Writes to the store itself, because articles may name each other as their originals. Readers have none of these
+    // translations, so their announcement can wait for the sweep.
+    private async Task HoldTranslationsAsync(string id, ArticleCommand hold, CancellationToken cancellation)
+    {
+        var key = FilterKey.ForTerms(["original:" + id])[0];
+        var newest = new ListPosition(DateTimeOffset.MaxValue, "", IsNewestFirst: true);
+        foreach (var listed in await store.FilterIndex.ListAsync(key, newest, MaxTranslations, cancellation))
+        {
+            var current = listed.Id == id ? null : listed;
+            while (
+                current?.Article.TranslationOf?.Id == id
+                && Decide(current, hold).Value is { } held
+                && !ReferenceEquals(held, current)
+                && !await store.SaveAsync(held, current, cancellation)
+            )
+                current = await store.FindAsync(listed.Id, cancellation);
+        }
     }
 
     // The change is stored, so its sender must not be told of a failure. The sweep repeats the announcement.

@@ -20,7 +20,6 @@ internal sealed class DraftPublisher(
     DraftOpener opener,
     PagePublisher pages,
     QuickFixes fixes,
-    DraftSchedule schedule,
     SiteChecklist siteChecklist,
     PublishMailer mailer,
     IngestionClient api,
@@ -64,17 +63,12 @@ internal sealed class DraftPublisher(
                 return new Problem(text["publish.error.dated"]);
             check.Patch["firstPublished"] = date;
         }
-        if (
-            check is { Current.State: ArticleStates.Embargoed, Time: { } embargo }
-            && time > embargo
-            && await schedule.HoldTranslationsAsync(check.Current.Id, embargo, time) is { } unheld
-        )
-            return unheld;
         var sent = await SendAsync(draft, check, order, time);
         var recorded = sent.Ok ? await RecordAsync(draft, check, sent.Value, time) : sent.Problem;
         if (order.Newsletter is not { } newsletter || recorded.Value is not { } report)
             return recorded;
-        var mailed = await mailer.SendAsync(newsletter, report.ArticleId!, report.Time);
+        var wasPublic = check.Current?.State == ArticleStates.Published;
+        var mailed = await mailer.SendAsync(newsletter, report.ArticleId!, report.Time, wasPublic);
         return report with { Notice = ChangeReport.JoinNotices([report.Notice, mailed]) };
     }
 

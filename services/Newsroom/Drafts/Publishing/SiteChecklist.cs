@@ -21,7 +21,7 @@ internal sealed class SiteChecklist(
     TimeProvider time
 )
 {
-    public const int MaxTranslations = 30;
+    private const int MaxTranslations = 30;
 
     public IEnumerable<ChecklistItem> Check(Draft draft)
     {

@@ -7,6 +7,7 @@ public sealed record QueuedArticle(string Headline, string? Standfirst, string? 
 {
     public Source? Source { get; init; }
     public DateTimeOffset? Embargo { get; init; }
+    public DateTimeOffset? UnpublishAt { get; init; }
 
     public ArticleKind? Kind { get; init; }
 
