@@ -98,6 +98,9 @@ public sealed record Draft : IDocument
     /// <summary>The facts on which its share link depends; null for a link of an earlier release.</summary>
     public ShareOrigin? ShareOrigin { get; init; }
 
+    /// <summary>Id of the article whose words it began with, as a translation or a duplicate; else null.</summary>
+    public string? GetSourceId() => OriginalId ?? CopiedArticleId;
+
     /// <summary>Path of its page in the editor.</summary>
     public string GetUrl() => $"/newsroom/drafts/{Id}";
 }

@@ -58,7 +58,7 @@ internal sealed class DraftWorkflow(
             article,
             cancellation,
             original.Value.IsPage,
-            original.Value.ArticleId ?? original.Value.CopiedArticleId
+            original.Value.ArticleId ?? original.Value.GetSourceId()
         );
     }
 
@@ -174,8 +174,13 @@ internal sealed class DraftWorkflow(
     private async Task<Result<ShareOrigin>> CreateShareOriginAsync(string id, CancellationToken cancellation)
     {
         var draft = await store.FindAsync(id, cancellation);
-        if (draft.Value?.ArticleId is not { } articleId)
-            return draft.Then<ShareOrigin>(_ => new ShareOrigin(actor.Id, time.Now(), 0, null));
+        if (!draft.Ok)
+            return draft.Problem;
+        if (draft.Value.ArticleId is not { } articleId)
+            return new ShareOrigin(actor.Id, time.Now(), 0, null)
+            {
+                WasSourceKilled = await ShareOrigin.IsSourceKilledAsync(draft.Value, api.Articles) == true,
+            };
         return (await api.Articles.FindAsync(articleId)).Then<ShareOrigin>(article => new ShareOrigin(
             actor.Id,
             time.Now(),

@@ -10,6 +10,22 @@ namespace Broadsheet.Newsroom.Drafts;
 /// <param name="State">One of <see cref="ArticleStates"/>; null if there was no article.</param>
 public sealed record ShareOrigin(string ActorId, DateTimeOffset Time, int Version, string? State)
 {
+    /// <summary>Whether the draft's source was killed before. A duplicate may be another story by now.</summary>
+    public bool WasSourceKilled { get; init; }
+
+    /// <summary>Whether the article that a draft began with is killed or erased; null if that is unknown.</summary>
+    internal static async Task<bool?> IsSourceKilledAsync(Draft draft, ArticlesClient articles)
+    {
+        if (draft.GetSourceId() is not { } id)
+            return false;
+        return await articles.FindAsync(id) switch
+        {
+            { Problem.Status: StatusCodes.Status404NotFound } => true,
+            { Value: { State: { } state } source } => state == ArticleStates.Killed || source.IsWithdrawnBySource,
+            _ => null,
+        };
+    }
+
     /// <summary>
     /// Whether the article has been published, changed in public or taken down since. The link's holders were shown one
     /// text, and not the next correction.

@@ -73,6 +73,25 @@ public sealed class TranslationTests(TranslationTests.BilingualSite fixture)
         Assert.Equal(404, (await draft.SendAsync("GET")).Status);
     }
 
+    [Fact]
+    public async Task A_kill_ends_the_share_links_of_a_translation_and_its_duplicate_and_an_erasure_deletes_both()
+    {
+        var draft = await TranslateAsync();
+        var copy = new TestDraft(site, (await draft.SendAsync("POST /copy"))["id"]!);
+        var (first, second) = (await ShareAsync(draft), await ShareAsync(copy));
+        await story.SendAsync("PATCH", new { headline = "Corrected" });
+        Assert.Equal((200, 200), (await GetStatusAsync(site, first), await GetStatusAsync(site, second)));
+
+        await story.SendAsync("POST /kill", new { reason = "Libel" });
+        Assert.Equal((404, 404), (await GetStatusAsync(site, first), await GetStatusAsync(site, second)));
+        Assert.Equal(200, await GetStatusAsync(site, await ShareAsync(copy)));
+
+        await story.SendAsync("POST /erase");
+        Assert.Equal((404, 404), ((await draft.SendAsync("GET")).Status, (await copy.SendAsync("GET")).Status));
+
+        static async Task<string> ShareAsync(TestDraft shared) => (await shared.SendAsync("POST /share"))["shareUrl"]!;
+    }
+
     [Theory]
     [InlineData(false, "scheduled")]
     [InlineData(true, "published")]
@@ -101,6 +120,42 @@ public sealed class TranslationTests(TranslationTests.BilingualSite fixture)
         await editor.PostJsonAsync($"/newsroom/api/drafts/{original.Id}/unschedule", new { });
         await site.SettleAsync();
         Assert.Equal("withdrawn", (await SendAsync(site, $"GET /api/articles/{id}"))["state"]);
+    }
+
+    [Theory]
+    [InlineData("POST /kill", "{}", 2, "withdrawn")]
+    [InlineData("POST /kill", "{}", 1, "withdrawn")]
+    [InlineData("PATCH", """{"status":"Withdrawn"}""", 2, "withdrawn")]
+    [InlineData("PATCH", """{"embargo":"2099-01-01T00:00:00Z"}""", 2, "embargoed")]
+    [InlineData("PATCH", """{"embargo":"2099-01-01T00:00:00Z"}""", 1, "published")]
+    [InlineData("PATCH", """{"headline":"Corrected"}""", 2, "published")]
+    [InlineData("PATCH", """{"embargo":null}""", 2, "published")]
+    public async Task A_translation_does_not_overtake_an_original_that_a_program_has_changed(
+        string request,
+        string body,
+        int hours,
+        string state
+    )
+    {
+        var (now, translation) = (site.Now, new TestStory(site));
+        await story.PostAsync(new { embargo = now.AddHours(2) });
+        var translationOf = new { id = story.Id, version = 1 };
+        await translation.PostAsync(
+            new
+            {
+                embargo = now.AddHours(hours),
+                language = "es",
+                translationOf,
+            }
+        );
+        await site.SettleAsync();
+
+        await story.SendAsync(request, body);
+        await site.SettleAsync();
+        await site.AdvancePastAsync(now.AddHours(2));
+
+        Assert.Equal(state, (await translation.ReadAsync())["state"]);
+        Assert.Equal(state == "published", await site.GetArticlePageAsync(translation.Id) is not null);
     }
 
     [Fact]

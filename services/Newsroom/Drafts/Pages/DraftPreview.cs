@@ -54,6 +54,12 @@ internal sealed class DraftPreview(
         }
         else if (isShared && !await HasMakerAccessAsync(draft.ShareOrigin, draft.SectionPath))
             return Expired();
+        else if (
+            isShared
+            && draft.ShareOrigin is { WasSourceKilled: false }
+            && await ShareOrigin.IsSourceKilledAsync(draft, articles) is not false and var isKilled
+        )
+            return isKilled is null ? PageResults.Error(Down()) : Expired();
         if (
             isShared
             && draft.PageId is { } pageId
