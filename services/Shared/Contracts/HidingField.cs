@@ -6,11 +6,17 @@ namespace Broadsheet.Contracts;
 public static class HidingField
 {
     /// <summary>Whether the sender of a field expects it to keep something from readers.</summary>
-    public static bool Matches(KeyValuePair<string, JsonElement> field) =>
-        field.Value.ValueKind is not (JsonValueKind.Null or JsonValueKind.False)
-        && (field.Key.ToLowerInvariant(), field.Value.ToString().ToLowerInvariant())
-            is
-                ("draft" or "isdraft" or "embargo", not ("" or "0" or "false"))
-                or
-                ("status", not ("" or "published" or "publish" or "public"));
+    public static bool Matches(KeyValuePair<string, JsonElement> field)
+    {
+        var value = field.Value.ToString().ToLowerInvariant();
+        var isUnset = value is "" or "false";
+        return field.Key.Replace("_", "", StringComparison.Ordinal).ToLowerInvariant() switch
+        {
+            "draft" or "isdraft" or "embargo" => !isUnset && value != "0",
+            "status" => !isUnset && value is not ("published" or "publish" or "public"),
+            "published" or "ispublished" => value == "false",
+            "visibility" => value is "private" or "hidden",
+            _ => false,
+        };
+    }
 }

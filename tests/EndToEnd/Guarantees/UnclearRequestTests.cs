@@ -18,6 +18,9 @@ public sealed class UnclearRequestTests(OneProcessSite site) : IClassFixture<One
     [InlineData("articles", """{"headline":"Secret","body":"<p>Not yet.</p>","draft":true}""")]
     [InlineData("articles", """{"headline":"Secret","body":"<p>Not yet.</p>","Draft":"yes"}""")]
     [InlineData("articles", """{"headline":"Secret","body":"<p>Not yet.</p>","isDraft":1}""")]
+    [InlineData("articles", """{"headline":"Secret","body":"<p>Not yet.</p>","is_draft":true}""")]
+    [InlineData("articles", """{"headline":"Secret","body":"<p>Not yet.</p>","published":false}""")]
+    [InlineData("pages", """{"title":"Secret","visibility":"private"}""")]
     public async Task An_unknown_field_that_asks_to_hide_something_is_rejected(string kind, string json) =>
         Assert.Equal(
             400,
@@ -28,6 +31,9 @@ public sealed class UnclearRequestTests(OneProcessSite site) : IClassFixture<One
     [InlineData("site/pages", """{"title":"One","draft":false}""", "draft")]
     [InlineData("site/pages", """{"title":"Two","status":"published"}""", "status")]
     [InlineData("site/pages", """{"Title":"Three","embargo":null}""", "embargo")]
+    [InlineData("site/pages", """{"title":"Open","visibility":"public"}""", "visibility")]
+    [InlineData("site/pages", """{"title":"Dated","published":"2020-01-01"}""", "published")]
+    [InlineData("site/pages", """{"title":"Undated","published":null}""", "published")]
     [InlineData("site/sections", """{"name":"Archive","hidden":true}""", "hidden")]
     [InlineData("site/redirects", """{"from":"/old","to":"/new","code":302}""", "code")]
     public async Task Any_other_unknown_field_is_accepted_and_named(string path, string json, string field)
@@ -90,6 +96,17 @@ public sealed class UnclearRequestTests(OneProcessSite site) : IClassFixture<One
                 )
             ).Status
         );
+
+    [Fact]
+    public async Task An_unknown_field_of_a_line_is_named_also_when_the_line_is_repeated()
+    {
+        var line = story.Create(new { standfrist = "Typo" }).ToJsonString();
+        for (var round = 0; round < 2; round++)
+        {
+            var reply = await story.SendAsync("POST /api/articles", line, type: "application/x-ndjson");
+            Assert.Contains("\"ignored\":[\"standfrist\"]", reply.Text);
+        }
+    }
 
     [Fact]
     public async Task A_misspelt_field_of_a_share_link_is_named()

@@ -23,9 +23,14 @@ internal sealed class ArticleLineBatch(
     private List<PendingLine> batch = [];
     private Task<IEnumerable<ArticleLineResult>> writing = Task.FromResult<IEnumerable<ArticleLineResult>>([]);
 
-    public async Task AddAsync(int line, PendingArticle article, CancellationToken cancellation)
+    public async Task AddAsync(
+        int line,
+        PendingArticle article,
+        IReadOnlyList<string>? ignored,
+        CancellationToken cancellation
+    )
     {
-        batch.Add(new PendingLine(line, article));
+        batch.Add(new PendingLine(line, article, ignored));
         if (batch.Count == Size)
             await StartWritingAsync(cancellation);
     }
@@ -59,13 +64,14 @@ internal sealed class ArticleLineBatch(
             cancellation
         );
         var (fresh, results) = (new Dictionary<string, PendingArticle>(), new List<ArticleLineResult>());
-        foreach (var ((number, incoming), receipts, report) in lines.Zip(known, reports))
+        foreach (var ((number, incoming, ignored), receipts, report) in lines.Zip(known, reports))
         {
             var id = incoming.Article.Id;
             var accepted = new ArticleLineResult(number, StatusCodes.Status202Accepted)
             {
                 Id = id,
                 Page = site.AddressOf($"/articles/{id}"),
+                Ignored = ignored,
             };
             if (report.Refusal is { } refusal)
                 results.Add(new(number, refusal.Status) { Id = id, Detail = refusal.Detail });
@@ -98,5 +104,5 @@ internal sealed class ArticleLineBatch(
         );
     }
 
-    private sealed record PendingLine(int Number, PendingArticle Incoming);
+    private sealed record PendingLine(int Number, PendingArticle Incoming, IReadOnlyList<string>? Ignored);
 }

@@ -89,25 +89,23 @@ internal static class ArticleLinesApi
                     answers.Add(Refuse(number, TooSlow));
                     break;
                 }
-                var article = line is null
-                    ? LineTooLong
-                    : ArticleRequest
-                        .Parse(line, site.Value.TimeZone)
-                        .Then(sent =>
-                            PendingArticleFactory.Create(
-                                sent,
-                                by,
-                                RequestActor.GetPolicy(request),
-                                site.Value,
-                                options.Value,
-                                time.Now()
-                            )
-                        );
+                var parsed = line is null ? LineTooLong : ArticleRequest.Parse(line, site.Value.TimeZone);
+                var article = parsed.Then(sent =>
+                    PendingArticleFactory.Create(
+                        sent,
+                        by,
+                        RequestActor.GetPolicy(request),
+                        site.Value,
+                        options.Value,
+                        time.Now()
+                    )
+                );
                 overruns += article.Problem is { IsOverBudget: true } ? 1 : 0;
                 if (article.Ok)
                     await batch.AddAsync(
                         number,
                         article.Value.LimitTo(RequestActor.GetSections(request)),
+                        ArticleStatement.FindIgnored(parsed.Value!),
                         cancellation
                     );
                 else

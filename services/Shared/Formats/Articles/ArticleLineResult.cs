@@ -25,4 +25,7 @@ public sealed record ArticleLineResult(int Line, int Status)
 
     /// <summary>Content that was removed or changed, one sentence each.</summary>
     public IReadOnlyList<string>? Changes { get; init; }
+
+    /// <summary>Fields of the line that an article does not have.</summary>
+    public IReadOnlyList<string>? Ignored { get; init; }
 }
