@@ -92,6 +92,8 @@ internal sealed class DeliverySender(IHttpClientFactory clients, IOptions<SiteOp
             using var again = new HttpRequestMessage(request.Method, request.RequestUri) { Content = request.Content };
             foreach (var (name, values) in request.Headers.NonValidated)
                 again.Headers.TryAddWithoutValidation(name, values);
+            // An HTTP/1.0 server has closed the pool's other connections too.
+            client = clients.CreateClient(FetcherRegistration.UnpooledClient);
             return await client.SendAsync(again, HttpCompletionOption.ResponseHeadersRead, cancellation);
         }
     }

@@ -10,12 +10,21 @@ namespace Broadsheet.Fetching;
 /// <summary>Registers <see cref="Fetcher"/> and its HTTP client.</summary>
 public static class FetcherRegistration
 {
+    /// <summary>Name of a client like the fetcher's that opens a new connection for each request.</summary>
+    public const string UnpooledClient = "UnpooledFetcher";
+
     public static void AddFetching(this WebApplicationBuilder builder)
     {
         builder.Services.TryAddSingleton(new SsrfGuardedConnector());
         builder.Services.AddSingleton<Fetcher>();
+        AddClient(builder, nameof(Fetcher), Timeout.InfiniteTimeSpan);
+        AddClient(builder, UnpooledClient, TimeSpan.Zero);
+    }
+
+    private static void AddClient(WebApplicationBuilder builder, string name, TimeSpan connectionLifetime)
+    {
         builder
-            .Services.AddHttpClient(nameof(Fetcher))
+            .Services.AddHttpClient(name)
             // They would log the path of each URL, which may be a secret.
             .RemoveAllLoggers()
             .ConfigureHttpClient(
@@ -46,6 +55,7 @@ public static class FetcherRegistration
                     ConnectTimeout = TimeSpan.FromSeconds(10),
                     MaxConnectionsPerServer = 2,
                     MaxResponseHeadersLength = Fetcher.MaxHeadersKiB,
+                    PooledConnectionLifetime = connectionLifetime,
                     UseCookies = false,
                     // A proxy would connect for us, without the check of the address.
                     UseProxy = false,

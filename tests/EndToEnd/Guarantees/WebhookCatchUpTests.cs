@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Microsoft.Data.Sqlite;
 using Xunit;
@@ -64,6 +65,38 @@ public sealed class WebhookCatchUpTests
             "could not be reached",
             (await ApiCall.SendAsync(site, $"GET /api/webhooks/{id}/messages")).Text
         );
+    }
+
+    [Fact]
+    public async Task A_receiver_that_takes_one_request_on_a_connection_gets_every_message_at_once()
+    {
+        await using var site = new OneProcessSite();
+        await site.InitializeAsync();
+        var (used, bothOpen) = (new ConcurrentDictionary<string, bool>(), new TaskCompletionSource());
+        await using var receiver = await LocalWebServer.StartAsync(async context =>
+        {
+            await context.Request.Body.CopyToAsync(Stream.Null);
+            if (!used.TryAdd(context.Connection.Id, true))
+                context.Abort();
+            // Two connections are then idle, so a repetition from the pool would fail too.
+            if (used.Count == 2)
+                bothOpen.TrySetResult();
+            await bothOpen.Task.WaitAsync(TestSite.DefaultTimeout);
+        });
+        string? id = null;
+        foreach (var path in new[] { "stays", "goes" })
+        {
+            var address = $"http://127.0.0.1:{receiver.Port}/{path}";
+            id = (await ApiCall.SendAsync(site, "POST /api/webhooks", new { address }))["id"];
+        }
+        await new TestStory(site).PostAsync();
+        await site.SettleAsync();
+        await ApiCall.SendAsync(site, $"DELETE /api/webhooks/{id}");
+
+        await new TestStory(site).PostAsync();
+        await site.SettleAsync();
+
+        Assert.Equal(3, used.Count);
     }
 
     // The effect of a lost event: the consumer succeeds, and nothing is queued.

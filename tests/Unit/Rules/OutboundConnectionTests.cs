@@ -40,7 +40,7 @@ public sealed partial class OutboundConnectionTests
             .SelectMany(file => ClientNamePattern().Matches(file.Text).Select(match => match.Groups["name"].Value))
             .Distinct()
             .ToList();
-        Assert.Equal(["nameof(Fetcher)"], taken);
+        Assert.Equal(["FetcherRegistration.UnpooledClient", "nameof(Fetcher)"], taken.Order());
     }
 
     [Fact]
