@@ -17,7 +17,7 @@ internal static class LibraryApi
 
     public static void AddLibrary(this WebApplicationBuilder builder, string service)
     {
-        builder.Services.AddDocuments(service, MediaEntry.Schema);
+        builder.Services.AddDocuments(service, MediaEntry.Schema, remove: RemoveRestoredAsync);
         builder.Services.AddDocuments(service, CatalogBackfill.Schema);
         builder.Services.AddSingleton<MediaCatalog>().AddSingleton<MediaLibrary>().AddSingleton<PictureUploader>();
         builder.Services.AddSingleton<PictureCataloguer>().AddJob<CatalogBackfill>();
@@ -163,5 +163,15 @@ internal static class LibraryApi
             return item.Problem.ToHttpResult();
         request.HttpContext.Response.Headers.ETag = EntityVersion.ToTag(item.Value.Version);
         return Results.Ok(item.Value);
+    }
+
+    // A deleted picture leaves no record in a backup but its missing entry. Files that the backup still has are
+    // restored after the removals, and one that an article of this site uses stays.
+    private static async Task RemoveRestoredAsync(IServiceProvider services, string id, CancellationToken cancellation)
+    {
+        var problem = await services.GetRequiredService<MediaClient>().DeleteUnusedAsync(id, cancellation);
+        if (problem is { Status: not StatusCodes.Status409Conflict })
+            throw new HttpRequestException(problem.Detail);
+        await services.GetRequiredService<MediaCatalog>().RemoveAsync(id, cancellation);
     }
 }

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Broadsheet.Tests.EndToEnd.Library;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Microsoft.AspNetCore.Http;
 using Xunit;
@@ -92,6 +93,33 @@ public sealed partial class ContinuedRestoreTests
         await copy.RunAsync(0, "restore", second, "--continue");
         Assert.Equal(articles, await copy.GetAsync("/api/backup/articles"));
         Assert.Contains("later backup", await copy.RunAsync(2, "restore", first, "--continue"));
+    }
+
+    [Fact]
+    public async Task A_deleted_picture_leaves_the_new_site_unless_an_article_there_has_it()
+    {
+        await using var origin = await StoreSite.StartAsync("sqlite");
+        await using var copy = await StoreSite.StartAsync("sqlite");
+        var folder = Path.Combine(origin.Site.Folder, "backup");
+        var (unused, used) = (await TestPicture.UploadAsync(origin.Site), await TestPicture.UploadAsync(origin.Site));
+        await origin.PublishAsync("ferry");
+        await origin.RunAsync(0, "backup", folder);
+        await copy.RunAsync(0, "restore", folder);
+        await new TestStory(copy.Site).PostAsync(new { pictures = new[] { new { mediaId = used.Id } } });
+        Assert.Equal(200, await GetStatusAsync(unused));
+
+        await Task.WhenAll(unused.SendAsync("DELETE"), used.SendAsync("DELETE"));
+        await origin.RunAsync(0, "backup", folder);
+        await copy.RunAsync(0, "restore", folder, "--continue");
+
+        Assert.Equal((404, 200), (await GetStatusAsync(unused), await GetStatusAsync(used)));
+
+        async Task<int> GetStatusAsync(TestPicture picture)
+        {
+            await copy.Site.SettleAsync();
+            using var response = await copy.Site.Reader.GetAsync($"/media/{picture.Id}/320.jpg");
+            return (int)response.StatusCode;
+        }
     }
 
     [Theory]

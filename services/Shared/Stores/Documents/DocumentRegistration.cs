@@ -15,11 +15,13 @@ public static class DocumentRegistration
     /// <param name="service">Name of the service.</param>
     /// <param name="schema">The collection.</param>
     /// <param name="restore">Writes a record of a backup, for a collection whose writes have side effects.</param>
+    /// <param name="remove">Likewise removes a record that a later backup lacks.</param>
     public static void AddDocuments<T>(
         this IServiceCollection services,
         string service,
         DocumentSchema<T> schema,
-        Func<IServiceProvider, T, CancellationToken, Task>? restore = null
+        Func<IServiceProvider, T, CancellationToken, Task>? restore = null,
+        Func<IServiceProvider, string, CancellationToken, Task>? remove = null
     )
         where T : class, IDocument
     {
@@ -43,10 +45,13 @@ public static class DocumentRegistration
                     ?? records.UpsertAsync(record.Id, Restore(record), cancellation)
             )
             {
-                Remove = schema.Merge is null ? records.RemoveAsync : null,
+                Remove = schema.Merge is null ? RemoveAsync : null,
                 IsPermanent = schema.IsPermanent,
                 Changes = schema.IsJournaled ? ReadChanges(records) : null,
             };
+
+            Task RemoveAsync(string id, CancellationToken cancellation) =>
+                remove?.Invoke(provider, id, cancellation) ?? records.RemoveAsync(id, cancellation);
         });
 
         static BackupChanges<T> ReadChanges(DocumentCollection<T> records) =>
