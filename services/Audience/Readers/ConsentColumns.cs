@@ -4,7 +4,15 @@ namespace Broadsheet.Audience.Readers;
 internal sealed class ConsentColumns(string[] header)
 {
     // Ghost has subscribed_to_emails and deleted_at, Substack email_disabled, Mailchimp UNSUB_TIME and CLEAN_TIME.
-    private static readonly string[] SayingYes = ["subscribedtoemails", "subscribed", "consent"];
+    private static readonly string[] SayingYes =
+    [
+        "subscribedtoemails",
+        "subscribed",
+        "consent",
+        "optin",
+        "optedin",
+        "acceptsemailmarketing",
+    ];
     private static readonly string[] SayingNo = ["emaildisabled", "unsubscribed", "optout", "optedout", "donotemail"];
     private static readonly string[] TimesOfLeaving = ["unsubtime", "cleantime", "deletedat", "unsubscribedat"];
     private static readonly string[] Statuses = ["status", "emailstatus", "emailmarketingstatus"];
@@ -35,7 +43,9 @@ internal sealed class ConsentColumns(string[] header)
         var answers = names.Select((name, at) => Interpret(name, values.ElementAtOrDefault(at) ?? "")).ToList();
         if (answers.Contains(false) || values.Exists(Left.Contains))
             return false;
-        unreadable = header.ElementAtOrDefault(answers.IndexOf(null));
+        // An unquoted comma moves the later cells out of their columns.
+        var isShifted = values.Skip(header.Length).Any(value => value.Length > 0);
+        unreadable = isShifted && Names is [var first, ..] ? first : header.ElementAtOrDefault(answers.IndexOf(null));
         return unreadable is null ? true : null;
     }
 

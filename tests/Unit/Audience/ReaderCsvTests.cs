@@ -15,6 +15,8 @@ public sealed class ReaderCsvTests
     [InlineData("referrer\temail\tstatus\nz@x.org\ta@x.org\tactive\nz@x.org\tb@x.org\tcleaned")]
     [InlineData("a@x.org,Cleaned the harbour,unsubscribed-2019\nb@x.org,B,Unsubscribed")]
     [InlineData("email,subscribed\nb@x.org,no\na@x.org,yes\nB@x.org,yes")]
+    [InlineData("Email,Opt-in,Paying\na@x.org,yes,no,,\nb@x.org,no,yes")]
+    [InlineData("Email,Accepts Email Marketing\na@x.org,yes\nb@x.org,no")]
     public void Opt_outs_are_read_from_each_kind_of_list(string text)
     {
         var list = ReaderCsv.Read(text).Value!;
@@ -34,6 +36,15 @@ public sealed class ReaderCsvTests
             line => Assert.StartsWith("Line 2: there is no", line),
             line => Assert.StartsWith("Line 3: the column “subscribed”", line)
         );
+    }
+
+    [Fact]
+    public void A_row_whose_consent_may_have_slipped_into_another_column_stays_out()
+    {
+        var list = ReaderCsv.Read("email,name,unsubscribed\na@x.org,Jo,,true").Value!;
+
+        Assert.Empty(list.Entries);
+        Assert.StartsWith("Line 2: the column “unsubscribed”", Assert.Single(list.Rejected));
     }
 
     [Theory]
