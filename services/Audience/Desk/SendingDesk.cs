@@ -44,6 +44,8 @@ internal sealed class SendingDesk(
             Language = site.Value.GetEditionLanguage(newsletter.Language),
             Articles = articleId,
         }.Activate(order.Due > time.Now() ? order.Due.Value.ToUniversalTime() : time.Now());
+        if (order.Embargo?.ToUniversalTime() is { } embargo && embargo > sending.Due)
+            sending = sending with { Due = embargo, Moved = embargo };
         Sending? ordered = null;
         await sendings.UpsertAsync(sending.Id, known => (ordered = Renew(known, sending)) ?? known, default);
         mail.Wake();
@@ -65,6 +67,7 @@ internal sealed class SendingDesk(
                 IsPush = isPush,
                 Language = site.Value.GetEditionLanguage(order.Language),
                 Articles = order.ArticleId,
+                FirstSent = sources.Where(source => source.IsPush == isPush).Min(source => source.Due),
             }.Activate(time.Now());
             if (
                 ReferenceEquals(
@@ -130,9 +133,13 @@ internal sealed class SendingDesk(
                 Reason = null,
                 Moved = time.Now(),
             },
-            (SendingAction.Resume, SendingState.Paused) => sending.Activate(
-                sending.Due > time.Now() ? sending.Due : time.Now()
-            ),
+            (SendingAction.Resume, SendingState.Paused) when sending.Due > time.Now() => sending.Activate(
+                sending.Due
+            ) with
+            {
+                NotBefore = sending.NotBefore,
+            },
+            (SendingAction.Resume, SendingState.Paused) => sending.Activate(time.Now()),
             (SendingAction.RepeatUnknown, SendingState.Done) when sending is { IsPurged: false, IsPush: false } =>
                 sending.Activate(time.Now()),
             _ => null,

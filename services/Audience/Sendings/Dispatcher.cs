@@ -100,7 +100,8 @@ internal sealed partial class Dispatcher<TChannel>(
             return now => Obstruct(now, batch);
         var articles = string.Join(' ', sending.ListArticleIds().Union(message.ArticleIds));
         var total = await channel.CountAsync(sending, stopping);
-        return now => Advance(now) with { IsBegun = true, Articles = articles, Total = total };
+        var due = new[] { sending.Due, time.Now() }.Min();
+        return now => Advance(now) with { IsBegun = true, Due = due, Articles = articles, Total = total };
     }
 
     private async Task<Func<Sending, Sending>> RetryAsync(
@@ -155,6 +156,10 @@ internal sealed partial class Dispatcher<TChannel>(
         batch.Obstacle switch
         {
             null => sending,
+            _ when !sending.IsBegun && sending.Due > time.Now() => sending with
+            {
+                NotBefore = time.Now().AddSeconds(10),
+            },
             SendingObstacle.RelayRejects => sending.Halt(SendingObstacle.RelayRejects, batch.Reason),
             SendingObstacle.NoStories when sending.IsBegun => sending.Halt(SendingObstacle.NoStories),
             var passing => sending with

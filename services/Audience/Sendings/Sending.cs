@@ -43,7 +43,10 @@ internal sealed record Sending : IDocument
 
     public DateTimeOffset Due { get; init; }
 
-    /// <summary>Time of its next step.</summary>
+    /// <summary>For a correction, the time of the first sending that had its story.</summary>
+    public DateTimeOffset? FirstSent { get; init; }
+
+    /// <summary>Time of its next step. It is before <see cref="Due"/> while an embargo may end early.</summary>
     public DateTimeOffset NotBefore { get; init; }
 
     /// <summary>Time of its last progress, or of the last order of a person.</summary>

@@ -161,7 +161,10 @@ internal sealed class SendingBatch(
             return null;
         }
         string[] newsletters = sending.Newsletter is { } id ? [id] : [];
-        var order = new MessageOrder(sending.Kind, sending.Language, newsletters, articleIds, channel.TokenPlaceholder);
+        var order = new MessageOrder(sending.Kind, sending.Language, newsletters, articleIds, channel.TokenPlaceholder)
+        {
+            FirstSent = sending.FirstSent,
+        };
         var message = await rendering.RenderMessageAsync(order, CancellationToken.None);
         if (message.Problem is { Status: not StatusCodes.Status404NotFound })
             Stop(SendingObstacle.RenderingDown);

@@ -27,10 +27,13 @@ internal sealed class PublishMailer(
                 ?? (site.Value.FindNewsletter(newsletter) is null ? new(text["newsletters.unknown"]) : null);
 
     /// <summary>Orders the mail, and returns a sentence about the outcome. The article is out either way.</summary>
-    public async Task<string> SendAsync(string newsletter, string articleId, DateTimeOffset? time)
+    public async Task<string> SendAsync(string newsletter, string articleId, DateTimeOffset? time, bool wasPublic)
     {
         var name = site.Value.FindNewsletter(newsletter)?.Name ?? newsletter;
-        var ordered = await audience.SendAsync(new(newsletter, articleId, time));
+        // The time of a public article is that of a change, which reaches its page a moment later.
+        var ordered = await audience.SendAsync(
+            wasPublic ? new(newsletter, articleId, time?.AddMinutes(1)) : new(newsletter, articleId) { Embargo = time }
+        );
         if (!ordered.Ok)
             return text["newsletters.notOrdered", ordered.Problem.Detail];
         await audit.RecordAsync(actor, "sending.ordered", name, $"/newsroom/articles/{articleId}");

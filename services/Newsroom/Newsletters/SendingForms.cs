@@ -83,8 +83,8 @@ internal sealed class SendingForms(
             return await ShowAsync(articleId, form, new(text["newsletters.notPublic"], StatusCodes.Status409Conflict));
         if (typedTime != "" && !(time > clock.GetUtcNow()))
             return await ShowAsync(articleId, form, new(text["publish.error.time"]));
-        var due = new[] { time, found.Value.ReadArticle()!.Embargo }.Max();
-        var sent = await audience.SendAsync(order with { ArticleId = found.Value.Id, Due = due });
+        var embargo = found.Value.ReadArticle()!.Embargo;
+        var sent = await audience.SendAsync(order with { ArticleId = found.Value.Id, Due = time, Embargo = embargo });
         if (!sent.Ok)
             return await ShowAsync(articleId, form, sent.Problem);
         var name = site.Value.FindNewsletter(order.Newsletter)?.Name;

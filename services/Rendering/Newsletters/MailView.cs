@@ -28,6 +28,8 @@ internal sealed class MailView(SiteOptions site, Edition edition, MessageOrder o
 
     private string? Newsletter => order is { Kind: not MessageKind.Confirmation, Newsletters: [var id] } ? id : null;
 
+    private string? FirstSent => order.FirstSent is { } time ? Strings.FormatDayAndTime(time) : null;
+
     /// <summary>Adds both parts of a mail to a message. A notification needs none.</summary>
     public RenderedMessage Complete(RenderedMessage message, SafeHtml content)
     {
@@ -80,8 +82,8 @@ internal sealed class MailView(SiteOptions site, Edition edition, MessageOrder o
             $"""
             <table role="presentation" width="100%" cellpadding="0" cellspacing="0" style="margin:0 0 24px"
             {PageLayout.LangAttributes(story.Language)}><tr><td valign="top">{above}
-            <h{level} style="font-size:{size}px;line-height:1.25;margin:0 0 6px"><a href="{url}" class="ink"
-             style="color:#1a1a1c;text-decoration:none">{story.Headline}</a></h{level}>
+            <h{level} style="font-size:{size}px;line-height:1.25;margin:0 0 6px"><a href="{url}" class="link"
+             style="color:{accent};text-decoration:none">{story.Headline}</a></h{level}>
             <p style="font-size:16px;margin:0">{BodyView.Truncate(story.Standfirst ?? "", 300)}</p>
             </td>{beside}</tr></table>
 
@@ -90,10 +92,10 @@ internal sealed class MailView(SiteOptions site, Edition edition, MessageOrder o
     }
 
     // The time tells a reader which story is meant where its words must not.
-    public SafeHtml Correct(RenderedMessage message, DateTimeOffset published) =>
+    public SafeHtml Correct(RenderedMessage message) =>
         SafeHtml.Format(
             $"""
-            {Whisper(SafeHtml.Format($"{Strings.MailCorrection} {Strings.FormatDayAndTime(published)}"))}
+            {Whisper(SafeHtml.Format($"{Strings.MailCorrection} {FirstSent}"))}
             <h1 dir="auto" style="font-size:24px;line-height:1.25">{message.Subject}</h1>
             <p dir="auto">{message.Summary}</p>
             {RenderButton(message.Url, Strings.ReadOnline)}
@@ -181,7 +183,7 @@ internal sealed class MailView(SiteOptions site, Edition edition, MessageOrder o
             td{overflow-wrap:break-word}
             .data{border-collapse:collapse;font-size:15px} .data tr{border-bottom:1px solid #8a8a90;text-align:start}
             @media (prefers-color-scheme:dark){
-            body,.page{background:{{dark}}!important} .page,.ink{color:#ecebe6!important}
+            body,.page{background:{{dark}}!important} .page{color:#ecebe6!important}
             .quiet{color:#a6a8ae!important}
             .link{color:{{darkAccent}}!important} .button{background:{{darkAccent}}!important;color:{{dark}}!important}
             }</style></head>

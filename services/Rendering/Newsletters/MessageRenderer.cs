@@ -43,9 +43,10 @@ internal sealed class MessageRenderer(
 
     /// <summary>Those of some articles that readers get, in their order.</summary>
     public async Task<List<Article>> FindPublicAsync(IEnumerable<string> ids, CancellationToken cancellation) =>
-        ids.Distinct().ToList() is [_, ..] wanted
-            ? [.. (await model.FindAsync(wanted, cancellation)).Where(found => found.Status == ArticleStatus.Published)]
-            : [];
+        (await FindAsync(ids, cancellation)).FindAll(found => found.Status == ArticleStatus.Published);
+
+    private async Task<List<Article>> FindAsync(IEnumerable<string> ids, CancellationToken cancellation) =>
+        ids.Distinct().ToList() is [_, ..] wanted ? [.. await model.FindAsync(wanted, cancellation)] : [];
 
     private static bool Fits(RenderedMessage message) =>
         Encoding.UTF8.GetByteCount(message.Html) + Encoding.UTF8.GetByteCount(message.Text) <= MaxBytes;
@@ -95,7 +96,7 @@ internal sealed class MessageRenderer(
                 Subject = $"{NotesView.GetName(note!.Kind, strings)}: {article.Headline}",
                 Summary = note.Text,
             };
-        return view.Complete(message, view.Correct(message, article.FirstPublished));
+        return view.Complete(message, view.Correct(message));
     }
 
     // Rights that allow feeds only a summary allow a mail no more. A live blog would be outdated when it is read.
@@ -109,7 +110,7 @@ internal sealed class MessageRenderer(
         if (article.Kind == ArticleKind.Live || syndication.Value.IsSummaryOnly(article.Source.Name))
             return null;
         var links = new StoryLinks(FeedBodyWriter.WriteText(site.Value, article), site.Value);
-        var (body, cards) = links.Resolve(await FindPublicAsync(links.ListIds(), cancellation), story =>
+        var (body, cards) = links.Resolve(await FindAsync(links.ListIds(), cancellation), story =>
             view.RenderCard(story, isLead: false)
         );
         return view.Complete(

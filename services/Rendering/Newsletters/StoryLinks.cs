@@ -28,14 +28,23 @@ internal sealed partial class StoryLinks(string body, SiteOptions site)
             if (FindId(link) is not { } id)
                 return link.Value;
             var (block, words) = (link.Groups["block"].Value, link.Groups["words"].Value);
-            if (stories.Find(story => story.Id == id) is not { } linked)
-                return block.Length > 0 || words.Contains(id, StringComparison.Ordinal) ? "" : words;
+            var linked = stories.Find(story => story.Id == id);
+            if (linked is not { Status: ArticleStatus.Published })
+                return block.Length > 0 || words.Contains(id, StringComparison.Ordinal)
+                    ? ""
+                    : HideHeadline(words, linked);
             if (block != "p" || cards.Count == MessageOrder.MaxStories)
                 return link.Value;
             cards.Add(id);
             return renderCard(linked).ToString();
         }
     }
+
+    private static string HideHeadline(string words, Article? withdrawn) =>
+        withdrawn?.Headline is { Length: > 0 } headline
+        && MailBody.ToText(SafeHtml.FromTrusted(words)).Contains(headline, StringComparison.OrdinalIgnoreCase)
+            ? "…"
+            : words;
 
     [GeneratedRegex(
         $@"<(?<block>p|li|h[2-4])>{Wrapping}{Anchor}{Wrapping}</\k<block>>|{Anchor}|{BareUrl}",

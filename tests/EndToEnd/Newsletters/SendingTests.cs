@@ -258,22 +258,19 @@ public sealed class SendingTests(MailSite site) : MailTestBase(site)
     }
 
     [Fact]
-    public async Task A_scheduled_article_is_mailed_when_it_comes_out_and_not_before_a_later_embargo()
+    public async Task A_link_within_a_sentence_loses_the_headline_of_a_killed_story_and_keeps_other_words()
     {
         await Letter.AddReadersAsync(1);
-        var (draft, time) = (await Letter.Desk.CreateDraftAsync("Budget"), Site.Now.AddHours(1));
+        var killed = await Letter.PublishAsync(new { headline = "Mayor & clerk arrested" });
+        await killed.SendAsync("POST /kill");
+        await Site.SettleAsync();
+        var link = $"<a href='{Site.Address}articles/{killed.Id}'>";
 
-        var report = await Letter.Desk.PostJsonAsync(
-            $"/newsroom/api/drafts/{draft}/publish",
-            new { time, newsletter = Letter.Id }
+        await Letter.SendAsync(
+            new { body = $"<p>See {link}<em>mayor</em> &amp; clerk arrested</a> and {link}the mayor</a>.</p>" }
         );
-        await ApiCall.SendAsync(Site, $"PATCH /api/articles/{report["articleId"]}", new { embargo = time.AddHours(1) });
-        await Site.AdvancePastAsync(time.AddMinutes(30));
-        Assert.Empty(Mails);
 
-        await Site.AdvancePastAsync(time.AddHours(1));
-        await Site.AdvanceAsync(TimeSpan.FromSeconds(15));
-        Assert.Equal("Budget", Assert.Single(Mails).Subject);
+        Assert.Contains("See … and the mayor.", Assert.Single(Mails).TextBody);
     }
 
     [Fact]

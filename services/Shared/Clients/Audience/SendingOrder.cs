@@ -6,6 +6,9 @@ namespace Broadsheet.Clients.Audience;
 /// <param name="Due">Time to send at; null for now.</param>
 public sealed record SendingOrder(string Newsletter, string? ArticleId, DateTimeOffset? Due = null)
 {
+    /// <summary>The article's embargo, if it has one. The mail follows when the article is released earlier.</summary>
+    public DateTimeOffset? Embargo { get; init; }
+
     /// <summary>The address that gets a test.</summary>
     public string? TestTo { get; init; }
 }

@@ -19,4 +19,7 @@ public sealed record MessageOrder(
 
     /// <summary>The most stories of a digest.</summary>
     public const int MaxStories = 20;
+
+    /// <summary>For a correction, the time at which its story was first sent.</summary>
+    public DateTimeOffset? FirstSent { get; init; }
 }

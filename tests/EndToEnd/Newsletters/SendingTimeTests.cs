@@ -1,0 +1,106 @@
+using System.Globalization;
+using Broadsheet.Tests.EndToEnd.Desk;
+using Broadsheet.Tests.EndToEnd.Guarantees;
+using Broadsheet.Tests.EndToEnd.Shapes;
+using Xunit;
+
+namespace Broadsheet.Tests.EndToEnd.Newsletters;
+
+/// <summary>A mail follows the time of its story.</summary>
+public sealed class SendingTimeTests(MailSite site) : MailTestBase(site)
+{
+    [Fact]
+    public async Task A_scheduled_article_is_mailed_when_it_comes_out_and_not_before_a_later_embargo()
+    {
+        await Letter.AddReadersAsync(1);
+        var (draft, time) = (await Letter.Desk.CreateDraftAsync("Budget"), Site.Now.AddHours(1));
+
+        var report = await Letter.Desk.PostJsonAsync(
+            $"/newsroom/api/drafts/{draft}/publish",
+            new { time, newsletter = Letter.Id }
+        );
+        await ApiCall.SendAsync(Site, $"PATCH /api/articles/{report["articleId"]}", new { embargo = time.AddHours(1) });
+        await Site.AdvancePastAsync(time.AddMinutes(30));
+        Assert.Empty(Mails);
+
+        await Site.AdvancePastAsync(time.AddHours(1));
+        await Site.AdvanceAsync(TimeSpan.FromSeconds(15));
+        Assert.Equal("Budget", Assert.Single(Mails).Subject);
+    }
+
+    [Fact]
+    public async Task An_article_that_is_released_early_is_mailed_then()
+    {
+        await Letter.AddReadersAsync(1);
+        var report = await Letter.Desk.PostJsonAsync(
+            $"/newsroom/api/drafts/{await Letter.Desk.CreateDraftAsync("Verdict")}/publish",
+            new { time = Site.Now.AddDays(2), newsletter = Letter.Id }
+        );
+        await Site.AdvanceAsync(TimeSpan.FromHours(7));
+        Assert.Contains("Scheduled", await Letter.ReadRowAsync((string)report["articleId"]!));
+
+        await ReleaseAsync((string)report["articleId"]!);
+
+        Assert.Equal("Verdict", Assert.Single(Mails).Subject);
+    }
+
+    [Fact]
+    public async Task An_early_release_keeps_the_time_that_the_editor_gave_the_mail()
+    {
+        await Letter.AddReadersAsync(1);
+        var (story, time) = (await Letter.PublishAsync(new { embargo = Site.Now.AddDays(2) }), Site.Now.AddHours(1));
+        await Letter.OrderAsync(story, ("time", time.ToString("s", CultureInfo.InvariantCulture)));
+        await Letter.ActAsync(story, "Pause");
+        await Letter.ActAsync(story, "Resume");
+
+        await ReleaseAsync(story.Id);
+        Assert.Empty(Mails);
+
+        await Site.AdvancePastAsync(time.AddSeconds(15));
+        Assert.Single(Mails);
+    }
+
+    [Fact]
+    public async Task The_mail_of_a_scheduled_change_waits_although_its_article_is_public()
+    {
+        await Letter.AddReadersAsync(1);
+        var draft = await TestDraft.CreateAsync(Site, new { articleId = (await Letter.PublishAsync()).Id });
+        await draft.EditAsync("headline", "Final score");
+        var time = Site.Now.AddHours(1);
+
+        await Letter.Desk.PostJsonAsync(
+            $"/newsroom/api/drafts/{draft.Id}/publish",
+            new { time, newsletter = Letter.Id }
+        );
+        await Site.AdvanceAsync(TimeSpan.FromMinutes(5));
+        Assert.Empty(Mails);
+
+        await Site.AdvancePastAsync(time);
+        Assert.Empty(Mails);
+        await Site.AdvanceAsync(TimeSpan.FromMinutes(2));
+        Assert.Equal("Final score", Assert.Single(Mails).Subject);
+    }
+
+    [Fact]
+    public async Task A_withdrawal_names_the_time_of_the_mail_that_had_the_story()
+    {
+        await Letter.AddReadersAsync(1);
+        var (story, time) = (await Letter.PublishAsync(), Site.Now.AddMinutes(10));
+        await Letter.OrderAsync(story, ("time", time.ToString("s", CultureInfo.InvariantCulture)));
+        await Site.AdvanceAsync(TimeSpan.FromHours(1));
+        await story.SendAsync("POST /kill");
+        await Site.SettleAsync();
+
+        await Letter.Desk.SubmitAsync($"/newsroom/articles/{story.Id}/send-correction");
+        await Site.SettleAsync();
+
+        Assert.Contains(time.ToString(", HH:mm", CultureInfo.InvariantCulture), Mails[1].TextBody);
+    }
+
+    private async Task ReleaseAsync(string articleId)
+    {
+        await ApiCall.SendAsync(Site, $"PATCH /api/articles/{articleId}", new { embargo = (string?)null });
+        await Site.SettleAsync();
+        await Site.AdvanceAsync(TimeSpan.FromSeconds(15));
+    }
+}
