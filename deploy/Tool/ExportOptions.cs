@@ -64,9 +64,10 @@ internal sealed class ExportOptions
             File.Exists(given) ? File.ReadAllText(given)
             : given.Contains('{', StringComparison.Ordinal) ? given
             : throw new CommandException($"--routes: there is no file {given}.");
-        return RoutesParameter.Create(text) is var routes && routes.Ok
-            ? routes.Value
-            : throw new CommandException("--" + routes.Problem!.Detail);
+        var routes = RoutesParameter.Create(text);
+        if (!routes.Ok)
+            throw new CommandException("--" + routes.Problem.Detail);
+        return routes.Value.Length > 0 ? routes.Value : throw new CommandException($"--routes: {given} has no routes.");
     }
 
     internal sealed record Choices(

@@ -49,6 +49,19 @@ public sealed class ExportFileTests(ExportFileTests.SmallSite fixture) : IClassF
     }
 
     [Fact]
+    public async Task The_command_rejects_a_routes_file_without_routes()
+    {
+        var folder = TestEnvironment.CreateFolder("ghost");
+        var file = Write($"{folder}/ghost.json", export.Ghost(("open", "public")));
+        await File.WriteAllTextAsync($"{folder}/routes.yaml", "# Nothing yet\n");
+
+        var (code, output) = await CommandLine.RunAsync(site, "import", file, "--routes", $"{folder}/routes.yaml");
+
+        Assert.NotEqual(0, code);
+        Assert.Contains("routes.yaml has no routes", output);
+    }
+
+    [Fact]
     public async Task The_command_lists_the_losses_of_a_dry_run_and_then_imports_with_a_media_folder()
     {
         var folder = TestEnvironment.CreateFolder("ghost");
