@@ -215,6 +215,23 @@ public sealed class WholeSiteTests(OneProcessSite site)
     }
 
     [Fact]
+    public async Task A_second_import_gives_the_file_of_a_scheduled_post_its_old_URL_once_the_post_is_out()
+    {
+        Export = new(Export.Origin) { FirstId = 7_500 };
+        var (paper, time) = (Export.GetUploadPath("budget.pdf"), site.Now.AddMinutes(10));
+        var file = Export.WordPress(
+            Export.Post(1, "Budget", $"<a href='{paper}'>The budget</a>", "future", time: time.UtcDateTime)
+        );
+        await ImportAsync(file);
+        await site.ExpectAsync("404", paper);
+
+        await site.AdvancePastAsync(time);
+        await ImportAsync(file);
+
+        Assert.StartsWith("/media/", await site.WaitForTargetAsync(paper));
+    }
+
+    [Fact]
     public async Task A_post_that_has_only_a_missing_picture_waits_in_review()
     {
         var gone = $"<img src='{Export.GetUploadPath("gone.png")}'>";
