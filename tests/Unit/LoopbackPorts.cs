@@ -19,7 +19,8 @@ internal static class LoopbackPorts
         for (var attempt = 1; ; attempt++)
             try
             {
-                var first = Bind(0);
+                // In the system's own range, closed connections can occupy every second port for a minute.
+                var first = Bind(count == 1 ? 0 : Random.Shared.Next(10_000, 32_000));
                 for (var offset = 1; offset < count; offset++)
                     Bind(first + offset);
                 return first;
