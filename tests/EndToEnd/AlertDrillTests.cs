@@ -38,7 +38,7 @@ public sealed class AlertDrillTests(ITestOutputHelper output)
             await using var alertmanager = await AlertmanagerServer.StartAsync();
             await using var prometheus = await PrometheusServer.StartAsync(site.MetricsAddresses, alertmanager.Address);
             await using var load = SteadyLoad.Start(site, ["/"], PagesPerSecond, ArticlesPerSecond);
-            await RunDrillAsync(site, disk, alertmanager);
+            await RunDrillAsync(site, disk, prometheus, alertmanager);
             output.WriteLine(load.Summary);
             await load.FinishAsync();
         }
@@ -49,7 +49,12 @@ public sealed class AlertDrillTests(ITestOutputHelper output)
         }
     }
 
-    private async Task RunDrillAsync(DistributedSite site, SmallDisk disk, AlertmanagerServer alertmanager)
+    private async Task RunDrillAsync(
+        DistributedSite site,
+        SmallDisk disk,
+        PrometheusServer prometheus,
+        AlertmanagerServer alertmanager
+    )
     {
         var isGone = false;
         await using var publisher = await LocalWebServer.StartAsync(context =>
@@ -88,6 +93,10 @@ public sealed class AlertDrillTests(ITestOutputHelper output)
             await RunWithoutAsync(service, new("tickets", "ServiceDown", service));
         await RunWithoutAsync("gateway", new("pager", "GatewayDown", ""));
         await RunWithoutAsync("rabbitmq", new("tickets", "BrokerUnreachable", ""));
+        // Without broker and database at once, pages do fail after two minutes.
+        await site.ExpectAsync("every process on the broker again", () =>
+            prometheus.HasDataAsync("min(broadsheet_bus_connected) == 1")
+        );
         await RunWithoutAsync("mongodb", new("tickets", "DatabaseUnreachable", ""));
 
         Task RunWithoutAsync(string name, AlertmanagerServer.Notification expected) =>
