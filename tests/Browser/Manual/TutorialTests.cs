@@ -109,6 +109,7 @@ public sealed class TutorialTests
         await Expect(page.Locator("#front-status")).ToContainTextAsync("Articles found");
         await page.GetByRole(AriaRole.Button, new() { Name = $"{ReadLabel("Add")} “Old bridge" }).ClickAsync();
         await Expect(page.Locator("#front-status")).ToContainTextAsync("is now in place 1");
+        await Expect(page.Locator(".fronts-row:not(.is-placed):visible")).ToHaveCountAsync(0);
         await browser.SaveForManualAsync(page, "tutorial-front");
         await ChooseAsync("Launch now");
         await Expect(page.Locator("#front-status")).ToContainTextAsync("The front is launched");

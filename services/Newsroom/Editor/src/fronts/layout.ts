@@ -54,6 +54,8 @@ export function placeRows(): void {
     if (!row.ariaHidden) row.tabIndex = -1;
     placed.set(row, card);
   }
+  // An automatic story for which the layout has no card holds no place.
+  for (const row of rows) row.hidden = row.matches('.automatic[data-article]') && !placed.has(row);
 
   const width = list.clientWidth;
   const scale = width < leastScaledWidth ? 1 : Math.min(1, width / desktopWidth);
