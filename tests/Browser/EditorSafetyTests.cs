@@ -46,6 +46,30 @@ public sealed class EditorSafetyTests(BrowserFixture browser) : IClassFixture<Br
     }
 
     [Fact]
+    public async Task An_open_editor_shows_the_expiry_and_notices_that_a_colleague_has_unpublished()
+    {
+        var article = new
+        {
+            headline = "Notice",
+            body = "<p>Until May</p>",
+            unpublishAt = "2099-05-17T06:00",
+        };
+        await using var editor = await TextEditorPage.OpenAsync(browser, article, touch: true);
+        page = editor.Page;
+        var path = page.Url.Replace("/drafts", "/api/drafts");
+        var id = (await editor.Tab.Person.PostJsonAsync(path + "/publish", new { }))["articleId"];
+        await page.ReloadAsync();
+        await Expect(page.Locator("#schedule")).ToContainTextAsync("leaves the site on 17 May 2099");
+        await editor.Tab.CheckAsync("expiry");
+
+        await new TestStory(browser.Site).SendAsync($"PATCH /api/articles/{id}", new { status = "Withdrawn" });
+        await page.EvaluateAsync("dispatchEvent(new Event('focus'))");
+
+        await Expect(page.Locator("#state")).ToHaveTextAsync("Unpublished");
+        await Expect(page.Locator("#schedule")).ToBeEmptyAsync();
+    }
+
+    [Fact]
     public async Task Publishing_waits_for_a_replaced_picture_which_loses_the_former_credit_and_shows_when_unpublished()
     {
         var old = await TestPicture.UploadAsync(browser.Site);

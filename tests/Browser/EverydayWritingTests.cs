@@ -12,6 +12,9 @@ public sealed class EverydayWritingTests(BrowserFixture browser) : IClassFixture
     private const string Lines =
         "The council has put off its vote on the harbour wall until the spring.\n"
         + "The engineers want to see how the old one stands up to a hard winter.";
+    private const string Results =
+        "Harbour Rovers 2 (Lind 14, Velde 78), Brannick Town 1 (Oster 55 pen)\n"
+        + "Lowmere Athletic 0, Selm Wanderers 3 (Halder 8, Halder 41, Quay 90)";
 
     private const string WordNotes = """
         <p class=MsoNormal>Fares rise.<a style='mso-footnote-id:ftn1' href="#_ftn1" name="_ftnref1" title=""><span
@@ -36,6 +39,7 @@ public sealed class EverydayWritingTests(BrowserFixture browser) : IClassFixture
             ("", "#1 on the list: 2 * 3 * 4 [sic] (really)", "<p>#1 on the list: 2 * 3 * 4 [sic] (really)</p>"),
             ("", Wrapped, $"<p>{Wrapped.Replace('\n', ' ')}</p>"),
             ("", Lines, $"<p>{Lines.Replace("\n", "</p><p>")}</p>"),
+            ("", Results, $"<p>{Results.Replace("\n", "</p><p>")}</p>"),
             ("", "Roses are red\nviolets are blue", "<p>Roses are red</p><p>violets are blue</p>"),
             (
                 "",
@@ -53,6 +57,16 @@ public sealed class EverydayWritingTests(BrowserFixture browser) : IClassFixture
                 "<table><tr><td>Mill</td><td>9</td></tr><tr><td>Quay</td><td>12</td></tr></table>",
                 "",
                 "<table><tbody><tr><td>Mill</td>"
+            ),
+            (
+                "<table><tr><td>Ward<td>2025<td>2026<tr><td>Quay<td>12<td>9</table>",
+                "",
+                "<thead><tr><th>Ward</th><th>2025</th>"
+            ),
+            (
+                "<table><tr><td>Lind<td>1987<td>2004<tr><td>Velde<td>2004<td>2012</table>",
+                "",
+                "<table><tbody><tr><td>Lind</td>"
             ),
             (WordNotes, "Fares rise.[1]", "\">1</a></sup></p><hr><ol><li>"),
         ];
@@ -81,6 +95,16 @@ public sealed class EverydayWritingTests(BrowserFixture browser) : IClassFixture
             "^<p>The council.*winter.</p><p>Before</p>.*<img src=\"[^\"]*/media/[0-9a-f]{32}.*After",
             await editor.ReadBodyAsync()
         );
+    }
+
+    [Fact]
+    public async Task A_brief_of_three_paragraphs_is_no_headline()
+    {
+        await using var editor = await TextEditorPage.OpenAsync(browser);
+
+        await editor.PasteAsync("", "Road shut\n\nQuay Road is shut.\n\nUse Mill Lane.");
+
+        Assert.Equal("<p>Quay Road is shut.</p><p>Use Mill Lane.</p>", await editor.ReadBodyAsync());
     }
 
     [Fact]

@@ -10,6 +10,7 @@ interface ScheduleState {
   state?: string;
   time?: string;
   stoppedTime?: string;
+  endTime?: string;
 }
 
 // A colleague may change the schedule, and its time may come.
@@ -22,6 +23,7 @@ export class Schedule {
   private readonly quickFix = find<HTMLAnchorElement>('#open-fix');
   private known = '';
   private shown = '';
+  private state: string | undefined;
   private requests = 0;
   private hasEarlierEdits: boolean;
 
@@ -34,6 +36,7 @@ export class Schedule {
       if (this.known !== (this.known = `${state} ${articleId} ${pageId}`)) this.refresh();
     });
     setInterval(() => (document.hidden ? undefined : this.refresh()), refreshMs);
+    addEventListener('focus', () => this.refresh());
     this.unpublish.onclick = () =>
       attempt(async () => {
         if (await showDialog('draft.unpublishQuestion', h('p', {}, t('draft.unpublishHelp')), ['draft.unpublish']))
@@ -65,7 +68,9 @@ export class Schedule {
     return schedule;
   }
 
-  private show({ state, time, stoppedTime }: ScheduleState, draft: Draft): void {
+  private show({ state, time, stoppedTime, endTime }: ScheduleState, draft: Draft): void {
+    if (this.state && this.state !== state) this.onChange();
+    this.state = state;
     const { mayPublish } = this.session.start;
     this.unpublish.hidden = !mayPublish || state !== 'published';
     this.quickFix.hidden = state !== 'published' || !draft.articleId || draft.isQuickFix === true;
@@ -76,7 +81,8 @@ export class Schedule {
     if (draft.state === 'Published') this.hasEarlierEdits = false;
     const pending = this.hasEarlierEdits && !this.quickFix.hidden ? t('draft.schedule.pending') : '';
     const stopped = stoppedTime && t('draft.schedule.stopped', this.session.formatTime(stoppedTime));
-    const message = time ? `${t(key, this.session.formatTime(time))} ${edits}` : (stopped ?? pending);
+    const start = time ? `${t(key, this.session.formatTime(time))} ${edits}` : (stopped ?? pending);
+    const message = endTime ? `${start} ${t('draft.schedule.end', this.session.formatTime(endTime))}` : start;
     if (this.shown === (this.shown = message)) return;
     const onclick = () => attempt(() => this.takeBack('unschedule', 'draft.unscheduled'));
     const actions = [

@@ -22,14 +22,18 @@ export async function uploadInlinePictures(html: string, host: TextHost): Promis
   );
 }
 
+const isRunOfYears = ([first = 0, ...later]: number[]) =>
+  first > 1800 && first < 2200 && later.length > 0 && later.every((year, at) => Math.abs(year - first) === at + 1);
+
 /** Makes the first row of a pasted spreadsheet its header, if that row names the columns. */
 export function markHeaderRow(root: HTMLElement): void {
   const table = root.childElementCount === 1 ? root.querySelector('table') : null;
   const [first, ...others] = table?.rows ?? [];
   if (!table || !first || others.length === 0 || table.querySelector('th')) return;
   const isNumber = (cell: Element) => /\d/.test(cell.textContent) && !/\p{L}{2}/u.test(cell.textContent);
-  // Years may head the columns, if the corner is empty.
-  if ([...first.cells].some(isNumber) && first.cells[0]?.textContent.trim()) return;
+  const numbers = [...first.cells].filter(isNumber).map(cell => Number(cell.textContent));
+  // Any numbers may head the columns if the corner is empty.
+  if (numbers.length > 0 && !isRunOfYears(numbers) && first.cells[0]?.textContent.trim()) return;
   for (const cell of [...first.cells]) {
     const header = Object.assign(root.ownerDocument.createElement('th'), { colSpan: cell.colSpan });
     header.append(...cell.childNodes);

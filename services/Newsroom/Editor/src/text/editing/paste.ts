@@ -83,7 +83,7 @@ function receive(view: EditorView, host: TextHost, data: DataTransfer, isLiteral
   }
   const [first = '', ...rest] = splitParagraphs(text);
   // Two short lines are a headline that was broken; more is a story.
-  const isStory = rest.length > 0 && (text.length > longestHeadline || first.startsWith('# '));
+  const isStory = rest.length > 0 && (rest.length > 1 || text.length > longestHeadline || first.startsWith('# '));
   if ($from.parent.type === nodes.headline && isStory) {
     const remainder = text.trimStart().replace(/^.*\s*/, '');
     const isFormatted = !html && !isLiteral && isMarkdown(remainder) && text.trimStart().startsWith(first);

@@ -29,6 +29,8 @@ function isWrapped(lines: string[]): boolean {
   const width = lines.reduce((widest, line) => Math.max(widest, line.length), 0);
   // A program ends a line only where the next word does not fit, and mostly within a sentence.
   const isFull = (line: string, index: number) => line.length + 1 + (lines[index + 1]?.search(/ |$/) ?? 0) >= width - 3;
-  const isInSentence = (line: string) => !/[.!?:"”»]$/.test(line);
+  // Results and listings have no full stops either, but each of their lines begins with a capital or a number.
+  const isInSentence = (line: string, index: number) =>
+    !/[.!?:"”»]$/.test(line) && !/^[\p{Lu}\p{Nd}]/u.test(lines[index + 1] ?? '');
   return width >= shortestWrap && width <= longestWrap && full.every(isFull) && full.some(isInSentence);
 }
