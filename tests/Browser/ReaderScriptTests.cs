@@ -245,7 +245,7 @@ public sealed class ReaderScriptTests(BrowserFixture browser) : IClassFixture<Br
         await PostArticleAsync("First of two new stories");
         await PostArticleAsync("Second of two new stories");
         var bar = home.Locator(".live p");
-        await Assertions.Expect(bar).ToContainTextAsync("2 new stories");
+        await Assertions.Expect(bar).ToContainTextAsync("New stories: 2");
         await Assertions.Expect(bar).ToHaveCountAsync(1);
         Assert.InRange((await bar.BoundingBoxAsync())!.Height, 1, 48);
         await bar.GetByText("Show").ClickAsync();
@@ -268,7 +268,7 @@ public sealed class ReaderScriptTests(BrowserFixture browser) : IClassFixture<Br
 
         var events = await connection.Task.WaitAsync(TestSite.DefaultTimeout);
         await events.FulfillAsync(new() { ContentType = "text/event-stream", Body = "event: sync\ndata: {}\n\n" });
-        await Assertions.Expect(page.Locator(".live p")).ToContainTextAsync("2 new");
+        await Assertions.Expect(page.Locator(".live p")).ToContainTextAsync("New stories: 2");
         await CloseAsync(page);
 
         async Task PostAsync(string headline, int hoursAgo)
