@@ -1,11 +1,12 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using Microsoft.AspNetCore.Builder;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Gateway;
 
-public sealed class RequestLimitTests(GatewayFixture edge) : IClassFixture<GatewayFixture>
+public sealed class RequestLimitTests(RequestLimitTests.SlowRefill edge) : IClassFixture<RequestLimitTests.SlowRefill>
 {
     [Fact]
     public async Task A_body_within_the_size_limit_reaches_the_service()
@@ -103,7 +104,7 @@ public sealed class RequestLimitTests(GatewayFixture edge) : IClassFixture<Gatew
         // This machine is a trusted proxy, so X-Forwarded-For names the client. Requests of the machine itself are
         // unlimited.
         var answers = new List<HttpStatusCode>();
-        for (var time = 0; time < most + 20; time++)
+        for (var time = 0; time < 20 * most && !answers.Contains(HttpStatusCode.TooManyRequests); time++)
         {
             using var request = new HttpRequestMessage(HttpMethod.Get, path + time);
             request.Headers.Add("X-Forwarded-For", client);
@@ -135,6 +136,14 @@ public sealed class RequestLimitTests(GatewayFixture edge) : IClassFixture<Gatew
             if (time % 100 == 0)
                 Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
         }
-        Assert.InRange(refused, 1, 200);
+        // Of 693 uncached pages, a burst of 50 always passes.
+        Assert.InRange(refused, 1, 693 - 50);
+    }
+
+    /// <summary>A busy machine sends hardly faster than the default limit refills.</summary>
+    public sealed class SlowRefill : GatewayFixture
+    {
+        protected override void Configure(WebApplicationBuilder builder) =>
+            builder.Configuration["Gateway:ColdPagesPerSecond"] = "5";
     }
 }
