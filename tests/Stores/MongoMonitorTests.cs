@@ -4,6 +4,7 @@ using Broadsheet.Hosting.Logging;
 using Broadsheet.Stores;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
+using MongoDB.Bson;
 using MongoDB.Driver;
 using Xunit;
 
@@ -24,6 +25,29 @@ public sealed class MongoMonitorTests
         using var silent = new TcpListener(IPAddress.Loopback, 0);
         silent.Start();
         Assert.False(await IsRefusingAsync(new($"mongodb://{silent.LocalEndpoint}")));
+    }
+
+    [Fact]
+    public async Task A_busy_connection_pool_is_no_outage()
+    {
+        await using var server = new TemporaryDatabase();
+        var url = new MongoUrlBuilder(server.CreateConnection()) { MaxConnectionPoolSize = 1 };
+        var database = MongoDatabase.Open(url.ToString(), "busy");
+        var items = database.GetCollection<BsonDocument>("items");
+        await items.InsertOneAsync([]);
+        using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+        var slow = items.Find("{ $where: 'sleep(40000)' }").AnyAsync(limit.Token);
+        var time = TimeProvider.System;
+        using var monitor = new MongoMonitor(database, new OutageLog(time), time, NullLogger<MongoMonitor>.Instance);
+        await monitor.StartAsync(default);
+
+        // Longer than a ping may take. On a busy machine the first one may really be late.
+        do await Task.Delay(TimeSpan.FromSeconds(3));
+        while (monitor.IsAway && !slow.IsCompleted);
+
+        Assert.False(slow.IsCompleted, slow.Exception?.Message ?? "The monitor waited for the pool's only connection.");
+        await monitor.StopAsync(default);
+        await limit.CancelAsync();
     }
 
     [Fact]

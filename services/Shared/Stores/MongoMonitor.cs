@@ -13,7 +13,7 @@ namespace Broadsheet.Stores;
 /// connections stay open. An outage is logged once when it begins and once when it ends.
 /// </summary>
 internal sealed partial class MongoMonitor(
-    IMongoDatabase database,
+    IMongoDatabase shared,
     OutageLog outages,
     TimeProvider time,
     ILogger<MongoMonitor> logger
@@ -35,6 +35,7 @@ internal sealed partial class MongoMonitor(
         "A task was canceled",
     ];
 
+    private readonly IMongoDatabase database = OpenWithOwnPool(shared);
     private volatile CancellationTokenSource outage = new();
 
     /// <summary>Whether the database does not answer.</summary>
@@ -72,6 +73,15 @@ internal sealed partial class MongoMonitor(
             }
         }
         catch (OperationCanceledException) when (stopping.IsCancellationRequested) { }
+    }
+
+    // Clients with equal settings share a pool. A ping that waited there behind a burst would look like an outage.
+    private static IMongoDatabase OpenWithOwnPool(IMongoDatabase shared)
+    {
+        var settings = shared.Client.Settings.Clone();
+        settings.ApplicationName = "Broadsheet monitor";
+        settings.MinConnectionPoolSize = 0;
+        return new MongoClient(settings).GetDatabase(shared.DatabaseNamespace.DatabaseName);
     }
 
     // Null if the database answers, else the reason.
