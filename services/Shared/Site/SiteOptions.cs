@@ -1,6 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
+using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
 
 namespace Broadsheet.Site;
@@ -159,9 +160,18 @@ public sealed partial class SiteOptions : IValidatableObject
     /// <summary>Whether readers can ask for notifications in their browsers. They need Audience.</summary>
     public bool Notifications { get; set; }
 
+    /// <summary>Whether readers can sign in although the site has no tiers. It needs Audience.</summary>
+    public bool Accounts { get; set; }
+
+    /// <summary>The kinds of membership, each with <c>Id</c> and <c>Name</c>. They need Audience.</summary>
+    public List<TierOptions> Tiers { get; set; } = [];
+
     internal (SitePicture? Logo, SitePicture? Icon) Uploads { get; set; }
 
     internal IReadOnlyList<string> FormerNames { get; set; } = [];
+
+    /// <summary>Whether readers can sign in.</summary>
+    public bool HasAccounts() => Accounts || Tiers.Count > 0;
 
     /// <summary>Whether a source is the publication itself, under its name or one that editors replaced.</summary>
     public bool IsOwnName(string? source) => source == Name || FormerNames.Contains(source);

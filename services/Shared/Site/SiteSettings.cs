@@ -1,3 +1,4 @@
+using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
 
 namespace Broadsheet.Site;
@@ -84,6 +85,12 @@ public sealed record SiteSettings
     /// <summary>Whether readers can ask for notifications in their browsers. They need Audience.</summary>
     public bool? Notifications { get; init; }
 
+    /// <summary>Whether readers can sign in although the site has no tiers. It needs Audience.</summary>
+    public bool? Accounts { get; init; }
+
+    /// <summary>The kinds of membership, each with <c>Id</c> and <c>Name</c>. They need Audience.</summary>
+    public IReadOnlyList<TierOptions>? Tiers { get; init; }
+
     /// <summary>The values of options, none of them null.</summary>
     public static SiteSettings FromOptions(SiteOptions site) =>
         new()
@@ -112,5 +119,7 @@ public sealed record SiteSettings
             AnalyticsHosts = site.AnalyticsHosts,
             Newsletters = site.Newsletters,
             Notifications = site.Notifications,
+            Accounts = site.Accounts,
+            Tiers = site.Tiers,
         };
 }

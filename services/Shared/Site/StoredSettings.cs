@@ -51,6 +51,8 @@ public sealed record StoredSettings(SiteSettings Values)
         site.Analytics = ChooseText(values.Analytics, site.Analytics);
         site.AnalyticsHosts = values.AnalyticsHosts?.ToList() ?? site.AnalyticsHosts;
         site.Newsletters = values.Newsletters?.ToList() ?? site.Newsletters;
+        site.Accounts = values.Accounts ?? site.Accounts;
+        site.Tiers = values.Tiers?.ToList() ?? site.Tiers;
         site.Notifications = values.Notifications ?? site.Notifications;
         site.Menu = values.Menu?.Select(CopyLink).ToList() ?? site.Menu;
         site.Links = values.Links?.Select(CopyLink).ToList() ?? site.Links;

@@ -15,6 +15,18 @@ public static class AccountPaths
     public const string Push = Root + "/push";
     public const string Reports = Root + "/reports";
 
+    /// <summary>The account of the reader who is signed in. Others are asked to sign in.</summary>
+    public const string Me = Root + "/me";
+
+    /// <summary>Takes <c>language</c> and <c>article</c>, the id of the article to return to.</summary>
+    public const string SignIn = Root + "/sign-in";
+
+    /// <summary>Offers the tiers. Takes the same parameters as <see cref="SignIn"/>.</summary>
+    public const string Join = Root + "/join";
+
+    /// <summary>Offers to make a gift link. Takes the same parameters as <see cref="SignIn"/>.</summary>
+    public const string Gift = Root + "/gift";
+
     /// <summary>A field of the sign-up form that people do not see. Bots fill it.</summary>
     public const string TrapField = "website";
 

@@ -22,4 +22,7 @@ public sealed record MessageOrder(
 
     /// <summary>For a correction, the time at which its story was first sent.</summary>
     public DateTimeOffset? FirstSent { get; init; }
+
+    /// <summary>The recipient's access levels. Without a matching one, a restricted story has only its teaser.</summary>
+    public IReadOnlyList<string> Levels { get; init; } = [];
 }
