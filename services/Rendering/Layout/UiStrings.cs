@@ -108,6 +108,22 @@ internal sealed record UiStrings
 
     public required string OfflineText { get; init; }
 
+    public required string SignIn { get; init; }
+
+    public required string BecomeMember { get; init; }
+
+    public required string MembersOnly { get; init; }
+
+    public required string PaywallText { get; init; }
+
+    public required string PaywallOutage { get; init; }
+
+    public required string GiveArticle { get; init; }
+
+    public required string Advertisement { get; init; }
+
+    public required string SponsoredBy { get; init; }
+
     public required string Newsletters { get; init; }
 
     public required string EmailAddress { get; init; }
