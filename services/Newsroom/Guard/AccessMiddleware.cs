@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
+using Broadsheet.Web;
 using Microsoft.AspNetCore.Authorization;
 
 namespace Broadsheet.Newsroom.Guard;
@@ -51,7 +52,7 @@ internal sealed class AccessMiddleware(RequestDelegate next, FormerSection forme
                 return key.Problem;
             context.Features.Set(key.Value);
         }
-        else if (!IsSafeOrSameOrigin(context.Request))
+        else if (!RequestOrigin.IsSafeOrSameOrigin(context.Request))
             return new(text["error.otherSite"], StatusCodes.Status403Forbidden);
         if (context.GetEndpoint() is not { } endpoint)
             return new(text["error.notFound"], StatusCodes.Status404NotFound);
@@ -63,16 +64,6 @@ internal sealed class AccessMiddleware(RequestDelegate next, FormerSection forme
         var needed = endpoint.Metadata.OfType<Permissions>().LastOrDefault(Permissions.Administer);
         return actor.May(needed) ? null : new(text[$"error.needs{needed}"], StatusCodes.Status403Forbidden);
     }
-
-    // Prevents cross-site request forgery by Fetch Metadata. Browsers send that only over HTTPS and to localhost, and
-    // Origin everywhere. Unlike a token, neither expires in an editor that stays open for days.
-    private static bool IsSafeOrSameOrigin(HttpRequest request) =>
-        HttpMethods.IsGet(request.Method)
-        || (
-            request.Headers["Sec-Fetch-Site"] is [{ } site]
-                ? site == "same-origin"
-                : request.Headers.Origin == $"{request.Scheme}://{request.Host}"
-        );
 
     private static bool IsScriptRequest(HttpRequest request) => request.Path.StartsWithSegments("/newsroom/api");
 

@@ -9,6 +9,7 @@ using Broadsheet.Newsroom.People.PasswordReset;
 using Broadsheet.Newsroom.People.Sessions;
 using Broadsheet.Newsroom.People.SignIn;
 using Broadsheet.Stores.Documents;
+using Broadsheet.Stores.Sessions;
 using Microsoft.AspNetCore.Identity;
 
 namespace Broadsheet.Newsroom.People;

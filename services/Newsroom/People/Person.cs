@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.People.Passkeys;
 using Broadsheet.Stores.Documents;
+using Broadsheet.Stores.Sessions;
 
 namespace Broadsheet.Newsroom.People;
 

@@ -1,6 +1,7 @@
 using System.Buffers.Text;
 using Broadsheet.Newsroom.People.Passkeys;
 using Broadsheet.Stores.Documents;
+using Broadsheet.Stores.Sessions;
 using Microsoft.AspNetCore.Identity;
 
 namespace Broadsheet.Newsroom.People;

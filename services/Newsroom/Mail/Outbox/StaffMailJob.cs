@@ -5,6 +5,7 @@ using Broadsheet.Newsroom.Mail.Sending;
 using Broadsheet.Newsroom.People;
 using Broadsheet.Newsroom.People.Links;
 using Broadsheet.Stores.Documents;
+using Broadsheet.Stores.Sessions;
 
 namespace Broadsheet.Newsroom.Mail.Outbox;
 

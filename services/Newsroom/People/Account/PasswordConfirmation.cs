@@ -3,6 +3,7 @@ using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.People.Sessions;
 using Broadsheet.Newsroom.People.SignIn;
+using Broadsheet.Stores.Sessions;
 using Microsoft.AspNetCore.Identity;
 
 namespace Broadsheet.Newsroom.People.Account;

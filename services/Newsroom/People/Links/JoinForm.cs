@@ -4,6 +4,7 @@ using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.People.SignIn;
 using Broadsheet.Stores.Documents;
+using Broadsheet.Stores.Sessions;
 using Microsoft.AspNetCore.Identity;
 
 namespace Broadsheet.Newsroom.People.Links;

@@ -1,4 +1,5 @@
 using Broadsheet.Stores.Documents;
+using Broadsheet.Stores.Sessions;
 
 namespace Broadsheet.Newsroom.People.Links;
 

@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
+using Broadsheet.Stores.Sessions;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Newsroom.People.Links;

@@ -1,6 +1,6 @@
-using Broadsheet.Contracts;
 using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
+using Broadsheet.Stores.Sessions;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Newsroom.People.Sessions;
@@ -18,38 +18,24 @@ internal sealed class SessionManager(
     TimeProvider time
 )
 {
-    private const int MaxUserAgent = 300;
-
-    private static readonly TimeSpan IdleLimit = TimeSpan.FromDays(14);
-    private static readonly TimeSpan Lifetime = TimeSpan.FromDays(90);
-    private static readonly TimeSpan LastSeenPrecision = TimeSpan.FromMinutes(5);
+    private readonly SessionStore store = new(sessions, TimeSpan.FromDays(14), TimeSpan.FromDays(90), time);
 
     // Browsers keep the cookies from before the newsroom got its own host, where readers' scripts could use them.
     private string Cookie => site.Value.NewsroomAddress is null ? "newsroom-session" : "newsroom-host-session";
 
     /// <summary>The options of the newsroom's cookies. Their path keeps them away from readers' pages.</summary>
     public static CookieOptions CreateCookieOptions(HttpContext context, TimeSpan? maxAge) =>
-        new()
-        {
-            Path = "/newsroom",
-            HttpOnly = true,
-            SameSite = SameSiteMode.Lax,
-            Secure = context.Request.IsHttps,
-            MaxAge = maxAge,
-        };
+        SessionStore.CreateCookieOptions(context.Request, "/newsroom", maxAge);
 
     /// <summary>Sets the features Actor, Person and Session, if the request has a valid session.</summary>
     public async Task AuthenticateAsync()
     {
         if (
-            context.Request.Cookies[Cookie] is not { } token
-            || await sessions.FindAsync(Tokens.Hash(token), context.RequestAborted) is not { } session
+            await store.ResumeAsync(context.Request.Cookies[Cookie], context.RequestAborted) is not { } session
             || await people.FindAsync(session.PersonId, context.RequestAborted) is not { } person
             || !IsValid(session, person)
         )
             return;
-        if (time.Now() - session.LastSeen > LastSeenPrecision)
-            await sessions.ChangeAsync(session.Id, known => known with { LastSeen = time.Now() }, default);
         context.Features.Set(session);
         context.Features.Set(person);
         context.Features.Set(directory.CreateActor(person));
@@ -58,41 +44,23 @@ internal sealed class SessionManager(
     /// <summary>Signs a person in, in place of the request's session.</summary>
     public async Task StartAsync(Person person)
     {
-        var (token, now) = (Tokens.Create(), time.Now());
         if (context.Features.Get<Session>() is { } earlier)
             await EndAsync(earlier.PersonId, earlier.Id);
-        var idle = new DocumentQuery((nameof(Session.LastSeen), Comparison.Less, now - IdleLimit));
-        await sessions.RemoveAsync(idle, default);
-        var agent = string.Concat(context.Request.Headers.UserAgent.ToString().Take(MaxUserAgent));
+        await store.RemoveIdleAsync(default);
         var address = context.Connection.RemoteIpAddress?.ToString();
-        var session = new Session(Tokens.Hash(token), person.Id, person.SecurityStamp, now, now, agent, address);
-        await sessions.SetAsync(session, default);
-        context.Response.Cookies.Append(Cookie, token, CreateCookieOptions(context, Lifetime));
+        var token = await store.StartAsync(person.Id, person.SecurityStamp, context.Request, address);
+        context.Response.Cookies.Append(Cookie, token, CreateCookieOptions(context, store.Lifetime));
     }
 
     public async Task<IReadOnlyList<Session>> ListAsync(Person person) =>
-        [
-            .. (await sessions.ListAsync(new(BelongsTo(person.Id)), context.RequestAborted))
-                .Where(session => IsValid(session, person))
-                .OrderByDescending(session => session.LastSeen),
-        ];
+        [.. (await store.ListAsync(person.Id, context.RequestAborted)).Where(session => IsValid(session, person))];
 
-    public Task EndAsync(string personId, string id) =>
-        sessions.RemoveAsync(
-            new DocumentQuery(BelongsTo(personId), (nameof(Session.Id), Comparison.Equal, id)),
-            default
-        );
+    public Task EndAsync(string personId, string id) => store.EndAsync(personId, id);
 
-    public Task EndAllAsync(string personId) => sessions.RemoveAsync(new DocumentQuery(BelongsTo(personId)), default);
+    public Task EndAllAsync(string personId) => store.EndAllAsync(personId);
 
     public void DeleteCookie() => context.Response.Cookies.Delete(Cookie, CreateCookieOptions(context, null));
 
-    private static (string, Comparison, object?) BelongsTo(string personId) =>
-        (nameof(Session.PersonId), Comparison.Equal, personId);
-
-    private bool IsValid(Session session, Person person) =>
-        !person.IsDisabled
-        && session.SecurityStamp == person.SecurityStamp
-        && time.Now() - session.LastSeen < IdleLimit
-        && time.Now() - session.Started < Lifetime;
+    private static bool IsValid(Session session, Person person) =>
+        !person.IsDisabled && session.SecurityStamp == person.SecurityStamp;
 }

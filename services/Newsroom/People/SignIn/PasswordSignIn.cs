@@ -2,6 +2,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.People.Sessions;
+using Broadsheet.Stores.Sessions;
 using Microsoft.AspNetCore.Identity;
 
 namespace Broadsheet.Newsroom.People.SignIn;

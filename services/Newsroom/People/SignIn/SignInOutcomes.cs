@@ -3,6 +3,7 @@ using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.People.Sessions;
 using Broadsheet.Stores.Documents;
+using Broadsheet.Stores.Sessions;
 
 namespace Broadsheet.Newsroom.People.SignIn;
 

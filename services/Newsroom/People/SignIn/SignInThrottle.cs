@@ -2,6 +2,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Stores.Documents;
+using Broadsheet.Stores.Sessions;
 
 namespace Broadsheet.Newsroom.People.SignIn;
 

@@ -25,11 +25,7 @@ public static class DocumentRegistration
     )
         where T : class, IDocument
     {
-        services.AddSingleton<DocumentCollection<T>>(provider =>
-            provider.GetKeyedService<SqliteDatabase>(service) is { } sqlite
-                ? new SqliteDocumentCollection<T>(sqlite, schema)
-                : new MongoDocumentCollection<T>(provider.GetRequiredKeyedService<IMongoDatabase>(service), schema)
-        );
+        services.AddSingleton(provider => provider.OpenDocuments(service, schema));
         if (!schema.IsBackedUp)
             return;
         services.AddSingleton<BackupPart>(provider =>
@@ -67,4 +63,15 @@ public static class DocumentRegistration
         Func<T?, T?> Restore(T record) =>
             known => known is null ? record : schema.Merge?.Invoke(known, record) ?? record;
     }
+
+    /// <summary>Opens a collection without registering it, for a type of record that two services store.</summary>
+    public static DocumentCollection<T> OpenDocuments<T>(
+        this IServiceProvider provider,
+        string service,
+        DocumentSchema<T> schema
+    )
+        where T : class, IDocument =>
+        provider.GetKeyedService<SqliteDatabase>(service) is { } sqlite
+            ? new SqliteDocumentCollection<T>(sqlite, schema)
+            : new MongoDocumentCollection<T>(provider.GetRequiredKeyedService<IMongoDatabase>(service), schema);
 }

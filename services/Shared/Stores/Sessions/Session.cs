@@ -1,6 +1,6 @@
 using Broadsheet.Stores.Documents;
 
-namespace Broadsheet.Newsroom.People.Sessions;
+namespace Broadsheet.Stores.Sessions;
 
 /// <summary>A person's sign-in in one browser.</summary>
 /// <param name="Id">Hash of the cookie.</param>
@@ -20,7 +20,8 @@ public sealed record Session(
     string? Address
 ) : IDocument
 {
-    internal static readonly DocumentSchema<Session> Schema = new("sessions", [nameof(PersonId)], [nameof(LastSeen)])
+    /// <summary>Each service has a collection of its own, so a session of one opens nothing in another.</summary>
+    public static readonly DocumentSchema<Session> Schema = new("sessions", [nameof(PersonId)], [nameof(LastSeen)])
     {
         Holds = HeldData.Person,
         IsBackedUp = false,
@@ -31,7 +32,7 @@ public sealed record Session(
     private static readonly string[] Systems = ["iPhone", "iPad", "Android", "Windows", "Macintosh", "Linux"];
 
     /// <summary>Browser and system, like <c>Firefox · Linux</c>; empty if both are unknown.</summary>
-    internal string DescribeDevice() =>
+    public string DescribeDevice() =>
         string.Join(
             " · ",
             new[] { Browsers, Systems }

@@ -2,10 +2,10 @@ using System.Buffers.Text;
 using System.Security.Cryptography;
 using System.Text;
 
-namespace Broadsheet.Newsroom.People;
+namespace Broadsheet.Stores.Sessions;
 
 /// <summary>The secrets of links and cookies. Only their hashes are stored.</summary>
-internal static class Tokens
+public static class Tokens
 {
     public static string Create() => Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(24));
 
