@@ -8,7 +8,7 @@ name: broadsheet
 
 # Two networks:
 #   edge     the gateway and Caddy, which have public ports; Ingestion, which fetches feeds and pictures;
-#            Newsroom, which may ask an OpenID Connect provider; and Audience, which sends mail and notifications
+#            Newsroom, which may ask an OpenID Connect provider; and Audience, for mail, notifications and Stripe
 #   inside   all containers but Caddy; it has no route to the internet
 x-hardened: &hardened
   restart: unless-stopped
@@ -61,6 +61,8 @@ x-environment: &environment
   Newsroom__Oidc__ClientSecret: ""
   ConnectionStrings__Smtp: ""
   Mail__DkimKey: ""
+  Stripe__SecretKey: ""
+  Stripe__WebhookSecret: ""
 
 x-mail: &mail
   ConnectionStrings__Smtp: ${ConnectionStrings__Smtp:-}
@@ -169,7 +171,10 @@ services:
     <<: *service
     command: [Broadsheet.Audience.dll]
     networks: [inside, edge]
-    environment: { <<: [*mail, *environment, *without-keys] }
+    environment:
+      <<: [*mail, *environment, *without-keys]
+      Stripe__SecretKey: ${Stripe__SecretKey:-}
+      Stripe__WebhookSecret: ${Stripe__WebhookSecret:-}
 
   gateway:
     <<: *service

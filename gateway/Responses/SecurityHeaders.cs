@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
+using Broadsheet.Site.Newsletters;
 using Microsoft.Extensions.Primitives;
 
 namespace Broadsheet.Gateway.Responses;
@@ -85,6 +86,14 @@ internal static partial class SecurityHeaders
             : policy + "; frame-src 'self'";
     }
 
+    // Chrome and Safari apply form-action also to the redirect that leads to the payment provider.
+    private static string AllowFormTargets(string policy, HttpContext context) =>
+        context.Request.Path.StartsWithSegments(AccountPaths.Root)
+        && context.Response.Headers.Remove(AccountPaths.FormTargetsHeader, out var origins)
+        && Origins().IsMatch(origins.ToString())
+            ? policy.Replace("form-action 'self'", $"form-action 'self' {origins}", StringComparison.Ordinal)
+            : policy;
+
     private static string AllowHashes(string policy, string directive, string hashes) =>
         hashes.Length > 0 && Hashes().IsMatch(hashes)
             ? policy.Replace(
@@ -109,7 +118,7 @@ internal static partial class SecurityHeaders
                         // Pages of other services, such as the operators' pages, list their style hashes in the same
                         // header.
                         headers.ContentSecurityPolicy = context.Features.Get<PageSecurityPolicy>()?.Value
-                            ?? BuildPolicy(headers[PageHeaderNames.InlineStyles].ToString());
+                            ?? AllowFormTargets(BuildPolicy(headers[PageHeaderNames.InlineStyles].ToString()), context);
                         headers.Remove(PageHeaderNames.InlineStyles);
                         headers.Remove(PageHeaderNames.InlineFrames);
                         headers.Remove(PageHeaderNames.InlineScripts);

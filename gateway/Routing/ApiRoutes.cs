@@ -6,6 +6,7 @@ using Broadsheet.Hosting.Modules;
 using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;
 using Microsoft.AspNetCore.DataProtection.KeyManagement;
+using Microsoft.AspNetCore.Http.Extensions;
 using Microsoft.Extensions.Options;
 using Yarp.ReverseProxy.Configuration;
 using Yarp.ReverseProxy.Forwarder;
@@ -76,7 +77,11 @@ internal static class ApiRoutes
     /// <summary>Maps these routes, with their checks and error responses.</summary>
     public static void MapApiRoutes(this IEndpointRouteBuilder routes) =>
         routes.MapReverseProxy(proxy =>
-            proxy.Use(NewsroomRoutes.ServeFormerSectionAsync).Use(CheckRequestAsync).Use(HandleFailureAsync)
+            proxy
+                .Use(NewsroomRoutes.ServeFormerSectionAsync)
+                .Use(CheckRequestAsync)
+                .Use(KeepAccountsOffMirrorsAsync)
+                .Use(HandleFailureAsync)
         );
 
     private static InMemoryConfigProvider CreateConfig(ModuleCatalog modules, IConfiguration configuration)
@@ -143,6 +148,27 @@ internal static class ApiRoutes
                 "The query is not valid UTF-8. Percent-encode its UTF-8 bytes."
             );
         return next(context);
+    }
+
+    // Mirrors serve the same cached pages, whose links to the account must lead somewhere.
+    private static Task KeepAccountsOffMirrorsAsync(HttpContext context, RequestDelegate next)
+    {
+        var (request, services) = (context.Request, context.RequestServices);
+        if (
+            !AccountPaths.MainHostOnly.Any(path => request.Path.StartsWithSegments(path))
+            || services.GetRequiredService<SiteHosts>().Table.GetKind(request.Headers.Host.ToString())
+                != HostKind.Mirror
+        )
+            return next(context);
+        var site = services.GetRequiredService<IOptions<SiteOptions>>().Value;
+        if (!HttpMethods.IsGet(request.Method) || !(site.HasAccounts() || site.HasDonations()))
+            return GatewayResponses.WriteProblemAsync(
+                context,
+                StatusCodes.Status404NotFound,
+                "A mirror has no accounts and takes no payments."
+            );
+        context.Response.Redirect(UriHelper.Encode(new(site.AddressOf(request.Path + request.QueryString))));
+        return Task.CompletedTask;
     }
 
     private static async Task HandleFailureAsync(HttpContext context, RequestDelegate next)

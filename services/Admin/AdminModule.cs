@@ -2,6 +2,7 @@ using Broadsheet.Admin.Access;
 using Broadsheet.Admin.Backup;
 using Broadsheet.Admin.FailedMessages;
 using Broadsheet.Admin.Keys;
+using Broadsheet.Admin.Members;
 using Broadsheet.Admin.Ops;
 using Broadsheet.Admin.Processes;
 using Broadsheet.Admin.Removals;
@@ -31,6 +32,7 @@ public sealed class AdminModule() : SiteModule(ModuleManifest.Find("admin"))
     {
         builder.AddStorageClient();
         builder.AddModuleClient();
+        builder.AddAudienceClient();
         builder.Services.AddAdminStores(Manifest.Service);
         builder.Services.AddAdminBackup();
         builder.AddBackupSchedule();
@@ -89,6 +91,7 @@ public sealed class AdminModule() : SiteModule(ModuleManifest.Find("admin"))
         operators.MapStatus();
         operators.MapSamples();
         operators.MapErasure();
+        routes.MapMembers();
         routes
             .MapPost(PurgePoll.Path, (PurgePoll poll, PurgeQueue queue, CancellationToken cancellation) =>
                 queue.PollAsync(poll, cancellation)

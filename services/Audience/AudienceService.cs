@@ -1,5 +1,7 @@
 using Broadsheet.Audience.Account;
 using Broadsheet.Audience.Desk;
+using Broadsheet.Audience.Members;
+using Broadsheet.Audience.Payments;
 using Broadsheet.Audience.Push;
 using Broadsheet.Audience.Readers;
 using Broadsheet.Audience.Sendings;
@@ -15,8 +17,8 @@ using Broadsheet.Stores.Documents;
 namespace Broadsheet.Audience;
 
 /// <summary>
-/// Keeps readers' addresses and choices, and sends them newsletters and notifications. It stores no word of an article:
-/// Rendering makes each message from the stories that are public when it leaves.
+/// Keeps readers' addresses, choices and memberships, and sends them newsletters and notifications. It stores no word
+/// of an article: Rendering makes each message from the stories that are public when it leaves.
 /// </summary>
 public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
 {
@@ -46,6 +48,8 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
         builder.Services.AddSingleton<MailChannel>().AddSingleton<PushChannel>().AddSingleton<PushPlanner>();
         builder.Services.AddSingleton<SendingDesk>().AddSingleton<MailPreviews>().AddSingleton<Statistics>();
         AddJobs(builder.Services);
+        AddMembers(builder.Services);
+        AddPayments(builder);
     }
 
     public override void Use(IApplicationBuilder app) =>
@@ -58,6 +62,8 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
     {
         routes.MapAccount();
         routes.MapDesk();
+        routes.MapMemberPages();
+        routes.MapMemberDesk();
     }
 
     public override ModuleEraser CreateEraser(IServiceProvider services) =>
@@ -92,5 +98,28 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
         services.AddJob<Retention>(new("audience-retention", TimeSpan.FromHours(1)), (retention, stopping) =>
             retention.RunAsync(stopping)
         );
+    }
+
+    private static void AddMembers(IServiceCollection services)
+    {
+        services.AddDocuments(Name, Member.Schema, (provider, member, cancellation) =>
+            provider.GetRequiredService<Reconciler>().RestoreAsync(member, cancellation)
+        );
+        services.AddDocuments(Name, SignInRequest.Schema);
+        services.AddSingleton<MemberStore>().AddSingleton<ReaderSessions>().AddSingleton<GiftLinks>();
+        services.AddSingleton<MemberDesk>().AddSingleton<MemberStatistics>().AddSingleton<MemberImporter>();
+        services.AddScoped<Visitor>().AddScoped<CodeSignIn>().AddScoped<OwnAccount>().AddScoped<GiftForms>();
+    }
+
+    private static void AddPayments(WebApplicationBuilder builder)
+    {
+        builder.AddValidatedOptions<StripeOptions>("Stripe");
+        var services = builder.Services;
+        services.AddDocuments(Name, Donation.Schema);
+        services.AddDocuments(Name, StripeHint.Schema);
+        services.AddSingleton<StripeApi>().AddSingleton<Billing>().AddSingleton<ReaderEraser>();
+        services.AddSingleton<StripeWebhook>().AddScoped<PaymentForms>();
+        services.AddJob<StripeSync>();
+        services.AddJob<Reconciler>();
     }
 }

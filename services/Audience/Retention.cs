@@ -1,4 +1,5 @@
 using Broadsheet.Audience.Account;
+using Broadsheet.Audience.Members;
 using Broadsheet.Audience.Readers;
 using Broadsheet.Audience.Sendings;
 using Broadsheet.Clients.Audience;
@@ -7,12 +8,15 @@ using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Audience;
 
-/// <summary>Deletes unconfirmed addresses, old counters, and the recipients of old sendings.</summary>
+/// <summary>Deletes unconfirmed addresses, old codes, sessions, gifts and counters, and the recipients of old sendings.</summary>
 internal sealed class Retention(
     DocumentCollection<Confirmation> confirmations,
     DocumentCollection<LimitCount> limits,
     DocumentCollection<Sending> sendings,
     DocumentCollection<Recipient> recipients,
+    DocumentCollection<SignInRequest> signIns,
+    ReaderSessions sessions,
+    GiftLinks gifts,
     SendingStore store,
     TimeProvider time
 )
@@ -25,6 +29,9 @@ internal sealed class Retention(
             stopping
         );
         await limits.RemoveAsync(new DocumentQuery((nameof(LimitCount.Expires), Comparison.Less, now)), stopping);
+        await signIns.RemoveAsync(new DocumentQuery((nameof(SignInRequest.Expires), Comparison.Less, now)), stopping);
+        await sessions.Store.RemoveIdleAsync(stopping);
+        await gifts.RemoveOldAsync(stopping);
         DocumentQuery unpurged = new((nameof(Sending.IsPurged), Comparison.Equal, false));
         foreach (var sending in await sendings.ListAsync(unpurged, stopping))
             if (

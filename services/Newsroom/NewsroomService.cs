@@ -18,6 +18,7 @@ using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.Library;
 using Broadsheet.Newsroom.Live;
 using Broadsheet.Newsroom.Mail;
+using Broadsheet.Newsroom.Members;
 using Broadsheet.Newsroom.Newsletters;
 using Broadsheet.Newsroom.Operations;
 using Broadsheet.Newsroom.Overview;
@@ -78,6 +79,7 @@ public sealed class NewsroomService() : SiteModule(ModuleManifest.Find("newsroom
         builder.AddMediaLibrary();
         builder.AddLiveBlogs();
         builder.AddNewsletters();
+        builder.AddMembers();
     }
 
     public override void AddConsumers(IBusRegistrationConfigurator bus) => bus.AddConsumer<RecordAct>();
@@ -120,5 +122,6 @@ public sealed class NewsroomService() : SiteModule(ModuleManifest.Find("newsroom
         pages.MapMediaLibrary();
         routes.MapLiveBlogs(pages);
         pages.MapNewsletters();
+        pages.MapMembers();
     }
 }

@@ -35,9 +35,10 @@ internal static class Delegation
             if ((sections = string.Join(' ', shared)).Length == 0)
                 return new Problem($"{OnBehalfOf.SectionsHeader}: the person and the key share no section.", 403);
         }
-        // Operating reaches the whole site, whatever the sections say.
+        // Operating and managing members reach the whole site, whatever the sections say.
         var scopes = wanted.Where(scope =>
-            KeyScope.Includes(key.Scopes, scope) && (sections is null || scope != KeyScope.Operate)
+            KeyScope.Includes(key.Scopes, scope)
+            && (sections is null || scope is not (KeyScope.Operate or KeyScope.Members))
         );
         return key with
         {

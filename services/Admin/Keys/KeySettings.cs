@@ -9,7 +9,9 @@ internal sealed record KeySettings
     /// <summary>Name of the key: the person or program that uses it.</summary>
     public string? Label { get; init; }
 
-    /// <summary>Its rights: some of <c>read</c>, <c>write</c>, <c>kill</c>, <c>operate</c>. All if left out.</summary>
+    /// <summary>
+    /// Its rights: some of <c>read</c>, <c>write</c>, <c>kill</c>, <c>operate</c>, <c>members</c>. All if left out.
+    /// </summary>
     public IReadOnlyList<string>? Scopes { get; init; }
 
     /// <summary>Limits it to these sections and their subsections, like <c>News / Local</c>. All if left out.</summary>

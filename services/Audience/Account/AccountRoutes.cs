@@ -5,8 +5,8 @@ using Broadsheet.Web;
 namespace Broadsheet.Audience.Account;
 
 /// <summary>
-/// The public endpoints. None uses a cookie: the secret of a link is the only credential, so no other site can act for
-/// a reader. GET changes nothing, because scanners open every link of a mail.
+/// The newsletters' endpoints. None uses a cookie: the secret of a link is the only credential, so no other site can
+/// act for a reader. GET changes nothing, because scanners open every link of a mail.
 /// </summary>
 internal static class AccountRoutes
 {
@@ -47,7 +47,7 @@ internal static class AccountRoutes
         );
     }
 
-    private static async Task<IResult> ReadFormAsync(HttpRequest request, Func<IFormCollection, Task<IResult>> handle)
+    public static async Task<IResult> ReadFormAsync(HttpRequest request, Func<IFormCollection, Task<IResult>> handle)
     {
         var form = await RequestForm.ReadFieldsAsync(request, Limit);
         return form.Ok

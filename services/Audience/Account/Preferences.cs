@@ -1,3 +1,5 @@
+using Broadsheet.Audience.Members;
+using Broadsheet.Audience.Payments;
 using Broadsheet.Audience.Readers;
 using Broadsheet.Audience.Sendings;
 using Broadsheet.Contracts;
@@ -12,6 +14,8 @@ namespace Broadsheet.Audience.Account;
 internal sealed class Preferences(
     DocumentCollection<Reader> readers,
     ReaderStore store,
+    MemberStore members,
+    ReaderEraser eraser,
     SendingStore sendings,
     AccountPages pages,
     IOptions<SiteOptions> site,
@@ -34,18 +38,7 @@ internal sealed class Preferences(
 
     public Task<IResult> SaveAsync(string? token, IFormCollection form) => ForReaderAsync(token, async reader =>
         {
-            var (now, offered) = (time.Now(), site.Value.Newsletters.Select(newsletter => newsletter.Id).ToList());
-            var sections = ChosenSections.Read(form);
-            await readers.ChangeAsync(
-                reader.Id,
-                known =>
-                    (known with { Sections = known.Email is null ? [] : sections, Changed = now }).Choose(
-                        offered.Where(id => form["newsletter"].Contains(id)),
-                        ConsentOrigin.Link,
-                        now
-                    ),
-                CancellationToken.None
-            );
+            await ChooseAsync(reader, form, ConsentOrigin.Link);
             return RedirectToSaved(reader);
         });
 
@@ -80,29 +73,55 @@ internal sealed class Preferences(
             );
         });
 
-    public Task<IResult> ExportAsync(string? token) => ForReaderAsync(token, async reader => Results.Json(
-                new
-                {
-                    reader.Email,
-                    reader.Language,
-                    Newsletters = reader.ListNewsletters(),
-                    reader.Sections,
-                    reader.Suppression,
-                    reader.Joined,
-                    reader.Consents,
-                    Mails = (await sendings.ListRecipientsAsync(reader.Id)).Select(mail => new
-                    {
-                        Sending = mail.SendingId,
-                        mail.State,
-                        mail.Time,
-                    }),
-                }
-            ));
+    public async Task ChooseAsync(Reader reader, IFormCollection form, ConsentOrigin origin)
+    {
+        var (now, offered) = (time.Now(), site.Value.Newsletters.Select(newsletter => newsletter.Id).ToList());
+        var sections = ChosenSections.Read(form);
+        await readers.ChangeAsync(
+            reader.Id,
+            known =>
+                (known with { Sections = known.Email is null ? [] : sections, Changed = now }).Choose(
+                    offered.Where(id => form["newsletter"].Contains(id)),
+                    origin,
+                    now
+                ),
+            CancellationToken.None
+        );
+    }
 
+    public Task<IResult> ExportAsync(string? token) =>
+        ForReaderAsync(token, async reader => Results.Json(await DescribeAsync(reader)));
+
+    /// <summary>The reader's data about newsletters. It has nothing of the account.</summary>
+    public async Task<object> DescribeAsync(Reader reader) =>
+        new
+        {
+            reader.Email,
+            reader.Language,
+            Newsletters = reader.ListNewsletters(),
+            reader.Sections,
+            reader.Suppression,
+            reader.Joined,
+            reader.Consents,
+            Mails = (await sendings.ListRecipientsAsync(reader.Id)).Select(mail => new
+            {
+                Sending = mail.SendingId,
+                mail.State,
+                mail.Time,
+            }),
+        };
+
+    // Readers forward their newsletters, so a link must not end a membership.
     public Task<IResult> EraseAsync(string? token) => ForReaderAsync(token, async reader =>
         {
-            await store.EraseAsync(reader.Id);
-            return await pages.ShowAsync(new(AccountStep.Message, reader.Language, AccountNotice.DataErased));
+            if (await members.FindAsync(reader) is { } member && (site.Value.HasAccounts() || member.IsSupporter()))
+                return await pages.ShowAsync(
+                    new(AccountStep.SignIn, reader.Language, AccountNotice.SignInFirst),
+                    StatusCodes.Status403Forbidden
+                );
+            return await eraser.EraseAsync(reader.Id) is null
+                ? await pages.ShowAsync(new(AccountStep.Message, reader.Language, AccountNotice.DataErased))
+                : await pages.ShowExpiredAsync();
         });
 
     private AccountView CreateView(AccountStep step, Reader reader) =>

@@ -96,19 +96,14 @@ internal sealed class SignUp(
         var reader = await readers.UpsertAsync(
             found.Id,
             known =>
-                (
-                    known?.Email is not null
-                        ? known
-                        : Reader.Create(found.Email, found.Language, now) with
-                        {
-                            Suppression = known?.Suppression,
-                        }
-                ).Choose(
-                    [.. known?.ListNewsletters() ?? [], .. found.Newsletters],
-                    ConsentOrigin.Confirmation,
-                    now,
-                    wording
-                ),
+                Reader
+                    .Revive(known, found.Email, found.Language, now)
+                    .Choose(
+                        [.. known?.ListNewsletters() ?? [], .. found.Newsletters],
+                        ConsentOrigin.Confirmation,
+                        now,
+                        wording
+                    ),
             CancellationToken.None
         );
         await confirmations.RemoveAsync(found.Id, CancellationToken.None);

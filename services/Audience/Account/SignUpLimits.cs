@@ -7,7 +7,7 @@ using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Audience.Account;
 
-/// <summary>Keeps bots from mailing strangers through the sign-up form. The counters hold in all processes.</summary>
+/// <summary>Keeps bots from mailing strangers, guessing codes and testing cards. The counters hold in all processes.</summary>
 internal sealed class SignUpLimits(
     DocumentCollection<LimitCount> counts,
     IOptions<AudienceOptions> options,
@@ -15,10 +15,13 @@ internal sealed class SignUpLimits(
 )
 {
     private const int MailsPerDay = 3;
+    private const int CodesPerHour = 4;
+    private const int CodesPerDay = 10;
+    private const int StripeVisitsPerHour = 30;
     private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
 
     /// <summary>Counts a request of a client. Localhost is a proxy that does not name its clients.</summary>
-    public async Task<bool> AllowsClientAsync(string purpose, IPAddress? address)
+    public async Task<bool> AllowsClientAsync(string purpose, IPAddress? address, int? most = null)
     {
         var client = address is { IsIPv4MappedToIPv6: true } ? address.MapToIPv4() : address;
         if (client is null || IPAddress.IsLoopback(client))
@@ -28,18 +31,32 @@ internal sealed class SignUpLimits(
             client.AddressFamily == AddressFamily.InterNetworkV6
                 ? Convert.ToHexString(client.GetAddressBytes(), 0, 8)
                 : client.ToString();
-        return await TryCountAsync($"{purpose} {network}", options.Value.SignUpsPerClient, Hour);
+        return await TryCountAsync($"{purpose} {network}", most ?? options.Value.SignUpsPerClient, Hour);
     }
 
     /// <summary>Counts a mail to a mailbox. Addresses that differ after a plus sign share one.</summary>
-    public async Task<bool> AllowsAddressAsync(string email)
-    {
-        var mailbox = $"{email.Split('@', '+')[0]}@{email.Split('@')[1]}".ToLowerInvariant();
-        return await TryCountAsync("minute " + email.ToLowerInvariant(), 1, TimeSpan.FromMinutes(1))
-            && await TryCountAsync("day " + mailbox, MailsPerDay, TimeSpan.FromDays(1));
-    }
+    public async Task<bool> AllowsAddressAsync(string email) =>
+        await TryCountAsync("minute " + email.ToLowerInvariant(), 1, TimeSpan.FromMinutes(1))
+        && await TryCountAsync("day " + GetMailbox(email), MailsPerDay, TimeSpan.FromDays(1));
 
     public Task<bool> AllowsSiteAsync() => TryCountAsync("site", options.Value.SignUpsPerHour, Hour);
+
+    public async Task<bool> AllowsCodeAsync(string email, IPAddress? client) =>
+        await AllowsClientAsync("code", client)
+        && await TryCountAsync("code hour " + GetMailbox(email), CodesPerHour, Hour)
+        && await TryCountAsync("code day " + GetMailbox(email), CodesPerDay, TimeSpan.FromDays(1))
+        && await TryCountAsync("code site", options.Value.SignUpsPerHour, Hour);
+
+    public async Task<bool> AllowsCheckoutAsync(IPAddress? client) =>
+        await AllowsClientAsync("checkout", client, options.Value.CheckoutsPerClient)
+        && await TryCountAsync("checkout site", options.Value.CheckoutsPerHour, Hour);
+
+    /// <summary>Keeps one member from using up the requests that Stripe allows the site.</summary>
+    public Task<bool> AllowsStripeVisitAsync(string memberId) =>
+        TryCountAsync("stripe " + memberId, StripeVisitsPerHour, Hour);
+
+    private static string GetMailbox(string email) =>
+        $"{email.Split('@', '+')[0]}@{email.Split('@')[1]}".ToLowerInvariant();
 
     private async Task<bool> TryCountAsync(string name, int most, TimeSpan window)
     {

@@ -1,3 +1,4 @@
+using Broadsheet.Audience.Payments;
 using Broadsheet.Audience.Readers;
 using Broadsheet.Audience.Sendings;
 using Broadsheet.Clients.Audience;
@@ -21,7 +22,11 @@ internal static class NewsroomApi
         desk.MapGet("/sent/{id}", (string id, Statistics figures, CancellationToken cancellation) =>
             figures.CountSentAsync(id, cancellation)
         );
-        desk.MapDelete("/hold", (RestoreHold hold, CancellationToken cancellation) => hold.ReleaseAsync(cancellation));
+        desk.MapDelete("/hold", async (RestoreHold hold, Reconciler reconciler, CancellationToken cancellation) =>
+        {
+            await reconciler.RequestRecoveryAsync(cancellation);
+            await hold.ReleaseAsync(cancellation);
+        });
         desk.MapGet("/sendings", (bool isPush, DateTimeOffset? before, SendingDesk sendings) =>
             sendings.ListAsync(isPush, before)
         );
@@ -57,7 +62,7 @@ internal static class NewsroomApi
         readers.MapDelete("/{id}/block", async (string id, ReaderStore store) =>
             Confirm(await store.SuppressAsync(id, null, default) is not null)
         );
-        readers.MapDelete("/{id}", async (string id, ReaderStore store) => Confirm(await store.EraseAsync(id)));
+        readers.MapDelete("/{id}", async (string id, ReaderEraser eraser) => Respond(await eraser.EraseAsync(id)));
         readers.MapGet("/csv", ExportAsync);
         readers.MapPost("/csv", (string newsletter, bool isDryRun, HttpRequest request, ReaderImporter importer) =>
             RespondAsync(ImportAsync(newsletter, isDryRun, request, importer))
@@ -96,7 +101,10 @@ internal static class NewsroomApi
     private static IResult Confirm(bool isFound) =>
         isFound ? Results.NoContent() : Results.Problem("There is no such reader.", statusCode: 404);
 
-    private static async Task<IResult> RespondAsync<T>(Task<Result<T>> pending)
+    public static IResult Respond(Problem? problem) =>
+        problem is null ? Results.NoContent() : Results.Problem(problem.Detail, statusCode: problem.Status);
+
+    public static async Task<IResult> RespondAsync<T>(Task<Result<T>> pending)
         where T : class
     {
         var result = await pending;

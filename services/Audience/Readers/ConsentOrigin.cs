@@ -13,4 +13,7 @@ internal enum ConsentOrigin
     Link,
     Import,
     Suppression,
+
+    /// <summary>The reader has used the account page.</summary>
+    Account,
 }

@@ -38,6 +38,12 @@ internal sealed record Reader : IDocument
 
     public Suppression? Suppression { get; init; }
 
+    /// <summary>Id of its account; null if it has none.</summary>
+    public string? MemberId { get; init; }
+
+    /// <summary>Whether the address was erased on request. One that has only opted out may still be a member.</summary>
+    public bool IsErased { get; init; }
+
     public IReadOnlyList<Consent> Consents { get; init; } = [];
 
     public DateTimeOffset Joined { get; init; } = DateTimeOffset.UnixEpoch;
@@ -60,6 +66,16 @@ internal sealed record Reader : IDocument
             Joined = now,
             Changed = now,
         };
+
+    /// <summary>The known reader, or a new one that keeps the suppression or opt-out of the address.</summary>
+    public static Reader Revive(Reader? known, string email, string language, DateTimeOffset now) =>
+        known?.Email is not null
+            ? known
+            : Create(email, language, now) with
+            {
+                Suppression = known?.Suppression,
+                Consents = known is { IsErased: false } ? [new(known.Changed, ConsentOrigin.Import, [], null)] : [],
+            };
 
     public string[] ListNewsletters() => Newsletters.Split(' ', StringSplitOptions.RemoveEmptyEntries);
 

@@ -39,10 +39,7 @@ internal sealed record ReaderCsv(
     /// <summary>Reads a list with or without a header, in which one column has the addresses.</summary>
     public static Result<ReaderCsv> Read(string text)
     {
-        var delimiter = Delimiters.MaxBy(candidate =>
-            ReadRows(text, candidate).Take(SampleRows).Count(row => row.Cells?.Any(IsAddress) == true)
-        )!;
-        var rows = ReadRows(text, delimiter).ToList();
+        var rows = ReadRows(text, FindDelimiter(text)).ToList();
         if (rows.Find(row => row.Cells is null) is { Line: > 0 } broken)
             return new Problem($"Line {broken.Line} has a quotation mark out of place. Save the list as CSV again.");
         var first = rows.FindIndex(row => row.Cells!.Any(IsAddress));
@@ -62,6 +59,11 @@ internal sealed record ReaderCsv(
             : new Problem("Several columns have addresses. Name the readers' column “email” in the first row.");
     }
 
+    public static string FindDelimiter(string text) =>
+        Delimiters.MaxBy(candidate =>
+            ReadRows(text, candidate).Take(SampleRows).Count(row => row.Cells?.Any(IsAddress) == true)
+        )!;
+
     private static IEnumerable<int> ListAddressColumns(string[] cells) =>
         Enumerable.Range(0, cells.Length).Where(at => IsAddress(cells[at]));
 
@@ -79,7 +81,7 @@ internal sealed record ReaderCsv(
     }
 
     // The cells are null for a malformed row.
-    private static IEnumerable<(long Line, string[]? Cells)> ReadRows(string text, string delimiter)
+    public static IEnumerable<(long Line, string[]? Cells)> ReadRows(string text, string delimiter)
     {
         using var parser = new TextFieldParser(new StringReader(text.ReplaceLineEndings("\n") + "\n\n"));
         parser.SetDelimiters(delimiter);
@@ -108,7 +110,7 @@ internal sealed record ReaderCsv(
 
     private static bool IsAddress(string cell) => ParseAddress(cell) is not null;
 
-    private static string? ParseAddress(string? cell) =>
+    public static string? ParseAddress(string? cell) =>
         EmailAddress.Parse(cell is ['\'', var next, ..] && FormulaSigns.Contains(next) ? cell[1..] : cell);
 
     private static string Defuse(string cell) =>

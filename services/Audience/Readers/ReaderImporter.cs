@@ -65,18 +65,21 @@ internal sealed class ReaderImporter(DocumentCollection<Reader> readers, IOption
     }
 
     // A reader's own word on this site counts more than any list.
-    private Reader Decide(Reader? known, string email, bool consents, NewsletterOptions newsletter)
+    public Reader Decide(Reader? known, string email, bool consents, NewsletterOptions newsletter)
     {
         var now = time.Now();
         var reader = known ?? Reader.Create(email, site.Value.GetEditionLanguage(newsletter.Language), now);
         if (!consents && known is null)
             return reader.Erase(now);
+        if (!consents && reader is { MemberId: not null, Consents: [] })
+            return reader with { Consents = [new(now, ConsentOrigin.Import, [], null)], Changed = now };
         if (!consents)
             return reader.Consents.All(consent => consent.Origin == ConsentOrigin.Import)
                 ? reader.Choose(reader.ListNewsletters().Except([newsletter.Id]), ConsentOrigin.Import, now)
                 : reader;
+        // An account alone says nothing about newsletters.
         var hasLeft =
-            known is not null
+            known is not (null or { MemberId: not null, Consents: [] })
             && (!known.Gets(null) || known.Consents.Any(consent => consent.Newsletters.Contains(newsletter.Id)));
         return hasLeft
             ? reader

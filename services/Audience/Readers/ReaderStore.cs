@@ -63,6 +63,11 @@ internal sealed class ReaderStore(
     {
         await confirmations.RemoveAsync(id, CancellationToken.None);
         files.Remove(mail => Reader.DeriveId(mail.To) == id);
-        return await readers.ChangeAsync(id, reader => reader.Erase(time.Now()), CancellationToken.None) is not null;
+        return await readers.ChangeAsync(
+            id,
+            reader => reader.Erase(time.Now()) with { IsErased = true },
+            CancellationToken.None
+        )
+            is not null;
     }
 }

@@ -1,13 +1,13 @@
-using System.Buffers.Text;
 using System.Security.Cryptography;
 using System.Text;
+using Broadsheet.Stores.Sessions;
 
 namespace Broadsheet.Audience.Readers;
 
 /// <summary>The secrets of links, and the hashes that stand for addresses.</summary>
 internal static class Secrets
 {
-    public static string CreateToken() => Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(24));
+    public static string CreateToken() => Tokens.Create();
 
     public static string Hash(string text) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)), 0, 16);

@@ -9,4 +9,8 @@ namespace Broadsheet.Audience.Sendings;
 internal sealed record Addressee(
     IReadOnlyList<string> ArticleIds,
     Func<RenderedMessage, CancellationToken, Task<MailResult>> SendAsync
-);
+)
+{
+    /// <summary>The reader's access levels; none for a device, or without an account.</summary>
+    public IReadOnlyList<string> Levels { get; init; } = [];
+}

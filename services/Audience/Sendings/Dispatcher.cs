@@ -2,8 +2,10 @@ using Broadsheet.Clients.Audience;
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Jobs;
+using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;
 using Broadsheet.Stores.Documents;
+using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Audience.Sendings;
 
@@ -17,6 +19,7 @@ internal sealed partial class Dispatcher<TChannel>(
     DocumentCollection<Recipient> recipients,
     SendingStore store,
     RenderingServiceClient rendering,
+    IOptions<SiteOptions> site,
     TimeProvider time,
     ILogger<SendingBatch> logger
 )
@@ -96,7 +99,9 @@ internal sealed partial class Dispatcher<TChannel>(
         CancellationToken stopping
     )
     {
-        if (await batch.RenderAsync(sending.ListArticleIds()) is not { } message)
+        // This message is not sent. It has all levels, since cards may stand behind the paywall.
+        var levels = channel.IsPush ? [] : AccessLevels.ForTiers(site.Value.Tiers.Select(tier => tier.Id));
+        if (await batch.RenderAsync(sending.ListArticleIds(), levels) is not { } message)
             return now => Obstruct(now, batch);
         var articles = string.Join(' ', sending.ListArticleIds().Union(message.ArticleIds));
         var total = await channel.CountAsync(sending, stopping);

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Threading.RateLimiting;
+using Broadsheet.Audience.Members;
 using Broadsheet.Audience.Readers;
 using Broadsheet.Clients.Audience;
 using Broadsheet.Mail;
@@ -14,6 +15,7 @@ namespace Broadsheet.Audience.Sendings;
 internal sealed class MailChannel(
     DocumentCollection<Reader> readers,
     ReaderStore store,
+    MemberStore members,
     Mailer mailer,
     IOptions<AudienceOptions> options,
     IOptions<SiteOptions> site
@@ -70,6 +72,9 @@ internal sealed class MailChannel(
             && reader.Gets(sending.Newsletter)
             && ChooseStories(sending, reader) is [_, ..] stories
             ? new(stories, (message, limit) => SendAsync(sending, reader, message, limit))
+            {
+                Levels = members.ListLevels(await members.FindAsync(reader)),
+            }
             : null;
     }
 

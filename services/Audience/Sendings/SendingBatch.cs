@@ -64,13 +64,13 @@ internal sealed class SendingBatch(
     }
 
     /// <summary>The message with some of the stories as they are now; null if there is none to send.</summary>
-    public Task<RenderedMessage?> RenderAsync(IReadOnlyList<string> articleIds)
+    public Task<RenderedMessage?> RenderAsync(IReadOnlyList<string> articleIds, IReadOnlyList<string> levels)
     {
-        var key = string.Join(' ', articleIds);
+        var key = $"{string.Join(' ', articleIds)}/{string.Join(' ', levels)}";
         lock (gate)
         {
             if (!rendered.TryGetValue(key, out var known) || time.GetElapsedTime(known.Started) > MaxAge)
-                rendered[key] = known = (time.GetTimestamp(), Task.Run(() => RenderNowAsync(articleIds)));
+                rendered[key] = known = (time.GetTimestamp(), Task.Run(() => RenderNowAsync(articleIds, levels)));
             return known.Message;
         }
     }
@@ -79,7 +79,7 @@ internal sealed class SendingBatch(
     {
         var id = Recipient.CreateId(sending.Id, readerId);
         var addressee = await channel.FindAsync(sending, readerId, stopping);
-        var message = addressee is null ? null : await RenderAsync(addressee.ArticleIds);
+        var message = addressee is null ? null : await RenderAsync(addressee.ArticleIds, addressee.Levels);
         if (isStopped || stopping.IsCancellationRequested)
             return;
         if (message is null)
@@ -153,7 +153,7 @@ internal sealed class SendingBatch(
             );
     }
 
-    private async Task<RenderedMessage?> RenderNowAsync(IReadOnlyList<string> articleIds)
+    private async Task<RenderedMessage?> RenderNowAsync(IReadOnlyList<string> articleIds, IReadOnlyList<string> levels)
     {
         if (await store.FindAsync(sending.Id, CancellationToken.None) is not { State: SendingState.Active })
         {
@@ -164,6 +164,7 @@ internal sealed class SendingBatch(
         var order = new MessageOrder(sending.Kind, sending.Language, newsletters, articleIds, channel.TokenPlaceholder)
         {
             FirstSent = sending.FirstSent,
+            Levels = levels,
         };
         var message = await rendering.RenderMessageAsync(order, CancellationToken.None);
         if (message.Problem is { Status: not StatusCodes.Status404NotFound })

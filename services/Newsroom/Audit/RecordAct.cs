@@ -15,6 +15,7 @@ internal sealed class RecordAct(DocumentCollection<AuditEntry> entries) : IConsu
         {
             ["article", not "erased"] => $"/newsroom/articles/{act.SubjectId}",
             ["settings", _] => "/newsroom/settings/history",
+            ["members", not "erased"] => $"/newsroom/members/{act.SubjectId}",
             _ => null,
         };
         var entry = new AuditEntry(

@@ -43,6 +43,7 @@ internal sealed record NavigationLink(string Group, string Name, string Url, Per
         new(Site, "authors", "/newsroom/authors", Permissions.Publish),
         new(Site, "pages", "/newsroom/pages", Permissions.Publish),
         new(Site, "newsletters", "/newsroom/newsletters", Permissions.Publish),
+        new(Site, "members", "/newsroom/members", Permissions.Administer),
         new(Site, "redirects", "/newsroom/redirects", Permissions.Administer),
         new(Site, "settings", "/newsroom/settings", Permissions.Administer),
         new(Site, "imports", "/newsroom/imports", Permissions.Administer),
@@ -64,7 +65,9 @@ internal sealed record NavigationLink(string Group, string Name, string Url, Per
             link.Name switch
             {
                 "outdated" => site.Editions.Count > 0,
-                "newsletters" => configuration.HasAudience() && actor.May(link.Needs) && actor.Sections is null,
+                "newsletters" or "members" => configuration.HasAudience()
+                    && actor.May(link.Needs)
+                    && actor.Sections is null,
                 "live" => actor.May(link.Needs) || actor.LiveBlogs.Count > 0,
                 _ => actor.May(link.Needs),
             }

@@ -1,4 +1,5 @@
 using Broadsheet.Site;
+using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
 
 namespace Broadsheet.Publication.Settings;
@@ -37,6 +38,12 @@ internal static class SettingsValidator
         ?? CheckList("links", own.Links, CheckLink)
         ?? CheckList("newsletters", own.Newsletters, _ => null)
         ?? (NewsletterOptions.FindProblem(own.Newsletters ?? []) is { } problem ? $"newsletters, {problem}" : null)
+        ?? CheckList("tiers", own.Tiers, _ => null)
+        ?? (TierOptions.FindProblem(own.Tiers ?? []) is { } fault ? $"tiers, {fault}" : null)
+        ?? Label(
+            "donationCurrency",
+            own.DonationCurrency is null or "" || Money.IsCurrency(own.DonationCurrency) ? null : Money.CurrencyAdvice
+        )
         ?? CheckList("editions", own.Editions, CheckEdition)
         ?? Label("editions", CheckDistinct(effective));
 

@@ -98,7 +98,10 @@ internal sealed class PublicationProfile
         var ownIcon = ChoosePicture("icon", site.Icon, site.GetUploads().Icon)?.File;
         Icon = ownIcon ?? EmbeddedAssets.Icon;
         Icons = (ownIcon ?? Logo?.File) is { } picture ? DrawIcons(picture) : IconSet.Default;
-        var signUp = site.Newsletters.Count > 0 || site.Notifications ? EmbeddedAssets.ReadText("signup.css") : "";
+        var signUp =
+            site.Newsletters.Count > 0 || site.Notifications || site.HasAccounts() || site.HasDonations()
+                ? EmbeddedAssets.ReadText("signup.css")
+                : "";
         Style = (AccentColours.BuildCss(site) + Typefaces.BuildCss(site.Typeface) + signUp) is { Length: > 0 } rules
             ? InlineStyle.Create(InlineStyle.Site.Text + rules)
             : InlineStyle.Site;

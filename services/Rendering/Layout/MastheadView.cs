@@ -1,5 +1,7 @@
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Site;
+using Broadsheet.Site.Members;
+using Broadsheet.Site.Newsletters;
 
 namespace Broadsheet.Rendering.Layout;
 
@@ -27,7 +29,7 @@ internal static class MastheadView
         SafeHtml.Format(
             $"""
             <header class="masthead">
-            <div class="nameplate">
+            {AccountLinks(context, page.Strings)}<div class="nameplate">
             {Name(context, page.IsHome)}
             {Editions(context, page)}{(page.IsSearch ? SafeHtml.None : SearchForm(context, page.Strings))}
             </div>
@@ -82,6 +84,22 @@ internal static class MastheadView
             <a class="tool find" href="{context.Edition.PathPrefix}/search">{SearchIcon} <span>{strings.Search}</span></a>
             """
         );
+
+    // The same for every reader, so that pages stay cached.
+    private static SafeHtml AccountLinks(PageContext context, UiStrings strings)
+    {
+        var site = context.Site;
+        if (!site.HasAccounts() && !site.HasDonations())
+            return SafeHtml.None;
+        var donate = site.HasDonations() ? Link(AccountPaths.Donate, strings.Donate) : SafeHtml.None;
+        var account = site.HasAccounts() ? Link(AccountPaths.Me, strings.Account) : SafeHtml.None;
+        return SafeHtml.Format($"<p class=\"reader-links\">{donate}{account}</p>\n");
+
+        SafeHtml Link(string path, string label) =>
+            SafeHtml.Format(
+                $"<a href=\"{new AccountVisit(context.Edition.Language).GetUrl(path)}\" rel=\"nofollow\">{label}</a>"
+            );
+    }
 
     private static SafeHtml Dateline(PageContext context, WebPage page)
     {

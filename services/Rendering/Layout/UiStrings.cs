@@ -124,6 +124,66 @@ internal sealed record UiStrings
 
     public required string SponsoredBy { get; init; }
 
+    public required string Account { get; init; }
+
+    public required string SignOut { get; init; }
+
+    public required string SignInText { get; init; }
+
+    public required string SignInFirst { get; init; }
+
+    public required string EnterCode { get; init; }
+
+    public required string CodeMail { get; init; }
+
+    public required string BadCode { get; init; }
+
+    public required string BadAddress { get; init; }
+
+    public required string ChangeAddress { get; init; }
+
+    public required string AddressTaken { get; init; }
+
+    public required string Membership { get; init; }
+
+    public required string EndsOn { get; init; }
+
+    public required string RenewsOn { get; init; }
+
+    public required string PaymentDue { get; init; }
+
+    public required string ManagePayments { get; init; }
+
+    public required string PerMonth { get; init; }
+
+    public required string PerYear { get; init; }
+
+    public required string Donate { get; init; }
+
+    public required string MonthlyDonation { get; init; }
+
+    public required string Amount { get; init; }
+
+    public required string BadAmount { get; init; }
+
+    public required string PaymentThanks { get; init; }
+
+    public required string SignIns { get; init; }
+
+    public required string GiftLinks { get; init; }
+
+    public required string GiftText { get; init; }
+
+    public required string GiftLimit { get; init; }
+
+    public required string Revoke { get; init; }
+
+    public required string EraseWarning { get; init; }
+
+    public required string TryLater { get; init; }
+
+    public required string Subscribed { get; init; }
+
     public required string Newsletters { get; init; }
 
     public required string EmailAddress { get; init; }

@@ -38,7 +38,8 @@ internal sealed class AccountPageView(PageContext context, AccountView view, IRe
             ),
             AccountStep.Manage => (Strings.Manage, RenderManagement()),
             AccountStep.Issue => (Name(view.Issues[0]), ListStories()),
-            _ => (Strings.Newsletters, RenderWayOn()),
+            AccountStep.Message => (Strings.Newsletters, RenderWayOn()),
+            _ => new MemberPageView(context, view, stories).Render(RenderChoices),
         };
         var notice = view.Notice is { } known
             ? SafeHtml.Format($"<p class=\"outcome\" role=\"status\">{Describe(known)}</p>\n")
@@ -63,6 +64,15 @@ internal sealed class AccountPageView(PageContext context, AccountView view, IRe
             AccountNotice.ChoicesSaved => Strings.ChoicesSaved,
             AccountNotice.Unsubscribed => Strings.Unsubscribed,
             AccountNotice.DataErased => Strings.DataErased,
+            AccountNotice.TryLater => Strings.TryLater,
+            AccountNotice.Subscribed => Strings.Subscribed,
+            AccountNotice.BadAddress => Strings.BadAddress,
+            AccountNotice.BadCode => Strings.BadCode,
+            AccountNotice.AddressTaken => Strings.AddressTaken,
+            AccountNotice.BadAmount => Strings.BadAmount,
+            AccountNotice.GiftLimit => Strings.GiftLimit,
+            AccountNotice.PaymentThanks => Strings.PaymentThanks,
+            AccountNotice.SignInFirst => Strings.SignInFirst,
             _ => Strings.MissingText,
         };
 
@@ -89,20 +99,29 @@ internal sealed class AccountPageView(PageContext context, AccountView view, IRe
 
     private SafeHtml RenderManagement()
     {
+        return SafeHtml.Format(
+            $"""
+            <p><bdi>{view.Email}</bdi></p>
+            {RenderChoices(GetUrl(AccountPaths.Manage))}
+            <p><a href="{GetUrl(AccountPaths.Export)}" download>{Strings.ExportData}</a></p>
+            <details><summary>{Strings.EraseData}</summary>
+            <form method="post" action="{GetUrl(AccountPaths.Erase)}"><button>{Strings.EraseData}</button></form>
+            </details>
+            """
+        );
+    }
+
+    private SafeHtml RenderChoices(string action)
+    {
         var hasDigest = context.Site.ListNewsletters(view.Language).Exists(one => one.Digest != DigestFrequency.None);
         var sections = SafeHtml.If(hasDigest && context.AllSections.Count > 1, () =>
             SafeHtml.Format($"<fieldset><legend>{Strings.OnlySections}</legend>{ListSections()}</fieldset>")
         );
         return SafeHtml.Format(
             $"""
-            <p><bdi>{view.Email}</bdi></p>
-            <form method="post" action="{GetUrl(AccountPaths.Manage)}">
+            <form method="post" action="{action}">
             {SignUpView.RenderChoices(context.Site.Newsletters, view.Newsletters)}{sections}
             <button>{Strings.Save}</button></form>
-            <p><a href="{GetUrl(AccountPaths.Export)}" download>{Strings.ExportData}</a></p>
-            <details><summary>{Strings.EraseData}</summary>
-            <form method="post" action="{GetUrl(AccountPaths.Erase)}"><button>{Strings.EraseData}</button></form>
-            </details>
             """
         );
     }

@@ -43,7 +43,10 @@ internal sealed class AudienceRoutes(
     {
         var shared = await contexts.BuildAsync(FindEdition(view.Language), cancellation);
         var context = shared with { IsPrivate = true, Breaking = null };
-        var stories = await messages.FindPublicAsync(view.Issues.SelectMany(issue => issue.ArticleIds), cancellation);
+        var ids = view.Issues.SelectMany(issue => issue.ArticleIds).Concat(view.Gifts.Select(gift => gift.ArticleId));
+        if (view is { Step: AccountStep.Gift, Visit.Article: { } given })
+            ids = [given];
+        var stories = await messages.FindPublicAsync(ids, cancellation);
         return PageResponse.FromPage(context, new AccountPageView(context, view, stories).Render());
     }
 

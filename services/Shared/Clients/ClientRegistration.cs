@@ -45,6 +45,7 @@ public static class ClientRegistration
     public static void AddAudienceClient(this IHostApplicationBuilder builder)
     {
         builder.AddClient<AudienceClient>(ServiceOptions.AudienceName, TimeSpan.FromSeconds(25));
+        builder.Services.TryAddSingleton<MemberClient>();
         builder.AddForwarder();
     }
 

@@ -166,12 +166,21 @@ public sealed partial class SiteOptions : IValidatableObject
     /// <summary>The kinds of membership, each with <c>Id</c> and <c>Name</c>. They need Audience.</summary>
     public List<TierOptions> Tiers { get; set; } = [];
 
+    /// <summary>The currency in which readers can donate, such as <c>EUR</c>. It needs Audience and Stripe.</summary>
+    public string? DonationCurrency { get; set; }
+
     internal (SitePicture? Logo, SitePicture? Icon) Uploads { get; set; }
 
     internal IReadOnlyList<string> FormerNames { get; set; } = [];
 
     /// <summary>Whether readers can sign in.</summary>
     public bool HasAccounts() => Accounts || Tiers.Count > 0;
+
+    /// <summary>Whether readers are asked for donations.</summary>
+    public bool HasDonations() => !string.IsNullOrEmpty(DonationCurrency);
+
+    /// <summary>The tier with an id; null if there is none.</summary>
+    public TierOptions? FindTier(string? id) => Tiers.Find(tier => tier.Id == id);
 
     /// <summary>Whether a source is the publication itself, under its name or one that editors replaced.</summary>
     public bool IsOwnName(string? source) => source == Name || FormerNames.Contains(source);
@@ -278,6 +287,10 @@ public sealed partial class SiteOptions : IValidatableObject
                 yield return new($"Menu, number {place + 1}: {problem}");
         if (NewsletterOptions.FindProblem(Newsletters) is { } invalid)
             yield return new($"Newsletters, {invalid}");
+        if (TierOptions.FindProblem(Tiers) is { } invalidTier)
+            yield return new($"Tiers, {invalidTier}");
+        if (HasDonations() && !Money.IsCurrency(DonationCurrency))
+            yield return new($"DonationCurrency: {Money.CurrencyAdvice}");
         if (Typefaces.FindProblem(Typeface) is { } unknown)
             yield return new($"Typeface: {unknown}");
         if (ReaderText.FindProblem(InterfaceText) is { } fault)

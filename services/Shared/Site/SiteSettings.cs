@@ -91,6 +91,9 @@ public sealed record SiteSettings
     /// <summary>The kinds of membership, each with <c>Id</c> and <c>Name</c>. They need Audience.</summary>
     public IReadOnlyList<TierOptions>? Tiers { get; init; }
 
+    /// <summary>The currency in which readers can donate, such as <c>EUR</c>. It needs Audience and Stripe.</summary>
+    public string? DonationCurrency { get; init; }
+
     /// <summary>The values of options, none of them null.</summary>
     public static SiteSettings FromOptions(SiteOptions site) =>
         new()
@@ -121,5 +124,6 @@ public sealed record SiteSettings
             Notifications = site.Notifications,
             Accounts = site.Accounts,
             Tiers = site.Tiers,
+            DonationCurrency = site.DonationCurrency ?? "",
         };
 }

@@ -53,6 +53,7 @@ public sealed record StoredSettings(SiteSettings Values)
         site.Newsletters = values.Newsletters?.ToList() ?? site.Newsletters;
         site.Accounts = values.Accounts ?? site.Accounts;
         site.Tiers = values.Tiers?.ToList() ?? site.Tiers;
+        site.DonationCurrency = ChooseText(values.DonationCurrency, site.DonationCurrency);
         site.Notifications = values.Notifications ?? site.Notifications;
         site.Menu = values.Menu?.Select(CopyLink).ToList() ?? site.Menu;
         site.Links = values.Links?.Select(CopyLink).ToList() ?? site.Links;

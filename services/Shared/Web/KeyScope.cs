@@ -18,8 +18,11 @@ public static class KeyScope
     /// <summary>Manages sources, keys, mirrors, backups and failed messages, and opens the operators' pages.</summary>
     public const string Operate = "operate";
 
+    /// <summary>Finds, adds and erases members, and gives them tiers.</summary>
+    public const string Members = "members";
+
     /// <summary>All scopes.</summary>
-    public static readonly IReadOnlyList<string> All = [Read, Write, Kill, Operate];
+    public static readonly IReadOnlyList<string> All = [Read, Write, Kill, Operate, Members];
 
     /// <summary>Whether a key's scopes include one.</summary>
     /// <param name="scopes">The scopes of the key; null for all.</param>

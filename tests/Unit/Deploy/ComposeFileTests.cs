@@ -123,6 +123,15 @@ public sealed partial class ComposeFileTests
             ServiceOptions.Names.Append("gateway").Where(name => GetEnvironment(name)[setting].Length > 0).Order()
         );
 
+    [Theory]
+    [InlineData("Stripe__SecretKey")]
+    [InlineData("Stripe__WebhookSecret")]
+    public void Only_Audience_has_the_secrets_of_Stripe(string setting) =>
+        Assert.Equal(
+            ["audience"],
+            ServiceOptions.Names.Append("gateway").Where(name => GetEnvironment(name)[setting].Length > 0)
+        );
+
     [Fact]
     public void Samples_are_loaded_only_on_request() =>
         Assert.EndsWith("${BROADSHEET_SAMPLES:-}}", GetEnvironment("ingestion")["Ingestion__Samples"]);

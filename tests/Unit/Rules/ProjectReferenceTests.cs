@@ -53,7 +53,10 @@ public sealed class ProjectReferenceTests
             "Clients Contracts Hosting Mail Site Stores Text Web",
             "DnsClient Markdig Microsoft.AspNetCore.Authentication.OpenIdConnect QRCoder"
         ),
-        ["services/Audience"] = ("Clients Contracts Fetching Hosting Mail Site Stores Web", "Lib.Net.Http.WebPush"),
+        ["services/Audience"] = (
+            "Clients Contracts Fetching Hosting Mail Site Stores Web",
+            "Lib.Net.Http.WebPush Stripe.net"
+        ),
         ["gateway"] = ("Contracts Hosting Site", "Yarp.ReverseProxy"),
         ["deploy/Tool"] = ("Contracts Formats S3", "System.CommandLine"),
         ["deploy/AllInOne"] = (

@@ -19,7 +19,7 @@ spec:
               - { key: app.kubernetes.io/name, operator: In, values: [ingestion, rendering] }
       ports:
         - { port: http, protocol: TCP }
-    # Push services and the mail relay: the internet, but no private networks.
+    # Push services, Stripe and the mail relay: the internet, but no private networks.
     - to:
         - ipBlock:
             cidr: 0.0.0.0/0

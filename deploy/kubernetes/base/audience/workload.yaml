@@ -1,4 +1,4 @@
-# Readers' subscriptions, newsletters and notifications. Nothing else depends on it. One process sends at a time.
+# Readers' accounts, newsletters and notifications. Free pages do not need it. One process sends at a time.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -25,6 +25,7 @@ spec:
           volumeMounts:
             - { name: database, mountPath: /run/secrets/broadsheet/database, readOnly: true }
             - { name: mail, mountPath: /run/secrets/broadsheet/mail, readOnly: true }
+            - { name: stripe, mountPath: /run/secrets/broadsheet/stripe, readOnly: true }
       volumes:
         - name: data
           emptyDir: { sizeLimit: 1Gi }
@@ -40,6 +41,13 @@ spec:
             items:
               - { key: ConnectionStrings__Smtp, path: ConnectionStrings__Smtp }
               - { key: Mail__DkimKey, path: Mail__DkimKey }
+        - name: stripe
+          secret:
+            secretName: broadsheet
+            optional: true
+            items:
+              - { key: Stripe__SecretKey, path: Stripe__SecretKey }
+              - { key: Stripe__WebhookSecret, path: Stripe__WebhookSecret }
 ---
 apiVersion: v1
 kind: Service

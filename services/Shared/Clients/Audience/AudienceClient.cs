@@ -14,8 +14,8 @@ public sealed class AudienceClient(IHttpClientFactory clients, ServiceForwarder 
     /// <summary>The most entries of a list.</summary>
     public const int PageSize = 50;
 
-    private static readonly Problem Unavailable = new(
-        "Audience, the service for newsletters, is not responding. Try again in a few seconds.",
+    internal static readonly Problem Unavailable = new(
+        "Audience, the service for newsletters and members, is not responding. Try again in a few seconds.",
         StatusCodes.Status503ServiceUnavailable
     );
 
@@ -67,7 +67,10 @@ public sealed class AudienceClient(IHttpClientFactory clients, ServiceForwarder 
         ExecuteAsync(new(isBlocked ? HttpMethod.Put : HttpMethod.Delete, $"{GetReaderPath(id)}/block"), default);
 
     public Task<Problem?> EraseReaderAsync(string id) =>
-        ExecuteAsync(new(HttpMethod.Delete, GetReaderPath(id)), default);
+        ExecuteAsync(
+            new(HttpMethod.Delete, GetReaderPath(id)) { ExplainedStatuses = [StatusCodes.Status502BadGateway] },
+            default
+        );
 
     public Task<Result<ReaderImportReport>> ImportAsync(byte[] file, string newsletter, bool isDryRun) =>
         PostAsync<ReaderImportReport>(

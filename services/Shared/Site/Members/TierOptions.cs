@@ -1,3 +1,6 @@
+using Broadsheet.Contracts;
+using Broadsheet.Site.Newsletters;
+
 namespace Broadsheet.Site.Members;
 
 /// <summary>A kind of membership, to which articles can be restricted.</summary>
@@ -11,4 +14,53 @@ public sealed class TierOptions
 
     /// <summary>One sentence that says what members get.</summary>
     public string? Description { get; set; }
+
+    /// <summary>The ISO 4217 code of its prices, such as <c>EUR</c>.</summary>
+    public string? Currency { get; set; }
+
+    /// <summary>The price of a month in the currency's smallest unit, such as cents; by default not for sale.</summary>
+    public long? MonthlyPrice { get; set; }
+
+    /// <summary>The price of a year in the currency's smallest unit; by default not for sale.</summary>
+    public long? YearlyPrice { get; set; }
+
+    /// <summary>Ids of products at Stripe whose subscriptions also give this tier, such as those of Ghost.</summary>
+    public List<string> StripeProducts { get; set; } = [];
+
+    /// <summary>A valid id for the slug that a tier has in another system.</summary>
+    public static string DeriveId(string slug) =>
+        slug is AccessLevels.Members or AccessLevels.Paid
+            ? slug + "-tier"
+            : string.Concat(
+                slug.ToLowerInvariant()
+                    .Take(NewsletterOptions.MaxId)
+                    .Select(sign => char.IsAsciiLetterOrDigit(sign) ? sign : '-')
+            );
+
+    /// <summary>The first fault of a list, with the number of its entry; null if there is none.</summary>
+    public static string? FindProblem(IReadOnlyList<TierOptions> tiers) =>
+        tiers
+            .Select((tier, at) => Check(tier, tiers.Take(at)) is { } problem ? $"number {at + 1}: {problem}" : null)
+            .FirstOrDefault(problem => problem is not null);
+
+    private static string? Check(TierOptions? tier, IEnumerable<TierOptions> earlier)
+    {
+        if (tier is null)
+            return "give an object.";
+        if (NewsletterOptions.CheckLabels(tier.Id, tier.Name, tier.Description, "supporter") is { } problem)
+            return problem;
+        if (tier.Id is AccessLevels.Members or AccessLevels.Paid)
+            return $"the id {tier.Id} is reserved. Choose another.";
+        if (earlier.Any(other => other.Id == tier.Id))
+            return $"another tier has the id {tier.Id}.";
+        if (tier.MonthlyPrice is < 1 or > Money.MaxAmount || tier.YearlyPrice is < 1 or > Money.MaxAmount)
+            return $"give each price as 1 to {Money.MaxAmount} of the currency's smallest unit, or leave it out.";
+        if (tier is not { Currency: null, MonthlyPrice: null, YearlyPrice: null } && !Money.IsCurrency(tier.Currency))
+            return Money.CurrencyAdvice;
+        return
+            tier.StripeProducts is not { Count: <= 50 }
+            || tier.StripeProducts.Exists(id => id is not { Length: > 0 and <= 255 })
+            ? "give at most 50 ids of Stripe products, such as prod_123."
+            : null;
+    }
 }

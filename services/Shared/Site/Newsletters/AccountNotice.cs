@@ -11,4 +11,13 @@ public enum AccountNotice
     Unsubscribed,
     DataErased,
     MissingText,
+    TryLater,
+    Subscribed,
+    BadAddress,
+    BadCode,
+    AddressTaken,
+    BadAmount,
+    GiftLimit,
+    PaymentThanks,
+    SignInFirst,
 }

@@ -27,8 +27,26 @@ public static class AccountPaths
     /// <summary>Offers to make a gift link. Takes the same parameters as <see cref="SignIn"/>.</summary>
     public const string Gift = Root + "/gift";
 
+    public const string Code = SignIn + "/code";
+    public const string SignOut = Me + "/sign-out";
+    public const string OwnNewsletters = Me + "/newsletters";
+    public const string OwnAddress = Me + "/address";
+    public const string OwnExport = Me + "/export";
+    public const string OwnErasure = Me + "/erase";
+    public const string Portal = Me + "/portal";
+    public const string Return = Me + "/return";
+    public const string RevokeGift = Gift + "/revoke";
+    public const string Donate = Root + "/donate";
+    public const string StripeEvents = Root + "/stripe";
+
+    /// <summary>A header in which an account page names the other origins to which its forms redirect.</summary>
+    public const string FormTargetsHeader = "Form-Targets";
+
     /// <summary>A field of the sign-up form that people do not see. Bots fill it.</summary>
     public const string TrapField = "website";
+
+    /// <summary>The pages that no mirror serves, since its operator could read codes and cookies.</summary>
+    public static IReadOnlyList<string> MainHostOnly { get; } = [Me, SignIn, Join, Gift, Donate];
 
     /// <summary>A link of a mail. Traces record the path of a request, but not the values of its query.</summary>
     public static string WithToken(string path, string token) => $"{path}?token={Uri.EscapeDataString(token)}";

@@ -14,4 +14,15 @@ public enum AccountStep
 
     /// <summary>The stories of a digest.</summary>
     Issue,
+    SignIn,
+
+    /// <summary>Asks for the code of a mail, or with a token only for a click.</summary>
+    Code,
+    Me,
+    Join,
+    Gift,
+    Donate,
+
+    /// <summary>Only the notice, about an account.</summary>
+    Outcome,
 }

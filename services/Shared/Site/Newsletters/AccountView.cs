@@ -1,3 +1,5 @@
+using Broadsheet.Site.Members;
+
 namespace Broadsheet.Site.Newsletters;
 
 /// <summary>The content of one of Audience's pages. Rendering gives it the site's words and look.</summary>
@@ -27,4 +29,20 @@ public sealed record AccountView(AccountStep Step, string Language, AccountNotic
 
     /// <summary>Whether there are issues before the listed ones.</summary>
     public bool HasOlder { get; init; }
+
+    /// <summary>The reader's errand, which the page's forms pass on.</summary>
+    public AccountVisit? Visit { get; init; }
+
+    /// <summary>Id of the request whose code the page asks for.</summary>
+    public string? RequestId { get; init; }
+
+    /// <summary>The account of the reader who is signed in.</summary>
+    public MemberReport? Member { get; init; }
+
+    public IReadOnlyList<ListedSession> Sessions { get; init; } = [];
+
+    public IReadOnlyList<GiftLink> Gifts { get; init; } = [];
+
+    /// <summary>Whether the site is connected to Stripe.</summary>
+    public bool TakesPayments { get; init; }
 }

@@ -5,7 +5,7 @@ namespace Broadsheet.Site.Newsletters;
 /// <summary>A mailing list to which readers can subscribe.</summary>
 public sealed class NewsletterOptions
 {
-    private const int MaxId = 40;
+    internal const int MaxId = 40;
     private const int MaxName = 120;
     private const int MaxDescription = 300;
 
@@ -39,16 +39,26 @@ public sealed class NewsletterOptions
             )
             .FirstOrDefault(problem => problem is not null);
 
+    /// <summary>Checks the fields that newsletters and tiers have in common.</summary>
+    internal static string? CheckLabels(string? id, string? name, string? description, string exampleId)
+    {
+        if (string.IsNullOrWhiteSpace(name) || !IsLine(name, MaxName))
+            return $"give it a name of at most {MaxName} characters, on one line.";
+        if (id is not { Length: > 0 and <= MaxId } || !id.All(IsIdCharacter))
+            return $"give it an id of at most {MaxId} lower-case letters, digits and hyphens, such as {exampleId}.";
+        return IsLine(description ?? "", MaxDescription)
+            ? null
+            : $"shorten its description to one line of {MaxDescription} characters.";
+    }
+
     private static string? Check(NewsletterOptions? entry, IEnumerable<NewsletterOptions> earlier)
     {
-        if (entry is null || string.IsNullOrWhiteSpace(entry.Name) || !IsLine(entry.Name, MaxName))
-            return $"give it a name of at most {MaxName} characters, on one line.";
-        if (entry.Id is not { Length: > 0 and <= MaxId } || !entry.Id.All(IsIdCharacter))
-            return $"give it an id of at most {MaxId} lower-case letters, digits and hyphens, such as morning.";
+        if (entry is null)
+            return "give an object.";
+        if (CheckLabels(entry.Id, entry.Name, entry.Description, "morning") is { } problem)
+            return problem;
         if (earlier.Any(other => other?.Id == entry.Id))
             return $"another newsletter has the id {entry.Id}.";
-        if (!IsLine(entry.Description ?? "", MaxDescription))
-            return $"shorten its description to one line of {MaxDescription} characters.";
         if (entry.Language is not null && !SiteOptions.IsLanguageTag(entry.Language))
             return "give the language as a BCP 47 tag like en or fa.";
         return entry.Hour is < 0 or > 23 || !Enum.IsDefined(entry.Digest) || !Enum.IsDefined(entry.Day)

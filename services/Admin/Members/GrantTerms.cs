@@ -1,0 +1,13 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace Broadsheet.Admin.Members;
+
+/// <summary>The terms of a grant.</summary>
+/// <param name="End">Time at which it ends; by default never.</param>
+public sealed record GrantTerms(DateTimeOffset? End = null)
+{
+    /// <summary>Other fields. They are rejected, since a mistyped end would give access for ever.</summary>
+    [JsonExtensionData]
+    public Dictionary<string, JsonElement>? Unknown { get; set; }
+}

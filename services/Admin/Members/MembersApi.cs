@@ -1,0 +1,85 @@
+using Broadsheet.Api;
+using Broadsheet.Clients.Audience;
+using Broadsheet.Contracts;
+using Broadsheet.Hosting;
+using Broadsheet.Site.Members;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Broadsheet.Admin.Members;
+
+/// <summary>Lets other systems give access, such as one for print subscriptions. Audience has the data.</summary>
+internal static class MembersApi
+{
+    public static void MapMembers(this IEndpointRouteBuilder routes)
+    {
+        var api = routes
+            .GetApi(SectionReach.Site)
+            .RequireScope(KeyScope.Members)
+            .ProducesProblem(404)
+            .ProducesProblem(503)
+            .AddEndpointFilter(RequireAudienceAsync);
+        api.MapPost("/members", (HttpRequest request, MemberClient members) =>
+                RelayAsync(request, (MemberAddress body) => members.AddAsync(body.Email ?? ""))
+            )
+            .Accepts<MemberAddress>("application/json")
+            .WithSummary("Find or create the account of an e-mail address; sends no mail")
+            .ProducesProblem(400);
+        api.MapPost("/members/search", (HttpRequest request, MemberClient members) =>
+                RelayAsync(request, (MemberAddress body) => members.SearchAsync(body.Email ?? ""))
+            )
+            .Accepts<MemberAddress>("application/json")
+            .WithSummary("List the newest 50 members whose e-mail address contains a text")
+            .ProducesProblem(400);
+        api.MapGet("/members/{id}", async (string id, MemberClient members) => Respond(await members.FindAsync(id)))
+            .WithSummary("Read a member with the current grants and subscriptions");
+        api.MapDelete("/members/{id}", EraseAsync)
+            .Audit("members.erased")
+            .WithSummary("Cancel a member's subscriptions at Stripe, and erase the member")
+            .ProducesProblem(409)
+            .ProducesProblem(502);
+        api.MapPut("/members/{id}/grants/{tier}", (string id, string tier, HttpRequest request, MemberClient members) =>
+                RelayAsync(request, async (GrantTerms body) =>
+                    body.Unknown is { Count: > 0 }
+                        ? new Problem("A grant has only the field end. Nothing was changed.")
+                        : await members.GrantAsync(id, new(tier, body.End, GrantOrigin.Api))
+                )
+            )
+            .Accepts<GrantTerms>("application/json")
+            .Audit("members.granted")
+            .WithSummary("Give a member a tier, or change the end of that grant")
+            .ProducesProblem(400);
+        api.MapDelete("/members/{id}/grants/{tier}", async (string id, string tier, MemberClient members) =>
+                Respond(await members.RevokeAsync(id, tier, GrantOrigin.Api))
+            )
+            .Audit("members.revoked")
+            .WithSummary("Revoke a grant that the API has given");
+    }
+
+    private static async ValueTask<object?> RequireAudienceAsync(
+        EndpointFilterInvocationContext call,
+        EndpointFilterDelegate next
+    ) =>
+        call.HttpContext.RequestServices.GetRequiredService<IConfiguration>().HasAudience()
+            ? await next(call)
+            : new Problem(
+                "Members need the service Audience. Start it and set Services__Audience.",
+                404
+            ).ToHttpResult();
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> EraseAsync(string id, MemberClient members) =>
+        await members.EraseAsync(id) is { } problem ? problem.ToHttpResult() : TypedResults.NoContent();
+
+    private static async Task<Results<Ok<T>, ProblemHttpResult>> RelayAsync<TBody, T>(
+        HttpRequest request,
+        Func<TBody, Task<Result<T>>> send
+    )
+        where TBody : class
+        where T : class
+    {
+        var body = await RequestBody.ReadJsonAsync<TBody>(request);
+        return body.Ok ? Respond(await send(body.Value)) : body.Problem.ToHttpResult();
+    }
+
+    private static Results<Ok<T>, ProblemHttpResult> Respond<T>(Result<T> result)
+        where T : class => result.Ok ? TypedResults.Ok(result.Value) : result.Problem.ToHttpResult();
+}

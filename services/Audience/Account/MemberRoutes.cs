@@ -1,0 +1,102 @@
+using Broadsheet.Audience.Payments;
+using Broadsheet.Site;
+using Broadsheet.Site.Newsletters;
+using Broadsheet.Web;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Audience.Account;
+
+/// <summary>The public endpoints of accounts and payments. They use a cookie, so only the site's forms may post.</summary>
+internal static class MemberRoutes
+{
+    public static void MapMemberPages(this IEndpointRouteBuilder routes)
+    {
+        routes
+            .MapPost(AccountPaths.StripeEvents, (HttpRequest request, StripeWebhook webhook) =>
+                webhook.ReadAsync(request)
+            )
+            .ExcludeFromDescription();
+
+        var donations = routes.MapPages(site => site.HasDonations());
+        donations.MapGet(AccountPaths.Donate, (string? thanks, Visitor visitor) =>
+            visitor.ShowAsync(AccountStep.Donate, thanks is null ? null : AccountNotice.PaymentThanks)
+        );
+        donations.MapForm<PaymentForms>(AccountPaths.Donate, (payments, form) => payments.DonateAsync(form));
+
+        var open = routes.MapPages(site => site.HasAccounts());
+        open.MapGet(AccountPaths.SignIn, (Visitor visitor) => visitor.ShowAsync(AccountStep.SignIn));
+        open.MapForm<CodeSignIn>(AccountPaths.SignIn, (codes, form) => codes.RequestAsync(form, isMove: false));
+        open.MapGet(AccountPaths.Code, (string? token, CodeSignIn codes) => codes.AskAsync(token));
+        open.MapForm<CodeSignIn>(AccountPaths.Code, (codes, form) => codes.RedeemAsync(form));
+        open.MapGet(AccountPaths.Join, (PaymentForms payments) => payments.OfferAsync());
+        open.MapForm<PaymentForms>(AccountPaths.Join, (payments, form) => payments.JoinAsync(form));
+
+        var own = open.MapGroup("").AddEndpointFilter(RequireSessionAsync);
+        own.MapGet(AccountPaths.Me, (string? done, OwnAccount account) => account.ShowAsync(
+                done switch
+                {
+                    "saved" => AccountNotice.ChoicesSaved,
+                    "paid" => AccountNotice.PaymentThanks,
+                    _ => null,
+                }
+            ));
+        own.MapForm<OwnAccount>(AccountPaths.OwnNewsletters, (account, form) => account.ChooseAsync(form));
+        own.MapForm<OwnAccount>(AccountPaths.SignOut, (account, form) => account.SignOutAsync(form["id"]));
+        own.MapForm<CodeSignIn>(AccountPaths.OwnAddress, (codes, form) => codes.RequestAsync(form, isMove: true));
+        own.MapGet(AccountPaths.OwnExport, (OwnAccount account) => account.ExportAsync());
+        own.MapPost(AccountPaths.OwnErasure, (OwnAccount account) => account.EraseAsync());
+        own.MapPost(AccountPaths.Portal, (PaymentForms payments) => payments.OpenPortalAsync());
+        own.MapGet(AccountPaths.Return, (string? paid, PaymentForms payments) =>
+            payments.ReturnAsync(paid is not null)
+        );
+        own.MapGet(AccountPaths.Gift, (GiftForms gifts) => gifts.ShowAsync());
+        own.MapPost(AccountPaths.Gift, (GiftForms gifts) => gifts.GiveAsync());
+        own.MapForm<GiftForms>(AccountPaths.RevokeGift, (gifts, form) => gifts.RevokeAsync(form["id"].ToString()));
+    }
+
+    private static RouteGroupBuilder MapPages(this IEndpointRouteBuilder routes, Func<SiteOptions, bool> isOffered) =>
+        routes
+            .MapGroup("")
+            .ExcludeFromDescription()
+            .AddEndpointFilter(
+                async (call, next) =>
+                {
+                    var services = call.HttpContext.RequestServices;
+                    var visitor = services.GetRequiredService<Visitor>();
+                    await visitor.IdentifyAsync(call.HttpContext);
+                    if (!isOffered(services.GetRequiredService<IOptions<SiteOptions>>().Value))
+                        return await visitor.ShowMissingAsync();
+                    return RequestOrigin.IsSafeOrSameOrigin(call.HttpContext.Request)
+                        ? await next(call)
+                        : Results.Problem("Send this form from the site's own page.", statusCode: 403);
+                }
+            );
+
+    private static async ValueTask<object?> RequireSessionAsync(
+        EndpointFilterInvocationContext call,
+        EndpointFilterDelegate next
+    )
+    {
+        var (request, visitor) = (
+            call.HttpContext.Request,
+            call.HttpContext.RequestServices.GetRequiredService<Visitor>()
+        );
+        if (visitor.Member is not null)
+            return await next(call);
+        if (!HttpMethods.IsGet(request.Method))
+            return await visitor.ShowAsync(AccountStep.SignIn, AccountNotice.SignInFirst);
+        return visitor.AskToSignIn(request.Path == AccountPaths.Gift ? "gift" : null);
+    }
+
+    private static void MapForm<T>(
+        this RouteGroupBuilder group,
+        string path,
+        Func<T, IFormCollection, Task<IResult>> handle
+    )
+        where T : class =>
+        group.MapPost(path, (HttpRequest request) =>
+            AccountRoutes.ReadFormAsync(request, form =>
+                handle(request.HttpContext.RequestServices.GetRequiredService<T>(), form)
+            )
+        );
+}

@@ -1,0 +1,32 @@
+using Broadsheet.Audience.Members;
+using Broadsheet.Clients.Audience;
+using Broadsheet.Site.Members;
+using Microsoft.AspNetCore.Mvc;
+
+namespace Broadsheet.Audience.Desk;
+
+/// <summary>The endpoints for the gateway and <see cref="MemberClient"/>. Only the site's services reach them.</summary>
+internal static class MemberEndpoints
+{
+    public static void MapMemberDesk(this IEndpointRouteBuilder routes)
+    {
+        routes
+            .MapPost(AccessQuery.Path, (AccessQuery query, MemberDesk desk) => desk.FindAccessAsync(query))
+            .ExcludeFromDescription();
+        var group = routes.MapGroup(MemberClient.Root).ExcludeFromDescription();
+        group.MapGet("", (MemberStatistics figures, CancellationToken cancellation) => figures.ReadAsync(cancellation));
+        group.MapPost("", ([FromBody] string email, MemberDesk desk) => NewsroomApi.RespondAsync(desk.AddAsync(email)));
+        group.MapPost("/search", ([FromBody] string text, MemberStore members) => members.SearchAsync(text));
+        group.MapPost("/import", (MemberImportOrder order, MemberImporter importer) =>
+            NewsroomApi.RespondAsync(importer.ImportAsync(order))
+        );
+        group.MapGet("/{id}", (string id, MemberDesk desk) => NewsroomApi.RespondAsync(desk.FindAsync(id)));
+        group.MapDelete("/{id}", async (string id, MemberDesk desk) => NewsroomApi.Respond(await desk.EraseAsync(id)));
+        group.MapPost("/{id}/grants", (string id, TierGrant grant, MemberDesk desk) =>
+            NewsroomApi.RespondAsync(desk.GrantAsync(id, grant))
+        );
+        group.MapDelete("/{id}/grants", (string id, string tier, GrantOrigin origin, MemberDesk desk) =>
+            NewsroomApi.RespondAsync(desk.RevokeAsync(id, tier, origin))
+        );
+    }
+}

@@ -1,0 +1,172 @@
+using Broadsheet.Audience.Members;
+using Broadsheet.Audience.Payments;
+using Broadsheet.Audience.Readers;
+using Broadsheet.Clients.Audience;
+using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
+using Broadsheet.Site;
+using Broadsheet.Site.Members;
+using Broadsheet.Site.Newsletters;
+using Broadsheet.Stores.Documents;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Audience.Desk;
+
+/// <summary>Gives Ghost's members their accounts. It sends nothing, only reads from Stripe, and can be repeated.</summary>
+internal sealed class MemberImporter(
+    DocumentCollection<Reader> readers,
+    DocumentCollection<Member> records,
+    ReaderStore addresses,
+    ReaderImporter lists,
+    MemberStore members,
+    StripeApi stripe,
+    StripeSync sync,
+    IOptions<SiteOptions> site,
+    TimeProvider time
+)
+{
+    private const int BatchSize = 250;
+
+    // The newsroom waits 25 s for the report.
+    private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(15);
+
+    public async Task<Result<MemberImportReport>> ImportAsync(MemberImportOrder order)
+    {
+        var started = time.GetTimestamp();
+        var read = GhostMemberCsv.Read(TextFile.Decode(order.Members, site.Value.Language), site.Value.Tiers);
+        if (read.Value is not { } list)
+            return read.Problem!;
+        if (FindObstacle(order, list) is { } obstacle)
+            return obstacle;
+        var bounced = order.Bounced is []
+            ? default
+            : ReaderCsv.Read(TextFile.Decode(order.Bounced, site.Value.Language));
+        if ((bounced.Problem?.Detail ?? (bounced.Value?.Rejected is [var first, ..] ? first : null)) is { } fault)
+            return new Problem($"The list of bounced addresses cannot be read. {fault}");
+        var (added, skipped, remaining) = (new List<GhostMember>(), 0, list.Members.Count);
+        foreach (var batch in list.Members.Chunk(BatchSize).TakeWhile(_ => time.GetElapsedTime(started) < TimeLimit))
+        {
+            var rejectedBefore = list.Rejected.Count;
+            var fresh = await SelectNewAsync(batch, list.Rejected);
+            if (!order.IsDryRun)
+            {
+                // Also for those who were imported before, since this list may have been forgotten then.
+                await Task.WhenAll(
+                    batch.Where(row => bounced.Value?.Entries.ContainsKey(row.Email) == true).Select(SuppressAsync)
+                );
+                await Task.WhenAll(fresh.Select(row => AddAsync(row, site.Value.FindNewsletter(order.Newsletter))));
+            }
+            added.AddRange(fresh);
+            skipped += batch.Length - fresh.Count - (list.Rejected.Count - rejectedBefore);
+            remaining -= batch.Length;
+        }
+        return new MemberImportReport(
+            added.Count,
+            added.Count(row => row.CustomerId is not null),
+            added.Count(row => row.GivenTiers.Count > 0),
+            skipped,
+            remaining,
+            list.Rejected
+        );
+    }
+
+    private Problem? FindObstacle(MemberImportOrder order, GhostMemberCsv list)
+    {
+        if (!site.Value.HasAccounts())
+            return new("This site has no accounts. Import Ghost's tiers first.", StatusCodes.Status409Conflict);
+        if (order.Newsletter is not null && site.Value.FindNewsletter(order.Newsletter) is null)
+            return SendingDesk.UnknownNewsletter;
+        if (list.Members.TrueForAll(row => row.CustomerId is null))
+            return null;
+        if (!stripe.IsConfigured)
+            return new("Some members pay through Stripe. Set Stripe__SecretKey first.", StatusCodes.Status409Conflict);
+        return site.Value.Tiers.TrueForAll(tier => tier.StripeProducts is [])
+            ? new(
+                "Some members pay through Stripe, but no tier names its Stripe products. Import Ghost's tiers first.",
+                StatusCodes.Status409Conflict
+            )
+            : null;
+    }
+
+    private async Task<List<GhostMember>> SelectNewAsync(GhostMember[] batch, List<string> rejected)
+    {
+        var known = await readers.ListAsync(
+            Select(nameof(Reader.Id), batch.Select(row => Reader.DeriveId(row.Email))),
+            default
+        );
+        var accounts = await records.ListAsync(
+            Select(nameof(Member.Id), known.Select(reader => reader.MemberId)),
+            default
+        );
+        var payers = await records.ListAsync(
+            Select(nameof(Member.CustomerId), batch.Select(row => row.CustomerId)) with
+            {
+                OrderBy = nameof(Member.CustomerId),
+            },
+            default
+        );
+        var fresh = new List<GhostMember>();
+        foreach (var row in batch)
+        {
+            var id = Reader.DeriveId(row.Email);
+            var account = accounts.FirstOrDefault(member => member.ReaderId == id);
+            var payer = payers.FirstOrDefault(member => member.CustomerId == row.CustomerId);
+            var isErased = known.Any(reader => reader.Id == id && reader.IsErased);
+            var isLinked = row.CustomerId is null || payer is not null;
+            if (isErased && !isLinked)
+                rejected.Add(
+                    $"Line {row.Line}: this reader was erased here. Check in Stripe that the payments have ended."
+                );
+            else if (isErased)
+                continue;
+            else if (
+                row.CustomerId is not null
+                && (payer is null ? account?.CustomerId is not null : payer.Id != account?.Id)
+            )
+                rejected.Add(
+                    $"Line {row.Line}: the member has another Stripe customer here, or the customer another member."
+                );
+            // A later export may have the customer of somebody who has begun to pay since.
+            else if (account?.IsImported != true || !isLinked)
+                fresh.Add(row);
+        }
+        return fresh;
+
+        static DocumentQuery Select(string property, IEnumerable<string?> values) =>
+            new((property, Comparison.In, values.OfType<string>().ToList()));
+    }
+
+    private async Task SuppressAsync(GhostMember row)
+    {
+        var blank = Reader.Create(row.Email, site.Value.Language, time.Now()).Erase(time.Now());
+        if ((await readers.UpsertAsync(blank.Id, known => known ?? blank, default))!.Suppression is null)
+            await addresses.SuppressAsync(blank.Id, Suppression.Bounce, default);
+    }
+
+    private async Task AddAsync(GhostMember row, NewsletterOptions? newsletter)
+    {
+        // An opt-out is kept also if the site has no newsletter yet.
+        if (newsletter is not null || !row.WantsMail)
+            await readers.UpsertAsync(
+                Reader.DeriveId(row.Email),
+                known => lists.Decide(known, row.Email, row.WantsMail, newsletter ?? new()),
+                default
+            );
+        var member = await members.EnsureAsync(row.Email, site.Value.Language);
+        // The file lacks the end of a gift, so it gets the longest period that a tier is sold for.
+        DateTimeOffset? end = row.IsGift ? time.Now().AddYears(1) : null;
+        await members.ChangeAsync(member.Id, known =>
+            row.GivenTiers.Aggregate(
+                known with
+                {
+                    IsImported = true,
+                    CustomerId = known.CustomerId ?? row.CustomerId,
+                    Joined = row.Joined ?? known.Joined,
+                },
+                (changed, tier) => changed.Grant(new(tier, end, GrantOrigin.Import))
+            )
+        );
+        if (row.CustomerId is not null)
+            await sync.QueueAsync(row.CustomerId);
+    }
+}

@@ -1,0 +1,165 @@
+using System.Security.Cryptography;
+using Broadsheet.Audience.Readers;
+using Broadsheet.Clients.Audience;
+using Broadsheet.Contracts;
+using Broadsheet.Hosting.Backup;
+using Broadsheet.Site.Members;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Audience.Members;
+
+/// <summary>
+/// Creates, finds and changes accounts. An address has an account only while both records name each other, so a crash
+/// between two writes never gives two addresses one account.
+/// </summary>
+internal sealed class MemberStore(
+    DocumentCollection<Member> members,
+    DocumentCollection<Reader> readers,
+    ReaderStore addresses,
+    TimeProvider time
+)
+{
+    public async Task<Member?> FindAsync(string? id) =>
+        id is not null && await members.FindAsync(id, default) is { ReaderId: not null } found ? found : null;
+
+    public async Task<Member?> FindAsync(Reader? reader) =>
+        await FindAsync(reader?.MemberId) is { } found && found.ReaderId == reader!.Id ? found : null;
+
+    public async Task<Member?> FindByCustomerAsync(string id) =>
+        await members.ListAsync(new((nameof(Member.CustomerId), Comparison.Equal, id)), default) is [var found, ..]
+            ? found
+            : null;
+
+    public async Task<Reader?> FindReaderAsync(Member? member) =>
+        member?.ReaderId is { } id && await readers.FindAsync(id, default) is { Email: not null } found ? found : null;
+
+    public IAsyncEnumerable<Member> ListAsync(CancellationToken cancellation) =>
+        BackupPaging
+            .ReadPagesAsync<Member>(
+                last =>
+                    members.ListAsync(
+                        new((nameof(Member.Id), Comparison.Greater, last?.Id ?? "")) { Limit = 1000 },
+                        cancellation
+                    ),
+                cancellation
+            )
+            .Where(member => member.ReaderId is not null);
+
+    /// <summary>The newest members whose address has a text.</summary>
+    public async Task<List<MemberReport>> SearchAsync(string text)
+    {
+        DocumentQuery query = new(
+            (nameof(Reader.MemberId), Comparison.NotEqual, null),
+            (nameof(Reader.Email), Comparison.Contains, text.Trim().ToLowerInvariant())
+        )
+        {
+            OrderBy = nameof(Reader.Joined),
+            IsDescending = true,
+            Limit = AudienceClient.PageSize,
+        };
+        var found = new List<MemberReport>();
+        foreach (var reader in await readers.ListAsync(query, default))
+            if (await FindAsync(reader) is { } member)
+                found.Add(Report(member, reader));
+        return found;
+    }
+
+    public IReadOnlyList<string> ListLevels(Member? member) =>
+        member is null ? [] : AccessLevels.ForTiers(member.ListGrants(time.Now()).Select(grant => grant.Tier));
+
+    public MemberReport Report(Member member, Reader reader) =>
+        new(
+            member.Id,
+            reader.Email!,
+            member.Joined,
+            member.ListGrants(time.Now()),
+            member.Subscriptions,
+            member.CustomerId
+        );
+
+    public async Task<MemberReport?> ReportAsync(Member? member) =>
+        await FindReaderAsync(member) is { } reader ? Report(member!, reader) : null;
+
+    /// <summary>The account of an address, which is created if there is none.</summary>
+    public async Task<Member> EnsureAsync(string email, string language)
+    {
+        var (readerId, now) = (Reader.DeriveId(email), time.Now());
+        string? stale = null;
+        while (true)
+        {
+            var reader = await readers.UpsertAsync(
+                readerId,
+                known =>
+                    known?.MemberId is not null && known.MemberId != stale
+                        ? known
+                        : Reader.Revive(known, email, language, now) with
+                        {
+                            MemberId = RandomNumberGenerator.GetHexString(24, lowercase: true),
+                            Changed = now,
+                        },
+                default
+            );
+            var fresh = new Member
+            {
+                Id = reader!.MemberId!,
+                ReaderId = readerId,
+                Joined = now,
+                Changed = now,
+            };
+            var member = await members.UpsertAsync(fresh.Id, known => known ?? fresh, default);
+            if (member!.ReaderId == readerId)
+                return member;
+            stale = member.Id;
+        }
+    }
+
+    /// <summary>Changes an account. Null if there is none, or it is erased.</summary>
+    public async Task<Member?> ChangeAsync(string id, Func<Member, Member> change)
+    {
+        var stored = await members.ChangeAsync(
+            id,
+            known =>
+                known.ReaderId is not null && change(known) is var next && next != known
+                    ? next with
+                    {
+                        Changed = time.Now(),
+                    }
+                    : known,
+            default
+        );
+        return stored?.ReaderId is null ? null : stored;
+    }
+
+    /// <summary>Moves an account and its newsletters to a confirmed address. False if that has another account.</summary>
+    public async Task<bool> MoveAsync(Member member, Reader from, string email)
+    {
+        var (id, now) = (Reader.DeriveId(email), time.Now());
+        if (id == from.Id)
+            return true;
+        var target = await readers.UpsertAsync(id, known => known?.MemberId is null ? Join(known) : known, default);
+        if (target!.MemberId != member.Id)
+            return false;
+        await ChangeAsync(member.Id, known =>
+            known with
+            {
+                ReaderId = id,
+                HasNewAddress = known.CustomerId is not null,
+            }
+        );
+        await addresses.EraseAsync(from.Id);
+        return true;
+
+        Reader Join(Reader? known)
+        {
+            var reader = Reader.Revive(known, email, from.Language, now) with
+            {
+                MemberId = member.Id,
+                Sections = from.Sections,
+                Consents = [.. from.Consents, .. known?.Consents ?? []],
+                Joined = from.Joined,
+                Changed = now,
+            };
+            return reader.Choose([.. reader.ListNewsletters(), .. from.ListNewsletters()], ConsentOrigin.Account, now);
+        }
+    }
+}

@@ -1,0 +1,83 @@
+using Broadsheet.Audience.Members;
+using Broadsheet.Audience.Readers;
+using Broadsheet.Contracts;
+using Broadsheet.Hosting.Jobs;
+using Broadsheet.Stores.Documents;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Audience.Payments;
+
+/// <summary>Fetches the current state of each customer and payment that a hint names.</summary>
+internal sealed class StripeSync(
+    DocumentCollection<StripeHint> hints,
+    DocumentCollection<Donation> donations,
+    MemberStore members,
+    Billing billing,
+    StripeApi stripe,
+    IOptions<StripeOptions> options,
+    TimeProvider time
+)
+    : Job(
+        new("stripe-sync", TimeSpan.FromSeconds(10))
+        {
+            IsEnabled = !string.IsNullOrEmpty(options.Value.SecretKey),
+            IsPolling = true,
+            ExclusiveIn = AudienceService.Name,
+        }
+    )
+{
+    private static readonly TimeSpan RetryPause = TimeSpan.FromMinutes(1);
+
+    public async Task QueueAsync(string id)
+    {
+        await hints.SetAsync(new(id, Secrets.CreateToken(), time.Now()), CancellationToken.None);
+        Wake();
+    }
+
+    public override async Task RunAsync(CancellationToken stopping)
+    {
+        while (await hints.ListAsync(SelectNext(), stopping) is [var hint])
+        {
+            if (await FetchAsync(hint.Id, stopping) is { } problem)
+            {
+                // It goes to the end of the queue, so that it holds up no other.
+                await hints.ChangeAsync(hint.Id, known => known with { Due = time.Now() + RetryPause }, stopping);
+                throw new InvalidOperationException(problem.Detail);
+            }
+            await hints.RemoveAsync(
+                new DocumentQuery(
+                    (nameof(hint.Id), Comparison.Equal, hint.Id),
+                    (nameof(hint.Nonce), Comparison.Equal, hint.Nonce)
+                ),
+                stopping
+            );
+        }
+    }
+
+    private DocumentQuery SelectNext() =>
+        new((nameof(StripeHint.Due), Comparison.AtMost, time.Now())) { OrderBy = nameof(StripeHint.Due), Limit = 1 };
+
+    private async Task<Problem?> FetchAsync(string id, CancellationToken stopping)
+    {
+        if (!StripeIds.IsPayment(id))
+        {
+            if (await members.FindByCustomerAsync(id) is not { } member)
+                return null;
+            return
+                (await billing.SyncAsync(member.Id, stopping)).Problem
+                    is { Status: not StatusCodes.Status404NotFound } problem
+                ? problem
+                : null;
+        }
+        var fetched = await stripe.TryAsync<string>(
+            async limit =>
+            {
+                if (await stripe.FindDonationAsync(id, limit) is { } donation)
+                    await donations.SetAsync(donation, limit);
+                return id;
+            },
+            stopping
+        );
+        return fetched.Problem;
+    }
+}

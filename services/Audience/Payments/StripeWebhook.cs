@@ -1,0 +1,77 @@
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Broadsheet.Audience.Members;
+using Broadsheet.Contracts;
+using Broadsheet.Web;
+using Microsoft.Extensions.Options;
+using Stripe;
+
+namespace Broadsheet.Audience.Payments;
+
+/// <summary>
+/// Takes Stripe's events. They come twice, in any order and in any version of the API, so only their ids are read.
+/// </summary>
+internal sealed class StripeWebhook(
+    StripeApi stripe,
+    StripeSync sync,
+    IOptions<StripeOptions> options,
+    TimeProvider time
+)
+{
+    private const int MaxBytes = 1_000_000;
+    private const int ToleranceSeconds = 300;
+
+    public async Task<IResult> ReadAsync(HttpRequest request)
+    {
+        if (!stripe.IsConfigured)
+            return Results.Problem("This site is not connected to Stripe.", statusCode: 404);
+        var body = await LimitedBody.ReadAsync(request, MaxBytes, "Send one event at a time.");
+        if (!body.Ok)
+            return Results.Problem(body.Problem.Detail, statusCode: body.Problem.Status);
+        var json = Encoding.UTF8.GetString(body.Value);
+        if (!IsSigned(json, request.Headers["Stripe-Signature"].ToString()))
+            return Results.Problem(
+                "The signature is wrong or old. Check Stripe__WebhookSecret and the server's clock.",
+                statusCode: 400
+            );
+        if (ReadIds(json) is not { } ids)
+            return Results.Problem("Send snapshot events, which have data.object.", statusCode: 400);
+        foreach (var id in ids.OfType<string>().Where(id => StripeIds.IsCustomer(id) || StripeIds.IsPayment(id)))
+            await sync.QueueAsync(id);
+        return Results.Ok();
+    }
+
+    private static string?[]? ReadIds(string json)
+    {
+        try
+        {
+            return JsonNode.Parse(json)?["data"]?["object"] is { } subject
+                ? [(string?)subject["id"], (string?)subject["customer"], (string?)subject["payment_intent"]]
+                : null;
+        }
+        catch (Exception exception) when (exception is JsonException or InvalidOperationException)
+        {
+            return null;
+        }
+    }
+
+    private bool IsSigned(string json, string header)
+    {
+        try
+        {
+            EventUtility.ValidateSignature(
+                json,
+                header,
+                options.Value.WebhookSecret,
+                ToleranceSeconds,
+                time.Now().ToUnixTimeSeconds()
+            );
+            return true;
+        }
+        catch (Exception exception) when (exception is StripeException or FormatException or OverflowException)
+        {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,33 @@
+using Broadsheet.Site.Members;
+
+namespace Broadsheet.Clients.Audience;
+
+/// <summary>The figures of a site's members. Each sum has one entry for each currency.</summary>
+public sealed record MemberOverview
+{
+    public int Accounts { get; init; }
+
+    /// <summary>The members of each tier, by its id.</summary>
+    public required IReadOnlyDictionary<string, int> Tiers { get; init; }
+
+    /// <summary>The price of a month of all memberships that renew, before discounts, fees and tax.</summary>
+    public required IReadOnlyList<Money> MonthlyRevenue { get; init; }
+
+    public required IReadOnlyList<Money> MonthlyDonations { get; init; }
+
+    /// <summary>The one-off donations of the last 30 days, less refunds and disputes.</summary>
+    public required IReadOnlyList<Money> RecentDonations { get; init; }
+
+    public required IReadOnlyList<Money> AllDonations { get; init; }
+
+    /// <summary>The first members whose subscription is unpaid.</summary>
+    public required IReadOnlyList<MemberReport> Unpaid { get; init; }
+
+    /// <summary>The first members whose customer Stripe does not know.</summary>
+    public required IReadOnlyList<MemberReport> Unknown { get; init; }
+
+    /// <summary>The customers and payments that are still to be read from Stripe.</summary>
+    public long Pending { get; init; }
+
+    public bool HasStripe { get; init; }
+}

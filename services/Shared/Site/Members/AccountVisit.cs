@@ -1,0 +1,23 @@
+using Broadsheet.Site.Newsletters;
+
+namespace Broadsheet.Site.Members;
+
+/// <summary>The parameters that account pages pass on. None is a URL, so no link can redirect to another site.</summary>
+/// <param name="Language">Language of the edition.</param>
+/// <param name="Article">Id of the article to return to.</param>
+/// <param name="Next">The page that has asked for a sign-in: <c>join</c>, <c>gift</c> or <c>donate</c>.</param>
+public sealed record AccountVisit(string Language, string? Article = null, string? Next = null)
+{
+    public string GetUrl(string path) =>
+        $"{path}?language={Uri.EscapeDataString(Language)}"
+        + (Article is null ? "" : "&article=" + Article)
+        + (Next is null ? "" : "&next=" + Next);
+
+    /// <summary>The page to show after a sign-in or a checkout.</summary>
+    public string GetDestination()
+    {
+        if (Next is not null)
+            return (this with { Next = null }).GetUrl($"{AccountPaths.Root}/{Next}");
+        return Article is null ? GetUrl(AccountPaths.Me) : "/articles/" + Article;
+    }
+}
