@@ -14,11 +14,15 @@ public sealed class AudienceOptions
     [Range(0, 100_000)]
     public int MailsPerSecond { get; set; }
 
-    /// <summary>The most confirmation mails that the sign-up form causes in an hour. Likewise for sign-in codes.</summary>
+    /// <summary>
+    /// The most confirmation mails that the sign-up form causes in an hour. Likewise for sign-in codes.
+    /// </summary>
     [Range(1, 1_000_000)]
     public int SignUpsPerHour { get; set; } = 1000;
 
-    /// <summary>The most sign-ups in an hour from one IPv4 address or IPv6 network. Likewise for sign-in codes.</summary>
+    /// <summary>
+    /// The most sign-ups in an hour from one IPv4 address or IPv6 network. Likewise for sign-in codes.
+    /// </summary>
     [Range(1, 1_000_000)]
     public int SignUpsPerClient { get; set; } = 30;
 

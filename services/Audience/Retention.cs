@@ -8,7 +8,9 @@ using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Audience;
 
-/// <summary>Deletes unconfirmed addresses, old codes, sessions, gifts and counters, and the recipients of old sendings.</summary>
+/// <summary>
+/// Deletes unconfirmed addresses, old codes, sessions, gifts and counters, and the recipients of old sendings.
+/// </summary>
 internal sealed class Retention(
     DocumentCollection<Confirmation> confirmations,
     DocumentCollection<LimitCount> limits,

@@ -6,7 +6,9 @@ using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Audience.Account;
 
-/// <summary>The public endpoints of accounts and payments. They use a cookie, so only the site's forms may post.</summary>
+/// <summary>
+/// The public endpoints of accounts and payments. They use a cookie, so only the site's forms may post.
+/// </summary>
 internal static class MemberRoutes
 {
     public static void MapMemberPages(this IEndpointRouteBuilder routes)

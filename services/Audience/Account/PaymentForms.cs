@@ -85,7 +85,9 @@ internal sealed class PaymentForms(
         return url.Ok ? Results.Redirect(url.Value) : await account.ShowAsync(AccountNotice.TryLater);
     }
 
-    /// <summary>Asks Stripe at once, because the reader is often back before the event. The URL proves nothing.</summary>
+    /// <summary>
+    /// Asks Stripe at once, because the reader is often back before the event. The URL proves nothing.
+    /// </summary>
     public async Task<IResult> ReturnAsync(bool isFromCheckout)
     {
         var member = visitor.Member!;

@@ -7,7 +7,9 @@ using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Audience.Account;
 
-/// <summary>Keeps bots from mailing strangers, guessing codes and testing cards. The counters hold in all processes.</summary>
+/// <summary>
+/// Keeps bots from mailing strangers, guessing codes and testing cards. The counters hold in all processes.
+/// </summary>
 internal sealed class SignUpLimits(
     DocumentCollection<LimitCount> counts,
     IOptions<AudienceOptions> options,

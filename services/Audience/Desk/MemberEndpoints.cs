@@ -5,7 +5,9 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Broadsheet.Audience.Desk;
 
-/// <summary>The endpoints for the gateway and <see cref="MemberClient"/>. Only the site's services reach them.</summary>
+/// <summary>
+/// The endpoints for the gateway and <see cref="MemberClient"/>. Only the site's services reach them.
+/// </summary>
 internal static class MemberEndpoints
 {
     public static void MapMemberDesk(this IEndpointRouteBuilder routes)

@@ -12,7 +12,9 @@ using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Audience.Desk;
 
-/// <summary>Gives Ghost's members their accounts. It sends nothing, only reads from Stripe, and can be repeated.</summary>
+/// <summary>
+/// Gives Ghost's members their accounts. It sends nothing, only reads from Stripe, and can be repeated.
+/// </summary>
 internal sealed class MemberImporter(
     DocumentCollection<Reader> readers,
     DocumentCollection<Member> records,

@@ -40,7 +40,9 @@ internal sealed record Member : IDocument
 
     public bool IsImported { get; init; }
 
-    /// <summary>The recent gift links, ended ones included. In this record, one atomic write keeps their limit.</summary>
+    /// <summary>
+    /// The recent gift links, ended ones included. In this record, one atomic write keeps their limit.
+    /// </summary>
     public IReadOnlyList<GiftLink> Gifts { get; init; } = [];
 
     /// <summary>Time from which the oldest gift link is not needed any more.</summary>

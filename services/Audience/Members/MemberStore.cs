@@ -130,7 +130,9 @@ internal sealed class MemberStore(
         return stored?.ReaderId is null ? null : stored;
     }
 
-    /// <summary>Moves an account and its newsletters to a confirmed address. False if that has another account.</summary>
+    /// <summary>
+    /// Moves an account and its newsletters to a confirmed address. False if that has another account.
+    /// </summary>
     public async Task<bool> MoveAsync(Member member, Reader from, string email)
     {
         var (id, now) = (Reader.DeriveId(email), time.Now());

@@ -41,7 +41,9 @@ internal sealed partial class StripeApi(
             )
         ).V1;
 
-    /// <summary>Runs requests within a time limit. A failure is a problem: 400 for a bad amount, otherwise 502.</summary>
+    /// <summary>
+    /// Runs requests within a time limit. A failure is a problem: 400 for a bad amount, otherwise 502.
+    /// </summary>
     public async Task<Result<T>> TryAsync<T>(Func<CancellationToken, Task<Result<T>>> work, CancellationToken stopping)
         where T : class
     {
@@ -73,7 +75,9 @@ internal sealed partial class StripeApi(
         }
     }
 
-    /// <summary>Creates a customer. For a day, a repetition with the same key and address returns the same one.</summary>
+    /// <summary>
+    /// Creates a customer. For a day, a repetition with the same key and address returns the same one.
+    /// </summary>
     public async Task<string> CreateCustomerAsync(string key, string email, CancellationToken cancellation)
     {
         var request = new RequestOptions { IdempotencyKey = Secrets.Hash($"{key} {email}") };

@@ -194,15 +194,18 @@ internal sealed class MemberPageView(PageContext context, AccountView view, IRea
     private SafeHtml RenderDonation()
     {
         var signIn = (Visit with { Next = "donate" }).GetUrl(AccountPaths.SignIn);
-        var monthly = view.Member is null
-            ? SafeHtml.If(context.Site.HasAccounts(), () => RenderLink(signIn, Strings.MonthlyDonation))
-            : SignUpView.RenderChoice("interval", "month", SafeHtml.Format($"{Strings.MonthlyDonation}"), false);
+        var link = SafeHtml.If(view.Member is null && context.Site.HasAccounts(), () =>
+            RenderLink(signIn, Strings.MonthlyDonation)
+        );
+        var monthly = SafeHtml.If(view.Member is not null, () =>
+            SignUpView.RenderChoice("interval", "month", SafeHtml.Format($"{Strings.MonthlyDonation}"), false)
+        );
         return SafeHtml.Format(
             $"""
             <form method="post" action="{Visit.GetUrl(AccountPaths.Donate)}">
             <div class="address"><label>{Strings.Amount} ({context.Site.DonationCurrency})
             <input type="number" name="amount" min="1" step="any" required></label></div>
-            {monthly}<button>{Strings.Donate}</button></form>
+            {monthly}<button>{Strings.Donate}</button></form>{link}
             """
         );
     }

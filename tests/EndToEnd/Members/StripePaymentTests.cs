@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Broadsheet.Tests.EndToEnd.Backups;
 using Broadsheet.Tests.EndToEnd.Guarantees;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Xunit;
@@ -273,6 +274,34 @@ public sealed class StripePaymentTests(MemberSite site) : MemberTestBase(site)
                 "0.grants.0.origin"
             ];
         }
+    }
+
+    [Fact, Trait("level", "all")]
+    public async Task MongoDB_stores_sessions_grants_gifts_subscriptions_and_donations()
+    {
+        var mongo = new MemberSite();
+        await using var store = await StoreSite.StartAsync(mongo, "mongodb");
+        await MemberSite.AddOffersAsync(mongo);
+        using var reader = await TestMember.CreateAsync(mongo, mongo.Relay, MemberSite.Tier);
+        using var desk = await NewsroomClient.CreateAsync(mongo, "administrator");
+
+        await reader.GiveAsync(await store.PublishAsync("ferry"));
+        foreach (
+            var tab in await Task.WhenAll(
+                reader.CheckOutAsync(),
+                reader.CheckOutAsync(),
+                reader.Browser.SubmitAsync(Donate, ("amount", "20"))
+            )
+        )
+            mongo.Stripe.Pay(tab);
+        await mongo.Stripe.DeliverAsync();
+
+        Assert.Matches(
+            "revenue a month 5 EUR .* in all 20 EUR .*" + reader.Email,
+            ToWords(await desk.GetPageAsync(Desk))
+        );
+        Assert.Equal(200, await PostAsync(reader, Me + "/erase"));
+        Assert.Single(mongo.Stripe.List("subscription", "status", "canceled"));
     }
 
     private async Task<TestMember> SubscribeAsync()

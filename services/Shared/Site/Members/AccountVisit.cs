@@ -2,7 +2,9 @@ using Broadsheet.Site.Newsletters;
 
 namespace Broadsheet.Site.Members;
 
-/// <summary>The parameters that account pages pass on. None is a URL, so no link can redirect to another site.</summary>
+/// <summary>
+/// The parameters that account pages pass on. None is a URL, so no link can redirect to another site.
+/// </summary>
 /// <param name="Language">Language of the edition.</param>
 /// <param name="Article">Id of the article to return to.</param>
 /// <param name="Next">The page that has asked for a sign-in: <c>join</c>, <c>gift</c> or <c>donate</c>.</param>

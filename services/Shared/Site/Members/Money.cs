@@ -14,7 +14,9 @@ public sealed record Money(long Amount, string Currency)
 
     public static bool IsCurrency(string? code) => code is { Length: 3 } && code.All(char.IsAsciiLetterUpper);
 
-    /// <summary>Reads a number like <c>5</c> or <c>4.50</c>. Null unless the currency has that positive amount.</summary>
+    /// <summary>
+    /// Reads a number like <c>5</c> or <c>4.50</c>. Null unless the currency has that positive amount.
+    /// </summary>
     public static Money? Parse(string? text, string currency) =>
         decimal.TryParse(text?.Trim(), NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number)
         && number <= MaxAmount

@@ -6,7 +6,9 @@ namespace Broadsheet.Site.Members;
 /// <summary>A kind of membership, to which articles can be restricted.</summary>
 public sealed class TierOptions
 {
-    /// <summary>Names it in grants and articles, so it must never change: lower-case letters, digits and hyphens.</summary>
+    /// <summary>
+    /// Names it in grants and articles, so it must never change: lower-case letters, digits and hyphens.
+    /// </summary>
     public string Id { get; set; } = "";
 
     /// <summary>The name that readers see.</summary>

@@ -1,0 +1,105 @@
+using Broadsheet.Tests.EndToEnd.Mail;
+using Broadsheet.Tests.EndToEnd.Members;
+using Broadsheet.Tests.EndToEnd.Newsletters;
+using Microsoft.Playwright;
+using Xunit;
+
+namespace Broadsheet.Tests.Browser;
+
+/// <summary>The pages of accounts, donations and members are accessible and fit the screen.</summary>
+public sealed class MemberPagesTests
+{
+    [Fact]
+    public async Task An_administrator_adds_a_tier_and_a_reader_donates_joins_and_gives_an_article()
+    {
+        using var relay = new ScriptedRelay();
+        await using var browser = new BrowserFixture();
+        await using var stripe = await FakeStripe.StartAsync(browser.Site);
+        stripe.Configure(browser.Site.Settings);
+        browser.Site.Settings["ConnectionStrings__Smtp"] = relay.Connection;
+        await browser.InitializeAsync();
+        await MemberSite.AddOffersAsync(browser.Site);
+        using var letter = await TestNewsletter.CreateAsync(browser.Site);
+        using var reader = new TestMember(browser.Site, relay, "ada@readers.example");
+        var story = await letter.PublishAsync(new { headline = "The ferry is back" });
+        await using var desk = await NewsroomPage.OpenAsync(browser, letter.Desk, "/newsroom/members/tier", 1280);
+        var page = desk.Page;
+        await FillAsync(
+            ("Name", "Patron"),
+            ("Id, such", "patron"),
+            ("What readers get", "All articles, and our thanks."),
+            ("Currency", "eur"),
+            ("Price of a month", "12.5")
+        );
+        await CheckAsync("tier");
+        await PressAsync("Save");
+        await browser.Site.SettleAsync();
+
+        page = await browser.OpenAsync("/", 1280);
+        await ClickAsync("Donate");
+        await FillAsync(("Amount", "20"));
+        await CheckAsync("donate");
+        await PressAsync("Donate", "Pay");
+        await ClickAsync("Account");
+        await FillAsync(("E-mail address", reader.Email));
+        await CheckAsync("sign-in");
+        await PressAsync("Sign in");
+        await page.GetByLabel("Six-digit").WaitForAsync();
+        await FillAsync(("Six-digit", reader.Code));
+        await CheckAsync("code");
+        await PressAsync("Sign in");
+        await ClickAsync("Become a member");
+        await CheckAsync("join");
+        await PressAsync("12.50 EUR a month", "Pay", "Manage or cancel payments", "Cancel");
+        await page.GetByText("Ends on").WaitForAsync();
+        await page.GotoAsync("/_account/gift?article=" + story.Id);
+        await PressAsync("Give this article");
+        await CheckAsync("gift");
+        await reader.SignInAsync();
+        await ClickAsync("Account");
+        await CheckAsync("account");
+
+        await stripe.DeliverAsync();
+        page = desk.Page;
+        await page.GetByLabel("Let readers sign in").CheckAsync();
+        await PressAsync("Save");
+        await CheckAsync("list");
+        await ClickAsync(reader.Email);
+        await PressAsync("Give the tier");
+        await CheckAsync("member");
+        await page.GotoAsync("/newsroom/members/import");
+        await CheckAsync("import");
+
+        Task ClickAsync(string name) => page.GetByRole(AriaRole.Link, new() { Name = name, Exact = true }).ClickAsync();
+
+        async Task PressAsync(params string[] names)
+        {
+            foreach (var name in names)
+                await page.GetByRole(AriaRole.Button, new() { Name = name, Exact = true }).ClickAsync();
+        }
+
+        async Task FillAsync(params (string Label, string Text)[] fields)
+        {
+            foreach (var (label, text) in fields)
+                await page.Locator("main").GetByLabel(label).FillAsync(text);
+        }
+
+        async Task CheckAsync(string name)
+        {
+            await page.WaitForLoadStateAsync();
+            foreach (var width in (int[])[390, 1280])
+            {
+                await page.SetViewportSizeAsync(width, 800);
+                await page.ScreenshotAsync(
+                    new()
+                    {
+                        Path = Path.Combine(browser.ScreenshotFolder, $"members-{name}-{width}.png"),
+                        FullPage = true,
+                    }
+                );
+                Assert.InRange(await page.EvaluateAsync<int>("document.documentElement.scrollWidth"), 0, width);
+            }
+            Assert.Empty(await BrowserFixture.FindViolationsAsync(page));
+        }
+    }
+}
