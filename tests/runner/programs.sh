@@ -2,7 +2,7 @@
 # Part of tests/run: builds and runs the test programs, shows their progress, and reports.
 
 declare -A projects=([unit]=Unit [stores]=Stores [endtoend]=EndToEnd [browser]=Browser)
-declare -A running=()
+declare -A running=() lines_shown=()
 finished=() failures=() skip_reasons=()
 passed=0 failed=0 skipped=0
 chosen_level=$level suffix=''
@@ -73,7 +73,7 @@ start_program() {
   [ "$part" != timing ] || part=unit
   set_program "$part"
   # A real process of a distributed site takes the processor time of several hosted sites.
-    [ "$part" != endtoend ] || [ "$level" = quick ] || program+=(-maxThreads $((3 - long)))
+  [ "$part" != endtoend ] || [ "$level" = quick ] || program+=(-maxThreads $((3 - long)))
   case "$1" in
     unit) program+=(-trait- measures=time) ;;
     timing) program+=(-trait measures=time) ;;
@@ -107,6 +107,14 @@ describe_progress() {
   ' "tests/out/$1$suffix.txt"
 }
 
+# show_new_failures NAME: names each failure when it happens, because a run that is cut off never gets to its report.
+show_new_failures() {
+  local log=tests/out/$1$suffix.txt lines
+  lines=$(wc -l <"$log")
+  head -n "$lines" "$log" | tail -n "+$((${lines_shown[$1]:-0} + 1))" | grep -A 2 '\[FAIL\]$' | cut -c 1-300 || true
+  lines_shown[$1]=$lines
+}
+
 # Real processes have deadlines of seconds, and timing has limits of its own. A neighbour makes both miss.
 needs_whole_machine() { [ "$1" = timing ] || { [ "$1" = endtoend ] && [ "$level" != quick ]; }; }
 
@@ -132,11 +140,15 @@ run_programs() {
       ! kill -0 "${running[$name]}" 2>/dev/null || continue
       unset "running[$name]"
       finished+=("$name")
+      show_new_failures "$name"
       announce "finished: $(describe_progress "$name")"
     done
     if [ $((SECONDS - shown)) -ge 20 ] && [ ${#running[@]} -gt 0 ]; then
       shown=$SECONDS progress=''
-      for name in "${!running[@]}"; do progress+="${progress:+, }$(describe_progress "$name")"; done
+      for name in "${!running[@]}"; do
+        show_new_failures "$name"
+        progress+="${progress:+, }$(describe_progress "$name")"
+      done
       announce "tests done: $progress${waiting[*]:+; then ${waiting[*]}}"
     fi
   done
