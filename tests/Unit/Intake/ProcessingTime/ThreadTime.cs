@@ -22,11 +22,11 @@ internal static partial class ThreadTime
     }
 
     /// <summary>
-    /// Slowness of this machine at this moment, as a ratio to a quiet machine with an EPYC processor; from 1 to 2.
-    /// Machines differ in speed by half, and others that share their processor slow them down.
+    /// Slowness of this machine at this moment, as a ratio to a quiet machine with an EPYC processor; from 1 to 5.
+    /// Machines differ in speed by half, and others that share their processor can slow them down several times.
     /// </summary>
     public static double MeasureSlowness() =>
-        Math.Clamp(Enumerable.Range(0, 3).Min(_ => Measure(RunReferenceWork)) / ReferenceTime, 1, 2);
+        Math.Clamp(Enumerable.Range(0, 3).Min(_ => Measure(RunReferenceWork)) / ReferenceTime, 1, 5);
 
     // Creates small objects, hashes and compares texts, like the readers of documents.
     private static void RunReferenceWork()
