@@ -6,6 +6,7 @@ using Broadsheet.Gateway.Fast;
 using Broadsheet.Gateway.Hosts;
 using Broadsheet.Gateway.Limits;
 using Broadsheet.Gateway.Live;
+using Broadsheet.Gateway.Members;
 using Broadsheet.Gateway.Reads;
 using Broadsheet.Gateway.Responses;
 using Broadsheet.Gateway.Routing;
@@ -15,6 +16,7 @@ using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
+using Broadsheet.Site.Sponsors;
 using MassTransit;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Hosting.Server;
@@ -42,6 +44,7 @@ public static class GatewayService
         );
         AddServer(builder);
         AddPages(builder);
+        AddMembers(builder);
         AddCdn(builder);
         AddLiveUpdates(builder.Services);
         builder.Services.AddSingleton<SiteHosts>();
@@ -98,7 +101,7 @@ public static class GatewayService
         builder.Services.AddSingleton<WarmPages>();
         builder.Services.AddHostedService(services => services.GetRequiredService<WarmPages>());
         builder.Services.AddSingleton<ReadCounter>().AddSingleton<DailyReadCounter>().AddSingleton<VisitCounter>();
-        builder.Services.AddJob<ReadReporter>();
+        builder.Services.AddSingleton<SponsorLinks>().AddJob<ReadReporter>();
         builder.Services.AddSingleton<FirstPageCheck>();
         builder.AddReadiness("pages", (services, cancellation) =>
             services.GetRequiredService<FirstPageCheck>().GetMissingAsync(cancellation)
@@ -138,6 +141,18 @@ public static class GatewayService
                 kind
             )
         );
+    }
+
+    private static void AddMembers(WebApplicationBuilder builder)
+    {
+        builder.Services.AddSingleton<AccessCache>().AddSingleton<RestrictedPages>();
+        builder
+            .Services.AddHttpClient(AccessCache.ClientName, client =>
+            {
+                client.ConfigureForService(builder.Configuration, ServiceOptions.AudienceName);
+                client.Timeout = TimeSpan.FromSeconds(5);
+            })
+            .RemoveAllLoggers();
     }
 
     private static void AddCdn(WebApplicationBuilder builder)
@@ -221,6 +236,7 @@ public static class GatewayService
             outside => outside.Use(app.Services.GetRequiredService<ClientLimits>().EnforceLimitsAsync)
         );
         app.UseMiddleware<BodyLimitMiddleware>();
+        app.Use(app.Services.GetRequiredService<RestrictedPages>().WatchAccountPagesAsync);
         // Routing comes after the filters above, not first as by default. In the all-in-one process the services'
         // internal port branches off earlier.
         app.UseRouting();
@@ -229,6 +245,7 @@ public static class GatewayService
             .ExcludeFromDescription();
         app.MapGet(CertificatePermission.EndpointPath, CertificatePermission.AnswerAsync).ExcludeFromDescription();
         app.Map("/live", app.Services.GetRequiredService<LiveEndpoint>().HandleRequestAsync);
+        app.Map(Sponsor.ClickPath + "{id}", app.Services.GetRequiredService<SponsorLinks>().HandleRequestAsync);
         app.Map("/{**path}", app.Services.GetRequiredService<PageEndpoint>().HandleRequestAsync);
     }
 

@@ -27,7 +27,7 @@ internal sealed class EvictPages(
         var gonePictures = pictures.Evict(changed).Select(tag => new WithdrawnVersion { ArticleId = tag, Version = 0 });
         cache.Evict(
             changed.Tags,
-            changed.Gone,
+            [.. changed.Gone, .. changed.Restricted ?? []],
             [
                 .. changed.Changes.Select(change => new ArticleTagVersion(
                     ArticleTag.FromId(change.ArticleId),

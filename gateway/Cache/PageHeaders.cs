@@ -27,11 +27,14 @@ internal sealed class PageHeaders(IOptions<GatewayOptions> options, IOptions<Cdn
         ContentCoding? coding
     )
     {
+        // A shared cache would give members the teaser, or everybody the whole page.
+        var isPrivate = page.RestrictedTo is not null;
         if (page.IsCompressible)
             yield return new("Vary", "Accept-Encoding");
         var isPicture = page.Kind == ContentKind.Picture;
         // The purge for a stale page has passed already, so the CDN must not keep it.
-        var isForCdn = !isPicture && page.IsCacheable && cacheControl is not null && state != CacheState.Stale;
+        var isForCdn =
+            !isPicture && !isPrivate && page.IsCacheable && cacheControl is not null && state != CacheState.Stale;
         foreach (var header in page.Headers)
             if (header.Key == "Cache-Control" && isForCdn)
             {
@@ -39,6 +42,8 @@ internal sealed class PageHeaders(IOptions<GatewayOptions> options, IOptions<Cdn
                 yield return new("CDN-Cache-Control", cdnControl);
                 yield return new("Surrogate-Control", cdnControl);
             }
+            else if (header.Key == "Cache-Control" && isPrivate)
+                yield return new("Cache-Control", "private, no-store");
             else if (header.Key == "Cache-Control" && isPicture && state == CacheState.Stale)
                 yield return new("Cache-Control", StalePictureControl);
             else if (coding is not null || header.Key != "Content-Type")

@@ -99,6 +99,9 @@ internal sealed class RenderedPage
             && int.TryParse(number, CultureInfo.InvariantCulture, out var parsed)
                 ? new ArticleTagVersion(article, parsed)
                 : null;
+        RestrictedTo = JoinHeader(PageHeaderNames.RestrictedTo) is { Length: > 0 } levels ? levels.Split(' ') : null;
+        IsTeaser = JoinHeader(PageHeaderNames.Variant) == nameof(PageVariant.Teaser);
+        SponsorId = JoinHeader(PageHeaderNames.Sponsor) is { Length: > 0 } sponsor ? sponsor : null;
         IsWebPage = Status == StatusCodes.Status200OK && response.Content.Headers.ContentType?.MediaType == "text/html";
         ArticleId = IsWebPage && MainArticle?.Tag.Split(':') is [_, var id] ? id : null;
         LastModified = response.Content.Headers.LastModified;
@@ -149,11 +152,20 @@ internal sealed class RenderedPage
     /// </summary>
     public ArticleTagVersion? MainArticle { get; }
 
+    /// <summary>The access levels that may have the whole page; null if it is the same for everybody.</summary>
+    public IReadOnlyList<string>? RestrictedTo { get; }
+
+    /// <summary>Whether it is the variant of a restricted page that the public gets.</summary>
+    public bool IsTeaser { get; }
+
     /// <summary>Whether it is a page for people, and no error, feed or file.</summary>
     public bool IsWebPage { get; }
 
     /// <summary>Id of the article whose text this page shows; null for all other pages.</summary>
     public string? ArticleId { get; }
+
+    /// <summary>Id of the sponsor on the page; null if it has none.</summary>
+    public string? SponsorId { get; }
 
     /// <summary>Entity tag for clients; null if the page is not cacheable.</summary>
     public string? ETag { get; }

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Threading.RateLimiting;
+using Broadsheet.Contracts;
 
 namespace Broadsheet.Gateway.Cache;
 
@@ -59,7 +60,10 @@ internal sealed partial class RenderingClient(
         using var timeout = new CancellationTokenSource(timeLimit, time);
         try
         {
-            using var request = new HttpRequestMessage(HttpMethod.Get, target);
+            var (variant, url) = VariantKey.Parse(target);
+            using var request = new HttpRequestMessage(HttpMethod.Get, url);
+            if (variant.Length > 0)
+                request.Headers.Add(PageHeaderNames.Variant, variant);
             if (knownETag is not null)
                 request.Headers.IfNoneMatch.Add(knownETag);
             if (client is not null)

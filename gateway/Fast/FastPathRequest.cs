@@ -24,6 +24,7 @@ internal ref struct FastPathRequest
         ForwardedHost,
         Referer,
         UserAgent,
+        Cookie,
     }
 
     // Headers of browsers, feed readers and proxies that do not change the page. Grouped by length for fast lookup.
@@ -38,6 +39,7 @@ internal ref struct FastPathRequest
             ("X-Forwarded-Host", HeaderKind.ForwardedHost),
             ("Referer", HeaderKind.Referer),
             ("User-Agent", HeaderKind.UserAgent),
+            ("Cookie", HeaderKind.Cookie),
         ],
         [
             "Accept",
@@ -49,7 +51,6 @@ internal ref struct FastPathRequest
             "CF-IPCountry",
             "CF-Ray",
             "CF-Visitor",
-            "Cookie",
             "DNT",
             "Fastly-Client-IP",
             "Fastly-FF",
@@ -87,6 +88,9 @@ internal ref struct FastPathRequest
 
     /// <summary>Whether the method is HEAD; otherwise it is GET.</summary>
     public bool IsHead;
+
+    /// <summary>Whether it has a cookie, which may be a member's.</summary>
+    public bool HasCookie;
 
     /// <summary>Length of the head in bytes, including the empty line at its end.</summary>
     public int Length;
@@ -148,7 +152,8 @@ internal ref struct FastPathRequest
                 return false;
             var kind = GetHeaderKind(line[..colon]);
             var value = line[(colon + 1)..].Trim((byte)' ');
-            if (kind == HeaderKind.Ignored)
+            request.HasCookie |= kind == HeaderKind.Cookie;
+            if (kind is HeaderKind.Ignored or HeaderKind.Cookie)
                 continue;
             // A repeated header of these is left to Kestrel, which knows how to combine the values.
             if (kind == HeaderKind.Unknown || (seenHeaders & 1 << (int)kind) != 0)

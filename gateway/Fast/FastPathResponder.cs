@@ -70,6 +70,8 @@ internal sealed class FastPathResponder(
         )
             return 0;
         var page = result.Page!;
+        if (request.HasCookie && page.RestrictedTo is not null)
+            return 0;
         if (page.Status != StatusCodes.Status200OK || !Fits(request.IfNoneMatch) || !Fits(request.IfModifiedSince))
             return 0;
 

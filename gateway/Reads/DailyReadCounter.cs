@@ -42,6 +42,9 @@ internal sealed class DailyReadCounter(IOptions<SiteOptions> site, TimeProvider 
 
     public void CountCampaign(string name) => GetToday().Campaigns.Count(name);
 
+    public void CountSponsor(string id, bool isClick) =>
+        Interlocked.Increment(ref GetToday().Sponsors.GetOrAdd((id, isClick), static _ => new()).Value);
+
     /// <summary>The counts of today and of yesterday. Must not be called concurrently.</summary>
     public IReadOnlyList<DailyReads> Report()
     {
@@ -81,8 +84,15 @@ internal sealed class DailyReadCounter(IOptions<SiteOptions> site, TimeProvider 
                 counts.Sites.Report(),
                 counts.Campaigns.Report()
             ),
+            Sponsors = counts.Sponsors.IsEmpty ? null : SponsorCount.Sum(counts.Sponsors.Select(ToCount)),
             Requests = articles.Take(DailyReads.MaxArticles).ToDictionary(),
         };
+    }
+
+    private static SponsorCount ToCount(KeyValuePair<(string Id, bool IsClick), StrongBox<long>> entry)
+    {
+        var count = Volatile.Read(ref entry.Value.Value);
+        return entry.Key.IsClick ? new(entry.Key.Id, 0, count) : new(entry.Key.Id, count, 0);
     }
 
     private DateOnly GetDay(DateTimeOffset now) =>
@@ -97,6 +107,7 @@ internal sealed class DailyReadCounter(IOptions<SiteOptions> site, TimeProvider 
         public StrongBox<long> Direct { get; } = new();
         public NameCounts Sites { get; } = new();
         public NameCounts Campaigns { get; } = new();
+        public ConcurrentDictionary<(string Id, bool IsClick), StrongBox<long>> Sponsors { get; } = new();
 
         public ConcurrentDictionary<string, StrongBox<long>> Articles { get; } = new(StringComparer.Ordinal);
     }

@@ -25,9 +25,11 @@ internal sealed class ReadCounter(TimeProvider time, DailyReadCounter? days = nu
     private long currentHour = GetHour(time);
     private volatile ConcurrentDictionary<string, StrongBox<int>> current = new(StringComparer.Ordinal);
 
-    /// <summary>Counts a request that was answered with the page. Pages that are no article's are ignored.</summary>
+    /// <summary>Counts a request that was answered with the page, for its article and for its sponsor.</summary>
     public void Count(RenderedPage page)
     {
+        if (page.SponsorId is { } sponsor)
+            days?.CountSponsor(sponsor, isClick: false);
         if (page.ArticleId is not { } id)
             return;
         Interlocked.Increment(ref current.GetOrAdd(id, static _ => new StrongBox<int>()).Value);

@@ -2,6 +2,7 @@ using System.Globalization;
 using Broadsheet.Gateway.Cache;
 using Broadsheet.Gateway.Hosts;
 using Broadsheet.Gateway.Limits;
+using Broadsheet.Gateway.Members;
 using Broadsheet.Gateway.Reads;
 using Broadsheet.Gateway.Responses;
 using Broadsheet.Site;
@@ -15,6 +16,7 @@ namespace Broadsheet.Gateway.Routing;
 internal sealed class PageEndpoint(
     PageCache cache,
     PageHeaders headers,
+    RestrictedPages restricted,
     ClientLimits limits,
     ReadCounter reads,
     VisitCounter visits,
@@ -54,6 +56,8 @@ internal sealed class PageEndpoint(
             await elsewhere;
             return;
         }
+        if (request.QueryString.HasValue && site.Value.HasAccounts())
+            RestrictedPages.KeepGift(context);
         // Counted before a redirect, which drops the query.
         if (HttpMethods.IsGet(request.Method))
             visits.CountCampaign(request);
@@ -89,6 +93,15 @@ internal sealed class PageEndpoint(
                 return;
             }
             result = await cache.GetPageAsync(target, context.RequestAborted);
+        }
+        if (result.Page is { IsTeaser: true })
+        {
+            if (await restricted.ChooseAsync(context, target, result) is not { } chosen)
+            {
+                await GatewayResponses.WriteTooManyRequestsPageAsync(context, site.Value);
+                return;
+            }
+            result = chosen;
         }
         if (!isNamedByQuery && HasNoPage(result) && await FollowFormerUrlAsync(context, withPath: isMissing))
             return;

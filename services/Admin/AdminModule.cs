@@ -51,7 +51,7 @@ public sealed class AdminModule() : SiteModule(ModuleManifest.Find("admin"))
         builder.AddWarning("removals", services => services.GetRequiredService<UnfinishedRemovals>().Warning);
         builder.Services.AddSingleton<ErasureCleanup>().AddSingleton<SamplePublication>().AddSingleton<SampleRemover>();
         builder.Services.AddJob<FailedMessageService>();
-        builder.Services.AddSingleton<SiteStatusReader>();
+        builder.Services.AddSingleton<SiteStatusReader>().AddSingleton<RunningVersions>();
         builder.Services.AddSingleton(services =>
         {
             var registry = new ProcessRegistry(services.GetRequiredService<TimeProvider>());

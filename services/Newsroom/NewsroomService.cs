@@ -26,6 +26,7 @@ using Broadsheet.Newsroom.People;
 using Broadsheet.Newsroom.People.Sessions;
 using Broadsheet.Newsroom.Redirects;
 using Broadsheet.Newsroom.Settings;
+using Broadsheet.Newsroom.Sponsors;
 using Broadsheet.Newsroom.StaticPages;
 using Broadsheet.Newsroom.Terms;
 using Broadsheet.Stores;
@@ -72,7 +73,7 @@ public sealed class NewsroomService() : SiteModule(ModuleManifest.Find("newsroom
         builder.AddDrafts();
         builder.AddDesk();
         builder.AddHistory();
-        builder.Services.AddScoped<RedirectPages>().AddScoped<StaticPageForms>();
+        builder.Services.AddScoped<RedirectPages>().AddScoped<StaticPageForms>().AddScoped<SponsorForms>();
         builder.AddTerms();
         builder.AddInbox();
         builder.AddFronts();
@@ -115,6 +116,7 @@ public sealed class NewsroomService() : SiteModule(ModuleManifest.Find("newsroom
         pages.MapHistory();
         RedirectPages.Map(pages);
         StaticPageForms.Map(pages);
+        SponsorForms.Map(pages);
         pages.MapTerms();
         pages.MapImports();
         pages.MapInbox();

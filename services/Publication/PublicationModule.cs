@@ -12,6 +12,7 @@ using Broadsheet.Publication.Pages;
 using Broadsheet.Publication.Reads;
 using Broadsheet.Publication.Redirects;
 using Broadsheet.Publication.Settings;
+using Broadsheet.Publication.Sponsors;
 using Broadsheet.Publication.Terms;
 using Broadsheet.Stores.Documents;
 using MassTransit;
@@ -58,6 +59,7 @@ public sealed class PublicationModule() : SiteModule(ModuleManifest.Find("public
         builder.AddSiteSettings();
         services.AddRedirects();
         services.AddStaticPages();
+        services.AddSingleton<SponsorEditor>();
         ReadsApi.Add(builder);
     }
 
@@ -81,6 +83,7 @@ public sealed class PublicationModule() : SiteModule(ModuleManifest.Find("public
         operators.MapMirrors();
         operators.MapSiteSettings();
         operators.MapRedirects();
+        operators.MapSponsors();
         routes.MapMirrorsForServices();
         routes.MapSiteRecords();
         routes.GetOpsPages().MapMirrorPages();

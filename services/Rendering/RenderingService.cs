@@ -13,6 +13,7 @@ using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Reads;
 using Broadsheet.Rendering.Redirects;
+using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Rendering.Syndication;
 using Broadsheet.Rendering.Syndication.Tv;
 using Broadsheet.Site;
@@ -71,7 +72,8 @@ public sealed class RenderingService() : SiteModule(ModuleManifest.Find("renderi
         builder.Services.AddSingleton<MirrorAddresses>();
         builder.AddStateReplica<MirrorAddressReplica>("ingestion");
         builder.Services.AddSingleton<ReadRanking>();
-        builder.Services.AddSingleton<PageContextBuilder>();
+        builder.Services.AddSingleton<PageContextBuilder>().AddSingleton<SponsorCatalog>();
+        builder.Services.AddSingleton<ISiteRecordListener>(services => services.GetRequiredService<SponsorCatalog>());
         builder.Services.AddSingleton<MessagePages>();
         builder.Services.AddSingleton<MostReadArticles>();
         builder.Services.AddSingleton<ArticlePages>();

@@ -28,7 +28,7 @@ internal sealed class PurgeQueue(IPurgeStore store, IRemovalStore removals, Time
     /// <summary>Queues the tags of a change, if the site has a CDN.</summary>
     public Task AddAsync(PagesChanged changed, CancellationToken cancellation)
     {
-        var gone = changed.Gone.ToHashSet();
+        var gone = changed.Gone.Concat(changed.Restricted ?? []).ToHashSet();
         // Some lists do not name their articles, so all tags of a withdrawal are urgent unless others share its event.
         var isWithdrawal =
             gone.Count > 0 && changed.Tags.All(tag => gone.Contains(tag) || !ArticleTag.TryGetId(tag, out _));

@@ -87,7 +87,7 @@ internal sealed class DryRun(
             return batch;
         var media = await store.FindMediaAsync(
             job.Id,
-            released.Where(post => post.IsPublic()).SelectMany(post => post.Media),
+            released.Where(post => post.IsFree()).SelectMany(post => post.Media),
             cancellation
         );
         await store.SetMediaAsync(

@@ -2,8 +2,10 @@ using Broadsheet.Contracts;
 using Broadsheet.Formats.Archives;
 using Broadsheet.Formats.Archives.Ghost;
 using Broadsheet.Hosting;
+using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Publication.Redirects;
 using Broadsheet.Site;
+using Broadsheet.Site.Members;
 using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Options;
 
@@ -17,6 +19,7 @@ internal sealed class ExportSpooler(
     ImportStore store,
     MediaKeeper keeper,
     RenderingProbe rendering,
+    RestrictionCheck restrictions,
     IOptions<SiteOptions> site,
     IConfiguration configuration,
     TimeProvider time
@@ -39,6 +42,8 @@ internal sealed class ExportSpooler(
                 Routes = order.Routes ?? GhostRoutes.None,
                 TimeZone = options.FindZone(),
                 HarmlessNames = order.HarmlessNames,
+                AccessLevels = await restrictions.ListLevelsAsync(),
+                GetTierId = TierOptions.DeriveId,
             },
             lease.Token
         );

@@ -24,7 +24,11 @@ internal sealed class ExposureFinder(
     )
     {
         var notes = new Dictionary<string, ImportNote>();
-        foreach (var post in posts.Where(post => post.Target is not (ImportTarget.Article or ImportTarget.Page)))
+        foreach (
+            var post in posts.Where(post =>
+                post is not { Target: ImportTarget.Article or ImportTarget.Page, Article.RestrictedTo: null }
+            )
+        )
         {
             var path = post.Place is { } page
                 ? page.IsLive
@@ -52,6 +56,13 @@ internal sealed class ExposureFinder(
             return null;
         // While Storage does not answer, a needless warning is better than none.
         var article = (await storage.FindStateAsync(id, cancellation)).Value?.Article;
+        // The import itself restricts an article that nobody has edited.
+        if (
+            post.Target == ImportTarget.Article
+            && article is not null
+            && (article.RestrictedTo is not null || article.IsAsImported())
+        )
+            return null;
         return article is { Status: ArticleStatus.Withdrawn } ? null : article?.Path ?? "/articles/" + id;
     }
 }

@@ -1,10 +1,14 @@
+using System.Text.Json.Serialization;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Archives;
 
 namespace Broadsheet.Ingestion.Imports;
 
 /// <summary>A post or page in the spool: cleaned and with new links, but with the old URLs of its media.</summary>
-internal sealed record ImportPost(Article Article, ImportTarget Target)
+internal sealed record ImportPost(
+    [property: JsonConverter(typeof(SplitArticleConverter))] Article Article,
+    ImportTarget Target
+)
 {
     /// <summary>The reason why it is not public.</summary>
     public string? Reason { get; init; }
@@ -39,4 +43,7 @@ internal sealed record ImportPost(Article Article, ImportTarget Target)
 
     /// <summary>Whether readers get it at once.</summary>
     public bool IsPublic() => Target is ImportTarget.Article or ImportTarget.Page && Article.Embargo is null;
+
+    /// <summary>Whether everybody gets all of it, so that the old URLs of its files may lead to them.</summary>
+    public bool IsFree() => IsPublic() && Article.RestrictedTo is null;
 }

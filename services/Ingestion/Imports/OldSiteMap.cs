@@ -76,7 +76,7 @@ internal sealed class OldSiteMap(Archive archive, SiteOptions site, ImportJob jo
 
     /// <summary>The post with its links leading to this site, and with the list of its media files.</summary>
     public ImportPost Resolve(ImportPost post, List<ImportNote> notes) =>
-        Resolve(post, post.IsPublic(), notes) with
+        Resolve(post, post.IsFree(), notes) with
         {
             IfHarmless = [.. post.IfHarmless.Select(other => Resolve(other, isPublic: false, notes))],
         };

@@ -41,7 +41,11 @@ internal static class IntakeRegistration
         );
         builder.Services.AddSingleton<Outbox>();
         builder.Services.AddHostedService(services => services.GetRequiredService<Outbox>());
-        builder.Services.AddSingleton<ArticleIntake>().AddSingleton<ChangeLog>().AddSingleton<ReviewDesk>();
+        builder
+            .Services.AddSingleton<ArticleIntake>()
+            .AddSingleton<RestrictionCheck>()
+            .AddSingleton<ChangeLog>()
+            .AddSingleton<ReviewDesk>();
         builder.Services.AddSingleton<EmbargoHold>().AddSingleton<ReviewEditor>().AddJob<ReviewRetention>();
         builder.AddMeasurement("review queue", (services, cancellation) =>
             services.GetRequiredService<ReviewRetention>().RecordMetricsAsync(cancellation)

@@ -40,6 +40,8 @@ internal static class DraftArticle
         "sharePicture",
         "canonicalUrl",
         "noIndex",
+        "restrictedTo",
+        "sponsoredBy",
         "unpublishAt",
         "translationOf",
     ];

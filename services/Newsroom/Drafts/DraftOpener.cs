@@ -96,6 +96,8 @@ internal sealed class DraftOpener(
         var opened = other.Ok ? await OpenAsync(articleId, cancellation) : other.Problem;
         if (opened.Value is not { } draft)
             return opened;
+        // An earlier or a source's text must not lift the paywall.
+        other.Value!["restrictedTo"] ??= read.Value.Article!["restrictedTo"]?.DeepClone();
         var hasEdits = draft.State != DraftState.Published && draft.Article != draft.Origin?.Article;
         // Somebody is editing the same proposal, or this item. Publishing asks about a newer copy.
         if (

@@ -44,6 +44,7 @@ internal sealed record NavigationLink(string Group, string Name, string Url, Per
         new(Site, "pages", "/newsroom/pages", Permissions.Publish),
         new(Site, "newsletters", "/newsroom/newsletters", Permissions.Publish),
         new(Site, "members", "/newsroom/members", Permissions.Administer),
+        new(Site, "sponsors", "/newsroom/sponsors", Permissions.Administer),
         new(Site, "redirects", "/newsroom/redirects", Permissions.Administer),
         new(Site, "settings", "/newsroom/settings", Permissions.Administer),
         new(Site, "imports", "/newsroom/imports", Permissions.Administer),

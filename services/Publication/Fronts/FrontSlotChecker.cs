@@ -116,7 +116,8 @@ internal sealed class FrontSlotChecker(StorageClient storage, SiteRecords record
             : new Problem("this article is off the site. Publish or revive it first.", StatusCodes.Status409Conflict);
     }
 
-    private async Task<Result<Picture>> FindPictureAsync(string? id, CancellationToken cancellation)
+    /// <summary>An uploaded picture that may be shown, with its size.</summary>
+    public async Task<Result<Picture>> FindPictureAsync(string? id, CancellationToken cancellation)
     {
         if (!Rendition.IsMediumId(id))
             return new Problem("give the id of an uploaded picture, 32 hexadecimal digits.");

@@ -3,6 +3,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
+using Broadsheet.Site.Sponsors;
 using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Options;
 
@@ -27,6 +28,7 @@ internal sealed class MediaLibrary(
     [
         SiteRecordKinds.Front,
         SiteRecordKinds.Page,
+        SiteRecordKinds.Sponsor,
         SiteRecordKinds.Section,
         SiteRecordKinds.Topic,
         SiteRecordKinds.Author,
@@ -121,7 +123,7 @@ internal sealed class MediaLibrary(
         return used;
     }
 
-    /// <summary>Forgets a picture that was killed or erased, and takes it out of static pages.</summary>
+    /// <summary>Forgets a picture that was killed or erased, and takes it out of static pages and sponsors.</summary>
     public async Task RemoveAsync(string id, CancellationToken cancellation)
     {
         foreach (var row in await FindRecordsAsync(id, cancellation))
@@ -130,6 +132,14 @@ internal sealed class MediaLibrary(
                     row.Kind,
                     row.ToRecord().Key,
                     page => RemovePicture(page, id),
+                    null,
+                    cancellation
+                );
+            else if (row.Kind == SiteRecordKinds.Sponsor)
+                await store.ChangeAsync<Sponsor>(
+                    row.Kind,
+                    row.ToRecord().Key,
+                    sponsor => sponsor?.Picture?.MediaId == id ? sponsor with { Picture = null } : sponsor,
                     null,
                     cancellation
                 );

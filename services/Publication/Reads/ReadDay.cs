@@ -72,6 +72,7 @@ internal sealed record ReadDay : IDocument
                 new("", Count(), Rank(Shares).Take(DailyReads.MaxArticles).ToDictionary())
                 {
                     Visits = VisitCounts.Sum(Shares.Select(share => share.Visits)),
+                    Sponsors = SponsorCount.Sum(Shares.SelectMany(share => share.Sponsors ?? [])),
                 },
             ],
         };

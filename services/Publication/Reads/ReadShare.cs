@@ -10,6 +10,13 @@ internal sealed record ReadShare(string Gateway, long Total, Dictionary<string, 
 {
     public VisitCounts? Visits { get; init; }
 
+    public IReadOnlyList<SponsorCount>? Sponsors { get; init; }
+
     /// <summary>Whether it has all that another report of the same gateway has. Counts only grow.</summary>
-    public bool Includes(ReadShare other) => Total >= other.Total && (Visits?.Total ?? 0) >= (other.Visits?.Total ?? 0);
+    public bool Includes(ReadShare other) =>
+        Total >= other.Total
+        && (Visits?.Total ?? 0) >= (other.Visits?.Total ?? 0)
+        && CountSponsors() >= other.CountSponsors();
+
+    private long CountSponsors() => Sponsors?.Sum(count => count.Views + count.Clicks) ?? 0;
 }

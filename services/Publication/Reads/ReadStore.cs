@@ -20,7 +20,11 @@ internal sealed class ReadStore(DocumentCollection<ReadDay> days, IOptions<SiteO
     {
         var (id, share) = (
             ReadDay.GetId(reads.Day),
-            new ReadShare(gateway, reads.Total, reads.Requests.ToDictionary()) { Visits = reads.Visits }
+            new ReadShare(gateway, reads.Total, reads.Requests.ToDictionary())
+            {
+                Visits = reads.Visits,
+                Sponsors = reads.Sponsors,
+            }
         );
         await days.UpsertAsync(id, known => (known ?? new() { Id = id }).Apply(share), cancellation);
         // Days end by the reports' dates, because after an outage the queue still has reports of past days.

@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
+using Broadsheet.Rendering.Sponsors;
 
 namespace Broadsheet.Rendering.Layout;
 
@@ -32,7 +33,7 @@ internal static class BreakingView
             $"""
 
             <dialog class="breaking" id="{article.Id}" aria-label="{strings.Breaking}" open>
-            <b>{strings.Breaking}</b> <a href="{article.Path}"{language}>{article.Headline}</a>
+            <b>{strings.Breaking}</b> <a href="{article.Path}"{language}>{article.LabelHeadline(strings)}</a>
             <form method="dialog"><button aria-label="{close}">×</button></form>
             </dialog>{ScriptElement}
             """

@@ -3,6 +3,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Site;
+using Broadsheet.Site.Sponsors;
 
 namespace Broadsheet.Rendering.Layout;
 
@@ -37,6 +38,9 @@ internal sealed record PageContext(SiteOptions Site, IReadOnlyList<Section> Navi
 
     /// <summary>Breaking news, which stands above every page; null if there is none.</summary>
     public Article? Breaking { get; init; }
+
+    /// <summary>The sponsor in the slot of this page; null if it has none.</summary>
+    public Sponsor? Sponsor { get; init; }
 
     /// <summary>The most read articles of the edition, if the page lists them.</summary>
     public IReadOnlyList<Article> MostRead { get; init; } = [];

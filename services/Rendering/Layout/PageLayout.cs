@@ -1,3 +1,5 @@
+using Broadsheet.Rendering.Sponsors;
+
 namespace Broadsheet.Rendering.Layout;
 
 /// <summary>The HTML document around a page's content.</summary>
@@ -10,6 +12,7 @@ internal static class PageLayout
         var title = page.Title is null ? edition.Name : $"{page.Title} | {edition.Name}";
         var colourClass = page.Section is null ? null : context.Publication.ColourClassOf(page.Section);
         var verification = (page.IsHome ? context.OutsideTags?.Verification : null) ?? SafeHtml.None;
+        var styles = ListStyles(context, page).Select(style => style.Element);
         return SafeHtml.FormatUtf8(
             $"""
             <!doctype html>
@@ -21,9 +24,7 @@ internal static class PageLayout
             {Description(page.Description ?? edition.Description)}<meta name="color-scheme" content="light dark">
             <meta name="theme-color" content="#fdfcf9" media="(prefers-color-scheme: light)">
             <meta name="theme-color" content="#131518" media="(prefers-color-scheme: dark)">
-            {SelectStyle(context, page).Element}{page.Style?.Element
-                ?? SafeHtml.None}{context.Publication.OwnStyle?.Element
-                ?? SafeHtml.None}<link rel="icon" href="{context.Publication.Icon.Path}" type="{context.Publication.Icon.MediaType}">
+            {styles}<link rel="icon" href="{context.Publication.Icon.Path}" type="{context.Publication.Icon.MediaType}">
             {HeadView.Render(context, page)}{page.Head}{verification}{context.OutsideTags?.Analytics
                 ?? SafeHtml.None}</head>
             <body{SafeHtml.Attribute("class", page.IsHome ? "front-page" : colourClass)}>
@@ -39,6 +40,16 @@ internal static class PageLayout
             """
         );
     }
+
+    /// <summary>The stylesheets of a page, in their order.</summary>
+    public static IEnumerable<InlineStyle> ListStyles(PageContext context, WebPage page) =>
+        new[]
+        {
+            SelectStyle(context, page),
+            page.Style,
+            context.Sponsor is null ? null : SponsorView.Style,
+            context.Publication.OwnStyle,
+        }.OfType<InlineStyle>();
 
     /// <summary>The part of the publication's stylesheet that the page needs.</summary>
     public static InlineStyle SelectStyle(PageContext context, WebPage page) =>

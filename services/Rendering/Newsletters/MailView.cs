@@ -1,10 +1,12 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Rendering.Syndication;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;
+using Broadsheet.Site.Sponsors;
 
 namespace Broadsheet.Rendering.Newsletters;
 
@@ -31,11 +33,11 @@ internal sealed class MailView(SiteOptions site, Edition edition, MessageOrder o
     private string? FirstSent => order.FirstSent is { } time ? Strings.FormatDayAndTime(time) : null;
 
     /// <summary>Adds both parts of a mail to a message. A notification needs none.</summary>
-    public RenderedMessage Complete(RenderedMessage message, SafeHtml content)
+    public RenderedMessage Complete(RenderedMessage message, SafeHtml content, Sponsor? sponsor = null)
     {
         if (order.Token is null)
             return message;
-        var body = SafeHtml.Format($"{RenderMasthead()}{content}{RenderFooter(order.Token)}");
+        var body = SafeHtml.Format($"{RenderMasthead()}{content}{RenderSponsor(sponsor)}{RenderFooter(order.Token)}");
         return message with { Html = Frame(message.Subject, body).ToString(), Text = MailBody.ToText(body) };
     }
 
@@ -59,7 +61,7 @@ internal sealed class MailView(SiteOptions site, Edition edition, MessageOrder o
         return SafeHtml.Format(
             $"""
             <div{PageLayout.LangAttributes(article.Language)}>
-            <h1 style="font-size:30px;line-height:1.2;margin:0 0 12px">{article.Headline}</h1>
+            <h1 style="font-size:30px;line-height:1.2;margin:0 0 12px">{article.LabelHeadline(site)}</h1>
             <p style="font-size:20px;margin:0">{standfirst}</p>
             {by}{pictures.Take(1)}{notes}{text}{pictures.Skip(1)}</div>
             {RenderButton(site.AddressOf(article.Path!), Strings.ReadOnline)}
@@ -83,7 +85,7 @@ internal sealed class MailView(SiteOptions site, Edition edition, MessageOrder o
             <table role="presentation" width="100%" cellpadding="0" cellspacing="0" style="margin:0 0 24px"
             {PageLayout.LangAttributes(story.Language)}><tr><td valign="top">{above}
             <h{level} style="font-size:{size}px;line-height:1.25;margin:0 0 6px"><a href="{url}" class="link"
-             style="color:{accent};text-decoration:none">{story.Headline}</a></h{level}>
+             style="color:{accent};text-decoration:none">{story.LabelHeadline(site)}</a></h{level}>
             <p style="font-size:16px;margin:0">{BodyView.Truncate(story.Standfirst ?? "", 300)}</p>
             </td>{beside}</tr></table>
 
@@ -128,12 +130,31 @@ internal sealed class MailView(SiteOptions site, Edition edition, MessageOrder o
     private SafeHtml RenderFigure(Picture picture) =>
         SafeHtml.Join([RenderPicture(picture, Width), Whisper(SafeHtml.Format($"{picture.Caption} {picture.Credit}"))]);
 
-    private SafeHtml RenderPicture(Picture picture, int width)
+    private SafeHtml RenderPicture(Picture picture, int width, AspectRatio? ratio = null)
     {
-        var url = site.AddressOf(PictureView.FindAddress(picture, 2 * width, AspectRatio.Standard)!);
+        var url = site.AddressOf(PictureView.FindAddress(picture, 2 * width, ratio ?? AspectRatio.Standard)!);
         return SafeHtml.Format(
             $"<img src=\"{url}\" alt=\"{picture.Alt}\" width=\"{width}\" "
                 + $"style=\"display:block;max-width:100%;height:auto;margin:4px 0 12px\">"
+        );
+    }
+
+    private SafeHtml RenderSponsor(Sponsor? sponsor)
+    {
+        if (sponsor is null)
+            return SafeHtml.None;
+        var picture = sponsor.Picture is { } own
+            ? RenderPicture(own, ThumbnailWidth, AspectRatio.Original)
+            : SafeHtml.None;
+        return SafeHtml.Format(
+            $"""
+
+            <div style="border:1px solid #8a8a90;margin:24px 0 0;padding:4px 16px 12px">
+            {Whisper(SafeHtml.Format($"{Strings.Advertisement}"))}{picture}
+            <p dir="auto" style="font-size:16px;margin:0"><a href="{site.AddressOf(Sponsor.ClickPath + sponsor.Id)}"
+             rel="sponsored" class="link" style="color:{accent};font-weight:bold">{sponsor.Name}</a><br>
+            {sponsor.Text}</p></div>
+            """
         );
     }
 

@@ -3,10 +3,12 @@ using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.ReadModel;
+using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Rendering.Syndication;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;
+using Broadsheet.Site.Sponsors;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Rendering.Newsletters;
@@ -14,6 +16,7 @@ namespace Broadsheet.Rendering.Newsletters;
 /// <summary>Decides what a mail or a notification says.</summary>
 internal sealed class MessageRenderer(
     IReadModel model,
+    SponsorCatalog sponsors,
     IOptions<SiteOptions> site,
     IOptions<SyndicationOptions> syndication
 )
@@ -37,8 +40,12 @@ internal sealed class MessageRenderer(
         if (article.Status != ArticleStatus.Published)
             return null;
         var brief = Describe(article);
+        if (AccessLevels.Admit(article.RestrictedTo ?? [], order.Levels))
+            article = Paywall.Join(article);
         var whole = order.Token is null ? null : await CreateLetterAsync(view, brief, article, cancellation);
-        return whole is not null && Fits(whole) ? whole : view.Complete(brief, view.Open(article, brief.Summary));
+        return whole is not null && Fits(whole)
+            ? whole
+            : view.Complete(brief, view.Open(article, brief.Summary), sponsors.Choose(SponsorSlot.Mail, article));
     }
 
     /// <summary>Those of some articles that readers get, in their order.</summary>
@@ -53,7 +60,7 @@ internal sealed class MessageRenderer(
 
     private RenderedMessage Describe(Article article) =>
         new(
-            article.Headline,
+            article.LabelHeadline(site.Value),
             BodyView.Truncate(FeedContent.SummaryOf(article), SummaryLength),
             site.Value.AddressOf(article.Path!),
             [article.Id]
@@ -69,7 +76,8 @@ internal sealed class MessageRenderer(
                 {
                     ArticleIds = [.. shown.Select(story => story.Id)],
                 },
-                SafeHtml.Join(shown.Select((story, at) => view.RenderCard(story, isLead: at == 0)))
+                SafeHtml.Join(shown.Select((story, at) => view.RenderCard(story, isLead: at == 0))),
+                sponsors.Choose(SponsorSlot.Mail, section: null, shown[0].Id)
             );
             if (count == 1 || Fits(digest))
                 return digest;
@@ -118,7 +126,8 @@ internal sealed class MessageRenderer(
             {
                 ArticleIds = [.. cards.Prepend(article.Id).Distinct()],
             },
-            view.Open(article, article.Standfirst, body)
+            view.Open(article, article.Standfirst, body),
+            sponsors.Choose(SponsorSlot.Mail, article)
         );
     }
 }

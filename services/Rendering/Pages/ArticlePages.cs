@@ -1,8 +1,10 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.ReadModel;
+using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
+using Broadsheet.Site.Sponsors;
 using Broadsheet.Web;
 using Microsoft.Extensions.Options;
 
@@ -15,6 +17,7 @@ internal sealed class ArticlePages(
     MostReadArticles mostRead,
     PageContextBuilder contexts,
     MessagePages messages,
+    SponsorCatalog sponsors,
     IOptions<SiteOptions> site
 )
 {
@@ -27,7 +30,11 @@ internal sealed class ArticlePages(
     private PublicationProfile Publication => PublicationProfile.For(site.Value);
 
     /// <summary>The page of an article, or of a post in a live blog, at an address; null if there is none.</summary>
-    public async Task<PageResponse?> FindAsync(string path, CancellationToken cancellation)
+    public async Task<PageResponse?> FindAsync(
+        string path,
+        CancellationToken cancellation,
+        PageVariant variant = PageVariant.Teaser
+    )
     {
         var (address, postId) = ArticleUrls.SplitPost(path);
         if (
@@ -46,7 +53,7 @@ internal sealed class ArticlePages(
             {
                 Article = article,
             },
-            _ => await RenderAsync(article, postId, cachedRelated, cancellation),
+            _ => await RenderAsync(article, postId, cachedRelated, variant, cancellation),
         };
     }
 
@@ -68,7 +75,7 @@ internal sealed class ArticlePages(
     /// <summary>The page of an article that is not stored. It has no tags, so nothing may cache it.</summary>
     public async Task<PageResponse> PreviewAsync(Article article, CancellationToken cancellation) =>
         // Search is not asked for related articles: its answer would be cached for the public page.
-        await RenderAsync(article, null, [], cancellation, isPreview: true) with
+        await RenderAsync(article, null, [], PageVariant.Whole, cancellation, isPreview: true) with
         {
             Article = null,
             Tags = [],
@@ -108,12 +115,15 @@ internal sealed class ArticlePages(
         Article article,
         string? postId,
         IReadOnlyList<Article>? cached,
+        PageVariant variant,
         CancellationToken cancellation,
         bool isPreview = false
     )
     {
+        if (variant == PageVariant.Whole)
+            article = Paywall.Join(article);
         var first = postId is null ? null : await model.FindPostAsync(postId, cancellation);
-        if (postId is not null && first?.ArticleId != article.Id)
+        if (postId is not null && (first?.ArticleId != article.Id || article.RestrictedTo is not null))
             return await messages.NotFoundAsync(Publication.EditionOf(article), cancellation);
         if (first is { Status: ArticleStatus.Withdrawn })
             return await messages.PostGoneAsync(Publication.EditionOf(article), cancellation);
@@ -132,6 +142,7 @@ internal sealed class ArticlePages(
         var (context, sameStory) = (
             await contextTask with
             {
+                Sponsor = sponsors.Choose(SponsorSlot.Article, article),
                 MostRead = [.. (await mostReadTask).Where(other => other.Id != article.Id)],
             },
             await sameStoryTask
@@ -161,10 +172,13 @@ internal sealed class ArticlePages(
                     Related = related,
                     Newest = newest,
                     Posts = posts,
-                }
+                },
+                variant
             )
         ) with
         {
+            Variant = variant,
+            CacheControl = variant == PageVariant.Outage ? "no-store" : null,
             Article = article,
             Tags =
             [

@@ -33,6 +33,14 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
     /// </summary>
     public Article? Article { get; init; }
 
+    /// <summary>
+    /// The form that it has, if members get another response than the public; it needs <see cref="Article"/>.
+    /// </summary>
+    public PageVariant? Variant { get; init; }
+
+    /// <summary>Id of the sponsor on the page.</summary>
+    public string? SponsorId { get; init; }
+
     /// <summary>Target of a redirect.</summary>
     public string? Location { get; init; }
 
@@ -70,12 +78,8 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
                 PageTags.Navigation,
                 .. context.Breaking is { } breaking ? [PageTags.ForHeadline(breaking)] : Array.Empty<string>(),
             ],
-            Styles =
-            [
-                PageLayout.SelectStyle(context, page).Hash,
-                .. page.Style is { } own ? [own.Hash] : Array.Empty<string>(),
-                .. context.Publication.OwnStyle is { } custom ? [custom.Hash] : Array.Empty<string>(),
-            ],
+            Styles = [.. PageLayout.ListStyles(context, page).Select(style => style.Hash)],
+            SponsorId = context.Sponsor?.Id,
         };
 
     /// <summary>A redirect. It must not be stored, because an article may move back.</summary>
@@ -101,6 +105,8 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
             response.Headers[PageHeaderNames.InlineFrames] = string.Join(' ', Frames);
         if (ScriptHosts.Count > 0)
             response.Headers[PageHeaderNames.ScriptHosts] = string.Join(' ', ScriptHosts);
+        if (SponsorId is not null)
+            response.Headers[PageHeaderNames.Sponsor] = SponsorId;
         if (Location is not null)
             response.Headers.Location = Location;
         if (RetryAfter is { } seconds)
@@ -110,6 +116,11 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
                 CultureInfo.InvariantCulture,
                 $"{PageTags.ForArticle(Article)}={Article.Version}"
             );
+        if (Variant is { } variant && Article?.RestrictedTo is { } levels)
+        {
+            response.Headers[PageHeaderNames.RestrictedTo] = string.Join(' ', levels);
+            response.Headers[PageHeaderNames.Variant] = variant.ToString();
+        }
         if (Tags.Count > 0)
             response.Headers[PageHeaderNames.CacheTag] = string.Join(',', Tags.Union(FrameTags).Append(PageTags.Site));
         else if (CacheControl is not (null or Immutable))

@@ -56,12 +56,12 @@ internal static partial class PageRoutes
                         withImports: !request.Headers.ContainsKey(PageHeaderNames.WithoutImports)
                     )
                 : ArticleFormat.Parse(request.Path.Value ?? "") is var (articleFormat, page)
-                    ? articles.GetAsync(page, articleFormat, cancellation)
+                    ? articles.GetAsync(page, articleFormat, cancellation, ReadVariant(request))
                 : FindSearchEdition(options.Value, request.Path.Value) is { } edition
                     ? search.GetResultsAsync(edition, request.Query, cancellation)
                 : FindFile(PublicationProfile.For(options.Value), request.Path.Value ?? "") is { } file
                     ? Task.FromResult(file)
-                : site.GetByAddressAsync(request.Path, request.Query, cancellation)
+                : site.GetByAddressAsync(request.Path, request.Query, cancellation, ReadVariant(request))
         );
         pages.MapSyndication();
         pages.MapRedirects();
@@ -117,6 +117,10 @@ internal static partial class PageRoutes
                 return edition;
         return null;
     }
+
+    // The gateway makes its own requests, and passes on no header of a reader's.
+    private static PageVariant ReadVariant(HttpRequest request) =>
+        Enum.TryParse(request.Headers[PageHeaderNames.Variant], out PageVariant variant) ? variant : PageVariant.Teaser;
 
     private static PageResponse ServeForEver(Asset asset) =>
         new(StatusCodes.Status200OK, asset.MediaType, asset.Content) { CacheControl = PageResponse.Immutable };

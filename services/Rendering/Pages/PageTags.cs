@@ -103,6 +103,7 @@ internal static class PageTags
                     )
                     .Distinct(),
             ],
+            Restricted = FindRestrictedTags(stored),
             ChangedAt = changedAt,
         };
 
@@ -145,6 +146,16 @@ internal static class PageTags
                         ? [.. GetChanges(stored), ForUrgent(SectionAddresses.EditionOf(article))]
                         : GetChanges(stored),
             };
+
+    private static List<string>? FindRestrictedTags(IEnumerable<StoredVersion> stored) =>
+        stored
+            .Select(version => version.Article)
+            .Where(article => article is { RestrictedTo: not null, Version: > 1 })
+            .Select(ForArticle)
+            .ToList()
+            is [_, ..] tags
+            ? tags
+            : null;
 
     private static List<string>? FindQuietTags(ILookup<bool, StoredVersion> isImported) =>
         isImported.Contains(true)

@@ -71,7 +71,7 @@ internal sealed partial class SearchPages(
             return await messages.NotFoundAsync(edition, cancellation);
         var results = new SearchPageResults(found)
         {
-            Pictures = await ReadOptionalAsync(() => FindPicturesAsync(found.Hits, cancellation)) ?? [],
+            Articles = await ReadOptionalAsync(() => FindArticlesAsync(found.Hits, cancellation)) ?? [],
             Named = await ReadOptionalAsync(() => FindNamedAsync(context, search, found, cancellation)) ?? [],
         };
         return PageResponse.FromPage(context, SearchView.Render(context, search, results));
@@ -119,13 +119,13 @@ internal sealed partial class SearchPages(
         ];
     }
 
-    private async Task<Dictionary<string, Picture?>> FindPicturesAsync(
+    private async Task<Dictionary<string, Article>> FindArticlesAsync(
         IReadOnlyList<ArticleHit> hits,
         CancellationToken cancellation
     ) =>
         (await model.FindAsync([.. hits.Select(hit => hit.Id)], cancellation))
             .Where(article => article.Status == ArticleStatus.Published)
-            .ToDictionary(article => article.Id, PictureView.FindFirst);
+            .ToDictionary(article => article.Id);
 
     private async Task<IReadOnlyList<ListPage>> FindNamedAsync(
         PageContext context,

@@ -1,10 +1,13 @@
+using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Fronts;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.ReadModel;
+using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
 using Broadsheet.Site.Fronts;
+using Broadsheet.Site.Sponsors;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Rendering.Pages;
@@ -20,6 +23,7 @@ internal sealed class SitePages(
     FrontReader fronts,
     PageContextBuilder contexts,
     MessagePages messages,
+    SponsorCatalog sponsors,
     IOptions<SiteOptions> site,
     IOptions<RenderingOptions> options
 )
@@ -62,6 +66,7 @@ internal sealed class SitePages(
         var (context, newest, pinned, sectionArticles) = (
             contexts.Build(edition, subsections, lists[2]) with
             {
+                Sponsor = sponsors.Choose(SponsorSlot.Front, section: null),
                 MostRead = await mostRead.FindAsync(edition, cancellation),
                 LiveUpdates = await LiveBlogUpdates.FindAsync(
                     model,
@@ -104,11 +109,12 @@ internal sealed class SitePages(
     public async Task<PageResponse> GetByAddressAsync(
         PathString path,
         IQueryCollection query,
-        CancellationToken cancellation
+        CancellationToken cancellation,
+        PageVariant variant = PageVariant.Teaser
     )
     {
         var address = path.Value ?? "";
-        if (await articles.FindAsync(address, cancellation) is { } article)
+        if (await articles.FindAsync(address, cancellation, variant) is { } article)
             return article;
         if (!updater.IsComplete)
             return messages.Unavailable();
@@ -336,6 +342,10 @@ internal sealed class SitePages(
         var shown = front.Articles.Concat(articles);
         var context = await contexts.BuildAsync(edition, cancellation) with
         {
+            Sponsor =
+                number is null && page.Section is { } own
+                    ? sponsors.Choose(SponsorSlot.Front, Publication.EditionIn(own.Address).Inside)
+                    : null,
             LiveUpdates = await LiveBlogUpdates.FindAsync(model, shown, cancellation),
             IsPreview = contexts.IsPreview || front.IsPreview,
         };

@@ -9,6 +9,7 @@ internal static class ArticleSummary
         article with
         {
             Body = "",
+            Restricted = null,
             FormerUrls = null,
             Videos = article.Videos.Any(video => video.Captions is not null)
                 ? [.. article.Videos.Select(video => video with { Captions = null })]

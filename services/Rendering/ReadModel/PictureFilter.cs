@@ -141,7 +141,17 @@ internal sealed class PictureFilter(
 
     private IReadOnlyList<Article> Apply(IReadOnlyList<Article> articles) => [.. articles.Select(Apply)];
 
-    private Article Apply(Article article) => RecordingUrls.Apply(site.Value, rules.Apply(article));
+    private Article Apply(Article article)
+    {
+        var shown = RecordingUrls.Apply(site.Value, rules.Apply(article));
+        // Apart from the teaser, or a members' picture would take the place of a lead whose right has ended.
+        return article.Restricted is null
+            ? shown
+            : shown with
+            {
+                Restricted = Paywall.Split(Apply(Paywall.Join(article))).Restricted,
+            };
+    }
 
     private LivePost ApplyToPost(LivePost post)
     {

@@ -59,6 +59,7 @@ internal sealed record StoredVersion(Article Article, IReadOnlyList<string> List
             article.Language,
             article.Urgency == 1,
             string.Join('/', article.Section),
+            (string.Join(' ', article.RestrictedTo ?? []), article.SponsoredBy),
             (article.Kind, article.LiveEnded, article.Notes.Count),
             (article.FirstPublished, article.Videos.FirstOrDefault()?.Duration, article.Pictures.Count)
         );

@@ -15,7 +15,12 @@ internal sealed class ArticleFiles(
 )
 {
     /// <summary>The article whose page is at a decoded address.</summary>
-    public async Task<PageResponse> GetAsync(string page, ArticleFormat format, CancellationToken cancellation)
+    public async Task<PageResponse> GetAsync(
+        string page,
+        ArticleFormat format,
+        CancellationToken cancellation,
+        PageVariant variant = PageVariant.Teaser
+    )
     {
         if (
             ArticleUrls.FindArticleId(page) is not { } id
@@ -23,9 +28,13 @@ internal sealed class ArticleFiles(
             || article.IsForgotten()
         )
             return await messages.NotFoundAsync(cancellation);
+        // Captions belong to the members' player. The formats of news systems have the teaser for everybody.
+        var isForMembers = article.Restricted is not null && format.MediaType == CaptionFile.MediaType;
+        if (isForMembers && variant == PageVariant.Whole)
+            article = Paywall.Join(article);
         article = site.Value.GetTaxonomy().RemoveHiddenTopics(article);
         var feed = await FeedPosts.AddAsync(CreateFeed(article), model, cancellation);
-        return ArticleUrls.Resolve(page, article) switch
+        var response = ArticleUrls.Resolve(page, article) switch
         {
             ArticleUrlState.Gone => await messages.GoneAsync(article, cancellation),
             ArticleUrlState.Moved => PageResponse.Redirect(article.Path + format.Suffix, permanent: true) with
@@ -43,6 +52,7 @@ internal sealed class ArticleFiles(
             },
             _ => await messages.NotFoundAsync(cancellation),
         };
+        return isForMembers ? response with { Article = article, Variant = variant } : response;
     }
 
     private FeedContent CreateFeed(Article article) =>

@@ -1,6 +1,7 @@
 using System.Xml;
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
+using Broadsheet.Rendering.Sponsors;
 
 namespace Broadsheet.Rendering.Syndication;
 
@@ -51,7 +52,7 @@ internal static class AtomFeedWriter
         xml.WriteStartElement("entry", XmlDocumentWriter.AtomNamespace);
         Language(xml, article.Language);
         xml.WriteText("id", feed.IdOf(article), XmlDocumentWriter.AtomNamespace);
-        xml.WriteText("title", article.Headline, XmlDocumentWriter.AtomNamespace);
+        xml.WriteText("title", article.LabelHeadline(feed.Site), XmlDocumentWriter.AtomNamespace);
         xml.WriteEmptyElement(
             "link",
             XmlDocumentWriter.AtomNamespace,

@@ -15,8 +15,7 @@ internal static class FeedBodyWriter
     /// </summary>
     public static string? Write(FeedContent feed, Article article)
     {
-        var publication = PublicationProfile.For(feed.Site);
-        var strings = publication.FindStrings(article.Language) ?? publication.EditionOf(article).Strings;
+        var strings = FindStrings(feed.Site, article);
         var notes = SafeHtml.Join(
             article
                 .Notes.OrderByDescending(note => note.Time)
@@ -73,13 +72,28 @@ internal static class FeedBodyWriter
     public static string WriteText(SiteOptions site, Article article) =>
         article
             .Pictures.Where(picture => PictureView.HasOwnCopy(picture) && PictureView.IsInText(picture, article))
-            .Aggregate(FigureView.ForFeed(WithAbsoluteNoteLinks(site, article), article.Pictures), (body, picture) =>
-                body.Replace(
-                    $"<img src=\"{picture.Address!.Replace("&", "&amp;", StringComparison.Ordinal)}\"",
-                    $"<img src=\"{PictureUrls.Find(site, picture)!.Address}\"",
-                    StringComparison.Ordinal
-                )
-            );
+            .Aggregate(
+                FigureView.ForFeed(Paywall.RemoveMarker(WithAbsoluteNoteLinks(site, article)), article.Pictures),
+                (body, picture) =>
+                    body.Replace(
+                        $"<img src=\"{picture.Address!.Replace("&", "&amp;", StringComparison.Ordinal)}\"",
+                        $"<img src=\"{PictureUrls.Find(site, picture)!.Address}\"",
+                        StringComparison.Ordinal
+                    )
+            ) + LinkToRest(site, article);
+
+    private static SafeHtml LinkToRest(SiteOptions site, Article article)
+    {
+        if (article.Restricted is null)
+            return SafeHtml.None;
+        var (strings, url) = (FindStrings(site, article), site.AddressOf(article.Path!));
+        return SafeHtml.Format($"\n<p>{strings.PaywallText} <a href=\"{url}\">{strings.ReadOnline}</a></p>");
+    }
+
+    /// <summary>The site's texts in an article's language, or else in that of its edition.</summary>
+    public static UiStrings FindStrings(SiteOptions site, Article article) =>
+        PublicationProfile.For(site).FindStrings(article.Language)
+        ?? PublicationProfile.For(site).EditionOf(article).Strings;
 
     // Links to notes in the text lead nowhere in a feed reader, so they lead to the article's page.
     private static string WithAbsoluteNoteLinks(SiteOptions site, Article article) =>

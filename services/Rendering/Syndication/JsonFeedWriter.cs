@@ -3,6 +3,7 @@ using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Rendering.Views;
 
 namespace Broadsheet.Rendering.Syndication;
@@ -84,7 +85,7 @@ internal static class JsonFeedWriter
         json.WriteString("url", feed.Site.AddressOf(article.Path!));
         if (SafeUrl.RequireHttp(article.Source.Address) is { } source)
             json.WriteString("external_url", source);
-        json.WriteString("title", article.Headline);
+        json.WriteString("title", article.LabelHeadline(feed.Site));
         // JSON Feed requires one of the two.
         if (text is not null)
             json.WriteString("content_html", text);

@@ -70,7 +70,12 @@ internal static class JsonLdWriter
             ),
             ("author", Authors(site, article, authorPath)),
             ("publisher", Publisher(site)),
-            ("isAccessibleForFree", true),
+            ("isAccessibleForFree", article.RestrictedTo is null),
+            ("hasPart", article.Restricted is null ? null : RestrictedPart()),
+            (
+                "sponsor",
+                article.SponsoredBy is { } sponsor ? CreateObject(("@type", "Organization"), ("name", sponsor)) : null
+            ),
             ("inLanguage", article.Language),
             ("articleSection", List(article.Section.Select(name => (JsonNode)name))),
             ("keywords", List(article.Topics.Select(name => (JsonNode)name))),
@@ -85,6 +90,14 @@ internal static class JsonLdWriter
                 thing.Add(name, value);
         return thing;
     }
+
+    // Google reads only a class as the selector.
+    private static JsonObject RestrictedPart() =>
+        CreateObject(
+            ("@type", "WebPageElement"),
+            ("isAccessibleForFree", false),
+            ("cssSelector", "." + PaywallView.ClassName)
+        );
 
     // The members that search engines ask for besides those of an article. The event is the one that is covered: its
     // place is the dateline, else this page.

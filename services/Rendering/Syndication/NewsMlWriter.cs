@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Xml;
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Rendering.Views;
 
 namespace Broadsheet.Rendering.Syndication;
@@ -100,7 +101,7 @@ internal static class NewsMlWriter
         foreach (var topic in article.Topics)
             Named(xml, "subject", topic);
         Text(xml, "dateline", article.Dateline);
-        Text(xml, "headline", article.Headline);
+        Text(xml, "headline", article.LabelHeadline(feed.Site));
         WithRole(xml, "description", "drol:summary", isWhole ? article.Standfirst : FeedContent.SummaryOf(article));
         xml.WriteEndElement();
         if (isWhole && FeedBodyWriter.WriteText(feed.Site, article) is { Length: > 0 } body)

@@ -4,6 +4,7 @@ using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
+using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Site;
 using Microsoft.Extensions.Options;
 
@@ -96,7 +97,7 @@ internal sealed class PodcastFeed(
             return;
         var type = FindType(audio)!;
         xml.WriteStartElement("item");
-        xml.WriteTitle(article.Headline);
+        xml.WriteTitle(article.LabelHeadline(site));
         xml.WriteText("link", site.AddressOf(article.Path!));
         xml.WriteStartElement("guid");
         xml.WriteAttributeString("isPermaLink", "false");

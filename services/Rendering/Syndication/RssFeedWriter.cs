@@ -1,5 +1,6 @@
 using System.Xml;
 using Broadsheet.Contracts;
+using Broadsheet.Rendering.Sponsors;
 
 namespace Broadsheet.Rendering.Syndication;
 
@@ -38,7 +39,7 @@ internal static class RssFeedWriter
     private static void Item(XmlWriter xml, FeedContent feed, Article article)
     {
         xml.WriteStartElement("item");
-        xml.WriteTitle(article.Headline);
+        xml.WriteTitle(article.LabelHeadline(feed.Site));
         xml.WriteText("link", feed.Site.AddressOf(article.Path!));
         xml.WriteStartElement("guid");
         xml.WriteAttributeString("isPermaLink", "true");

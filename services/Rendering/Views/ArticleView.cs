@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.ReadModel;
+using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Site;
 
 namespace Broadsheet.Rendering.Views;
@@ -13,7 +14,12 @@ internal static class ArticleView
     private const int MostInStory = 5;
     private const int MostReadHeadlines = 5;
 
-    public static WebPage Render(PageContext context, Article article, RelatedContent related)
+    public static WebPage Render(
+        PageContext context,
+        Article article,
+        RelatedContent related,
+        PageVariant variant = PageVariant.Teaser
+    )
     {
         // The page is in the article's language if the site has texts in it, else in the edition's.
         var strings = context.FindStrings(article.Language) ?? context.Strings;
@@ -53,6 +59,10 @@ internal static class ArticleView
             ),
             MediaView.Videos(article, strings, embeds, leadsWithVideo, still)
         );
+        var end = article.RestrictedTo is null
+            ? FullStory(article, strings)
+            : PaywallView.Render(context, article, variant, strings);
+        var teaserStyle = article.Restricted is null ? null : PaywallView.Style;
         return new WebPage
         {
             Strings = strings,
@@ -69,7 +79,7 @@ internal static class ArticleView
             Section = SectionAddresses.ForArticle(article),
             Translations = Translations(article, related),
             Subject = new PageSubject.ArticlePage(article) { Posts = related.Posts },
-            Style = LivePostsView.IsShown(article, related.Posts) ? LivePostsView.Style : null,
+            Style = LivePostsView.IsShown(article, related.Posts) ? LivePostsView.Style : teaserStyle,
             Subscription = context.IsPreview ? null : LiveSubscription.Create(article),
             Main = SafeHtml.Format(
                 $"""
@@ -85,10 +95,7 @@ internal static class ArticleView
                 {(leadsWithVideo ? videos : SafeHtml.None)}{(
                     lead is null ? SafeHtml.None : MediaView.Lead(lead, others, strings)
                 )}{points}<div class="body">
-                {Paragraph("dateline", article.Dateline)}{body}{FullStory(
-                    article,
-                    strings
-                )}
+                {Paragraph("dateline", article.Dateline)}{body}{end}{SponsorView.Render(context.Sponsor, strings)}
                 </div>
                 {LivePostsView.Render(article, related.Posts, context.Site, strings, embeds)}{NotesView.Render(article, strings, isOwnPage: true)}{MediaView.Audio(article)}{(leadsWithVideo ? SafeHtml.None : videos)}{MediaView.Pictures(
                     lead,
@@ -171,7 +178,7 @@ internal static class ArticleView
                 )
                 : SafeHtml.None;
         var share = ShareView.Render(context.Site.AddressOf(article.Path!), article.Headline, strings);
-        var tools = context.IsPreview ? SafeHtml.None : SafeHtml.Join([ReadingTools(context, strings), share]);
+        var tools = context.IsPreview ? SafeHtml.None : SafeHtml.Join([ReadingTools(article, context, strings), share]);
         return SafeHtml.Format(
             $"""
             <div class="about"{PageLayout.LangAttributes(strings.Language)}>
@@ -188,16 +195,23 @@ internal static class ArticleView
 
     // Shown by the script, if the browser can do it. Voices are found late; their button is the first, so that it moves
     // no other.
-    private static SafeHtml ReadingTools(PageContext context, UiStrings strings) =>
+    private static SafeHtml ReadingTools(Article article, PageContext context, UiStrings strings) =>
         SafeHtml.Format(
             $"""
             <button type="button" data-listen aria-pressed="false" hidden><span>{strings.Listen}</span></button>
             <button type="button" data-size aria-label="{strings.TextSize}" hidden>Aa</button>
-            <button type="button" data-save="{context.GetPath(
-                ReservedPaths.Saved
-            )}" aria-pressed="false" hidden><span>{strings.Save}</span></button>
+            {SaveButton(article, context, strings)}
 
             """
+        );
+
+    // A saved copy would outlive the reader's sign-in and membership.
+    private static SafeHtml SaveButton(Article article, PageContext context, UiStrings strings) =>
+        SafeHtml.If(article.RestrictedTo is null, () =>
+            SafeHtml.Format(
+                $"<button type=\"button\" data-save=\"{context.GetPath(ReservedPaths.Saved)}\" "
+                    + $"aria-pressed=\"false\" hidden><span>{strings.Save}</span></button>"
+            )
         );
 
     private static SafeHtml Bylines(Article article, PageContext context, UiStrings strings)
@@ -245,7 +259,7 @@ internal static class ArticleView
 
     // Stands before the time, which the script makes longer: so nothing moves.
     private static SafeHtml ReadingTime(Article article, UiStrings strings) =>
-        BodyView.CountReadingMinutes(article.Body) is > 0 and var minutes
+        BodyView.CountReadingMinutes(Paywall.Join(article).Body) is > 0 and var minutes
             ? SafeHtml.Format(
                 $"{strings.ReadingTime.Replace("{minutes}", strings.FormatNumber(minutes), StringComparison.Ordinal)} · "
             )
@@ -266,7 +280,7 @@ internal static class ArticleView
             .Take(MostInStory)
             .Select(other =>
                 SafeHtml.Format(
-                    $"<li><a href=\"{other.Path}\">{other.Headline}</a> <span class=\"small\">{OtherSource(article, other)}{CardView.Time(other.FirstPublished, strings, exact: false)}</span></li>"
+                    $"<li><a href=\"{other.Path}\">{other.LabelHeadline(strings)}</a> <span class=\"small\">{OtherSource(article, other)}{CardView.Time(other.FirstPublished, strings, exact: false)}</span></li>"
                 )
             )
             .ToList();

@@ -31,7 +31,7 @@ internal static partial class BodyView
         EmbedView? embeds = null
     )
     {
-        body = FigureView.ForPage(body, pictures, strings);
+        body = FigureView.ForPage(Paywall.RemoveMarker(body), pictures, strings);
         var isRightToLeft = TextDirection.Direction(language) == "rtl";
         var mayTurn = isRightToLeft || body.AsSpan().ContainsAnyInRange('\u0590', '\u08ff');
         var hasRemovedPicture = false;

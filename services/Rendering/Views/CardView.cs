@@ -3,6 +3,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.ReadModel;
+using Broadsheet.Rendering.Sponsors;
 
 namespace Broadsheet.Rendering.Views;
 
@@ -74,6 +75,7 @@ internal static class CardView
     {
         var (style, text) = article switch
         {
+            _ when SponsorLabel.Find(article, strings) is { } label => ("kind", label),
             { Kind: ArticleKind.Live, LiveEnded: null } => ("kind now", strings.Live),
             { Kind: ArticleKind.Opinion } when section != strings.Opinion => ("kind", strings.Opinion),
             { Kind: ArticleKind.Analysis } => ("kind", strings.Analysis),
@@ -123,6 +125,7 @@ internal static class CardView
         SafeHtml[] parts =
         [
             Byline(article, context.Strings, style),
+            article.RestrictedTo is null ? SafeHtml.None : SafeHtml.Format($"<b>{context.Strings.MembersOnly}</b>"),
             NotesView.Label(article, context.Strings),
             Age(article, context, style),
         ];
@@ -166,7 +169,7 @@ internal static class CardView
 
     private static SafeHtml Kicker(Article article, PageContext context, CardStyle style)
     {
-        if (style.Parts.HasFlag(CardParts.Author) && article.Bylines.Count > 0)
+        if (style.Parts.HasFlag(CardParts.Author) && article is { Bylines.Count: > 0, SponsoredBy: null })
             return SafeHtml.Format(
                 $"<p class=\"kicker\">{Portrait(context.Publication.FindAuthor(article.Bylines[0].Name)?.Photo)}{article.Bylines[0].Name}</p>\n"
             );

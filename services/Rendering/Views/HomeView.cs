@@ -3,6 +3,7 @@ using Broadsheet.Rendering.Fronts;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
+using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Site;
 
 namespace Broadsheet.Rendering.Views;
@@ -113,7 +114,9 @@ internal static class HomeView
             Subscription = context.IsPreview
                 ? null
                 : LiveSubscription.Create(ListNames.PageTagOf(context.Edition.ListName)!, context.Edition),
-            Main = main,
+            Main = context.Sponsor is null
+                ? main
+                : SafeHtml.Join([SponsorView.Render(context.Sponsor, context.Strings), main]),
         };
 
     // Below a lead without a picture they stand in a row, where a missing picture would be a hole.
@@ -156,7 +159,7 @@ internal static class HomeView
         var strings = context.Strings;
 
         var links = sublinks.Select(article =>
-            SafeHtml.Format($"<li><a href=\"{article.Path}\">{article.Headline}</a></li>")
+            SafeHtml.Format($"<li><a href=\"{article.Path}\">{article.LabelHeadline(strings)}</a></li>")
         );
         var below = sublinks.Count == 0 ? SafeHtml.None : SafeHtml.Format($"<ul class=\"sublinks\">{links}</ul>\n");
         var cards = beside.Select(card => CardView.Render(card.Article, context, card.Style));
@@ -200,7 +203,7 @@ internal static class HomeView
             : SafeHtml.None;
         var language = PageLayout.LangAttributes(article.Language, strings);
         return SafeHtml.Format(
-            $"<li>{day}{CardView.Clock(article.FirstPublished, strings)}<a href=\"{article.Path}\"{language}>{article.Headline}</a></li>\n"
+            $"<li>{day}{CardView.Clock(article.FirstPublished, strings)}<a href=\"{article.Path}\"{language}>{article.LabelHeadline(strings)}</a></li>\n"
         );
     }
 

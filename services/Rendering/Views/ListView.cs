@@ -4,6 +4,7 @@ using Broadsheet.Rendering.Fronts;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
+using Broadsheet.Rendering.Sponsors;
 
 namespace Broadsheet.Rendering.Views;
 
@@ -44,6 +45,7 @@ internal static class ListView
             list = list with { Name = page.Title, Language = page.Language };
             introduction = SafeHtml.Format($"<div class=\"body block\">\n{page.Body}</div>\n");
         }
+        var sponsor = SponsorView.Render(context.Sponsor, strings);
         return new WebPage
         {
             Strings = strings,
@@ -68,7 +70,7 @@ internal static class ListView
                     number is null ? SafeHtml.None : SafeHtml.Format($"<p class=\"meta\">{number}</p>")
                 )}
                 </header>
-                {introduction}{Lead(leading, further, chosen > 0, context)}{(
+                {sponsor}{introduction}{Lead(leading, further, chosen > 0, context)}{(
                     Days(rest, list.Section is not null, context)
                 )}
                 {PageLinks(leaf.NewerAddress(list.Path), leaf.OlderAddress(list.Path), strings.Newer, strings.Older, strings)}

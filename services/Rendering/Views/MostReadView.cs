@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Site;
 
 namespace Broadsheet.Rendering.Views;
@@ -33,7 +34,7 @@ internal static class MostReadView
                 $"""
                 <h2{PageLayout.LangAttributes(strings.Language)}><a href="{context.GetPath(ReservedPaths.MostRead)}">{strings.MostRead}</a></h2>
                 <ol>{context.MostRead.Take(most).Select(article => SafeHtml.Format(
-                    $"<li><a href=\"{article.Path}\"{PageLayout.LangAttributes(article.Language, strings)}>{article.Headline}</a></li>\n"
+                    $"<li><a href=\"{article.Path}\"{PageLayout.LangAttributes(article.Language, strings)}>{article.LabelHeadline(strings)}</a></li>\n"
                 ))}</ol>
 
                 """

@@ -1,6 +1,7 @@
 using System.Net;
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Sponsors;
 
 namespace Broadsheet.Rendering.Views;
 
@@ -189,7 +190,7 @@ internal static class SearchView
             $"""
             {answer.Named.Select(list => Named(list, context))}<section class="block"><h2 class="found">{found}</h2>
             {suggestion}<div class="cards rows">
-            {answer.Found.Hits.Select(hit => Hit(hit, answer.Pictures.GetValueOrDefault(hit.Id), context))}
+            {answer.Found.Hits.Select(hit => Hit(hit, answer.Articles.GetValueOrDefault(hit.Id), context))}
             </div>
             </section>
             {ListView.PageLinks(
@@ -246,15 +247,19 @@ internal static class SearchView
         (PictureView.HasOwnCopy(picture) ? "card " : "card text ")
         + context.Publication.ColourClassOf(Uri.UnescapeDataString(hit.Path.TrimStart('/')));
 
-    private static SafeHtml Hit(ArticleHit hit, Picture? picture, PageContext context) =>
-        SafeHtml.Format(
+    private static SafeHtml Hit(ArticleHit hit, Article? article, PageContext context)
+    {
+        var picture = article is null ? null : PictureView.FindFirst(article);
+        var kicker = article is null ? null : SponsorLabel.Find(article, context.Strings);
+        kicker ??= hit.Section is [.., var section] ? section : null;
+        return SafeHtml.Format(
             $"""
             <article class="{Classes(hit, picture, context)}"{PageLayout.LangAttributes(
                 hit.Language,
                 context.Strings
             )}>
             {(picture is null ? SafeHtml.None : PictureView.Render(picture, PicturePlacement.Row, alt: ""))}{(
-                hit.Section.Count == 0 ? SafeHtml.None : SafeHtml.Format($"<p class=\"kicker\">{hit.Section[^1]}</p>\n")
+                kicker is null ? SafeHtml.None : SafeHtml.Format($"<p class=\"kicker\">{kicker}</p>\n")
             )}<h3><a href="{hit.Path}">{RenderMarks(hit.HeadlineHtml)}</a></h3>
             <p class="standfirst">{RenderMarks(hit.ExtractHtml)}</p>
             <p class="meta">{(
@@ -264,4 +269,5 @@ internal static class SearchView
 
             """
         );
+    }
 }

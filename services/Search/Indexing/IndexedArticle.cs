@@ -166,6 +166,11 @@ internal sealed record IndexedArticle
         ];
         foreach (var part in otherTexts.OfType<string>())
             Add(HtmlText.CleanText(part), 1);
+        // For matching only. Extracts, spelling suggestions and quoted phrases read other fields.
+        if (article.Restricted is { } restricted)
+            document.Add(
+                new TextField(IndexFields.Text, TextFolding.Fold(HtmlText.ExtractText(restricted.Body)), Field.Store.NO)
+            );
         foreach (var word in longWords)
             document.Add(new StringField(IndexFields.LongWords, word, Field.Store.NO));
         return document;

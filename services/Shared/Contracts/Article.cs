@@ -108,6 +108,18 @@ public sealed record Article
     /// <summary>True if search engines are asked to leave it out; otherwise null.</summary>
     public bool? NoIndex { get; init; }
 
+    /// <summary>
+    /// The <see cref="AccessLevels"/> that may read beyond the teaser; null if it is free. On its way to Storage, null
+    /// keeps a restriction and an empty list lifts it.
+    /// </summary>
+    public IReadOnlyList<string>? RestrictedTo { get; init; }
+
+    /// <summary>Set only where the other fields have just the teaser: see <see cref="Paywall"/>.</summary>
+    public RestrictedContent? Restricted { get; init; }
+
+    /// <summary>Name of the sponsor who paid for the article; null for editorial content.</summary>
+    public string? SponsoredBy { get; init; }
+
     /// <summary>Time at which the desk wants it unpublished. Storage does so, and clears the time.</summary>
     public DateTimeOffset? UnpublishAt { get; init; }
 

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Broadsheet.Contracts;
 
 /// <summary>A change by the desk, which Ingestion asks Storage to make over HTTP.</summary>
@@ -7,6 +9,7 @@ public sealed record ArticleEdit
     public required int Version { get; init; }
 
     /// <summary>The whole article after the change.</summary>
+    [JsonConverter(typeof(SplitArticleConverter))]
     public required Article Article { get; init; }
 
     /// <summary>Name of the key or person that makes the change.</summary>

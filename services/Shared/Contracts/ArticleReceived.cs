@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Broadsheet.Contracts;
 
 // Every event, in the order in which an article meets them. The full name of a type is its address on the
@@ -18,6 +20,7 @@ public sealed record ArticleReceived
     public required DateTimeOffset ReceivedAt { get; init; }
 
     /// <summary>The article, without version and path.</summary>
+    [JsonConverter(typeof(SplitArticleConverter))]
     public required Article Article { get; init; }
 
     /// <summary>Sent by earlier releases only, to pin an article. See <see cref="ArticleOrdered"/>.</summary>

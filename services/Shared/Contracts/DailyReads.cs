@@ -17,4 +17,7 @@ public sealed record DailyReads
 
     /// <summary>The referring sites and campaigns; null in the reports of release 0.3.</summary>
     public VisitCounts? Visits { get; init; }
+
+    /// <summary>The figures of sponsors; null if there are none.</summary>
+    public IReadOnlyList<SponsorCount>? Sponsors { get; init; }
 }

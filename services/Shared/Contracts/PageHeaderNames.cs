@@ -21,6 +21,15 @@ public static class PageHeaderNames
     /// <summary>Origins of the analytics on a reader's page, for the Content-Security-Policy.</summary>
     public const string ScriptHosts = "Script-Hosts";
 
+    /// <summary>The <see cref="AccessLevels"/> that may have the whole page, separated by spaces.</summary>
+    public const string RestrictedTo = "Restricted-To";
+
+    /// <summary>The <see cref="PageVariant"/> that the gateway asks for, and that a restricted page is.</summary>
+    public const string Variant = "Page-Variant";
+
+    /// <summary>Id of the sponsor on the page, whose views the gateway counts.</summary>
+    public const string Sponsor = "Page-Sponsor";
+
     /// <summary>In a service's request: asks for the state of a URL as JSON, apart from all redirect rules.</summary>
     public const string WithoutRedirects = "Without-Redirects";
 

@@ -15,6 +15,12 @@ public sealed record PagesChanged
     public IReadOnlyList<string> Gone { get; init; } = [];
 
     /// <summary>
+    /// Tags of changed articles with a paywall; null if there are none. Their earlier pages may have more than the
+    /// teaser, so they are dropped like those under <see cref="Gone"/>.
+    /// </summary>
+    public IReadOnlyList<string>? Restricted { get; init; }
+
+    /// <summary>
     /// Articles that were withdrawn just now. Each gateway confirms them with <see cref="ArticleRemoved"/>.
     /// </summary>
     public IReadOnlyList<WithdrawnVersion> Withdrawn { get; init; } = [];

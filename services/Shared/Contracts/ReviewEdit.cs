@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Broadsheet.Contracts;
 
 /// <summary>
@@ -7,6 +9,7 @@ namespace Broadsheet.Contracts;
 public sealed record ReviewEdit
 {
     /// <summary>The item as its source sent it. The source's later copies are compared with it.</summary>
+    [JsonConverter(typeof(SplitArticleConverter))]
     public required Article Original { get; init; }
 
     /// <summary>The fields that the desk has set.</summary>

@@ -15,6 +15,7 @@ public static class SiteRecordKinds
     /// <summary>A static page.</summary>
     public const string Page = "page";
     public const string Front = "front";
+    public const string Sponsor = "sponsor";
 
     /// <summary>The focal point and the end of the rights of a picture.</summary>
     public const string Picture = "picture";
@@ -27,5 +28,5 @@ public static class SiteRecordKinds
 
     /// <summary>The kinds that every process keeps in memory.</summary>
     public static IReadOnlyList<string> InMemory { get; } =
-    [Settings, Section, Topic, Author, Page, Front, Picture, ReusedSection, RedirectPattern];
+    [Settings, Section, Topic, Author, Page, Front, Picture, ReusedSection, RedirectPattern, Sponsor];
 }

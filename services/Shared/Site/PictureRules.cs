@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
+using Broadsheet.Site.Sponsors;
 
 namespace Broadsheet.Site;
 
@@ -20,7 +21,7 @@ public sealed class PictureRules(SiteRecords records, TimeProvider time)
     /// <summary>Whether a published static page shows the picture, which then outlives its articles.</summary>
     public bool IsOnPublicPage(string mediumId) => ListOnPublicPages().Contains(mediumId);
 
-    /// <summary>Ids of the pictures and documents that published static pages have.</summary>
+    /// <summary>Ids of the pictures and documents that published static pages and sponsors have.</summary>
     public IEnumerable<string> ListOnPublicPages() =>
         records
             .List<StaticPage>(SiteRecordKinds.Page)
@@ -28,6 +29,7 @@ public sealed class PictureRules(SiteRecords records, TimeProvider time)
             .SelectMany(page =>
                 page.Pictures.Select(picture => picture.MediaId).Concat(LinkedDocument.ListIds(page.Body))
             )
+            .Concat(records.List<Sponsor>(SiteRecordKinds.Sponsor).Values.Select(sponsor => sponsor.Picture?.MediaId))
             .OfType<string>();
 
     /// <summary>The picture as readers get it: null if its right has ended, else with the chosen focal point.</summary>

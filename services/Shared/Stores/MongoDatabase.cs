@@ -35,6 +35,7 @@ public static class MongoDatabase
             );
             BsonSerializer.RegisterSerializer(new DateTimeOffsetSerializer(BsonType.DateTime));
             BsonSerializer.RegisterSerializer(new GuidSerializer(GuidRepresentation.Standard));
+            BsonSerializer.RegisterSerializer(new SplitArticleSerializer());
         }
 
         /// <summary>Registers the conventions at the first call.</summary>

@@ -12,11 +12,11 @@ internal sealed class ArticleAnnouncer(IArticleStore store, IBus bus)
 {
     private readonly RequestBatcher<ArticlePublished> publishedBatcher = new(
         (events, cancellation) =>
-            bus.PublishEventsAsync(events, published => published.Article.Body.Length, cancellation)
+            bus.PublishEventsAsync(events, published => Paywall.Join(published.Article).Body.Length, cancellation)
     );
     private readonly RequestBatcher<ArticleWithdrawn> withdrawnBatcher = new(
         (events, cancellation) =>
-            bus.PublishEventsAsync(events, withdrawn => withdrawn.Article.Body.Length, cancellation)
+            bus.PublishEventsAsync(events, withdrawn => Paywall.Join(withdrawn.Article).Body.Length, cancellation)
     );
 
     /// <summary>
@@ -36,14 +36,14 @@ internal sealed class ArticleAnnouncer(IArticleStore store, IBus bus)
         }
         if (stored.Article.Status == ArticleStatus.Withdrawn)
             await withdrawnBatcher.SubmitAsync(
-                new ArticleWithdrawn { Article = stored.ToPublic(), StoredAt = stored.StoredAt },
+                new ArticleWithdrawn { Article = Paywall.Split(stored.ToPublic()), StoredAt = stored.StoredAt },
                 cancellation
             );
         else
             await publishedBatcher.SubmitAsync(
                 new ArticlePublished
                 {
-                    Article = stored.Article,
+                    Article = Paywall.Split(stored.Article),
                     StoredAt = stored.StoredAt,
                     FirstPublicVersion = stored.FirstPublicVersion,
                     IsRefiled = stored.RefiledVersion == stored.Article.Version ? true : null,

@@ -31,6 +31,8 @@ internal static partial class ArticleComparison
     /// </summary>
     public static bool HasSameSourceContent(Article before, Article after, bool isRedated)
     {
+        if (after.RestrictedTo is null || (after.RestrictedTo is [] && before.RestrictedTo is null))
+            after = after with { RestrictedTo = before.RestrictedTo };
         // Spaces and emphasis depend on our cleaner too, so they count only if the source dates the copy as changed.
         if (!isRedated && GetLetters(before) == GetLetters(after))
             after = after with { Headline = before.Headline, Standfirst = before.Standfirst, Body = before.Body };

@@ -106,7 +106,8 @@ internal static class ArticleExport
                 || !SectionLimit.Includes(sections, stored.Article)
             )
                 return;
-            var article = rules?.Apply(stored.ToPublic()) ?? stored.ToPublic();
+            // A key opens the paywall, so only services get the article split.
+            var article = rules?.Apply(stored.ToPublic()) ?? Paywall.Split(stored.ToPublic());
             await JsonSerializer.SerializeAsync(
                 context.Response.Body,
                 new ArticlePublished

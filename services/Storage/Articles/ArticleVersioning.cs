@@ -31,6 +31,10 @@ internal static class ArticleVersioning
         {
             Version = (current?.Article.Version ?? 0) + 1,
             Notes = CompleteNotes(current, next.Article, earlierText),
+            // A source or a program that knows nothing of the paywall must not lift it by sending the article again.
+            RestrictedTo = (next.Article.RestrictedTo ?? current?.Article.RestrictedTo) is [_, ..] levels
+                ? levels
+                : null,
             Documents = LinkedDocument.ListIds(next.Article.Body).ToList() is [_, ..] ids
                 ? ids.ConvertAll(id => new LinkedDocument { MediaId = id })
                 : null,

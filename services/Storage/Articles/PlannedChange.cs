@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json.Serialization;
 using Broadsheet.Contracts;
 
 namespace Broadsheet.Storage.Articles;
@@ -19,9 +20,11 @@ internal sealed record PlannedChange
     public string? Note { get; init; }
 
     /// <summary>The article on which the plan was made.</summary>
+    [JsonConverter(typeof(SplitArticleConverter))]
     public required Article From { get; init; }
 
     /// <summary>The article as planned. Only its <see cref="Fields"/> count.</summary>
+    [JsonConverter(typeof(SplitArticleConverter))]
     public required Article To { get; init; }
 
     /// <summary>The fields that the plan sets. Null if an earlier release made it.</summary>

@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Text.Json.Serialization;
 using Broadsheet.Contracts;
 using Broadsheet.Storage.Copies;
 using Broadsheet.Stores.Backup;
@@ -15,6 +16,7 @@ internal sealed record StoredArticle
     public string Id => Article.Id;
 
     /// <summary>The article, with version and path.</summary>
+    [JsonConverter(typeof(SplitArticleConverter))]
     public required Article Article { get; init; }
 
     /// <summary>Time at which this version was stored.</summary>
@@ -84,6 +86,7 @@ internal sealed record StoredArticle
     public int? TextVersion { get; init; }
 
     /// <summary>The article as readers last had it, if it is withdrawn and was edited since.</summary>
+    [JsonConverter(typeof(SplitArticleConverter))]
     public Article? LastPublic { get; init; }
 
     /// <summary>Whether the desk keeps the words; copies of sources are then proposals.</summary>

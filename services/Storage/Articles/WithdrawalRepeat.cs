@@ -24,7 +24,7 @@ internal static class WithdrawalRepeat
         // A gateway that missed the withdrawal has missed that of the pictures too.
         await PicturePurge.PurgeAsync(articles.MediumUses, bus, stored, cancellation);
         await bus.PublishCancellableAsync(
-            new ArticleWithdrawn { Article = stored.ToPublic(), StoredAt = stored.StoredAt },
+            new ArticleWithdrawn { Article = Paywall.Split(stored.ToPublic()), StoredAt = stored.StoredAt },
             cancellation
         );
         return TypedResults.Ok(new WithdrawnVersion { ArticleId = stored.Id, Version = stored.Article.Version });

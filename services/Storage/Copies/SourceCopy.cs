@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Broadsheet.Contracts;
 
 namespace Broadsheet.Storage.Copies;
@@ -7,7 +8,11 @@ namespace Broadsheet.Storage.Copies;
 /// withdraws it.</param>
 /// <param name="Newest">Time stamps of the newest copy from this source.</param>
 /// <param name="Named">Whether the copy was matched by address or guid, not by its text.</param>
-internal sealed record SourceCopy(Article Article, CopyStamp Newest, bool Named)
+internal sealed record SourceCopy(
+    [property: JsonConverter(typeof(SplitArticleConverter))] Article Article,
+    CopyStamp Newest,
+    bool Named
+)
 {
     /// <summary>
     /// The rank of the copy. Null if its source gave no ranking data, or if an earlier release stored it.
@@ -24,6 +29,7 @@ internal sealed record SourceCopy(Article Article, CopyStamp Newest, bool Named)
     public bool IsProposal { get; init; }
 
     /// <summary>The source's text that the desk last knew, while this one differs from it.</summary>
+    [JsonConverter(typeof(SplitArticleConverter))]
     public Article? Basis { get; init; }
 
     /// <summary>Number of texts that this source has proposed.</summary>

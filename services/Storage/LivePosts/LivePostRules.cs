@@ -66,6 +66,7 @@ internal static class LivePostRules
         : article.Embargo > now ? $"The article is under embargo until {article.Embargo:u}. Add posts from then on."
         : article.LiveEnded is { } ended
             ? $"The live blog ended at {ended:u}. PATCH the article with \"liveEnded\": null to go on."
+        : article.RestrictedTo is not null ? "The article is restricted, and posts are public. Make it free first."
         : article.Kind != ArticleKind.Live ? "The article is no live blog. PATCH it with \"kind\": \"Live\" first."
         : null;
 

@@ -19,6 +19,7 @@ internal sealed class MongoMediumUses(IMongoDatabase database) : IMediumUses
         "audio.mediaId",
         "sharePicture.mediaId",
         "documents.mediaId",
+        "restricted.mediaIds",
     ];
 
     private readonly UseIndex articles = new(
@@ -40,6 +41,8 @@ internal sealed class MongoMediumUses(IMongoDatabase database) : IMediumUses
         "plans.to.pictures.mediaId",
         "plans.to.videos.still.mediaId",
         "plans.to.sharePicture.mediaId",
+        "plans.to.restricted.mediaIds",
+        "others.article.restricted.mediaIds",
         "others.article.pictures.mediaId",
         "others.article.videos.still.mediaId",
     ];

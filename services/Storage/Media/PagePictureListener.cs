@@ -16,7 +16,7 @@ internal sealed class PagePictureListener(PictureRules rules, IArticleStore arti
 
     public async Task OnChangedAsync(IReadOnlyList<SiteRecord> changed, CancellationToken cancellation)
     {
-        if (!changed.Any(record => record.Kind == SiteRecordKinds.Page))
+        if (!changed.Any(record => record.Kind is SiteRecordKinds.Page or SiteRecordKinds.Sponsor))
             return;
         var current = rules.ListOnPublicPages().ToList();
         current.ForEach(id => shown.TryAdd(id, true));

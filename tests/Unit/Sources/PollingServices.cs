@@ -68,6 +68,7 @@ internal sealed class PollingServices : IDisposable
             new(new SqliteDocumentCollection<ChangeLog.Entry>(file.Sqlite, ChangeLog.Schema)),
             finder,
             new(storage, Acceptances, outbox, time),
+            new(null!, null!, null!),
             time
         );
         Poller = new FeedPoller(

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Text.Json.Serialization;
 using Broadsheet.Contracts;
 
 namespace Broadsheet.Ingestion.Intake.Acceptances;
@@ -23,6 +24,7 @@ internal sealed record Acceptance
         return DateTimeOffset.FromUnixTimeMilliseconds(BinaryPrimitives.ReadInt64BigEndian(bytes) >>> 16);
     }
 
+    [JsonConverter(typeof(SplitArticleConverter))]
     public Article? Article { get; init; }
 
     public ArticleOrdered? Order { get; init; }

@@ -1,10 +1,11 @@
+using System.Text.Json.Serialization;
 using Broadsheet.Contracts;
 
 namespace Broadsheet.Ingestion.Intake.Acceptances;
 
 /// <summary>A normalised article that is about to be accepted, with the fingerprint of its source's text.</summary>
 internal sealed record PendingArticle(
-    Article Article,
+    [property: JsonConverter(typeof(SplitArticleConverter))] Article Article,
     string? Fingerprint,
     CopyRank? Rank = null,
     CopyOrigin? Origin = null

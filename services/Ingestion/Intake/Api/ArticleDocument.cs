@@ -36,6 +36,8 @@ internal static class ArticleDocument
             SharePicture = article.SharePicture,
             CanonicalUrl = article.CanonicalUrl,
             NoIndex = article.NoIndex,
+            RestrictedTo = article.RestrictedTo,
+            SponsoredBy = article.SponsoredBy,
             UnpublishAt = article.UnpublishAt,
             TranslationOf = article.TranslationOf,
 

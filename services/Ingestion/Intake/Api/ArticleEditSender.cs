@@ -17,6 +17,7 @@ internal sealed class ArticleEditSender(
     StorageClient storage,
     PictureAttacher pictures,
     RenderingProbe rendering,
+    RestrictionCheck restrictions,
     IOptions<SiteOptions> site,
     IOptions<IngestionOptions> options,
     TimeProvider time
@@ -129,6 +130,8 @@ internal sealed class ArticleEditSender(
     )
     {
         var next = edit.Article;
+        if (await restrictions.FindProblemAsync(next, current) is { } unkept)
+            return unkept;
         var added = next.FormerUrls?.Except(current.FormerUrls ?? []);
         if (await rendering.CheckFormerUrlsAsync(added, edit.Sections, cancellation) is { } taken)
             return taken;

@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Ingestion.Intake.Acceptances;
+using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Stores.Documents;
 
@@ -16,6 +17,7 @@ internal sealed class ArticleIntake(
     ChangeLog changes,
     KilledArticleFinder finder,
     EmbargoHold hold,
+    RestrictionCheck restrictions,
     TimeProvider time
 )
 {
@@ -42,6 +44,7 @@ internal sealed class ArticleIntake(
         CancellationToken cancellation
     )
     {
+        articles = await Task.WhenAll(articles.Select(CheckRestrictionAsync));
         var options = new ParallelOptions { MaxDegreeOfParallelism = MaxConcurrency, CancellationToken = cancellation };
         var known = (await ListAsync(articles, cancellation)).ToDictionary(item => item.Id);
         var clear = articles
@@ -79,6 +82,16 @@ internal sealed class ArticleIntake(
             )
             .ToDictionary(item => item.Id);
     }
+
+    // A dropped file has no sender who could be told, so a person decides. A withdrawal never waits.
+    private async Task<PendingArticle> CheckRestrictionAsync(PendingArticle pending) =>
+        pending.Article.Status == ArticleStatus.Published
+        && await restrictions.FindProblemAsync(pending.Article) is { } problem
+            ? pending with
+            {
+                Doubts = [.. pending.Doubts, problem.Detail],
+            }
+            : pending;
 
     private async Task<IReadOnlyList<ReviewItem>> ListAsync(
         IReadOnlyCollection<PendingArticle> articles,

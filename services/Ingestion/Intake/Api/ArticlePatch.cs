@@ -42,6 +42,8 @@ internal static class ArticlePatch
         ["sharePicture"] = (current, patched) => current with { SharePicture = patched.SharePicture },
         ["canonicalUrl"] = (current, patched) => current with { CanonicalUrl = patched.CanonicalUrl },
         ["noIndex"] = (current, patched) => current with { NoIndex = patched.NoIndex },
+        ["restrictedTo"] = (current, patched) => current with { RestrictedTo = patched.RestrictedTo ?? [] },
+        ["sponsoredBy"] = (current, patched) => current with { SponsoredBy = patched.SponsoredBy },
         ["unpublishAt"] = (current, patched) => current with { UnpublishAt = patched.UnpublishAt },
         ["translationOf"] = (current, patched) => current with { TranslationOf = patched.TranslationOf },
         ["status"] = (current, patched) => current with { Status = patched.Status },
@@ -108,6 +110,7 @@ internal static class ArticlePatch
             FirstPublished = sent.FirstPublished ?? current.FirstPublished,
             FormerUrls = sent.FormerUrls ?? current.FormerUrls,
             TranslationOf = sent.TranslationOf ?? current.TranslationOf,
+            RestrictedTo = sent.RestrictedTo ?? current.RestrictedTo,
             Unknown = null,
         };
         var (before, after) = (ToJson(ArticleDocument.FromArticle(current)), ToJson(sent));

@@ -2,6 +2,7 @@ using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Ingestion.Intake.Acceptances;
+using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Publication.Redirects;
 using Broadsheet.Site;
@@ -18,6 +19,7 @@ internal sealed class ArticlePreviewer(
     PendingWrites pending,
     DocumentCollection<ReviewItem> reviews,
     RenderingProbe rendering,
+    RestrictionCheck restrictions,
     TimeProvider time
 )
 {
@@ -57,6 +59,7 @@ internal sealed class ArticlePreviewer(
                         {
                             Refusal = report.Refusal
                                 ?? pictures.Refusal
+                                ?? await restrictions.FindProblemAsync(article.Article)
                                 ?? await CheckReviewAsync(article, cancellation)
                                 ?? await rendering.CheckFormerUrlsAsync(
                                     article.Article.FormerUrls,

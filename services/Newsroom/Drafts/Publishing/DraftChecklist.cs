@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Site;
@@ -25,6 +26,7 @@ internal static class DraftChecklist
         ("bylines", 20, 300),
         ("keyPoints", 10, 300),
         ("dateline", 1, 300),
+        ("sponsoredBy", 1, 120),
         ("metaTitle", 1, 300),
         ("metaDescription", 1, 500),
     ];
@@ -55,6 +57,10 @@ internal static class DraftChecklist
             yield return new(text["check.sectionLimit"], "section", true);
         else if (section is [])
             yield return new(text["check.section"], "section", false);
+        var hasMarker =
+            DraftArticle.GetText(article["body"])?.Contains(Paywall.Marker, StringComparison.Ordinal) == true;
+        if (hasMarker == article["restrictedTo"] is null)
+            yield return new(text[hasMarker ? "check.openPaywall" : "check.noTeaser"], "body", false);
         if (headline?.Length > LongHeadline)
             yield return new(text["check.longHeadline", LongHeadline], "headline", false);
         if (article["standfirst"] is null)

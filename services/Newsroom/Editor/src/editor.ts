@@ -52,6 +52,7 @@ async function openEditor(): Promise<void> {
     host: {
       t: (key, ...values) => t((start.draft.isPage && pageTexts[key]) || key, ...values),
       notify,
+      accessLevel: document.querySelector<HTMLElement>('#access')?.dataset['default'],
       upload: uploadPicture,
       uploadDocument: async file => toDownload({ ...(await transfer(file)), fileName: file.name }),
       pickPictures: isMultiple => pickFiles('picture', isMultiple),

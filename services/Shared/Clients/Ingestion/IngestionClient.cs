@@ -43,6 +43,8 @@ public sealed class IngestionClient(
 
     public RedirectsClient Redirects => new(this);
 
+    public SponsorsClient Sponsors => new(this);
+
     public ImportsClient Imports => new(this);
 
     public UploadsClient Uploads => new(this);

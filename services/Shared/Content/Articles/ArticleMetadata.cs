@@ -5,11 +5,12 @@ using Broadsheet.Text;
 
 namespace Broadsheet.Content.Articles;
 
-/// <summary>Cleans the fields of an article that are about it, and that its page does not show.</summary>
+/// <summary>Cleans the fields of an article that are about it, and not part of its text.</summary>
 public static class ArticleMetadata
 {
     private const int MaxTitle = 300;
     private const int MaxDescription = 500;
+    private const int MaxSponsor = 120;
     private const int MaxAlt = 2_000;
 
     /// <summary>The fields that cannot be used, each with a sentence that says what to give.</summary>
@@ -30,6 +31,7 @@ public static class ArticleMetadata
         {
             MetaTitle = Cut("metaTitle", draft.MetaTitle, MaxTitle),
             MetaDescription = Cut("metaDescription", draft.MetaDescription, MaxDescription),
+            SponsoredBy = Cut("sponsoredBy", draft.SponsoredBy, MaxSponsor),
             CanonicalUrl = WebAddress.Resolve(draft.CanonicalUrl)?.AbsoluteUri,
             NoIndex = draft.NoIndex is true ? true : null,
         };
@@ -46,6 +48,8 @@ public static class ArticleMetadata
     internal static Article AddTo(Article article, ArticleDraft draft, List<string>? changes)
     {
         changes?.AddRange(ListFaults(draft).Select(fault => $"{fault.Field}: ignored. {fault.Remedy}"));
+        if (draft.RestrictedTo is null && article.Body.Contains(Paywall.Marker, StringComparison.Ordinal))
+            changes?.Add("body: the paywall marker hides nothing unless the article has restrictedTo.");
         draft = Clean(draft, changes);
         return article with
         {
@@ -53,6 +57,8 @@ public static class ArticleMetadata
             MetaDescription = draft.MetaDescription,
             CanonicalUrl = draft.CanonicalUrl,
             NoIndex = draft.NoIndex,
+            RestrictedTo = draft.RestrictedTo?.Distinct().Order(StringComparer.Ordinal).ToList(),
+            SponsoredBy = draft.SponsoredBy,
             SharePicture =
                 draft.SharePicture is { } picture && Rendition.IsMediumId(picture.MediaId)
                     ? new() { MediaId = picture.MediaId, Alt = PlainText.ToLine(picture.Alt, MaxAlt) }

@@ -19,4 +19,10 @@ public sealed record ArchiveOptions
     /// a post to review. The guards of known membership plugins cannot be declared harmless.
     /// </summary>
     public IReadOnlyCollection<string> HarmlessNames { get; init; } = [];
+
+    /// <summary>The access levels of the new site. A post for other readers is held for review.</summary>
+    public IReadOnlyCollection<string> AccessLevels { get; init; } = [];
+
+    /// <summary>Gives the id that a tier with this slug has on the new site.</summary>
+    public Func<string, string> GetTierId { get; init; } = slug => slug;
 }

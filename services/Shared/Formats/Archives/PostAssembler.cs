@@ -57,7 +57,10 @@ internal static partial class PostAssembler
         if (headline is null)
         {
             // Reports show headlines, so closed text must not become one.
-            headline = report.IsPublic ? PlainText.ToLine(start ?? draft.Standfirst, ShortHeadline) : null;
+            headline =
+                report.IsPublic && draft.RestrictedTo is null
+                    ? PlainText.ToLine(start ?? draft.Standfirst, ShortHeadline)
+                    : null;
             report.Warn("no title", headline is null ? "It has no title." : "Its first words became its headline.");
         }
         else if (headline.Length > MaxHeadline)

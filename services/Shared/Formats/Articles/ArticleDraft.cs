@@ -90,6 +90,12 @@ public sealed record ArticleDraft
 
     public bool? NoIndex { get; init; }
 
+    /// <inheritdoc cref="Article.RestrictedTo"/>
+    public IReadOnlyList<string>? RestrictedTo { get; init; }
+
+    /// <inheritdoc cref="Article.SponsoredBy"/>
+    public string? SponsoredBy { get; init; }
+
     public DateTimeOffset? UnpublishAt { get; init; }
 
     public OriginalLink? TranslationOf { get; init; }

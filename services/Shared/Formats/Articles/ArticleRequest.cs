@@ -16,6 +16,7 @@ public sealed record ArticleRequest
         "sharePicture",
         "canonicalUrl",
         "noIndex",
+        "sponsoredBy",
         "unpublishAt",
         "translationOf",
     ];
@@ -112,6 +113,16 @@ public sealed record ArticleRequest
 
     /// <summary>Whether search engines are asked to leave the article out.</summary>
     public bool? NoIndex { get; init; }
+
+    /// <summary>
+    /// The readers who get more than the teaser: <c>members</c>, <c>paid</c> or the ids of tiers. An empty list makes
+    /// the article free. If it is left out, a restriction stays.
+    /// </summary>
+    [JsonConverter(typeof(NameListConverter))]
+    public IReadOnlyList<string>? RestrictedTo { get; init; }
+
+    /// <summary>Name of the sponsor who paid for the article. Pages, feeds and mail then label it.</summary>
+    public string? SponsoredBy { get; init; }
 
     /// <summary>Time at which the article is unpublished (RFC 3339).</summary>
     public DateTimeOffset? UnpublishAt { get; init; }
@@ -213,6 +224,8 @@ public sealed record ArticleRequest
             SharePicture = SharePicture,
             CanonicalUrl = CanonicalUrl,
             NoIndex = NoIndex,
+            RestrictedTo = RestrictedTo,
+            SponsoredBy = SponsoredBy,
             UnpublishAt = UnpublishAt,
             TranslationOf = TranslationOf,
             SourceName = Source?.Name,

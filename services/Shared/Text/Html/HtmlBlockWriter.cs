@@ -1,5 +1,6 @@
 using System.Text;
 using AngleSharp.Dom;
+using Broadsheet.Contracts;
 
 namespace Broadsheet.Text.Html;
 
@@ -15,9 +16,12 @@ internal class HtmlBlockWriter
     private readonly HtmlStructure structure;
     private bool isInAside;
     private bool isInFigure;
+    private bool takesPaywall;
+    private int depth;
 
     protected HtmlBlockWriter(IElement root, Uri? page, Omissions omissions, bool isForId)
     {
+        takesPaywall = !isForId;
         structure = new HtmlStructure(root);
         inline = new HtmlInlineWriter(page, structure, omissions, isForId);
         inline.FindNotes(root);
@@ -171,6 +175,11 @@ internal class HtmlBlockWriter
                 break;
             case "TABLE":
                 WriteTable(element);
+                break;
+            // The text is cut at the marker, so none may stand within an element.
+            case "HR" when takesPaywall && depth == 0 && element.Id == Paywall.MarkerId:
+                body.Append(Paywall.Marker).Append('\n');
+                takesPaywall = false;
                 break;
             case "HR":
                 WriteRule();
@@ -409,7 +418,9 @@ internal class HtmlBlockWriter
         var start = body.Length;
         body.Append('<').Append(name).Append(attributes).Append('>');
         var inside = body.Length;
+        depth++;
         content();
+        depth--;
         while (body.Length > inside && body[^1] == '\n')
             body.Length--;
         if (body.Length == inside)

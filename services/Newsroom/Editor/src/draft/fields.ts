@@ -31,6 +31,12 @@ export function bindFields(view: EditorView, timeZone: string): () => void {
         () => (read(name) as string[] | null) ?? [],
         items => write(name, items),
       );
+    if (control instanceof HTMLInputElement && control.closest('#access')) {
+      const levels = () => [(read(name) as string | string[] | null) ?? []].flat();
+      const offered = [...find('#access').querySelectorAll('input')];
+      control.onchange = () => write(name, offered.flatMap(box => (box.checked ? [box.value] : [])).sort());
+      return () => (control.checked = levels().includes(control.value));
+    }
     if (control instanceof HTMLInputElement && control.type === 'checkbox') {
       control.onchange = () => write(name, control.checked ? tickedValues[name] : null);
       return () => (control.checked = read(name) === tickedValues[name]);

@@ -31,5 +31,7 @@ export interface TextHost {
   clean(paste: { html: string } | { markdown: string }): Promise<{ html: string; changes: string[] }>;
   /** Starts a comment on a passage. A page without comments leaves it out. */
   comment?(from: number, to: number): void;
+  /** The access level that a new paywall gives a free article. A text that cannot be restricted has none. */
+  accessLevel?: string | undefined;
   notify(message: string): void;
 }

@@ -27,6 +27,7 @@ const paths = {
   embed: 'M3 5h18v14H3zM10 9l5 3-5 3z',
   code: 'M8 7l-5 5 5 5M16 7l5 5-5 5',
   rule: 'M3 12h18',
+  paywall: 'M5 11h14v10H5zM8 11V7a4 4 0 018 0v4',
   remove: 'M4 7h16M9 7V4h6v3M6 7l1 13h10l1-13',
   up: 'M12 19V5M6 11l6-6 6 6',
   replace: 'M4 9h15l-4-4M20 15H5l4 4',

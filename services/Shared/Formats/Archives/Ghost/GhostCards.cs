@@ -9,6 +9,9 @@ namespace Broadsheet.Formats.Archives.Ghost;
 /// <summary>Cuts the cards for members from a post, and rewrites those that need Ghost's styles and scripts.</summary>
 internal static partial class GhostCards
 {
+    /// <summary>Ends the public preview of a post for members.</summary>
+    public const string PaywallCard = "<!--members-only-->";
+
     /// <summary>Converts the text of any feed's item. Only that of a Ghost site has cards.</summary>
     public static string? ConvertInFeed(string? html) =>
         html?.Contains("kg-card", StringComparison.Ordinal) == true ? Convert(html, new()) : html;

@@ -40,6 +40,7 @@ internal sealed partial class GhostIndex
         Permalinks = [.. known, .. LinkedPermalinks];
         PostTags.Sort();
         PostAuthors.Sort();
+        PostTiers.Sort();
     }
 
     public GhostUrls Urls { get; }
@@ -71,6 +72,11 @@ internal sealed partial class GhostIndex
     public RelationTable PostTags { get; } = new();
 
     public RelationTable PostAuthors { get; } = new();
+
+    /// <summary>Slugs of the membership tiers by the hash of their id; null for the free one.</summary>
+    public Dictionary<long, string?> Tiers { get; } = [];
+
+    public RelationTable PostTiers { get; } = new();
 
     /// <summary>Paths of the uploaded files that the export mentions, below the home page.</summary>
     public List<string> Files { get; } = [];
@@ -141,7 +147,12 @@ internal sealed partial class GhostIndex
             case "members" or "subscribers" or "comments" or "newsletters" or "offers" or "snippets":
                 Skip(table);
                 break;
+            case "posts_products":
+                Relate(PostTiers, Read(range), "product_id");
+                break;
             case "products":
+                var tier = Read(range);
+                Tiers[ToKey(tier, "id")] = tier.Text("type") == "free" ? null : tier.Text("slug") ?? "";
                 Skip("membership tiers");
                 break;
         }

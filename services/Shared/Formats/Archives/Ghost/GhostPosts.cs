@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Text;
 using Broadsheet.Text.Html;
@@ -49,6 +50,7 @@ internal sealed class GhostPosts(GhostIndex index, ArchiveSite site, ArchiveOpti
             FirstPublished = published ?? GhostIndex.ParseTime(post.Text("created_at")),
             Updated = GhostIndex.ParseTime(post.Text("updated_at")),
             Embargo = post.Text("status") == "scheduled" ? published : null,
+            RestrictedTo = FindAccessLevels(post),
         };
         return PostAssembler.Finish(guid, withBody ? AddContent(draft, post, meta, report) : draft, report) with
         {
@@ -70,7 +72,7 @@ internal sealed class GhostPosts(GhostIndex index, ArchiveSite site, ArchiveOpti
             );
         if (status == "sent" || meta.IsTrue("email_only") || post.IsTrue("email_only"))
             report.Hold(ArchiveState.Restricted, "It is for mail recipients only.");
-        if (post.Text("visibility") is { } visibility and not "public")
+        if (post.Text("visibility") is { } visibility and not "public" && FindAccessLevels(post) is null)
             report.Hold(
                 ArchiveState.Restricted,
                 visibility == "members" ? "It is for members." : "It is for paying members."
@@ -80,6 +82,27 @@ internal sealed class GhostPosts(GhostIndex index, ArchiveSite site, ArchiveOpti
             && !options.HarmlessNames.Contains("is_private")
         )
             report.Doubt("is_private", null, "The whole site is behind a password (“is_private”).");
+    }
+
+    // Null unless the new site can restrict the post to the same readers.
+    private List<string>? FindAccessLevels(JsonElement post)
+    {
+        List<string> levels = post.Text("visibility") switch
+        {
+            "members" => [AccessLevels.Members],
+            "paid" => [AccessLevels.Paid],
+            "tiers" =>
+            [
+                .. index
+                    .PostTiers.Find(GhostIndex.ToKey(post, "id"))
+                    .Select(id => index.Tiers.GetValueOrDefault(id, ""))
+                    .Select(slug => slug is null ? AccessLevels.Members : options.GetTierId(slug)),
+            ],
+            _ => [],
+        };
+        return levels.Count > 0 && !GhostIndex.IsPage(post) && levels.TrueForAll(options.AccessLevels.Contains)
+            ? levels
+            : null;
     }
 
     private ArticleDraft AddContent(ArticleDraft draft, JsonElement post, JsonElement meta, PostReport report)
@@ -112,6 +135,11 @@ internal sealed class GhostPosts(GhostIndex index, ArchiveSite site, ArchiveOpti
             html = source.Write(post);
         else
             source.WithholdMailCards(post);
+        if (draft.RestrictedTo is not null)
+        {
+            html = html.Replace(GhostCards.PaywallCard, Paywall.Marker, StringComparison.Ordinal);
+            report.Mention("members", "It is for members. Other readers get its teaser.");
+        }
         return PostAssembler.ConvertBody(
             draft with
             {

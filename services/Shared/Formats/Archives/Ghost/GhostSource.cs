@@ -153,7 +153,7 @@ internal sealed class GhostSource(PostReport report)
             "embed" => ArchiveHtml.Figure(card.Text("html") ?? ArchiveHtml.Link(card.Text("url") ?? ""), caption),
             "code" or "codeblock" => ArchiveHtml.Figure(Wrap("pre", Escape(card.Text("code"))), caption),
             "hr" or "horizontalrule" => "<hr>",
-            "paywall" => "",
+            "paywall" => GhostCards.PaywallCard,
             "signup" => "<div class=\"kg-card kg-signup-card\"></div>",
             "bookmark" => GhostCards.WriteBookmark(
                 card.Text("url"),

@@ -6,6 +6,7 @@ import { createEmpty, createTable, insert, isHeading, isQuote, toggleHeading, to
 import { chooseDocument } from '../editing/documents';
 import { insertFootnote } from '../editing/footnotes';
 import { removeLink } from '../editing/links';
+import { placePaywall } from '../editing/paywall';
 import { tableCommands } from '../editing/tables';
 import { addPictures, chooseFromLibrary, choosePictures } from '../editing/uploads';
 import type { TextHost } from '../host';
@@ -58,7 +59,7 @@ export function listInsertEntries(host: TextHost): Entry[] {
     entry('subheading', toggleHeading(3), '###'),
     entry('bulletList', wrapInList(nodes.bulletList), '-'),
     entry('orderedList', wrapInList(nodes.orderedList), '1.'),
-        { name: 'listStart', icon: 'orderedList', command: askForListStart(host) },
+    { name: 'listStart', icon: 'orderedList', command: askForListStart(host) },
     entry('quote', toggleQuote, '>'),
     entry('pullQuote', insert(createPullQuote)),
     entry('box', insert(createBox)),
@@ -70,6 +71,7 @@ export function listInsertEntries(host: TextHost): Entry[] {
     entry('definitions', insert(definitions)),
     entry('code', setBlockType(nodes.codeBlock), '```'),
     entry('rule', insert(createRule), '---'),
+    ...(host.accessLevel ? [entry('paywall', placePaywall(host.accessLevel))] : []),
   ];
 }
 

@@ -21,6 +21,8 @@ export const panelFields = [
   'sharePicture',
   'canonicalUrl',
   'noIndex',
+  'restrictedTo',
+  'sponsoredBy',
   'translationOf',
 ] as const;
 
@@ -104,7 +106,7 @@ const nodes = {
   },
   photoCaption: line('p'),
   photoCredit: line('p'),
-  body: { content: 'block+', isolating: true, selectable: false, toDOM: () => ['div', 0] },
+  body: { content: '(block | paywall)+', isolating: true, selectable: false, toDOM: () => ['div', 0] },
 
   // The first of the group is the default block.
   paragraph: element('p', direction, { group: 'block', content: 'inline*' }),
@@ -139,6 +141,8 @@ const nodes = {
     parseDOM: [{ tag: 'pre', preserveWhitespace: 'full' }],
   }),
   rule: element('hr', [], { group: 'block' }),
+  // Ends the teaser. It is not in the group of blocks, because the text can be cut only between those of the body.
+  paywall: { parseDOM: [{ tag: 'hr#paywall', priority: 60 }], toDOM: () => ['hr', { id: 'paywall' }] },
   embed: marked('div', 'embed', ['href', 'title'], {
     group: 'block',
     draggable: true,

@@ -33,6 +33,8 @@ export function writeNode(node: Node, notes: NoteNumbers): string {
     case schema.nodes.rule:
     case schema.nodes.lineBreak:
       return startTag(tag);
+    case schema.nodes.paywall:
+      return startTag('hr', { id: 'paywall' });
     case schema.nodes.anchor:
       return `${startTag('a', attrs)}</a>`;
     case schema.nodes.embed:

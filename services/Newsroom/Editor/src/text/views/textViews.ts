@@ -49,6 +49,7 @@ export function listTextViews(host: TextHost): Record<string, NodeViewConstructo
     summary: textView('div', 'summary', placeholder('summary'), limit(300, 'tooLongForBlock')),
     term: textView('dt', 'term', placeholder('term'), limit(300, 'tooLongForBlock')),
     definition: textView('dd', 'definition', placeholder('definition')),
+    paywall: () => ({ dom: create('div', { class: 'text-paywall' }, host.t('text.paywall')) }),
     note: textView('div', 'note', placeholder('notePlaceholder')),
   };
 }

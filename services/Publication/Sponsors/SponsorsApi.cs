@@ -1,0 +1,64 @@
+using Broadsheet.Api;
+using Broadsheet.Contracts;
+using Broadsheet.Site.Sponsors;
+
+namespace Broadsheet.Publication.Sponsors;
+
+/// <summary>Endpoints of sponsors.</summary>
+internal static class SponsorsApi
+{
+    public static void MapSponsors(this RouteGroupBuilder api)
+    {
+        var all = api.MapGroup("/site/sponsors").WithTags("Sponsors");
+        all.MapGet("", (SponsorEditor editor, CancellationToken cancellation) => editor.ListAsync(cancellation))
+            .WithSummary("List the sponsors with their views and clicks");
+        all.MapPost("", (HttpRequest request, SponsorEditor editor) => SaveAsync(null, request, editor))
+            .WithSummary("Add a sponsor")
+            .Accepts<Sponsor>("application/json")
+            .Produces<SponsorReport>(201)
+            .ProducesProblem(400)
+            .ProducesProblem(409);
+        var one = all.MapGroup("/{id}").ProducesProblem(404);
+        one.MapGet("", async (string id, HttpRequest request, SponsorEditor editor, CancellationToken cancellation) =>
+                Respond(request, await editor.FindAsync(id, cancellation))
+            )
+            .WithSummary("Read a sponsor")
+            .Produces<SponsorReport>();
+        one.MapPut("", (string id, HttpRequest request, SponsorEditor editor) => SaveAsync(id, request, editor))
+            .WithSummary("Replace a sponsor")
+            .WithMetadata(ApiParameter.IfMatch)
+            .Accepts<Sponsor>("application/json")
+            .Produces<SponsorReport>()
+            .ProducesProblem(400);
+        one.MapDelete("", DeleteAsync).WithSummary("Delete a sponsor").WithMetadata(ApiParameter.IfMatch).Produces(204);
+    }
+
+    private static async Task<IResult> SaveAsync(string? id, HttpRequest request, SponsorEditor editor)
+    {
+        if (EntityVersion.Parse(request.Headers.IfMatch) is not { } version)
+            return EntityVersion.Unreadable.ToHttpResult();
+        var sent = await RequestBody.ReadJsonAsync<Sponsor>(request);
+        var saved = sent.Ok
+            ? await editor.SaveAsync(id, sent.Value, version > 0 ? version : null, request.HttpContext.RequestAborted)
+            : sent.Problem;
+        return Respond(request, saved, isNew: id is null);
+    }
+
+    private static async Task<IResult> DeleteAsync(string id, HttpRequest request, SponsorEditor editor)
+    {
+        var problem = EntityVersion.Parse(request.Headers.IfMatch) is { } version
+            ? await editor.DeleteAsync(id, version > 0 ? version : null, request.HttpContext.RequestAborted)
+            : EntityVersion.Unreadable;
+        return problem is null ? TypedResults.NoContent() : problem.ToHttpResult();
+    }
+
+    private static IResult Respond(HttpRequest request, Result<SponsorReport> result, bool isNew = false)
+    {
+        if (!result.Ok)
+            return result.Problem.ToHttpResult();
+        request.HttpContext.Response.Headers.ETag = EntityVersion.ToTag(result.Value.Version);
+        return isNew
+            ? TypedResults.Created($"/api/site/sponsors/{result.Value.Sponsor.Id}", result.Value)
+            : TypedResults.Ok(result.Value);
+    }
+}

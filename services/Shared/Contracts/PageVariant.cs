@@ -1,0 +1,14 @@
+namespace Broadsheet.Contracts;
+
+/// <summary>The forms of a restricted article's page.</summary>
+public enum PageVariant
+{
+    /// <summary>The teaser, with the offer to become a member.</summary>
+    Teaser,
+
+    /// <summary>The whole article.</summary>
+    Whole,
+
+    /// <summary>The teaser, with the notice that access cannot be checked. It is never cached.</summary>
+    Outage,
+}

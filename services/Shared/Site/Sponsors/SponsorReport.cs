@@ -1,0 +1,9 @@
+namespace Broadsheet.Site.Sponsors;
+
+/// <summary>A sponsor with its figures of the last 400 days. Requests of crawlers count too.</summary>
+/// <param name="Sponsor">The sponsor.</param>
+/// <param name="Version">The version of its record, for <c>If-Match</c>.</param>
+/// <param name="IsRunning">Whether it is shown today.</param>
+/// <param name="Views">Requests for pages with it that a gateway has answered. Mail is not counted.</param>
+/// <param name="Clicks">Requests for its link, from pages and mail.</param>
+public sealed record SponsorReport(Sponsor Sponsor, int Version, bool IsRunning, long Views, long Clicks);
