@@ -44,6 +44,15 @@ internal sealed class RestrictedPages(PageCache cache, AccessCache access, Clien
             context.Response.OnStarting(() =>
             {
                 access.Expire(session);
+                // Without Audience the session cannot end, but the next user of this browser must not inherit it.
+                if (
+                    context is
+                    { Request: { Method: "POST", Path.Value: AccountPaths.SignOut }, Response.StatusCode: >= 500 }
+                )
+                    context.Response.Cookies.Delete(
+                        ReaderCookie.GetName(context.Request.IsHttps),
+                        new() { Secure = context.Request.IsHttps }
+                    );
                 return Task.CompletedTask;
             });
         return next(context);

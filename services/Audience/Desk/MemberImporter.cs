@@ -121,10 +121,7 @@ internal sealed class MemberImporter(
                 );
             else if (isErased)
                 continue;
-            else if (
-                row.CustomerId is not null
-                && (payer is null ? account?.CustomerId is not null : payer.Id != account?.Id)
-            )
+            else if (row.CustomerId is not null && (payer is null ? KeepsCustomer(account) : payer.Id != account?.Id))
                 rejected.Add(
                     $"Line {row.Line}: the member has another Stripe customer here, or the customer another member."
                 );
@@ -137,6 +134,10 @@ internal sealed class MemberImporter(
         static DocumentQuery Select(string property, IEnumerable<string?> values) =>
             new((property, Comparison.In, values.OfType<string>().ToList()));
     }
+
+    // The customer that an abandoned checkout has left gives way to Ghost's.
+    private static bool KeepsCustomer(Member? member) =>
+        member is { CustomerId: not null } and ({ IsImported: true } or { Subscriptions: [_, ..] });
 
     private async Task SuppressAsync(GhostMember row)
     {
@@ -162,7 +163,7 @@ internal sealed class MemberImporter(
                 known with
                 {
                     IsImported = true,
-                    CustomerId = known.CustomerId ?? row.CustomerId,
+                    CustomerId = KeepsCustomer(known) ? known.CustomerId : row.CustomerId ?? known.CustomerId,
                     Joined = row.Joined ?? known.Joined,
                 },
                 (changed, tier) => changed.Grant(new(tier, end, GrantOrigin.Import))

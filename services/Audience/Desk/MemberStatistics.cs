@@ -1,5 +1,6 @@
 using Broadsheet.Audience.Members;
 using Broadsheet.Audience.Payments;
+using Broadsheet.Audience.Sendings;
 using Broadsheet.Clients.Audience;
 using Broadsheet.Contracts;
 using Broadsheet.Site.Members;
@@ -13,6 +14,7 @@ internal sealed class MemberStatistics(
     DocumentCollection<StripeHint> hints,
     MemberStore members,
     StripeApi stripe,
+    RestoreHold hold,
     TimeProvider time
 )
 {
@@ -47,6 +49,7 @@ internal sealed class MemberStatistics(
             Unknown = await ReportAsync(supporters.Where(member => member.IsUnknownAtStripe)),
             Pending = await hints.CountAsync(new(), cancellation),
             HasStripe = stripe.IsConfigured,
+            IsOnHold = await hold.IsOnAsync(cancellation),
         };
     }
 

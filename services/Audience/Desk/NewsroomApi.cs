@@ -53,7 +53,8 @@ internal static class NewsroomApi
                 reader.Email!,
                 reader.ListNewsletters(),
                 reader.Joined,
-                reader.Suppression
+                reader.Suppression,
+                reader.MemberId
             ))
         );
         readers.MapPut("/{id}/block", async (string id, ReaderStore store) =>

@@ -12,6 +12,7 @@ namespace Broadsheet.Audience.Payments;
 /// </summary>
 internal sealed class Billing(
     DocumentCollection<Member> records,
+    DocumentCollection<Marker> markers,
     MemberStore members,
     StripeApi stripe,
     RestoreHold hold,
@@ -50,6 +51,8 @@ internal sealed class Billing(
             memberId,
             async lease =>
             {
+                if (lease.Record.CustomerId is null && await IsRecoveringAsync(lease.Token))
+                    return new Problem("The site is on hold after a restore.", StatusCodes.Status503ServiceUnavailable);
                 await CloseCheckoutsAsync(lease);
                 if (lease.Record.Subscriptions.Any(paid => Overlaps(paid, order)))
                     return Subscribed;
@@ -111,6 +114,10 @@ internal sealed class Billing(
             : paid.Tier == order.Tier || paid is { Tier: not null, CancelAt: null };
 
     private bool IsRunning(PaidSubscription paid) => paid.GetEnd() > time.Now();
+
+    // Until then the site does not know who has subscribed since the backup, and would charge them twice.
+    private async Task<bool> IsRecoveringAsync(CancellationToken cancellation) =>
+        await hold.IsOnAsync(cancellation) || await markers.FindAsync(Reconciler.RecoveryId, cancellation) is not null;
 
     // In this order, no subscription can begin after the fetch.
     private async Task CloseCheckoutsAsync(RecordLease<Member> lease)

@@ -35,8 +35,10 @@ internal sealed class Reconciler(
         }
     )
 {
+    /// <summary>The marker that is set from the release of a restored site until its customers are recovered.</summary>
+    public const string RecoveryId = "stripe recovery";
+
     private const string DoneId = "stripe reconciled";
-    private const string RecoveryId = "stripe recovery";
 
     private static readonly TimeSpan DonationPeriod = TimeSpan.FromDays(60);
 

@@ -4,8 +4,8 @@ using Broadsheet.Stores.Documents;
 namespace Broadsheet.Audience.Sendings;
 
 /// <summary>
-/// Stops digests and notifications after a restore, until a person says that this site is the one that sends. The
-/// restore may be a rehearsal, or the original may still run.
+/// Stops digests, notifications and new subscriptions after a restore, until a person says that this site is the one
+/// that sends. The restore may be a rehearsal, or the original may still run.
 /// </summary>
 internal sealed class RestoreHold(DocumentCollection<Marker> markers, TimeProvider time)
 {
@@ -15,7 +15,10 @@ internal sealed class RestoreHold(DocumentCollection<Marker> markers, TimeProvid
 
     /// <summary>A sentence for <c>status</c> and <c>doctor</c>, as of the last look.</summary>
     public string? Warning =>
-        isOn ? "Digests and notifications are on hold after a restore. Release them at /newsroom/newsletters." : null;
+        isOn
+            ? "Digests, notifications and new subscriptions are on hold after a restore. "
+                + "Release them at /newsroom/newsletters."
+            : null;
 
     /// <summary>Restores a record of somebody who gets messages, after the hold is on.</summary>
     public static Func<IServiceProvider, T, CancellationToken, Task> RestoreAsync<T>(DocumentSchema<T> schema)

@@ -64,7 +64,13 @@ internal sealed class SettingsEditor(
     {
         var found = await FindStateAsync(earlier, cancellation);
         return found.Ok
-            ? await SaveAsync(_ => rules.Check(found.Value.Stored.Values), by, earlier, version, cancellation)
+            ? await SaveAsync(
+                stored => rules.Restore(stored, found.Value.Stored.Values),
+                by,
+                earlier,
+                version,
+                cancellation
+            )
             : found.Problem;
     }
 

@@ -77,6 +77,20 @@ internal sealed class SettingsRules(SiteSettings configured, FixedSettings fixed
         return Check(next.Deserialize<SiteSettings>(JsonDefaults.Options)!);
     }
 
+    /// <summary>
+    /// The values of an earlier version. Today's tiers and accounts stay, because members rely on them.
+    /// </summary>
+    public Result<SiteSettings> Restore(SiteSettings stored, SiteSettings earlier) =>
+        Check(
+            earlier with
+            {
+                Tiers = stored.Tiers is [_, ..] tiers
+                    ? [.. tiers.UnionBy(earlier.Tiers ?? [], tier => tier.Id)]
+                    : earlier.Tiers,
+                Accounts = stored.Accounts == true ? true : earlier.Accounts,
+            }
+        );
+
     /// <summary>The values, unless they are invalid in themselves or beside the configured ones.</summary>
     public Result<SiteSettings> Check(SiteSettings stored) =>
         SettingsValidator.FindProblem(fixedSettings.RemoveFrom(stored), GetEffective(stored)) is { } problem

@@ -168,7 +168,9 @@ internal sealed class MemberPageView(PageContext context, AccountView view, IRea
         var signIn = SafeHtml.If(view.Member is null, () =>
             RenderLink(Visit.GetUrl(AccountPaths.SignIn), Strings.SignIn)
         );
-        return SafeHtml.Join([.. context.Site.Tiers.Select(RenderOffer), signIn]);
+        // A site that sells no tier lists them all, since their descriptions may say how to join.
+        var sold = context.Site.Tiers.FindAll(tier => (tier.MonthlyPrice ?? tier.YearlyPrice) is not null);
+        return SafeHtml.Join([.. (sold is [] ? context.Site.Tiers : sold).Select(RenderOffer), signIn]);
     }
 
     private SafeHtml RenderOffer(TierOptions tier)

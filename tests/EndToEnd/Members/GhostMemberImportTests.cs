@@ -38,22 +38,23 @@ public sealed class GhostMemberImportTests(MemberSite site) : MemberTestBase(sit
         // Invoices precede their members, and the site has imported the list as a newsletter's before.
         await Site.Stripe.DeliverAsync();
         await letter.ImportAsync($"email,subscribed\nquiet{at},false");
-        var mails = Site.Relay.Messages.Count;
+        await (await SignInAsync("leaves" + at)).CheckOutAsync();
+        var (writes, mails) = (Site.Stripe.Writes, Site.Relay.Messages.Count);
         Assert.Contains("not Ghost's content export", await UploadAsync("/tiers", ("export", "[]")));
         await UploadAsync("/tiers", ("export", Export));
         var offers = await Site.GetTextAsync("/_account/join");
         Assert.Contains("9 USD a month", offers);
-        Assert.DoesNotContain("3 USD", offers);
+        Assert.DoesNotMatch("3 USD|>Old<", offers);
         const string Counts = "Added: 8. With a Stripe customer: 5. With a free tier or gift: 2. Known already: 0.";
         Assert.Contains(Counts + " Left out: 0. You gave no list of disabled addresses", await UploadAsync("", list));
-        Assert.Empty(Collections.FindWord(Site.Data, at));
+        Assert.Empty(Collections.FindWord(Site.Data, "pays" + at));
 
         Assert.Contains(
             Counts,
             await UploadAsync("", list, ("bounced", $"email\ndead{at}"), ("import", "true"), ("newsletter", letter.Id))
         );
 
-        Assert.Equal((0, mails), (Site.Stripe.Writes, Site.Relay.Messages.Count));
+        Assert.Equal((writes, mails), (Site.Stripe.Writes, Site.Relay.Messages.Count));
         var found = await Task.WhenAll(
             "pays quiet leaves owes lost friend gifted dead".Split().Select(name => CreateReader(name + at).ReadAsync())
         );

@@ -249,6 +249,7 @@ public sealed class StripePaymentTests(MemberSite site) : MemberTestBase(site)
         await Fake.DeliverAsync();
         await using var copy = new OneProcessSite();
         Fake.Configure(copy.Settings);
+        copy.Settings["ConnectionStrings__Smtp"] = Site.Relay.Connection;
         await copy.InitializeAsync();
         copy.SkipTime(Site.Now - copy.Now + TimeSpan.FromSeconds(1));
         var writes = Fake.Writes;
@@ -263,6 +264,13 @@ public sealed class StripePaymentTests(MemberSite site) : MemberTestBase(site)
             (await FindOriginAsync(granted), await FindOriginAsync(leaves), await FindOriginAsync(late))
         );
         using var desk = await NewsroomClient.CreateAsync(copy, "administrator");
+        using var returned = new TestMember(copy, Site.Relay, late.Email);
+        await returned.SignInAsync();
+        Assert.Equal(
+            503,
+            await PostAsync(returned, "/_account/join", ("tier", MemberSite.Tier), ("interval", "month"))
+        );
+        Assert.Contains("on hold", await desk.GetPageAsync(Desk));
         await desk.SubmitAsync("/newsroom/newsletters/release");
         Assert.Equal("Stripe", await FindOriginAsync(late));
         Assert.Equal(writes, Fake.Writes);

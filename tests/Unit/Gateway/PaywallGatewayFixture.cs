@@ -41,6 +41,7 @@ public sealed class PaywallGatewayFixture : GatewayFixture
                 ? Results.StatusCode(503)
                 : Results.Ok(Credentials.GetValueOrDefault(query.Session ?? query.Gift!, ReaderAccess.None))
         );
+        routes.Map("/_account/{**page}", () => Results.StatusCode(IsAudienceDown ? 503 : 200));
         routes.MapGet("/paid/{id}", (string id, HttpContext context) =>
         {
             var (variant, headers) = (

@@ -84,6 +84,17 @@ public sealed class RestrictedPageTests : IClassFixture<PaywallGatewayFixture>
     }
 
     [Fact]
+    public async Task Signing_out_while_Audience_is_down_removes_the_cookie()
+    {
+        gateway.IsAudienceDown = true;
+        Assert.DoesNotContain("Set-Cookie", await GetAsync("/_account/me", Add(Gold)));
+        Assert.Contains(
+            "Set-Cookie: reader=;",
+            await GetAsync("/_account/me/sign-out", Add(Gold), "Content-Length: 0\r\n", "POST")
+        );
+    }
+
+    [Fact]
     public async Task A_whole_page_that_is_stricter_than_the_cached_teaser_is_not_served()
     {
         await GetAsync(Page);
@@ -124,11 +135,16 @@ public sealed class RestrictedPageTests : IClassFixture<PaywallGatewayFixture>
     private int CountRequests(string path) => gateway.ServiceRequests.Count(request => request.Target == path);
 
     // On a new connection, which begins on the fast path.
-    private async Task<string> GetAsync(string target, string? session = null, string headers = "")
+    private async Task<string> GetAsync(
+        string target,
+        string? session = null,
+        string headers = "",
+        string method = "GET"
+    )
     {
         using var connection = await RawHttpConnection.OpenAsync(gateway.Port);
         var cookie = session is null ? "" : $"Cookie: theme=dark; reader={session}\r\n";
-        await connection.SendAsync($"GET {target} HTTP/1.1\r\nHost: example.org\r\n{cookie}{headers}\r\n");
+        await connection.SendAsync($"{method} {target} HTTP/1.1\r\nHost: example.org\r\n{cookie}{headers}\r\n");
         return await connection.ReadResponseAsync();
     }
 }

@@ -6,5 +6,6 @@ public sealed record ListedReader(
     string Email,
     IReadOnlyList<string> Newsletters,
     DateTimeOffset Joined,
-    Suppression? Suppression
+    Suppression? Suppression,
+    string? MemberId = null
 );

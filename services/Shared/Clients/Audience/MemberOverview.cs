@@ -30,4 +30,9 @@ public sealed record MemberOverview
     public long Pending { get; init; }
 
     public bool HasStripe { get; init; }
+
+    /// <summary>
+    /// Whether new subscribers are turned away, because the site was restored and is not released yet.
+    /// </summary>
+    public bool IsOnHold { get; init; }
 }

@@ -153,7 +153,7 @@ internal sealed partial class GhostIndex
             case "products":
                 var tier = Read(range);
                 Tiers[ToKey(tier, "id")] = tier.Text("type") == "free" ? null : tier.Text("slug") ?? "";
-                Skip("membership tiers");
+                Skip("membership tiers (import them under Members)");
                 break;
         }
     }
