@@ -75,6 +75,8 @@ internal sealed class DraftWorkflow(
             return read;
         if (version is not null && version != read.Value.Version)
             return new Problem(text["draft.error.outdated"], StatusCodes.Status412PreconditionFailed);
+        // As in the article API, only an explicit request lifts a paywall.
+        article.TryAdd("restrictedTo", DraftArticle.Parse(read.Value.Article)["restrictedTo"]?.DeepClone());
         var json = DraftArticle.Serialize(article);
         var replaced = await store.AppendAsync(
             read.Value,

@@ -16,6 +16,7 @@ public static class HidingField
             "status" => !isUnset && value is not ("published" or "publish" or "public"),
             "published" or "ispublished" => value == "false",
             "visibility" => value is "private" or "hidden",
+            "restrictedto" => !isUnset && value != "[]",
             _ => false,
         };
     }

@@ -101,19 +101,21 @@ internal static class CopyRules
     }
 
     // At equal rank, the first source leads again when it publishes again. Another source leads only if no copy is
-    // published.
-    private static bool ShouldLead(SourceCopy copy, StoredArticle current, bool isTakeover, DateTimeOffset now) =>
-        copy.Article.Status != ArticleStatus.Withdrawn
-        && !copy.IsStrange
-        && !(copy.Article.Embargo > now)
-        && (
-            isTakeover
-            || copy.Standing.Outranks(current.Standing)
-            || (
-                !current.Standing.Outranks(copy.Standing)
-                && (copy.Article.Id == current.Id || current.Article.Status == ArticleStatus.Withdrawn)
-            )
+    // published. A paywall counts before rank, because only the restricted copy has its marker.
+    private static bool ShouldLead(SourceCopy copy, StoredArticle current, bool isTakeover, DateTimeOffset now)
+    {
+        if (copy.Article.Status == ArticleStatus.Withdrawn || copy.IsStrange || copy.Article.Embargo > now)
+            return false;
+        var (isRestricted, isOffSite) = (
+            copy.Article.RestrictedTo is [_, ..],
+            current.Article.Status == ArticleStatus.Withdrawn
         );
+        if (!isTakeover && !isOffSite && isRestricted == (current.Article.RestrictedTo is null))
+            return isRestricted;
+        return isTakeover
+            || copy.Standing.Outranks(current.Standing)
+            || (!current.Standing.Outranks(copy.Standing) && (copy.Article.Id == current.Id || isOffSite));
+    }
 
     /// <summary>The copy that can replace the shown one, or null.</summary>
     public static SourceCopy? FindReplacement(StoredArticle current) =>

@@ -131,6 +131,72 @@ public sealed class RestrictedArticleTests(MemberSite site) : MemberTestBase(sit
     }
 
     [Fact]
+    public async Task A_draft_keeps_its_restriction_unless_asked_and_then_warns_before_publishing()
+    {
+        var story = (await PaidStory.PublishAsync(Site)).Story;
+        var draft = "/api/drafts/" + (await story.SendAsync("POST /api/drafts", new { articleId = story.Id }))["id"];
+        Assert.Equal("paid", (await story.SendAsync($"PUT {draft}/article", story.Create()))["article.restrictedTo.0"]);
+        Assert.DoesNotContain("makes it free", (await story.SendAsync($"GET {draft}/check")).Text);
+
+        await story.SendAsync($"PUT {draft}/article", story.Create(new { restrictedTo = Array.Empty<string>() }));
+        Assert.Contains("makes it free", (await story.SendAsync($"GET {draft}/check")).Text);
+    }
+
+    [Fact]
+    public async Task A_restricted_copy_leads_and_the_free_ones_update_leaves_its_marker()
+    {
+        var story = new TestStory(Site);
+        await story.SendWireAsync();
+        await story.ReadAsync();
+        await story.PostAsync(
+            new
+            {
+                guid = "own " + story.Marker,
+                source = new { name = "Harbour Post" },
+                body = "<hr id=\"paywall\">" + story.Body,
+                restrictedTo = "paid",
+            }
+        );
+        await story.WaitForPageAsync(PaidStory.Offer);
+
+        await story.SendWireAsync(new { headline = "Later " + story.Marker });
+        await Site.SettleAsync();
+        Assert.Contains("paywall", (await story.ReadAsync())["article.body"]);
+    }
+
+    [Fact]
+    public async Task An_item_that_is_sent_again_while_in_review_stays_restricted()
+    {
+        var (story, key) = (new TestStory(Site), await ApiCall.CreateKeyAsync(Site, new { policy = "review-all" }));
+        await story.PostAsync(new { restrictedTo = "paid" }, key);
+        await story.PostAsync(new { headline = "Sent again" }, key);
+        await story.SendAsync("POST /release", new { });
+        await story.WaitForPageAsync("Sent again");
+        await story.WaitForPageAsync(PaidStory.Offer);
+    }
+
+    [Fact]
+    public async Task A_key_that_cannot_read_gets_only_the_teaser()
+    {
+        var (paid, key) = (
+            await PaidStory.PublishAsync(Site),
+            await ApiCall.CreateKeyAsync(Site, new { scopes = "write".Split() })
+        );
+        var reply = await paid.Story.SendAsync("PATCH", new { dateline = "Bergen" }, key);
+        Assert.Contains(PaidStory.Teaser, reply.Text);
+        Assert.DoesNotContain(paid.Secrets, reply.Text.Contains);
+    }
+
+    [Fact]
+    public async Task Members_read_on_after_the_first_settings_are_restored()
+    {
+        var (paid, member) = (await PaidStory.PublishAsync(Site), await JoinAsync());
+        Assert.Equal(200, (await ApiCall.SendAsync(Site, "POST /api/site/settings/versions/1/restore")).Status);
+        await Site.SettleAsync();
+        Assert.Contains(paid.Word, await member.Browser.GetPageAsync(paid.Path));
+    }
+
+    [Fact]
     public async Task A_members_picture_leaves_when_its_right_ends()
     {
         var (paid, member) = (await PaidStory.PublishAsync(Site), await JoinAsync());

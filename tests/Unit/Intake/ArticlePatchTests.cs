@@ -81,6 +81,8 @@ public sealed class ArticlePatchTests
             KeyPoints = ["It is closed."],
             MetaTitle = "Title",
             MetaDescription = "Description",
+            RestrictedTo = ["paid"],
+            SponsoredBy = "Harbour Bank",
             SharePicture = new Picture { MediaId = new('a', 32), Address = "https://example.org/media/a" },
             CanonicalUrl = "https://example.org/first",
             NoIndex = true,
@@ -100,7 +102,7 @@ public sealed class ArticlePatchTests
             Assert.Null(ArticlePatch.Apply(full, patch, new SiteOptions(), Noon).Problem);
         }
         string[] neverMissing = ["headline", "body", "language", "firstPublished", "source", "status", "notes"];
-        string[] keptIfLeftOut = ["formerUrls", "translationOf"];
+        string[] keptIfLeftOut = ["formerUrls", "restrictedTo", "translationOf"];
         Assert.Equal(
             members.Except(neverMissing).Except(keptIfLeftOut).Order(),
             ChangeEffects

@@ -44,9 +44,13 @@ internal sealed class ArticleIntake(
         CancellationToken cancellation
     )
     {
-        articles = await Task.WhenAll(articles.Select(CheckRestrictionAsync));
         var options = new ParallelOptions { MaxDegreeOfParallelism = MaxConcurrency, CancellationToken = cancellation };
         var known = (await ListAsync(articles, cancellation)).ToDictionary(item => item.Id);
+        articles = await Task.WhenAll(
+            articles.Select(pending =>
+                CheckRestrictionAsync(KeepRestriction(pending, known.GetValueOrDefault(pending.Article.Id)))
+            )
+        );
         var clear = articles
             .Where(pending => pending.Doubts.Count == 0)
             .Select(pending => KeepReleaseTime(pending, known.GetValueOrDefault(pending.Article.Id)))
@@ -82,6 +86,16 @@ internal sealed class ArticleIntake(
             )
             .ToDictionary(item => item.Id);
     }
+
+    // Storage keeps a restriction that an update leaves out, but it has never seen an item in review.
+    private static PendingArticle KeepRestriction(PendingArticle pending, ReviewItem? known) =>
+        pending.Article.RestrictedTo is null
+        && known is { State: ReviewItem.Waiting, Pending.Article.RestrictedTo: [_, ..] levels }
+            ? pending with
+            {
+                Article = pending.Article with { RestrictedTo = levels },
+            }
+            : pending;
 
     // A dropped file has no sender who could be told, so a person decides. A withdrawal never waits.
     private async Task<PendingArticle> CheckRestrictionAsync(PendingArticle pending) =>

@@ -15,7 +15,12 @@ internal static class ResponseRedactor
             ? state
             : state with
             {
-                Article = IsPublic(state) ? state.Article : HideArticle(state),
+                Article = IsPublic(state)
+                    ? Paywall.Split(state.Article) with
+                    {
+                        Restricted = null,
+                    }
+                    : HideArticle(state),
                 By = state.By == RequestActor.GetName(request) ? state.By : null,
                 Note = state.Note == sentNote ? sentNote : null,
             };

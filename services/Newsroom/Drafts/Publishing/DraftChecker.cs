@@ -53,6 +53,12 @@ internal sealed class DraftChecker(
                 result = check.Current.Article!.DeepClone().AsObject();
             foreach (var (name, value) in check.Patch)
                 result[name] = value?.DeepClone();
+            if (check.Patch.ContainsKey("restrictedTo") && result["restrictedTo"] is null)
+            {
+                // The dry run keeps a restriction that is merely left out.
+                result["restrictedTo"] = new JsonArray();
+                check = check with { Checklist = [new(text["check.becomesFree"], null, false), .. check.Checklist] };
+            }
             if (draft.IsQuickFix && check.Current.Plans > 0)
                 check = check with
                 {

@@ -50,6 +50,8 @@ internal static class DraftChecklist
             yield return item;
         if (draft.Comments.Count(comment => comment is { Parent: null, IsResolved: false }) is > 0 and var open)
             yield return new(text["check.comments", open], "comments", false);
+        if (draft.IsPage && article["restrictedTo"] is not null)
+            yield return new(text["check.restrictedPage"], null, true);
         if (draft.IsPage)
             yield break;
         var section = DraftArticle.GetSection(article);
