@@ -7,8 +7,13 @@ def package(kind; name; version):
   | {type: "library", "bom-ref": $purl, name: name, version: version, purl: $purl};
 
 # Packages that name their licence only by a file or a URL.
-{"J2N": "Apache-2.0", "Lucene.Net": "Apache-2.0", "Lucene.Net.Analysis.Common": "Apache-2.0", "UTF.Unknown": "MPL-1.1"}
-  as $licences
+{
+  "J2N": "Apache-2.0",
+  "Lucene.Net": "Apache-2.0",
+  "Lucene.Net.Analysis.Common": "Apache-2.0",
+  "Stripe.net": "Apache-2.0",
+  "UTF.Unknown": "MPL-1.1"
+} as $licences
 
 | [
     ($assets[0].project.frameworks[].downloadDependencies // [] | .[]
