@@ -123,9 +123,11 @@ public static class SiteProcess
         MapInnerPort(app, servicesPort, services =>
         {
             modules.ForEach(module => module.Use(services));
+            // UseAuthorization has a cache that builds all endpoints again whenever another port adds some.
+            var policies = app.Services.GetRequiredService<IAuthorizationPolicyProvider>();
             services.UseWhen(
                 context => context.GetEndpoint()?.Metadata.GetMetadata<IAuthorizeData>() is not null,
-                restricted => restricted.UseAuthorization()
+                restricted => restricted.Use(next => new AuthorizationMiddleware(next, policies).Invoke)
             );
             services.UseEndpoints(routes => modules.ForEach(routes.MapModule));
         });

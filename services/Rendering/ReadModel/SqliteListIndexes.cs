@@ -16,7 +16,7 @@ internal static partial class SqliteListIndexes
         if (logger is not null && HasRow("SELECT 1 FROM listed LIMIT 1"))
             Log.Counting(logger);
         // Not a queued write, which has a time-out.
-        file.Define($"BEGIN IMMEDIATE; {Schema} COMMIT");
+        file.Define(Schema);
         return file;
 
         bool HasRow(string query) => file.Read(connection => connection.Query(_ => true, query)).Count > 0;

@@ -128,7 +128,7 @@ public sealed partial class SqliteDatabase : IDisposable
         // indexes of ids, claims and lists. With 16 MB an article took a fifth more processor time.
         Execute(writer, "PRAGMA soft_heap_limit = 48000000");
         Upgrade(path, upgrades, logger);
-        Execute(writer, schema);
+        Define(schema);
     }
 
     // The header of the file has the number of its upgrades, in the field that SQLite calls the user version.
@@ -149,11 +149,25 @@ public sealed partial class SqliteDatabase : IDisposable
             Execute(writer, $"PRAGMA user_version = {form}");
     }
 
-    /// <summary>Applies a repeatable <c>CREATE … IF NOT EXISTS</c> statement.</summary>
+    /// <summary>Applies repeatable <c>CREATE … IF NOT EXISTS</c> statements in one transaction.</summary>
     public void Define(string statement)
     {
         lock (writeLock)
-            Execute(writer, statement);
+        {
+            // A new site has about a hundred of these, and none needs to wait for the disk. The next write takes them
+            // there, and after a power cut before that, the next start repeats them.
+            Execute(writer, "PRAGMA synchronous = NORMAL");
+            try
+            {
+                using var transaction = writer.BeginTransaction();
+                Execute(writer, statement);
+                transaction.Commit();
+            }
+            finally
+            {
+                Execute(writer, "PRAGMA synchronous = FULL");
+            }
+        }
     }
 
     /// <summary>

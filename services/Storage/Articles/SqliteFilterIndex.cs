@@ -32,7 +32,7 @@ internal sealed class SqliteFilterIndex : IFilterIndex
         const string Exists = "SELECT 1 FROM sqlite_schema WHERE name = 'filter_keys'";
         if (database.Read(connection => connection.Query(_ => true, Exists)) is [])
             // Not a queued write, which has a time-out.
-            database.Define($"BEGIN IMMEDIATE; {Schema} COMMIT");
+            database.Define(Schema);
     }
 
     /// <summary>Replaces the keys of an article, in the transaction that has written it.</summary>

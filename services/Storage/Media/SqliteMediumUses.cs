@@ -36,7 +36,7 @@ internal sealed partial class SqliteMediumUses : IMediumUses
         if (logger is not null && Ask("EXISTS (SELECT 1 FROM articles)"))
             Log.Indexing(logger);
         // Not a queued write, which has a time-out.
-        database.Define($"BEGIN IMMEDIATE; {schema} COMMIT");
+        database.Define(schema);
     }
 
     // "post" is empty for the article's own media. "withdrawn" is the article's status. "dropped" marks a use by an
