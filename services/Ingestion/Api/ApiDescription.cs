@@ -2,6 +2,7 @@ using Broadsheet.Clients.Ingestion;
 using Broadsheet.Formats;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Ingestion.Intake.Api;
+using Microsoft.AspNetCore.OpenApi;
 using Microsoft.OpenApi;
 
 namespace Broadsheet.Ingestion.Api;
@@ -69,8 +70,25 @@ internal static class ApiDescription
             );
         });
 
-    public static void MapApiDescription(this IEndpointRouteBuilder routes) =>
-        routes.MapOpenApi("/api/{documentName}.json");
+    public static void MapApiDescription(this IEndpointRouteBuilder routes)
+    {
+        // Creating it takes about a second of processor time, and anybody may ask for it.
+        var json = new Lazy<Task<string>>(() => CreateJsonAsync(routes.ServiceProvider));
+        routes
+            .MapGet("/api/{documentName}.json", async (string documentName) =>
+                documentName.Equals("openapi", StringComparison.OrdinalIgnoreCase)
+                    ? Results.Text(await json.Value, "application/json;charset=utf-8")
+                    : Results.NotFound()
+            )
+            .ExcludeFromDescription();
+    }
+
+    private static async Task<string> CreateJsonAsync(IServiceProvider services)
+    {
+        var provider = services.GetRequiredKeyedService<IOpenApiDocumentProvider>("openapi");
+        var document = await provider.GetOpenApiDocumentAsync();
+        return await document.SerializeAsJsonAsync(OpenApiSpecVersion.OpenApi3_1);
+    }
 
     private static IDictionary<string, OpenApiMediaType> GetSuccess(
         OpenApiDocument document,
