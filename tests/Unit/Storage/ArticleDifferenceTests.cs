@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Broadsheet.Contracts;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Text;
@@ -37,25 +36,23 @@ public sealed class ArticleDifferenceTests
     }
 
     [Fact]
-    public void Forty_changes_in_5000_words_are_found_within_50_ms()
+    public void Forty_changes_are_found_with_memory_in_proportion_to_the_text()
     {
-        var words = Enumerable.Range(0, 5_000).Select(number => $"word{number * 7919 % 1_000}").ToArray();
-        var before = CreateArticle($"<p>{string.Join(' ', words)}</p>");
-        for (var change = 0; change < 40; change++)
-            words[change * 120] = $"changed{change}";
-        var after = CreateArticle($"<p>{string.Join(' ', words)}</p>");
-        var times = Enumerable
-            .Range(0, 10)
-            .Select(_ =>
-            {
-                var started = Stopwatch.GetTimestamp();
-                var difference = ArticleDifference.Compare(before, after);
-                Assert.Equal(40, difference.Text.Count(change => change.Kind == "added"));
-                return Stopwatch.GetElapsedTime(started);
-            })
-            .ToList();
-        // The fastest run: a busy machine makes any of them slower, never faster.
-        Assert.True(times.Min() < TimeSpan.FromMilliseconds(50), $"The fastest comparison took {times.Min()}.");
+        var shorter = CountAllocatedBytes(500);
+        Assert.InRange(CountAllocatedBytes(5_000), 0, 20 * shorter);
+
+        static long CountAllocatedBytes(int length)
+        {
+            var words = Enumerable.Range(0, length).Select(number => $"word{number * 7919 % 1_000}").ToArray();
+            var before = CreateArticle($"<p>{string.Join(' ', words)}</p>");
+            for (var change = 0; change < 40; change++)
+                words[change * length / 40] = $"changed{change}";
+            var after = CreateArticle($"<p>{string.Join(' ', words)}</p>");
+            var allocated = GC.GetAllocatedBytesForCurrentThread();
+            var difference = ArticleDifference.Compare(before, after);
+            Assert.Equal(40, difference.Text.Count(change => change.Kind == "added"));
+            return GC.GetAllocatedBytesForCurrentThread() - allocated;
+        }
     }
 
     [Fact]

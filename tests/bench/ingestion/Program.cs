@@ -11,6 +11,7 @@ var commands = new Dictionary<string, (string About, Func<BenchArguments, int> R
     ["news"] = ("ordinary news as RSS, ninjs and saved text: lost text, reviews and time", NewsBench.Run),
     ["html"] = ("article pages: text kept and dropped, titles, dates, time and memory", HtmlPageBench.Run),
     ["duplicates"] = ("near-duplicate pairs found: recall, precision, time and memory", DuplicateBench.Run),
+    ["limits"] = ("processor time of hostile input at its size limit; needs no corpora", _ => LimitBench.Run()),
 };
 
 if (args.Length == 0 || args.Contains("--help") || !commands.TryGetValue(args[0], out var command))
@@ -35,7 +36,7 @@ if (args.Length == 0 || args.Contains("--help") || !commands.TryGetValue(args[0]
     return args.Contains("--help") ? 0 : 2;
 }
 var arguments = BenchArguments.Parse(args[1..]);
-if (arguments.Corpora is null || !Directory.Exists(arguments.Corpora))
+if (args[0] != "limits" && !Directory.Exists(arguments.Corpora))
 {
     Console.WriteLine("Skipped: there are no corpora. Name their folder with --corpora or BROADSHEET_CORPORA.");
     return 0;

@@ -14,11 +14,10 @@ using Broadsheet.Formats.Text;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Ingestion.Policy;
 using Broadsheet.Ingestion.Sources.Admin;
 using Broadsheet.Ingestion.Sources.WebSub;
 using Broadsheet.Site;
-using Broadsheet.Tests.Unit.Formats;
-using Xunit;
 
 namespace Broadsheet.Tests.Unit.Intake.ProcessingTime;
 
@@ -111,7 +110,7 @@ internal sealed record EntryPoint(string Name, int MaxBytes, Action<byte[]> Proc
     {
         var lines = ArticleLinesApi
             .ReadLinesAsync(PipeReader.Create(new MemoryStream(content)), CancellationToken.None)
-            .GetAsyncEnumerator(TestContext.Current.CancellationToken);
+            .GetAsyncEnumerator(CancellationToken.None);
         // Everything is in memory, so that no step waits and all work happens on this thread.
         for (var number = 0; number < MaxLines && lines.MoveNextAsync().AsTask().GetAwaiter().GetResult(); number++)
             if (lines.Current is { Length: > 0 } line)
@@ -156,7 +155,8 @@ internal sealed record EntryPoint(string Name, int MaxBytes, Action<byte[]> Proc
             Address = forgiving ? Address : null,
             Forgiving = forgiving,
         };
-        if (ArticleNormalizer.ToArticle(draft.Decide("reuters"), defaults, Now) is { Ok: true, Value: var article })
+        var decision = PublicationPolicy.Decide(draft, new(null, "reuters"), PublicationZone.Current?.Id, Now);
+        if (ArticleNormalizer.ToArticle(decision.Draft, defaults, Now) is { Ok: true, Value: var article })
             Fingerprint.Compute(article, ArticleNormalizer.HasAssumedTimes(draft, Now));
     }
 }

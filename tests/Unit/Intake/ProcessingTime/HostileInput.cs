@@ -11,8 +11,29 @@ namespace Broadsheet.Tests.Unit.Intake.ProcessingTime;
 /// <param name="End">Its end.</param>
 internal sealed record HostileInput(EntryPoint EntryPoint, string Name, string Start, string Part, string End)
 {
+    // Shorter times are noise from garbage collections and the compiler.
+    private const double NoiseMilliseconds = 60;
+
     /// <summary>Size limit, if it is lower than that of the entry point.</summary>
     public int MaxBytes { get; init; } = EntryPoint.MaxBytes;
+
+    /// <summary>The size of the largest document that is read, in bytes.</summary>
+    public int Limit => Math.Min(MaxBytes, EntryPoint.MaxBytes);
+
+    /// <summary>The power by which time grows, from the times of one length and of eight times that length.</summary>
+    public static double GetExponent(TimeSpan shorter, TimeSpan longer) =>
+        Math.Log(
+            Math.Max(longer.TotalMilliseconds, NoiseMilliseconds)
+                / Math.Max(shorter.TotalMilliseconds, NoiseMilliseconds),
+            8
+        );
+
+    /// <summary>The processor time that the product takes for a document of this length.</summary>
+    public TimeSpan Measure(int length)
+    {
+        var content = ToBytes(length);
+        return ThreadTime.Measure(() => EntryPoint.Process(content));
+    }
 
     public override string ToString() => $"{EntryPoint.Name}: {Name}";
 
