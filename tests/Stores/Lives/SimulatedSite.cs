@@ -199,7 +199,7 @@ internal sealed class SimulatedSite : IAsyncDisposable
     {
         await StopReadersAsync();
         var folder = Path.Combine(root, Guid.NewGuid().ToString("N"));
-        var builder = WebApplication.CreateBuilder();
+        var builder = ProcessDefaults.CreateBuilder([]);
         builder.Configuration["Data"] = Path.Combine(folder, "rendering");
         builder.Configuration["ConnectionStrings:MongoDB"] = createMongoConnection();
         builder.AddDefaults("test").AddSite();

@@ -35,7 +35,7 @@ public abstract class ReaderOutputTests : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         await bus.GetRequiredService<ITestHarness>().Start();
-        var builder = WebApplication.CreateBuilder();
+        var builder = ProcessDefaults.CreateBuilder([]);
         builder.Configuration["Data"] = folder.GetFilePath("data");
         builder.Configuration["Site:Address"] = "https://site.example";
         builder.Configuration["ConnectionStrings:MongoDB"] = CreateMongoConnection();

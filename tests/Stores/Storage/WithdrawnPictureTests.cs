@@ -1,5 +1,6 @@
 using System.Net;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Publication.Library;
 using Broadsheet.Site;
 using Broadsheet.Storage;
@@ -51,7 +52,7 @@ public abstract class WithdrawnPictureTests : IAsyncLifetime
             );
             await media.SaveRenditionAsync(id, "320.webp", [1], default);
         }
-        var builder = WebApplication.CreateBuilder();
+        var builder = ProcessDefaults.CreateBuilder([]);
         builder.Logging.ClearProviders();
         builder
             .Services.AddSingleton<IMediaStore>(media)

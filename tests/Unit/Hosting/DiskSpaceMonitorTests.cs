@@ -231,7 +231,7 @@ public sealed class DiskSpaceMonitorTests
 
     private static async Task<WebApplication> StartAppAsync(string failure, Action<WebApplicationBuilder>? add = null)
     {
-        var builder = WebApplication.CreateBuilder();
+        var builder = ProcessDefaults.CreateBuilder([]);
         builder.WebHost.UseTestServer();
         builder.Configuration["Data"] = Path.Combine(AppContext.BaseDirectory, "no-such-data-folder");
         builder.AddDefaults("test").AddSite();

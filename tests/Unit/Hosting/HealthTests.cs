@@ -88,7 +88,7 @@ public sealed class HealthTests : IAsyncDisposable
 
     private async Task<HttpClient> StartAsync(string broker = "")
     {
-        var builder = WebApplication.CreateBuilder().AddDefaults("test");
+        var builder = ProcessDefaults.CreateBuilder([]).AddDefaults("test");
         builder.Logging.ClearProviders();
         builder.WebHost.UseUrls("http://127.0.0.1:0");
         builder.Configuration["Shutdown:Drain"] = Drain.ToString();

@@ -108,7 +108,7 @@ public sealed class ServiceTokenTests
 
     private static WebApplicationBuilder CreateBuilder(string? token)
     {
-        var builder = WebApplication.CreateBuilder();
+        var builder = ProcessDefaults.CreateBuilder([]);
         builder.WebHost.UseTestServer();
         builder.Configuration["Services:Token"] = token;
         builder.Configuration["Data"] = Path.Combine(AppContext.BaseDirectory, "no-such-data-folder");

@@ -235,7 +235,7 @@ public sealed class SettingsCheckTests
 
     private static WebApplicationBuilder CreateBuilder(params ReadOnlySpan<(string Key, string Value)> settings)
     {
-        var builder = WebApplication.CreateBuilder();
+        var builder = ProcessDefaults.CreateBuilder([]);
         foreach (var (key, value) in settings)
             builder.Configuration[key] = value;
         builder.AddDefaults("test").AddSite();

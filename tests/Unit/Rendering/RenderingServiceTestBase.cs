@@ -56,7 +56,7 @@ public abstract class RenderingServiceTestBase : IAsyncLifetime
         await File.WriteAllTextAsync(Path.Combine(Folder, "root", "ads.txt"), "ads.example, 1, DIRECT");
         await File.WriteAllTextAsync(Path.Combine(Folder, "root", "sitemap-archive.xml"), "<urlset/>");
         await File.WriteAllTextAsync(Path.Combine(Folder, "root", "robots.txt"), "User-agent: Scraper\nDisallow: /");
-        var builder = WebApplication.CreateBuilder();
+        var builder = ProcessDefaults.CreateBuilder([]);
         builder.WebHost.UseTestServer();
         builder.Configuration["Data"] = Folder;
         builder.Configuration["Site:Address"] = "https://site.example";

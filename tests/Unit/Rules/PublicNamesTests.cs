@@ -62,7 +62,7 @@ public sealed class PublicNamesTests : IDisposable
 
     private WebApplication BuildServices()
     {
-        var builder = WebApplication.CreateBuilder();
+        var builder = ProcessDefaults.CreateBuilder([]);
         builder.Configuration["Data"] = folder;
         builder.AddDefaults("test").AddSite().Logging.ClearProviders();
         builder.AddModules([

@@ -23,7 +23,7 @@ internal sealed class SearchProcess : IAsyncDisposable
 
     private SearchProcess(FakeExport storage, TimeProvider time, string[] settings)
     {
-        var builder = WebApplication.CreateBuilder(settings).AddDefaults("search").AddSite();
+        var builder = ProcessDefaults.CreateBuilder(settings).AddDefaults("search").AddSite();
         builder.WebHost.UseTestServer();
         builder.Logging.ClearProviders().AddProvider(Logs);
         builder.Services.AddSingleton(time);

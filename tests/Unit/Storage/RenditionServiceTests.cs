@@ -5,6 +5,7 @@ using System.Text.RegularExpressions;
 using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Archives;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Publication.Library;
 using Broadsheet.Rendering.Views;
@@ -51,7 +52,7 @@ public sealed class RenditionServiceTests : IAsyncDisposable
         bool createsInAdvance = false
     )
     {
-        var builder = WebApplication.CreateBuilder();
+        var builder = ProcessDefaults.CreateBuilder([]);
         builder.WebHost.UseTestServer();
         builder.Logging.ClearProviders();
         builder
