@@ -23,7 +23,7 @@ public sealed partial class FirstStartTests(ITestOutputHelper output)
     {
         var folder = TestEnvironment.CreateFolder("first-start");
         var port = LoopbackPorts.Reserve();
-        await using var server = CreateServer(folder, port);
+        await using var server = CreateServer(TestEnvironment.GetBuiltProgramPath("deploy/AllInOne"), folder, port);
         using var client = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{port}") };
         await server.StartAsync();
         var samples = Directory.GetFiles(Path.Combine(TestEnvironment.Root, "deploy/samples"), "*.json").Length;
@@ -104,7 +104,7 @@ public sealed partial class FirstStartTests(ITestOutputHelper output)
     {
         var folder = TestEnvironment.CreateFolder("interrupted-first-start");
         var port = LoopbackPorts.Reserve();
-        await using var server = CreateServer(folder, port);
+        await using var server = CreateServer("deploy/AllInOne", folder, port);
         using var client = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{port}") };
         var samples = Directory.GetFiles(Path.Combine(TestEnvironment.Root, "deploy/samples"), "*.json").Length;
         await server.StartAsync();
@@ -201,9 +201,9 @@ public sealed partial class FirstStartTests(ITestOutputHelper output)
         return Enumerable.Range(0, 300).Select(_ => random.Next(100_000));
     }
 
-    private static ServerProcess CreateServer(string folder, int port) =>
+    private static ServerProcess CreateServer(string program, string folder, int port) =>
         ServerProcess.CreateProgram(
-            TestEnvironment.GetBuiltProgramPath("deploy/AllInOne"),
+            program,
             port,
             folder,
             new Dictionary<string, string>

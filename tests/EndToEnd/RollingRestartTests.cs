@@ -14,7 +14,7 @@ public abstract class RollingRestartTests(ITestOutputHelper output, double pages
 
     // New processes compile their code, which takes a core or more.
     private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan LongestAbsence = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(3);
 
     // The gateway has 198 of 200 pages in its cache. Rendering and Search make the others for each request.
     private const int CachedPagesPerUncached = 99;
@@ -52,7 +52,7 @@ public abstract class RollingRestartTests(ITestOutputHelper output, double pages
         Assert.Empty(load.PageFailures);
         Assert.Empty(load.ArticleFailures);
         Assert.Empty(pages.Failures);
-        Assert.InRange(pages.LongestAbsence, TimeSpan.Zero, LongestAbsence);
+        Assert.InRange(pages.LongestPause, TimeSpan.Zero, LongestPause);
         await load.AssertNothingLostOrDoubledAsync();
 
         async Task RunStepAsync(string step, Func<Task> run)

@@ -8,7 +8,7 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Backups;
 
 /// <summary>A backup keeps what the site needs, and no later run destroys it.</summary>
-public sealed class BackupSafetyTests
+public sealed class BackupSafetyTests(BackedUpSite shared) : IClassFixture<BackedUpSite>
 {
     private readonly string folder = TestEnvironment.CreateFolder("safe-backup");
 
@@ -17,10 +17,8 @@ public sealed class BackupSafetyTests
     [InlineData("mongodb", Traits = ["level", "all"])]
     public async Task An_empty_or_another_site_cannot_replace_a_backup(string store)
     {
-        await using var origin = await StoreSite.StartAsync("sqlite");
         await using var other = await StoreSite.StartAsync(store);
-        await origin.PublishAsync("bridge");
-        await origin.RunAsync(0, "backup", folder);
+        shared.CopyBackupTo(folder);
         var files = ListFiles();
 
         Assert.Contains("lacks 1 article", await other.RunAsync(2, "backup", folder));
@@ -35,8 +33,7 @@ public sealed class BackupSafetyTests
     public async Task The_backup_of_another_site_cannot_continue_a_restore()
     {
         await using var origin = await StoreSite.StartAsync("sqlite");
-        await using var other = await StoreSite.StartAsync("sqlite");
-        await other.PublishAsync("bridge");
+        var other = shared.Origin;
         await origin.SendAsync("POST", "/api/keys", new { label = "Foreign key" });
         await origin.RunAsync(0, "backup", folder);
         Assert.Contains("another site", await other.RunAsync(2, "restore", folder, "--continue"));
@@ -107,7 +104,7 @@ public sealed class BackupSafetyTests
     [Fact]
     public async Task A_URL_that_is_not_one_of_S3_is_rejected_as_the_target()
     {
-        await using var site = await StoreSite.StartAsync("sqlite");
+        var site = shared.Origin;
         foreach (var command in new[] { "backup", "restore" })
         foreach (var url in new[] { "ftp://host/paper", "S3:/bucket/paper", "s3:/bucket/paper" })
             Assert.Contains("must be a folder or s3://bucket/prefix", await site.RunAsync(2, command, url));
@@ -115,13 +112,7 @@ public sealed class BackupSafetyTests
     }
 
     [Fact]
-    public async Task Only_the_owner_can_read_a_backup()
-    {
-        await using var site = await StoreSite.StartAsync("sqlite");
-        await site.PublishAsync("bridge");
-        await site.RunAsync(0, "backup", folder);
-        AssertOwnerOnly(folder);
-    }
+    public void Only_the_owner_can_read_a_backup() => AssertOwnerOnly(shared.Backup);
 
     [Fact]
     public async Task The_restored_site_has_the_name_logo_and_pages_of_the_publication()
@@ -173,7 +164,7 @@ public sealed class BackupSafetyTests
     [Fact]
     public async Task A_restore_writes_no_file_that_is_not_the_publications()
     {
-        await using var site = await StoreSite.StartAsync("sqlite");
+        var site = shared.Origin;
         var content = """{"rootFiles": ".."}"""u8.ToArray();
         foreach (var id in new[] { "../outside.md", "api-key", "pages/../appsettings.json", "publication.json" })
         {

@@ -27,7 +27,7 @@ public sealed partial class ContinuedRestoreTests
     [Theory]
     [InlineData("sqlite", "sqlite", 3)]
     [InlineData("sqlite", "mongodb", 1, Traits = ["level", "all"])]
-    [InlineData("mongodb", "sqlite", 2, Traits = ["level", "all"])]
+    [InlineData("mongodb", "sqlite", 2, Traits = ["level", "all", "duration", "long"])]
     public async Task After_random_changes_between_backups_the_restored_site_equals_the_original(
         string from,
         string to,

@@ -16,7 +16,11 @@ public sealed class NewsroomBackupTests
     public async Task People_and_drafts_move_to_a_cluster_whose_readers_do_not_depend_on_the_newsroom()
     {
         ServerProcess.RequireBackingServers();
-        await using var cluster = new DistributedSite { NewsroomProcesses = 1 };
+        await using var cluster = new DistributedSite
+        {
+            NewsroomProcesses = 1,
+            HostedServices = ["storage", "search", "rendering"],
+        };
         cluster.Settings["Site__Mirrors__1"] = $"http://127.0.0.2:{cluster.Address.Port}";
         var starting = cluster.InitializeAsync().AsTask();
         await using var origin = await StoreSite.StartAsync("sqlite");

@@ -6,7 +6,7 @@ using static Broadsheet.Tests.EndToEnd.Guarantees.ApiCall;
 namespace Broadsheet.Tests.EndToEnd.Desk;
 
 /// <summary>An article's date, its end, and what search engines and social networks show of it.</summary>
-public sealed class ArticleMetadataTests(OneProcessSite site) : IClassFixture<OneProcessSite>
+public sealed class ArticleMetadataTests(OneProcessSite site)
 {
     private readonly TestStory story = new(site);
 

@@ -4,7 +4,7 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Desk;
 
 /// <summary>A live article is corrected without releasing anything else, and its notes can be edited.</summary>
-public sealed class CorrectionTests(OneProcessSite site) : IClassFixture<OneProcessSite>
+public sealed class CorrectionTests(OneProcessSite site)
 {
     private readonly TestStory story = new(site);
 

@@ -10,7 +10,7 @@ public sealed class DeskOutageTests
     [Fact]
     public async Task The_desk_says_what_is_down_and_goes_on_with_the_rest()
     {
-        await using var site = new DistributedSite { NewsroomProcesses = 1 };
+        await using var site = new DistributedSite { NewsroomProcesses = 1, HostedServices = ["storage"] };
         await site.InitializeAsync();
         using var editor = await NewsroomClient.CreateAsync(site);
         var (kept, killed) = (new TestStory(site), new TestStory(site));

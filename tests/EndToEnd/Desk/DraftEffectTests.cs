@@ -8,7 +8,7 @@ using static Broadsheet.Tests.EndToEnd.Guarantees.ApiCall;
 namespace Broadsheet.Tests.EndToEnd.Desk;
 
 /// <summary>The newsroom says what a draft does to schedules, fronts and sections, and does nothing unasked.</summary>
-public sealed class DraftEffectTests(OneProcessSite site) : IClassFixture<OneProcessSite>
+public sealed class DraftEffectTests(OneProcessSite site)
 {
     private readonly TestStory story = new(site);
     private string path = "";

@@ -6,7 +6,7 @@ using static Broadsheet.Tests.EndToEnd.Guarantees.ApiCall;
 namespace Broadsheet.Tests.EndToEnd.Desk;
 
 /// <summary>The earlier texts of a draft.</summary>
-public sealed class DraftHistoryTests(OneProcessSite site) : IClassFixture<OneProcessSite>
+public sealed class DraftHistoryTests(OneProcessSite site)
 {
     private const string Story = "<p>The council has put off its vote on the harbour until the spring.</p>";
 

@@ -5,7 +5,7 @@ using static Broadsheet.Tests.EndToEnd.Guarantees.ApiCall;
 namespace Broadsheet.Tests.EndToEnd.Desk;
 
 /// <summary>An editor lets a writer post to one live blog.</summary>
-public sealed class LiveWriterTests(OneProcessSite site) : IClassFixture<OneProcessSite>
+public sealed class LiveWriterTests(OneProcessSite site)
 {
     [Fact]
     public async Task A_writer_posts_and_edits_own_posts_only_in_that_blog_and_only_while_allowed()

@@ -5,7 +5,7 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Desk;
 
 /// <summary>No form takes a section that the site does not have, unless the person says so.</summary>
-public sealed class MistypedSectionTests(OneProcessSite site) : IClassFixture<OneProcessSite>
+public sealed class MistypedSectionTests(OneProcessSite site)
 {
     private readonly TestStory story = new(site);
 

@@ -5,7 +5,7 @@ using static Broadsheet.Tests.EndToEnd.Guarantees.ApiCall;
 namespace Broadsheet.Tests.EndToEnd.Desk;
 
 /// <summary>Static pages are written in drafts, as articles are.</summary>
-public sealed class PageDraftTests(OneProcessSite site) : IClassFixture<OneProcessSite>
+public sealed class PageDraftTests(OneProcessSite site)
 {
     private readonly string path = "p" + Guid.NewGuid().ToString("N");
 

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Http.Json;
+using Broadsheet.Stores;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Xunit;
 
@@ -12,19 +13,18 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 public sealed class DatabaseOutageTests(SiteWithOwnServers site, ITestOutputHelper output)
 {
     private const int MaxLineLength = 600;
-    private static readonly TimeSpan AnswerLimit = TimeSpan.FromSeconds(2);
 
     // Long enough for every loop that needs the database to fail more than once.
     private static readonly TimeSpan OutageLength = TimeSpan.FromSeconds(25);
     private static readonly TimeSpan RequestInterval = TimeSpan.FromSeconds(0.5);
     private static readonly string[] ServicesWithDatabase = ["ingestion", "storage", "rendering"];
 
-    private readonly List<(string What, TimeSpan Time)> answerTimes = [];
+    private readonly SortedSet<string> answeredBeforeDriver = new(StringComparer.Ordinal);
 
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task Requests_are_refused_within_two_seconds_and_the_outage_is_logged_once(bool isFrozen)
+    public async Task Requests_are_refused_without_waiting_for_the_driver_and_the_outage_is_logged_once(bool isFrozen)
     {
         var database = site["mongodb"];
         var logged = ServicesWithDatabase.ToDictionary(name => name, name => site[name].Output.Length);
@@ -40,11 +40,11 @@ public sealed class DatabaseOutageTests(SiteWithOwnServers site, ITestOutputHelp
             while (Stopwatch.GetElapsedTime(started) < OutageLength)
             {
                 await timer.WaitForNextTickAsync();
-                using var refused = await MeasureAsync("POST", () => PostAsync());
+                using var refused = await RaceDriverAsync("POST", () => PostAsync());
                 Assert.Equal(HttpStatusCode.ServiceUnavailable, refused.StatusCode);
                 Assert.NotNull(refused.Headers.RetryAfter);
                 foreach (var path in new[] { "/search?q=" + Guid.NewGuid().ToString("N"), "/feed.xml" })
-                    (await MeasureAsync(path.Split('?')[0], () => site.Reader.GetAsync(path))).Dispose();
+                    (await RaceDriverAsync(path.Split('?')[0], () => site.Reader.GetAsync(path))).Dispose();
             }
         }
         finally
@@ -54,12 +54,8 @@ public sealed class DatabaseOutageTests(SiteWithOwnServers site, ITestOutputHelp
             else
                 await database.StartAsync();
         }
-        // A request that waits for the driver takes ten seconds every time. A busy machine delays only some requests.
-        foreach (var kind in answerTimes.GroupBy(answer => answer.What, answer => answer.Time))
-        {
-            var median = kind.Order().ElementAt(kind.Count() / 2);
-            Assert.True(median < AnswerLimit, $"{kind.Key} was answered after {median.TotalSeconds:0.0} s (median).");
-        }
+        await site.WaitUntilServingAsync();
+        Assert.Equal(["/feed.xml", "/search", "POST"], answeredBeforeDriver);
         await site.ExpectAsync("articles accepted again", async () =>
         {
             using var accepted = await PostAsync();
@@ -100,11 +96,15 @@ public sealed class DatabaseOutageTests(SiteWithOwnServers site, ITestOutputHelp
             }
         );
 
-    private async Task<HttpResponseMessage> MeasureAsync(string what, Func<Task<HttpResponseMessage>> request)
+    // A request that waited for the driver could never overtake a call of the driver that began before it.
+    private async Task<HttpResponseMessage> RaceDriverAsync(string what, Func<Task<HttpResponseMessage>> request)
     {
-        var started = Stopwatch.GetTimestamp();
+        using var ended = new CancellationTokenSource();
+        var driver = MongoDatabase.Open(site.MongoConnection, "probe").ListCollectionNamesAsync(null, ended.Token);
         var answer = await request();
-        answerTimes.Add((what, Stopwatch.GetElapsedTime(started)));
+        if (!driver.IsCompleted)
+            answeredBeforeDriver.Add(what);
+        await ended.CancelAsync();
         return answer;
     }
 }

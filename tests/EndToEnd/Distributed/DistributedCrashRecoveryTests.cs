@@ -23,13 +23,13 @@ public sealed class DistributedCrashRecoveryTests(SiteWithOwnServers site, ITest
             {
                 await site["rabbitmq"].KillAsync();
                 Directory.Delete(site.GetDataFolder("rabbitmq"), recursive: true);
-                await site["rabbitmq"].StartAsync();
+                await site.ResumeAsync("rabbitmq");
             }),
         ];
 
     private (string, Func<Task>) Kill(string name) => ($"{name} is killed", async () =>
         {
             await site[name].KillAsync();
-            await site[name].StartAsync();
+            await site.ResumeAsync(name);
         });
 }

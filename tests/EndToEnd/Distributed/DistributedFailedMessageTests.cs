@@ -35,7 +35,7 @@ public sealed class DistributedFailedMessageTests(SiteWithOwnServers site, ITest
         foreach (var name in new[] { "ingestion", "storage" })
         {
             await site[name].KillAsync();
-            await site[name].StartAsync();
+            await site.ResumeAsync(name);
         }
     }
 

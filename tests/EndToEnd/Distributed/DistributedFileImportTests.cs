@@ -15,6 +15,6 @@ public sealed class DistributedFileImportTests(TracedSite site) : FileImportTest
     protected override async Task CrashAsync()
     {
         await site["ingestion"].KillAsync();
-        await site["ingestion"].StartAsync();
+        await site.ResumeAsync("ingestion");
     }
 }

@@ -6,6 +6,7 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
 [Collection("distributed processes")]
+[Trait("duration", "long")]
 [Trait("level", "all")]
 public sealed class DistributedKilledImportTests(TracedSite site) : KilledImportTests(site)
 {
@@ -13,6 +14,6 @@ public sealed class DistributedKilledImportTests(TracedSite site) : KilledImport
     protected override async Task CrashAsync()
     {
         await site["ingestion"].KillAsync();
-        await site["ingestion"].StartAsync();
+        await site.ResumeAsync("ingestion");
     }
 }

@@ -69,9 +69,7 @@ public sealed class DistributedOutageTests(SiteWithOwnServers site, ITestOutputH
             Assert.Contains("This page cannot be shown just now", await answer.Content.ReadAsStringAsync());
         }
 
-        foreach (var name in BackendNames.Reverse())
-            site[name].Launch();
-        await Task.WhenAll(BackendNames.Select(name => site[name].WaitUntilReadyAsync()));
+        await site.ResumeAsync(BackendNames);
         var fresh = await Poll.UntilAsync("a fresh front page", async () =>
             await GetCacheStateAsync("/") is not (null or "stale")
         );

@@ -11,5 +11,5 @@ public sealed class DistributedPlannedChangeTests(TracedSite site, ITestOutputHe
 {
     protected override Task KillAsync() => site["storage"].KillAsync();
 
-    protected override Task StartAsync() => site["storage"].StartAsync();
+    protected override Task StartAsync() => site.ResumeAsync("storage");
 }

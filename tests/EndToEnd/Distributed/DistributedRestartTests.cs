@@ -8,6 +8,10 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 /// <inheritdoc />
 [Collection("distributed with faults")]
 [Trait("level", "all")]
+[LongExcept(
+    nameof(The_search_index_and_read_model_are_rebuilt_while_articles_arrive),
+    nameof(Without_database_and_broker_the_gateway_and_rendering_stay_ready)
+)]
 public sealed class DistributedRestartTests(SiteWithOwnServers site, ITestOutputHelper output)
     : RestartTests(site, output)
 {
@@ -20,7 +24,7 @@ public sealed class DistributedRestartTests(SiteWithOwnServers site, ITestOutput
         // These servers are killed, because their process namespace does not forward SIGTERM.
         await Task.WhenAll(site["rabbitmq"].KillAsync(), site["mongodb"].KillAsync());
         await Task.WhenAll(site["mongodb"].StartAsync(), site["rabbitmq"].StartAsync());
-        await Task.WhenAll(ServiceNames.Select(name => site[name].StartAsync()));
+        await site.ResumeAsync(ServiceNames);
     }
 
     /// <inheritdoc />
@@ -52,9 +56,7 @@ public sealed class DistributedRestartTests(SiteWithOwnServers site, ITestOutput
         }
         finally
         {
-            await Task.WhenAll(site["mongodb"].StartAsync(), site["rabbitmq"].StartAsync());
-            foreach (var name in ServiceNames)
-                await site[name].WaitUntilReadyAsync();
+            await site.ResumeAsync("mongodb", "rabbitmq");
         }
     }
 

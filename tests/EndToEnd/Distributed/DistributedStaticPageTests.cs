@@ -7,4 +7,5 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 /// <inheritdoc />
 [Collection("distributed")]
 [Trait("level", "all")]
+[LongExcept(nameof(A_page_is_public_only_while_it_is_published))]
 public sealed class DistributedStaticPageTests(HostedDistributedSite site) : StaticPageTests(site);

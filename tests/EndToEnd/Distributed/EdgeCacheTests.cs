@@ -64,9 +64,7 @@ public sealed class EdgeCacheTests(ThreeGatewaySite edge, ITestOutputHelper outp
         finally
         {
             await site["mongodb"].StartAsync();
-            await site["storage"].StartAsync();
-            foreach (var service in new[] { "ingestion", "rendering" })
-                await site[service].WaitUntilReadyAsync();
+            await site.ResumeAsync("storage");
         }
     }
 
@@ -112,7 +110,7 @@ public sealed class EdgeCacheTests(ThreeGatewaySite edge, ITestOutputHelper outp
         }
         finally
         {
-            await site["rabbitmq"].StartAsync();
+            await site.ResumeAsync("rabbitmq");
         }
         await site.ExpectAsync("the repeated kill", async () =>
         {
@@ -128,16 +126,10 @@ public sealed class EdgeCacheTests(ThreeGatewaySite edge, ITestOutputHelper outp
     private async Task<(string Id, string Picture)> PublishAsync()
     {
         var jpeg = SamplePictures.Jpeg(++lastWidth, 400);
-        // Another test may just have restarted Storage. Status 503 asks the sender to repeat the request.
-        var picture = await site.ExpectValueAsync("an uploaded picture", async () =>
-        {
-            using var uploaded = await site.Operator.PostAsync("/api/media", new ByteArrayContent(jpeg));
-            if (uploaded.StatusCode == HttpStatusCode.ServiceUnavailable)
-                return null;
-            var body = await uploaded.Content.ReadAsStringAsync();
-            Assert.True(uploaded.IsSuccessStatusCode, body);
-            return JsonNode.Parse(body)!["id"]!.GetValue<string>();
-        });
+        using var uploaded = await site.Operator.PostAsync("/api/media", new ByteArrayContent(jpeg));
+        var reply = await uploaded.Content.ReadAsStringAsync();
+        Assert.True(uploaded.IsSuccessStatusCode, reply);
+        var picture = JsonNode.Parse(reply)!["id"]!.GetValue<string>();
         var id = await site.PostArticleAsync(
             new
             {

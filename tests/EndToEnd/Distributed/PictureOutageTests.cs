@@ -21,7 +21,7 @@ public sealed class PictureOutageTests(TracedSite site)
         var id = await site.PostArticleAsync(
             story.Create(new { pictures = new[] { new { address = $"http://127.0.0.1:{server.Port}/phone.jpg" } } })
         );
-        await site["storage"].StartAsync();
+        await site.ResumeAsync("storage");
         // Only the article counts, because related ones below it may have pictures of their own.
         await site.ExpectAsync("the picture", async () =>
             (await site.GetArticlePageAsync(id))

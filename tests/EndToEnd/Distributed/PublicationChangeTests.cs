@@ -16,7 +16,7 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 [Trait("level", "all")]
 public sealed class PublicationChangeTests(ITestOutputHelper output) : IAsyncLifetime
 {
-    private readonly DistributedSite site = new() { NewsroomProcesses = 1 };
+    private readonly DistributedSite site = new() { NewsroomProcesses = 1, HostedServices = ["search"] };
     private Uri[] gateways = [];
 
     public async ValueTask InitializeAsync()
@@ -73,7 +73,7 @@ public sealed class PublicationChangeTests(ITestOutputHelper output) : IAsyncLif
         // Rendering and Storage start again while nobody can tell them the records. A new gateway has no cache.
         ServerProcess[] restarted = [site["rendering"], site["storage"]];
         await Task.WhenAll(site.Newsrooms.Concat(restarted).Append(site["ingestion"]).Select(one => one.KillAsync()));
-        await Task.WhenAll(restarted.Select(process => process.StartAsync()));
+        await site.ResumeAsync([.. restarted]);
         await AssertShownAsync(await site.StartGatewayAsync());
 
         await using var restored = await StoreSite.StartAsync("sqlite");

@@ -10,7 +10,7 @@ public sealed class SplitSiteTests
     [Fact]
     public async Task Doctor_names_a_service_without_the_broker_and_one_without_the_database()
     {
-        await using var site = new DistributedSite { NewsroomProcesses = 1 };
+        await using var site = new DistributedSite { NewsroomProcesses = 1, HostedServices = ["storage", "rendering"] };
         await site.InitializeAsync();
         Assert.DoesNotContain("split", (await CommandLine.RunAsync(site, "doctor")).Output);
 

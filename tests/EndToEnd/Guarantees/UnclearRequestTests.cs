@@ -7,7 +7,7 @@ using static Broadsheet.Tests.EndToEnd.Guarantees.ApiCall;
 namespace Broadsheet.Tests.EndToEnd.Guarantees;
 
 /// <summary>No request is silently half understood.</summary>
-public sealed class UnclearRequestTests(OneProcessSite site) : IClassFixture<OneProcessSite>
+public sealed class UnclearRequestTests(OneProcessSite site)
 {
     private readonly TestStory story = new(site);
 

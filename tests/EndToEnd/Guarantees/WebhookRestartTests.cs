@@ -33,12 +33,10 @@ public sealed class WebhookRestartTests
         await RunAsync(site, site.Instances);
     }
 
-    // Status 503 asks a sender to repeat its request, as a process may do just after its start.
-    private static async Task SendAsync(Func<Task<TestStory.Reply>> send)
+    private static async Task SendAsync(Task<TestStory.Reply> request)
     {
-        var status = 0;
-        await Poll.UntilAsync("an answer other than 503", async () => (status = (await send()).Status) != 503);
-        Assert.Equal(202, status);
+        var reply = await request;
+        Assert.True(reply.Status == 202, reply.Text);
     }
 
     private async Task RunAsync(TestSite site, IReadOnlyList<ServerProcess> processes)
@@ -60,16 +58,18 @@ public sealed class WebhookRestartTests
             killed.AddRange(doomed);
             await Task.WhenAll(
                 live.Select(story =>
-                    SendAsync(() => story.PostAsync(new { headline = $"Corrected {killed.Count} {story.Marker}" }))
+                    SendAsync(story.PostAsync(new { headline = $"Corrected {killed.Count} {story.Marker}" }))
                 )
             );
             await Task.WhenAll(
                 PublishAsync(),
-                Task.WhenAll(doomed.Select(story => SendAsync(() => story.SendAsync("DELETE"))))
+                Task.WhenAll(doomed.Select(story => SendAsync(story.SendAsync("DELETE"))))
             );
             await Task.Delay(random.Next(100));
             await (isKill ? process.KillAsync() : process.StopAsync());
             await process.StartAsync();
+            if (site is DistributedSite distributed)
+                await distributed.WaitUntilServingAsync();
         }
 
         await Poll.UntilAsync(
@@ -97,7 +97,7 @@ public sealed class WebhookRestartTests
         async Task PublishAsync()
         {
             var added = Enumerable.Range(0, ArticlesPerRound).Select(_ => new TestStory(site)).ToList();
-            await Task.WhenAll(added.Select(story => SendAsync(() => story.PostAsync())));
+            await Task.WhenAll(added.Select(story => SendAsync(story.PostAsync())));
             live.AddRange(added);
         }
     }

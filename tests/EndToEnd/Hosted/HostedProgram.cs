@@ -3,6 +3,7 @@ using System.Reflection;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -10,7 +11,7 @@ namespace Broadsheet.Tests.EndToEnd.Hosted;
 
 /// <summary>
 /// A program of the product, run from its own <c>Main</c> on a thread of the test process. It differs from a process
-/// in its clock, and in leaving signals and memory to the test process.
+/// in its clock, in cheaper password hashes, and in leaving signals and memory to the test process.
 /// </summary>
 /// <param name="name">The end of its assembly's name, such as <c>AllInOne</c>.</param>
 /// <param name="port">The port on which it listens.</param>
@@ -123,6 +124,8 @@ internal sealed class HostedProgram(
         if (AddedManifest is not null)
             services.AddSingleton(AddedManifest);
         services.AddSingleton<IHostLifetime, TestLifetime>();
+        // Hundreds of people join the tests' newsrooms. Real processes keep the product's cost of a password.
+        services.PostConfigure<PasswordHasherOptions>(hasher => hasher.IterationCount = 1_000);
         // It would collect the garbage of all sites, with all of them stopped meanwhile.
         foreach (var trimmer in services.Where(IsMemoryTrimmer).ToList())
             services.Remove(trimmer);

@@ -8,7 +8,7 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Mail;
 
 /// <summary>"Forgot your password?". SignInTests has the cases that need a second factor or a provider.</summary>
-public sealed class PasswordResetTests(StaffMailSite site) : IClassFixture<StaffMailSite>
+public sealed class PasswordResetTests(StaffMailSite site)
 {
     private const string Form = "/newsroom/forgot-password";
 

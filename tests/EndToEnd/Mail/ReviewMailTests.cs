@@ -4,7 +4,7 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Mail;
 
 /// <summary>The mail about review requests and returned drafts.</summary>
-public sealed class ReviewMailTests(StaffMailSite site) : IClassFixture<StaffMailSite>
+public sealed class ReviewMailTests(StaffMailSite site)
 {
     private const string Secret = "Takeover";
 

@@ -8,7 +8,7 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Mail;
 
 /// <summary>Staff mail while the relay or the process fails.</summary>
-public sealed class StaffOutboxTests(StaffMailSite site) : IClassFixture<StaffMailSite>
+public sealed class StaffOutboxTests(StaffMailSite site)
 {
     private DocumentCollection<StaffMail> Outbox =>
         ((HostedProgram)site.Server).Services.GetRequiredService<DocumentCollection<StaffMail>>();

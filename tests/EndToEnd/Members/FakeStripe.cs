@@ -149,7 +149,7 @@ public sealed class FakeStripe : IAsyncDisposable
         }
     }
 
-    /// <summary>Delivers the waiting events, and lets the site settle.</summary>
+    /// <summary>Delivers the waiting events, and lets a hosted site settle.</summary>
     public async Task DeliverAsync()
     {
         string[] waiting;
@@ -160,7 +160,8 @@ public sealed class FakeStripe : IAsyncDisposable
         }
         foreach (var json in waiting)
             Assert.Equal(200, await SendAsync(json, Sign(json, site.Now)));
-        await site.SettleAsync();
+        if (site.IsHosted)
+            await site.SettleAsync();
     }
 
     public static string Sign(string json, DateTimeOffset time)

@@ -6,7 +6,7 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Members;
 
 /// <summary>Gives each test readers of its own, a tier, and a working relay and Stripe.</summary>
-public abstract class MemberTestBase(MemberSite site) : IClassFixture<MemberSite>, IAsyncLifetime
+public abstract class MemberTestBase(MemberSite site) : IAsyncLifetime
 {
     protected const string Me = "/_account/me";
     protected const string Desk = "/newsroom/members";

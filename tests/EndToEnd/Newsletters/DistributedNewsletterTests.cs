@@ -24,13 +24,15 @@ public sealed partial class DistributedNewsletterTests
     {
         ServerProcess.RequireBackingServers();
         using var relay = new ScriptedRelay();
-        await using var site = new DistributedSite { NewsroomProcesses = 1, AudienceProcesses = 2 };
+        await using var site = new DistributedSite
+        {
+            NewsroomProcesses = 1,
+            AudienceProcesses = 2,
+            HostedServices = DistributedSite.RequiredServices,
+        };
         site.Settings["ConnectionStrings__Smtp"] = relay.Connection;
         await site.InitializeAsync();
         using var letter = await TestNewsletter.CreateAsync(site);
-        await Poll.UntilAsync("the newsletter in Audience", async () =>
-            (await letter.ImportAsync("a@b.example", isDryRun: true)).Contains("Added: 1")
-        );
         await letter.AddReadersAsync(readers);
         var (story, got) = (await letter.PublishAsync(), new ConcurrentQueue<string>());
         await site.WaitForPathAsync(story.Id);
@@ -65,7 +67,7 @@ public sealed partial class DistributedNewsletterTests
                 .OpenDatabase(site.MongoConnection, "audience")
                 .GetCollection<BsonDocument>("jobLeases")
                 .DeleteManyAsync(new BsonDocument());
-            await Task.WhenAll(running.Select(process => process.StartAsync()));
+            await site.ResumeAsync([.. running]);
         }
         var row = await Poll.ForAsync(
             "the end",

@@ -5,7 +5,7 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Newsletters;
 
 /// <summary>Gives each test a newsletter of its own, and a relay that takes everything.</summary>
-public abstract class MailTestBase(MailSite site) : IClassFixture<MailSite>, IAsyncLifetime
+public abstract class MailTestBase(MailSite site) : IAsyncLifetime
 {
     protected MailSite Site => site;
 

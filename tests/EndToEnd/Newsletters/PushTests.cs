@@ -6,7 +6,7 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Newsletters;
 
 /// <summary>Browsers get notifications of breaking news and of the sections that they follow.</summary>
-public sealed class PushTests(MailSite site) : MailTestBase(site)
+public sealed class PushTests(MailSite site) : MailTestBase(site), IClassFixture<MailSite>
 {
     private static readonly (string, string) Breaking = ("breaking", "true");
 

@@ -32,6 +32,8 @@ public sealed partial class TestNewsletter : IDisposable
         await site.ExpectAsync("the newsletter", async () =>
             (await created.Desk.GetPageAsync(Url + "/readers/import")).Contains(created.Id)
         );
+        if (site is DistributedSite distributed)
+            await distributed.WaitForTextAsync("audience", "/_account", created.Id);
         return created;
     }
 

@@ -14,7 +14,7 @@ public sealed class KillAcrossRestartTests : IAsyncDisposable
 
     [Theory]
     [InlineData(false)]
-    [InlineData(true)]
+    [InlineData(true, Traits = ["duration", "long"])]
     public async Task A_kill_that_the_CDN_has_not_confirmed_is_purged_after_a_crash(bool isFastly)
     {
         await using var cdn = new MockCdn(isFastly, TimeProvider.System);

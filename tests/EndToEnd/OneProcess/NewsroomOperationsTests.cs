@@ -12,7 +12,7 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <summary>The operators' pages in the newsroom, where an administrator needs no key.</summary>
-public sealed class NewsroomOperationsTests(OneProcessSite site) : IClassFixture<OneProcessSite>
+public sealed class NewsroomOperationsTests(OneProcessSite site)
 {
     [Fact]
     public async Task Every_page_is_in_the_frame_and_the_language_of_the_person_and_links_into_the_newsroom()

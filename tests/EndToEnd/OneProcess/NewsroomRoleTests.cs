@@ -9,8 +9,7 @@ namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <summary>The table of roles by actions, by page and by API.</summary>
 public sealed class NewsroomRoleTests(OneProcessSite site, NewsroomRoleTests.Staff staff)
-    : IClassFixture<NewsroomRoleTests.Staff>,
-        IClassFixture<OneProcessSite>
+    : IClassFixture<NewsroomRoleTests.Staff>
 {
     // Each row is sent by a stranger, by all of these, and from another site. The letters name who gets through:
     //   people  W writer, S editor of the section Sport, E editor, A administrator; all things are in News

@@ -1,8 +1,7 @@
 using Broadsheet.Tests.EndToEnd.Library;
 using Broadsheet.Tests.EndToEnd.Shapes;
-using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-public sealed class OneProcessDocumentTests(OneProcessSite site) : DocumentTests(site), IClassFixture<OneProcessSite>;
+public sealed class OneProcessDocumentTests(OneProcessSite site) : DocumentTests(site);

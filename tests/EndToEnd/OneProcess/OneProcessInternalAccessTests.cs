@@ -5,9 +5,7 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-public sealed class OneProcessInternalAccessTests(OneProcessSite site)
-    : InternalAccessTests,
-        IClassFixture<OneProcessSite>
+public sealed class OneProcessInternalAccessTests(OneProcessSite site) : InternalAccessTests
 {
     [Fact]
     public async Task The_internal_ports_reject_requests_without_the_service_token()

@@ -1,10 +1,7 @@
 using Broadsheet.Tests.EndToEnd.Library;
 using Broadsheet.Tests.EndToEnd.Shapes;
-using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-public sealed class OneProcessMediaLibraryTests(OneProcessSite site)
-    : MediaLibraryTests(site),
-        IClassFixture<OneProcessSite>;
+public sealed class OneProcessMediaLibraryTests(OneProcessSite site) : MediaLibraryTests(site);

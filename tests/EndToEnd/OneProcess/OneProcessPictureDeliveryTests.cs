@@ -5,5 +5,4 @@ namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
 public sealed class OneProcessPictureDeliveryTests(OneProcessSite site, ITestOutputHelper output)
-    : PictureDeliveryTests(site, output),
-        IClassFixture<OneProcessSite>;
+    : PictureDeliveryTests(site, output);

@@ -1,8 +1,7 @@
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Broadsheet.Tests.EndToEnd.Urls;
-using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-public sealed class OneProcessRedirectTests(OneProcessSite site) : RedirectTests(site), IClassFixture<OneProcessSite>;
+public sealed class OneProcessRedirectTests(OneProcessSite site) : RedirectTests(site);

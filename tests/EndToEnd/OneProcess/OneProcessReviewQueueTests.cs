@@ -1,9 +1,6 @@
 using Broadsheet.Tests.EndToEnd.Shapes;
-using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-public sealed class OneProcessReviewQueueTests(OneProcessSite site)
-    : ReviewQueueTests(site),
-        IClassFixture<OneProcessSite>;
+public sealed class OneProcessReviewQueueTests(OneProcessSite site) : ReviewQueueTests(site);

@@ -5,5 +5,4 @@ namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
 public sealed class OneProcessSavedPageTests(OneProcessSite site, ITestOutputHelper output)
-    : SavedPageTests(site, output),
-        IClassFixture<OneProcessSite>;
+    : SavedPageTests(site, output);

@@ -1,10 +1,7 @@
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Broadsheet.Tests.EndToEnd.Urls;
-using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
-public sealed class OneProcessStaticPageTests(OneProcessSite site)
-    : StaticPageTests(site),
-        IClassFixture<OneProcessSite>;
+public sealed class OneProcessStaticPageTests(OneProcessSite site) : StaticPageTests(site);

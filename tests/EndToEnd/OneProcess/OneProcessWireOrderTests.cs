@@ -1,9 +1,7 @@
 using Broadsheet.Tests.EndToEnd.Shapes;
-using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <inheritdoc />
 public sealed class OneProcessWireOrderTests(OneProcessSite site)
-    : WireOrderTests(site, Path.Combine(site.Data, "drop")),
-        IClassFixture<OneProcessSite>;
+    : WireOrderTests(site, Path.Combine(site.Data, "drop"));

@@ -8,7 +8,7 @@ using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Publication;
 
-public sealed class SponsorTests(MailSite site) : MailTestBase(site)
+public sealed class SponsorTests(MailSite site) : MailTestBase(site), IClassFixture<MailSite>
 {
     private const string Api = "/api/site/sponsors";
 

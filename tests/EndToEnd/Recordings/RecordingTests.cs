@@ -11,7 +11,7 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Recordings;
 
 /// <summary>Uploaded video and audio. The samples are two seconds of a colour and a tone, from FFmpeg.</summary>
-public sealed class RecordingTests(OneProcessSite site) : IClassFixture<OneProcessSite>
+public sealed class RecordingTests(OneProcessSite site)
 {
     [Theory]
     [InlineData("phone.mp4", "video/mp4", 2.0, 64, 48)]

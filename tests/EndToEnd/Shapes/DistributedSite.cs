@@ -1,4 +1,5 @@
 using System.Globalization;
+using Broadsheet.Tests.EndToEnd.Hosted;
 using Broadsheet.Tests.Unit;
 using Xunit;
 
@@ -12,14 +13,17 @@ public class DistributedSite : TestSite, IScalableSite
 {
     private const int ClusterSize = 3;
     private readonly int port = LoopbackPorts.Reserve();
-    private static readonly string[] RequiredServices = ["ingestion", "storage", "search", "rendering"];
     private readonly Dictionary<string, Uri> metricsAddresses = [];
     private readonly Dictionary<string, ServerProcess> servers = [];
     private readonly List<ServerProcess> instances = [];
+    private readonly List<HostedProgram> hosted = [];
     private readonly Dictionary<ServerProcess, int> instancePorts = [];
     private readonly Dictionary<string, int> ports = [];
     private readonly Dictionary<string, LoadBalancer> balancers = [];
     private readonly Dictionary<string, string> settings = [];
+
+    /// <summary>The services that every site has.</summary>
+    public static IReadOnlyList<string> RequiredServices { get; } = ["ingestion", "storage", "search", "rendering"];
 
     /// <inheritdoc />
     public override string Shape => "distributed";
@@ -48,6 +52,11 @@ public class DistributedSite : TestSite, IScalableSite
 
     /// <summary>Number of Audience processes. Several stand behind a load balancer.</summary>
     public int AudienceProcesses { get; init; }
+
+    /// <summary>
+    /// Services that the test neither stops nor examines. They run in the test process, where they start much faster.
+    /// </summary>
+    public IReadOnlyList<string> HostedServices { get; init; } = [];
 
     /// <summary>
     /// Newsroom's processes. <c>KillAsync</c> and <c>StartAsync</c> end one and start it again on its port.
@@ -137,8 +146,25 @@ public class DistributedSite : TestSite, IScalableSite
             if (IsBalanced || further.Contains(program))
                 balancers[program] = new LoadBalancer(ports[program]);
         }
-        await Task.WhenAll(programs.Concat(further).Select(StartInstanceAsync));
+        hosted.AddRange(HostedServices.Select(CreateHostedService));
+        var processes = programs.Except(HostedServices).Concat(further);
+        await Task.WhenAll([.. processes.Select(StartInstanceAsync), .. hosted.Select(one => one.StartAsync())]);
     }
+
+    private static string GetProjectName(string program) => char.ToUpperInvariant(program[0]) + program[1..];
+
+    private HostedProgram CreateHostedService(string service)
+    {
+        var own = new Dictionary<string, string>(settings) { ["Data"] = GetDataFolder(service) };
+        return new(GetProjectName(service), ports[service], Folder, own, new SiteActivity());
+    }
+
+    /// <inheritdoc />
+    protected override Task WaitUntilUsableAsync() =>
+        instances.Count == 0 ? Task.CompletedTask : this.WaitUntilServingAsync();
+
+    /// <summary>Lets the load balancers notice at once which processes have started and stopped.</summary>
+    public Task RefreshBalancersAsync() => Task.WhenAll(balancers.Values.Select(balancer => balancer.RefreshAsync()));
 
     /// <summary>
     /// Starts another gateway at an address of its own. With <paramref name="newsroom"/>, it uses that process alone.
@@ -281,7 +307,7 @@ public class DistributedSite : TestSite, IScalableSite
         foreach (var (setting, value) in different)
             environment[setting] = value;
 
-        var name = char.ToUpperInvariant(program[0]) + program[1..];
+        var name = GetProjectName(program);
         var server = ServerProcess.CreateProgram(
             Release is not null ? Path.Combine(Release, $"Broadsheet.{name}.dll")
                 : program == "gateway" ? program
@@ -309,6 +335,7 @@ public class DistributedSite : TestSite, IScalableSite
     public override async ValueTask DisposeAsync()
     {
         await base.DisposeAsync();
+        await Task.WhenAll(hosted.Select(service => service.StopAsync()));
         foreach (var server in instances.Concat(servers.Values.Reverse()))
             await server.DisposeAsync();
         foreach (var balancer in balancers.Values)

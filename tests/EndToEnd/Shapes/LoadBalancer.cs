@@ -14,6 +14,7 @@ public sealed class LoadBalancer : IAsyncDisposable
     private readonly ConcurrentDictionary<int, bool> instances = new();
     private readonly CancellationTokenSource stopping = new();
     private readonly HttpClient client = new() { Timeout = TimeSpan.FromSeconds(5) };
+    private readonly SemaphoreSlim refreshing = new(1);
     private readonly TcpListener listener;
     private readonly bool hasHealth;
     private readonly Task accepting;
@@ -36,6 +37,22 @@ public sealed class LoadBalancer : IAsyncDisposable
 
     /// <summary>Adds a ready instance.</summary>
     public void AddInstance(int port) => instances[port] = true;
+
+    /// <summary>Asks each instance whether it is ready.</summary>
+    public async Task RefreshAsync()
+    {
+        // One round at a time, so that an older response cannot replace a newer one.
+        await refreshing.WaitAsync();
+        try
+        {
+            foreach (var port in instances.Keys)
+                instances[port] = await IsReadyAsync(port);
+        }
+        finally
+        {
+            refreshing.Release();
+        }
+    }
 
     private async Task AcceptConnectionsAsync()
     {
@@ -95,8 +112,7 @@ public sealed class LoadBalancer : IAsyncDisposable
     {
         while (!stopping.IsCancellationRequested)
         {
-            foreach (var port in instances.Keys)
-                instances[port] = await IsReadyAsync(port);
+            await RefreshAsync();
             await Task.Delay(ProbeInterval, stopping.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }

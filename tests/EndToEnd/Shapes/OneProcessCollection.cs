@@ -1,7 +1,5 @@
 using Xunit;
 
-// Sites spend much of their time waiting for the disk and for pauses of their jobs, so four keep two cores busy.
-[assembly: CollectionBehavior(MaxParallelThreads = 4)]
 [assembly: TestCollectionOrderer(typeof(Broadsheet.Tests.EndToEnd.Shapes.FaultsFirstOrderer))]
 
 namespace Broadsheet.Tests.EndToEnd.Shapes;

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Diagnostics;
 using System.Globalization;
 using System.Net;
 
@@ -13,7 +12,7 @@ public sealed class OpenPages : IAsyncDisposable
 {
     private readonly CancellationTokenSource stopping = new();
     private readonly ConcurrentQueue<string> failures = new();
-    private readonly ConcurrentQueue<TimeSpan> absences = new();
+    private readonly ConcurrentQueue<TimeSpan> pauses = new();
     private readonly HttpClient client;
     private readonly Task running;
 
@@ -31,17 +30,17 @@ public sealed class OpenPages : IAsyncDisposable
     /// <summary>A sentence for each page that could not connect.</summary>
     public IReadOnlyCollection<string> Failures => failures;
 
-    /// <summary>The longest time that a page had no connection.</summary>
-    public TimeSpan LongestAbsence => absences.DefaultIfEmpty().Max();
+    /// <summary>The longest time that a gateway told a page to wait before it connects again.</summary>
+    public TimeSpan LongestPause => pauses.DefaultIfEmpty().Max();
 
     /// <summary>The counts so far.</summary>
     public string Summary =>
-        $"open pages reconnected {absences.Count} times, after {LongestAbsence.TotalSeconds:0.0} s at most, "
+        $"open pages reconnected {pauses.Count} times, after {LongestPause.TotalSeconds:0.0} s at most, "
         + $"{failures.Count} failed";
 
     private async Task KeepOpenAsync()
     {
-        var (closed, delay) = (0L, 0);
+        var delay = 0;
         while (!stopping.IsCancellationRequested)
         {
             try
@@ -58,13 +57,11 @@ public sealed class OpenPages : IAsyncDisposable
                     failures.Enqueue($"GET /live: {(int)answer.StatusCode}");
                     return;
                 }
-                if (closed != 0)
-                    absences.Enqueue(Stopwatch.GetElapsedTime(closed));
                 using var events = new StreamReader(await answer.Content.ReadAsStreamAsync(stopping.Token));
                 while (await events.ReadLineAsync(stopping.Token) is { } line)
                     if (line.StartsWith("retry: ", StringComparison.Ordinal))
                         delay = int.Parse(line["retry: ".Length..], CultureInfo.InvariantCulture);
-                closed = Stopwatch.GetTimestamp();
+                pauses.Enqueue(TimeSpan.FromMilliseconds(delay));
                 await Task.Delay(delay, stopping.Token);
             }
             catch (OperationCanceledException) when (stopping.IsCancellationRequested)

@@ -61,6 +61,13 @@ public static class TestEnvironment
         throw new DirectoryNotFoundException("The tests must run from within the repository.");
     }
 
+    /// <summary>Adds a site to the cost that <c>tests/run</c> reports.</summary>
+    public static void CountSite(string type)
+    {
+        var folder = Directory.CreateDirectory(Path.Combine(Root, "tests/out/sites"));
+        File.WriteAllText(Path.Combine(folder.FullName, $"{type}.{Guid.NewGuid():N}"), "");
+    }
+
     /// <summary>Tells <c>tests/run</c> that the logs in a site's folder may have unhandled exceptions.</summary>
     public static void MarkDamaged(string folder) => File.WriteAllText(Path.Combine(folder, "damaged-on-purpose"), "");
 }

@@ -64,10 +64,12 @@ public abstract partial class TestSite : IAsyncLifetime
     /// <inheritdoc />
     public async ValueTask InitializeAsync()
     {
+        TestEnvironment.CountSite(GetType().Name);
         await StartAsync();
         Reader = NewClient();
         Operator = NewClient();
         Operator.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", Key);
+        await WaitUntilUsableAsync();
     }
 
     /// <inheritdoc />
@@ -81,6 +83,9 @@ public abstract partial class TestSite : IAsyncLifetime
 
     /// <summary>Starts the site.</summary>
     protected abstract Task StartAsync();
+
+    /// <summary>Waits for whatever a started site still lacks. The clients exist by then.</summary>
+    protected virtual Task WaitUntilUsableAsync() => Task.CompletedTask;
 
     /// <summary>The settings that every site under test starts from.</summary>
     protected Dictionary<string, string> CreateSettings(string folder) =>

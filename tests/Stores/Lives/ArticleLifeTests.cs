@@ -13,7 +13,7 @@ public abstract class ArticleLifeTests(ITestOutputHelper output)
     private const int Steps = 36;
     private const int StepsAfterKill = 6;
 
-    private static readonly int Lives = int.Parse(
+    protected static readonly int Lives = int.Parse(
         Environment.GetEnvironmentVariable("BROADSHEET_TEST_LIVES") ?? "60",
         CultureInfo.InvariantCulture
     );
@@ -23,12 +23,12 @@ public abstract class ArticleLifeTests(ITestOutputHelper output)
     /// <summary>Connection to a new database, or null for SQLite.</summary>
     protected abstract string? CreateMongoConnection();
 
-    [Fact]
-    public async Task Everybody_gets_what_the_model_says_after_each_step_of_random_lives()
+    /// <summary>Plays that many lives side by side, and compares after each step.</summary>
+    protected async Task PlayLivesAsync(int count)
     {
         await using var site = await SimulatedSite.StartAsync(Store, CreateMongoConnection);
         var random = new Random(1);
-        var lives = Enumerable.Range(0, Lives).Select(seed => new ArticleLife(site, Store, seed)).ToList();
+        var lives = Enumerable.Range(0, count).Select(seed => new ArticleLife(site, Store, seed)).ToList();
         await PlayAsync(life => life.BeginAsync());
         for (var step = 0; step < Steps; step++)
             await PlayAsync(life => life.PlayAsync());
@@ -36,7 +36,7 @@ public abstract class ArticleLifeTests(ITestOutputHelper output)
         for (var step = 0; step < StepsAfterKill; step++)
             await PlayAsync(life => life.PlayAfterKillAsync());
         Assert.True(site.Listeners.HasReplayedHeadline);
-        output.WriteLine($"{Lives} lives of {Steps + StepsAfterKill + 2} steps");
+        output.WriteLine($"{count} lives of {Steps + StepsAfterKill + 2} steps");
 
         async Task PlayAsync(Func<ArticleLife, Task> play)
         {

@@ -14,6 +14,12 @@ public sealed class MongoArticleLifeTests : ArticleLifeTests, IAsyncDisposable
 
     internal override IArticleStore Store { get; }
 
+    [Fact]
+    public Task Everybody_gets_what_the_model_says_in_the_first_fifteen_lives() => PlayLivesAsync(15);
+
+    [Fact, Trait("duration", "long")]
+    public Task Everybody_gets_what_the_model_says_after_each_step_of_random_lives() => PlayLivesAsync(Lives);
+
     protected override string CreateMongoConnection() => temporary.CreateConnection();
 
     public ValueTask DisposeAsync() => temporary.DisposeAsync();

@@ -14,6 +14,9 @@ public sealed class SqliteArticleLifeTests : ArticleLifeTests, IDisposable
 
     internal override IArticleStore Store => store;
 
+    [Fact]
+    public Task Everybody_gets_what_the_model_says_after_each_step_of_random_lives() => PlayLivesAsync(Lives);
+
     protected override string? CreateMongoConnection() => null;
 
     public void Dispose()
