@@ -1,13 +1,13 @@
-using System.Collections.Concurrent;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Microsoft.Playwright;
 using Xunit;
+using Xunit.Sdk;
 
 namespace Broadsheet.Tests.Browser;
 
 /// <summary>
 /// Checks the accessibility of each type of page: in the light and dark design, on phones and desktops, from left to
-/// right and from right to left. Saves a screenshot of each.
+/// right and from right to left.
 /// </summary>
 public sealed class AccessibilityTests(BrowserFixture browser) : IClassFixture<BrowserFixture>
 {
@@ -80,7 +80,6 @@ public sealed class AccessibilityTests(BrowserFixture browser) : IClassFixture<B
             ["nothing"] = "/search?q=harbuor",
             ["missing"] = "/not/here",
         };
-        var violations = new ConcurrentQueue<string>();
         // Two at a time, because checks often wait for the network or the disk.
         var looks = pages.SelectMany(
             page => new[] { 390, 1280 },
@@ -90,34 +89,16 @@ public sealed class AccessibilityTests(BrowserFixture browser) : IClassFixture<B
         {
             var (name, path, width) = look;
             var page = await browser.OpenAsync(path, width);
-            foreach (var scheme in new[] { ColorScheme.Light, ColorScheme.Dark })
+            await page.AssertAccessibleAsync(name);
+            if (name.EndsWith("article", StringComparison.Ordinal))
             {
-                await page.EmulateMediaAsync(new PageEmulateMediaOptions { ColorScheme = scheme });
-                await page.ScreenshotAsync(
-                    new PageScreenshotOptions
-                    {
-                        Path = Path.Combine(browser.ScreenshotFolder, $"{name}-{width}-{scheme}.png"),
-                        FullPage = true,
-                    }
-                );
-                if (name.EndsWith("article", StringComparison.Ordinal) && scheme == ColorScheme.Light)
-                {
-                    await page.EmulateMediaAsync(new PageEmulateMediaOptions { Media = Media.Print });
-                    await page.ScreenshotAsync(
-                        new PageScreenshotOptions
-                        {
-                            Path = Path.Combine(browser.ScreenshotFolder, $"{name}-{width}-print.png"),
-                            FullPage = true,
-                        }
-                    );
-                    await page.EmulateMediaAsync(new PageEmulateMediaOptions { Media = Media.Screen });
-                }
-                foreach (var violation in await BrowserFixture.FindViolationsAsync(page))
-                    violations.Enqueue($"{name}, {width}, {scheme}: {violation}");
+                await page.EmulateMediaAsync(new() { Media = Media.Print });
+                await Screenshots.SaveIfRequestedAsync(page, $"{name}-print");
             }
+            await page.EmulateMediaAsync(new() { Media = Media.Screen, ColorScheme = ColorScheme.Dark });
+            await page.AssertAppearanceAsync($"{name}-dark");
             await page.Context.CloseAsync();
         });
-        Assert.Empty(violations);
     }
 
     [Fact]
@@ -134,10 +115,13 @@ public sealed class AccessibilityTests(BrowserFixture browser) : IClassFixture<B
             }
             """
         );
-        var found = await BrowserFixture.FindViolationsAsync(page);
+        var found = await page.FindViolationsAsync();
         Assert.All(new[] { "html-has-lang", "color-contrast", "target-size" }, rule =>
             Assert.Contains(found, violation => violation.StartsWith(rule + " at ", StringComparison.Ordinal))
         );
+        var failure = await Assert.ThrowsAsync<FailException>(() => page.AssertAppearanceAsync("known-violations"));
+        Assert.Matches("color-contrast at .*target-size at ", failure.Message);
+        Assert.True(File.Exists(failure.Message.Split(": ")[0]), failure.Message);
         await page.Context.CloseAsync();
     }
 
@@ -169,16 +153,16 @@ public sealed class AccessibilityTests(BrowserFixture browser) : IClassFixture<B
         );
         var page = await browser.OpenAsync("/timetables", 390, javaScript: false);
         Assert.Equal(26, await page.Locator("main article").CountAsync());
-        await FollowAsync(page.Locator("a[rel=next]"));
+        await page.Locator("a[rel=next]").ClickAndWaitAsync();
         Assert.EndsWith("/timetables?page=1", page.Url);
         Assert.Equal(24, await page.Locator("main article").CountAsync());
-        await FollowAsync(page.Locator("a[rel=prev]"));
+        await page.Locator("a[rel=prev]").ClickAndWaitAsync();
         Assert.EndsWith("/timetables", page.Url);
 
         await page.GotoAsync("/search?q=timetable");
         await page.Locator("input[name=to]").FillAsync("2026-03-02");
         await page.Locator("select[name=sort]").SelectOptionAsync("oldest");
-        await FollowAsync(page.Locator(".filters button"));
+        await page.Locator(".filters button").ClickAndWaitAsync();
         Assert.Contains("to=2026-03-02", page.Url);
         var dates = await page.Locator("main article time")
             .EvaluateAllAsync<string[]>("all => all.map(time => time.dateTime.slice(0, 10))");
@@ -187,16 +171,9 @@ public sealed class AccessibilityTests(BrowserFixture browser) : IClassFixture<B
 
         await page.GotoAsync("/search?q=timetabel");
         Assert.True(await page.Locator("main article").CountAsync() > 0);
-        await FollowAsync(page.Locator("main a", new() { HasTextString = "timetabel" }));
+        await page.Locator("main a", new() { HasTextString = "timetabel" }).ClickAndWaitAsync();
         Assert.Equal(0, await page.Locator("main article").CountAsync());
-        await FollowAsync(page.Locator("main a", new() { HasTextString = "timetable" }));
+        await page.Locator("main a", new() { HasTextString = "timetable" }).ClickAndWaitAsync();
         Assert.True(await page.Locator("main article").CountAsync() > 0);
-
-        // A click returns before the next page is parsed.
-        async Task FollowAsync(ILocator control)
-        {
-            await control.ClickAsync();
-            await page.WaitForLoadStateAsync();
-        }
     }
 }

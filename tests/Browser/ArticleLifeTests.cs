@@ -32,14 +32,14 @@ public sealed class ArticleLifeTests(BrowserFixture browser) : IClassFixture<Bro
             () => page.Locator("[name=name]").FillAsync("Mara Velde"),
             () => page.Locator("[name=email]").FillAsync("mara@example.org"),
             () => page.Locator("[name=password]").FillAsync(NewsroomClient.Password),
-            () => page.Locator("form .primary").ClickAsync(),
-            () => Find("New article").First.ClickAsync(),
+            () => page.Locator("form .primary").ClickAndWaitAsync(),
+            () => Find("New article").First.ClickAndWaitAsync(),
             () => TypeAsync(".text-page", "Ferry runs again\n\n"),
             () => page.Keyboard.TypeAsync("It runs every hour."),
             DropPictureAsync,
             () => TypeAsync(".text-photo input", "The ferry at the quay"),
-            () => Find("Publish").ClickAsync(),
-            () => Find("Publish now").ClickAsync(),
+            () => Find("Publish").ClickAndWaitAsync(),
+            () => Find("Publish now").ClickAndWaitAsync(),
         ];
         Assert.Equal(11, steps.Length);
         foreach (var step in steps)
@@ -103,7 +103,7 @@ public sealed class ArticleLifeTests(BrowserFixture browser) : IClassFixture<Bro
         await using var tab = await NewsroomPage.OpenAsync(browser, person, language: "fa");
         page = tab.Page;
         page.Dialog += (_, _) => Assert.Fail("A script ran.");
-        await page.Locator(".sidebar .primary").ClickAsync();
+        await page.Locator(".sidebar .primary").ClickAndWaitAsync();
         await TypeAsync(".text-page", $"{Markup}\n{Markup}\n{Markup}");
         await page.Keyboard.PressAsync("Shift+Home");
         await page.Keyboard.PressAsync("Control+Alt+m");

@@ -13,7 +13,11 @@ public sealed class CollaborationTests(BrowserFixture browser) : IClassFixture<B
     public async Task Two_browsers_on_two_processes_end_with_the_same_text_despite_delays_and_lost_requests()
     {
         ServerProcess.RequireBackingServers();
-        await using var site = new DistributedSite { NewsroomProcesses = 2 };
+        await using var site = new DistributedSite
+        {
+            NewsroomProcesses = 2,
+            HostedServices = DistributedSite.RequiredServices,
+        };
         await site.InitializeAsync();
         var gateways = new[]
         {

@@ -44,7 +44,7 @@ public sealed class DraftSavingTests(BrowserFixture browser) : IClassFixture<Bro
         await draft.ReadSavedBodyAsync();
         await draft.Page.Context.SetOfflineAsync(true);
         await draft.TypeAsync(" and offline");
-        await draft.Page.GetByRole(AriaRole.Button, new() { Name = "Details and review" }).ClickAsync();
+        await draft.Page.GetByRole(AriaRole.Button, new() { Name = "Details and review" }).ClickAndWaitAsync();
         await draft.Page.GetByLabel("Slug").FillAsync("kept");
         await Assertions.Expect(draft.Page.Locator("#status")).ToHaveTextAsync("On this device · reconnecting");
         await draft.Tab.CheckAsync("offline");
@@ -145,7 +145,7 @@ public sealed class DraftSavingTests(BrowserFixture browser) : IClassFixture<Bro
         await draft.Tab.Person.SubmitAsync("/newsroom/sign-out");
         await draft.TypeAsync("Still here");
         var signIn = await draft.Page.Context.RunAndWaitForPageAsync(() =>
-            draft.Page.GetByRole(AriaRole.Link, new() { Name = "Sign in in a new tab" }).ClickAsync()
+            draft.Page.GetByRole(AriaRole.Link, new() { Name = "Sign in in a new tab" }).ClickAndWaitAsync()
         );
         await signIn.Locator("[name=email]").FillAsync(draft.Tab.Person.Email);
         await signIn.Locator("[name=password]").FillAsync(NewsroomClient.Password);

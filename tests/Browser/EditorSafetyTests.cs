@@ -38,7 +38,7 @@ public sealed class EditorSafetyTests(BrowserFixture browser) : IClassFixture<Br
         await PressAsync("Return to writer");
         await Expect(page.Locator("dialog[open]")).ToContainTextAsync("still scheduled");
         await editor.Tab.CheckAsync("schedule-question");
-        await page.Locator("dialog[open] .primary").ClickAsync();
+        await page.Locator("dialog[open] .primary").ClickAndWaitAsync();
 
         await Expect(page.Locator("#comments")).ToContainTextAsync("Which day?");
         await Expect(page.Locator("#schedule")).ToBeEmptyAsync();
@@ -93,7 +93,7 @@ public sealed class EditorSafetyTests(BrowserFixture browser) : IClassFixture<Br
         });
         await page.HoverAsync(".text-photo img");
         var chooser = await page.RunAndWaitForFileChooserAsync(() =>
-            page.Locator(".text-photo .text-tools button").First.ClickAsync()
+            page.Locator(".text-photo .text-tools button").First.ClickAndWaitAsync()
         );
         await chooser.SetFilesAsync(TextEditorPage.GetPicturePath("owls.webp"));
         await Expect(page.Locator(".text-progress")).ToBeVisibleAsync();
@@ -109,7 +109,7 @@ public sealed class EditorSafetyTests(BrowserFixture browser) : IClassFixture<Br
         await page.ClickAsync("#toggle-panel");
         await page.ClickAsync("#tab-actions");
         await page.ClickAsync("#unpublish");
-        await page.Locator("dialog[open] .primary").ClickAsync();
+        await page.Locator("dialog[open] .primary").ClickAndWaitAsync();
         await Expect(page.Locator("#toast")).ToContainTextAsync("off the site");
         await browser.Site.SettleAsync();
         await page.ReloadAsync();
@@ -134,7 +134,7 @@ public sealed class EditorSafetyTests(BrowserFixture browser) : IClassFixture<Br
         await page.ClickAsync("#toggle-panel");
         await page.ClickAsync("#tab-actions");
         await page.ClickAsync("#versions");
-        await page.GetByText("Compare").Last.ClickAsync();
+        await page.GetByText("Compare").Last.ClickAndWaitAsync();
         await Expect(page.Locator(".diff ins")).ToContainTextAsync(Words);
         await editor.Tab.CheckAsync("draft-history");
         await page.SetViewportSizeAsync(1280, 900);
@@ -234,5 +234,5 @@ public sealed class EditorSafetyTests(BrowserFixture browser) : IClassFixture<Br
     }
 
     private Task PressAsync(string name) =>
-        page.GetByRole(AriaRole.Button, new() { Name = name, Exact = true }).ClickAsync();
+        page.GetByRole(AriaRole.Button, new() { Name = name, Exact = true }).ClickAndWaitAsync();
 }

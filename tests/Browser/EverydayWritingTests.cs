@@ -161,7 +161,7 @@ public sealed class EverydayWritingTests(BrowserFixture browser) : IClassFixture
         await Expect(page.Locator("#find output")).ToHaveTextAsync("Found: 4");
         await page.GetByLabel("Match case").CheckAsync();
         await editor.Tab.CheckAsync("find");
-        await page.GetByText("Replace all").ClickAsync();
+        await page.GetByText("Replace all").ClickAndWaitAsync();
         await Expect(page.Locator("#find output")).ToHaveTextAsync("Replaced: 3");
         Assert.Equal(
             "<p><strong>$&amp; Smith</strong> and smyth.</p><p>$&amp; Smith</p>",
@@ -169,8 +169,8 @@ public sealed class EverydayWritingTests(BrowserFixture browser) : IClassFixture
         );
 
         await editor.TypeAsync("{Escape}{Control+z}{Control+Shift+F}");
-        await page.Locator("#find [name=next]").ClickAsync();
-        await page.Locator("#find [name=replace]").ClickAsync();
+        await page.Locator("#find [name=next]").ClickAndWaitAsync();
+        await page.Locator("#find [name=replace]").ClickAndWaitAsync();
         await Expect(page.Locator("#find output")).ToHaveTextAsync("Found: 2");
     }
 

@@ -98,16 +98,7 @@ public sealed class FrontPageTests(BrowserFixture browser) : IClassFixture<Brows
                     )
                 );
                 if (found.Length > 0)
-                    await page.ScreenshotAsync(
-                        new PageScreenshotOptions
-                        {
-                            Path = Path.Combine(
-                                browser.ScreenshotFolder,
-                                $"front-{count}-{sections}-{picturesInTen}-{width}.png"
-                            ),
-                            FullPage = true,
-                        }
-                    );
+                    await Screenshots.SaveAsync(page, $"front-{count}-{sections}-{picturesInTen}");
                 Assert.True(
                     await page.EvaluateAsync<bool>("() => document.documentElement.scrollWidth <= innerWidth"),
                     $"{count} articles are wider than {width} px"

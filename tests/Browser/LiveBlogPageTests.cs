@@ -45,10 +45,7 @@ public sealed class LiveBlogPageTests(BrowserFixture browser) : IClassFixture<Br
             (await site.GetTextAsync(path)).Contains("Post 12<", StringComparison.Ordinal)
         );
         var page = await browser.OpenAsync(path, width);
-        Assert.Empty(await BrowserFixture.FindViolationsAsync(page));
-        await page.ScreenshotAsync(
-            new() { Path = Path.Combine(browser.ScreenshotFolder, $"live-blog-{language}.png"), FullPage = true }
-        );
+        await page.AssertAccessibleAsync($"live-blog-{language}");
         await WaitForScriptAsync(page);
 
         // In the middle of the list, new posts appear above, and the visible text stays in place.
@@ -85,14 +82,14 @@ public sealed class LiveBlogPageTests(BrowserFixture browser) : IClassFixture<Br
         Assert.Equal(0, await page.Locator(".post", new() { HasText = "Post 14" }).CountAsync());
         var shifts = await page.EvaluateAsync<JsonElement>("shifts");
         Assert.True(shifts.GetArrayLength() == 0, $"The layout moved: {shifts}");
-        await bar.Locator("button").First.ClickAsync();
+        await bar.Locator("button").First.ClickAndWaitAsync();
         await Assertions.Expect(page.Locator("[data-posts] .post").First).ToContainTextAsync("Post 14");
         await Assertions.Expect(bar).ToHaveCountAsync(0);
 
         // A pinned post moves to the top.
         await SendAsync(id, 5, "Post 5", 3, isPinned: true);
         await Assertions.Expect(bar).ToHaveCountAsync(1);
-        await bar.Locator("button").First.ClickAsync();
+        await bar.Locator("button").First.ClickAndWaitAsync();
         await Assertions.Expect(page.Locator("[data-pinned] .post")).ToContainTextAsync("Post 5");
         await Assertions.Expect(page.Locator(".post", new() { HasText = "Post 5" })).ToHaveCountAsync(1);
         await page.Context.CloseAsync();
@@ -115,7 +112,7 @@ public sealed class LiveBlogPageTests(BrowserFixture browser) : IClassFixture<Br
         var page = await browser.OpenAsync(await site.WaitForPathAsync(id));
         await WaitForScriptAsync(page);
         await SendAsync(id, 1, "The first post", 2);
-        await page.Locator(".live p button").First.ClickAsync();
+        await page.Locator(".live p button").First.ClickAndWaitAsync();
         await Assertions.Expect(page.Locator(".post h3")).ToHaveTextAsync("The first post");
         await page.Context.CloseAsync();
     }

@@ -21,7 +21,7 @@ public sealed class MastheadTests(BrowserFixture browser) : IClassFixture<Browse
         await PostBreakingAsync("Storm closes the harbour");
         var page = await browser.OpenAsync("/latest", 390);
         var bar = page.Locator(".breaking");
-        await bar.Locator("button").ClickAsync();
+        await bar.Locator("button").ClickAndWaitAsync();
         await Assertions.Expect(bar).ToBeHiddenAsync();
 
         await page.GotoAsync("/authors");
@@ -47,7 +47,7 @@ public sealed class MastheadTests(BrowserFixture browser) : IClassFixture<Browse
     {
         await PostBreakingAsync("Bridge closed");
         var page = await browser.OpenAsync("/latest", 390, javaScript: false);
-        await page.Locator(".breaking button").ClickAsync();
+        await page.Locator(".breaking button").ClickAndWaitAsync();
         await Assertions.Expect(page.Locator(".breaking")).ToBeHiddenAsync();
         Assert.EndsWith("/latest", page.Url);
         await page.Context.CloseAsync();
@@ -76,13 +76,13 @@ public sealed class MastheadTests(BrowserFixture browser) : IClassFixture<Browse
         await PostSectionsAsync();
         var page = await browser.OpenAsync("/", 390);
         var (menu, summary) = (page.Locator(".menu"), page.Locator(".menu summary"));
-        await summary.ClickAsync();
+        await summary.ClickAndWaitAsync();
         await menu.Locator("a").First.FocusAsync();
         await page.Keyboard.PressAsync("Escape");
         await Assertions.Expect(menu).Not.ToHaveAttributeAsync("open", "");
         await Assertions.Expect(summary).ToBeFocusedAsync();
 
-        await summary.ClickAsync();
+        await summary.ClickAndWaitAsync();
         await page.Keyboard.PressAsync("Shift+Tab");
         await Assertions.Expect(menu).Not.ToHaveAttributeAsync("open", "");
         await page.Context.CloseAsync();

@@ -48,12 +48,12 @@ public sealed class MediaPageTests(BrowserFixture browser) : IClassFixture<Brows
         await Expect(page.Locator(".library-grid")).ToContainTextAsync("author-lena-abernathy.webp");
         await tab.CheckAsync("media");
 
-        await page.Locator(".library-grid").GetByText("comet.webm").ClickAsync();
+        await page.Locator(".library-grid").GetByText("comet.webm").ClickAndWaitAsync();
         await page.WaitForFunctionAsync("() => document.querySelector('.library-file video')?.duration > 0");
         await tab.CheckAsync("media-video");
 
         await page.GotoAsync("/newsroom/media?q=abernathy+webp");
-        await page.Locator(".library-tile").ClickAsync();
+        await page.Locator(".library-tile").ClickAndWaitAsync();
         var box = (await page.Locator("#focus:enabled").BoundingBoxAsync())!;
         await page.Mouse.ClickAsync(box.X + box.Width / 2, box.Y + 1);
         await page.Keyboard.PressAsync("Shift+ArrowLeft");
@@ -63,13 +63,13 @@ public sealed class MediaPageTests(BrowserFixture browser) : IClassFixture<Brows
         await page.Locator("[name=caption]").FillAsync("Quayside <portrait>");
         await page.Locator("[name=credit]").FillAsync("Eick");
         await page.Locator("[name=alt]").FillAsync("A face");
-        await page.GetByRole(AriaRole.Button, new() { Name = "Save" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Save" }).ClickAndWaitAsync();
         await Expect(page.Locator(".notice.good")).ToContainTextAsync("Saved.");
         await page.SetViewportSizeAsync(390, 800);
         await tab.CheckAsync("media-picture");
 
         await using var editor = await TextEditorPage.OpenAsync(browser, "<p>Text</p>", "Text");
-        await editor.Page.GetByRole(AriaRole.Button, new() { Name = "From the library" }).ClickAsync();
+        await editor.Page.GetByRole(AriaRole.Button, new() { Name = "From the library" }).ClickAndWaitAsync();
         await editor.Page.Locator(".library-picker [name=q]").FillAsync("quayside portrait");
         await Expect(editor.Page.Locator("[data-item]")).ToHaveCountAsync(1);
         await editor.Tab.CheckAsync("media-picker");
@@ -92,7 +92,7 @@ public sealed class MediaPageTests(BrowserFixture browser) : IClassFixture<Brows
         const string Instructions = "EMBARGO until Monday 6 am. No online use outside Europe; no <archive>.";
         await using var editor = await TextEditorPage.OpenAsync(browser, "<p>Text</p>", "Text");
         var page = editor.Page;
-        await page.GetByRole(AriaRole.Button, new() { Name = "From the library" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "From the library" }).ClickAndWaitAsync();
         await page.Locator(".library-picker [type=file]").SetInputFilesAsync(CreatePhoto(Instructions, 640));
         await Expect(page.Locator(".library-picker .notice")).ToContainTextAsync("Read its terms");
         await Expect(page.Locator(".library-picker [data-item]")).ToContainTextAsync(Instructions);
@@ -101,7 +101,7 @@ public sealed class MediaPageTests(BrowserFixture browser) : IClassFixture<Brows
         await editor.Tab.CheckAsync("media-picker-terms");
         await page.SetViewportSizeAsync(390, 800);
         await editor.Tab.CheckAsync("media-picker-terms");
-        await page.Locator("[data-item]", new() { HasText = Instructions }).ClickAsync();
+        await page.Locator("[data-item]", new() { HasText = Instructions }).ClickAndWaitAsync();
         await Expect(page.Locator(".text-photo img")).ToBeVisibleAsync();
 
         await using var library = await NewsroomPage.OpenAsync(browser, path: "/newsroom/media?q=embargo");
@@ -115,7 +115,7 @@ public sealed class MediaPageTests(BrowserFixture browser) : IClassFixture<Brows
     {
         await using var editor = await TextEditorPage.OpenAsync(browser, "<p>Text</p>", "Text");
         var photo = CreatePhoto("Print only", 660);
-        await editor.Page.GetByText("Text", new() { Exact = true }).Last.ClickAsync();
+        await editor.Page.GetByText("Text", new() { Exact = true }).Last.ClickAndWaitAsync();
         await editor.Page.EvaluateAsync(PasteFile, Convert.ToBase64String(photo.Buffer));
         await Expect(editor.Page.GetByText("Terms of agency.jpg: Print only")).ToBeVisibleAsync();
     }

@@ -70,12 +70,13 @@ public sealed class MemberPagesTests
         await page.GotoAsync("/newsroom/members/import");
         await CheckAsync("import");
 
-        Task ClickAsync(string name) => page.GetByRole(AriaRole.Link, new() { Name = name, Exact = true }).ClickAsync();
+        Task ClickAsync(string name) =>
+            page.GetByRole(AriaRole.Link, new() { Name = name, Exact = true }).ClickAndWaitAsync();
 
         async Task PressAsync(params string[] names)
         {
             foreach (var name in names)
-                await page.GetByRole(AriaRole.Button, new() { Name = name, Exact = true }).ClickAsync();
+                await page.GetByRole(AriaRole.Button, new() { Name = name, Exact = true }).ClickAndWaitAsync();
         }
 
         async Task FillAsync(params (string Label, string Text)[] fields)
@@ -86,20 +87,10 @@ public sealed class MemberPagesTests
 
         async Task CheckAsync(string name)
         {
-            await page.WaitForLoadStateAsync();
-            foreach (var width in (int[])[390, 1280])
-            {
-                await page.SetViewportSizeAsync(width, 800);
-                await page.ScreenshotAsync(
-                    new()
-                    {
-                        Path = Path.Combine(browser.ScreenshotFolder, $"members-{name}-{width}.png"),
-                        FullPage = true,
-                    }
-                );
-                Assert.InRange(await page.EvaluateAsync<int>("document.documentElement.scrollWidth"), 0, width);
-            }
-            Assert.Empty(await BrowserFixture.FindViolationsAsync(page));
+            await page.SetViewportSizeAsync(390, 800);
+            await page.AssertFitsAsync($"members-{name}");
+            await page.SetViewportSizeAsync(1280, 800);
+            await page.AssertAccessibleAsync($"members-{name}");
         }
     }
 }

@@ -31,7 +31,7 @@ public sealed class MoveInTests
         await page.Locator("[name=name]").FillAsync("Mara Velde");
         await page.Locator("[name=email]").FillAsync("mara@example.org");
         await page.Locator("[name=password]").FillAsync(NewsroomClient.Password);
-        await page.Locator("form .primary").ClickAsync();
+        await page.Locator("form .primary").ClickAndWaitAsync();
 
         await ImportAsync();
         await tab.CheckAsync("move-in-imported");
@@ -78,8 +78,8 @@ public sealed class MoveInTests
                     Buffer = Encoding.UTF8.GetBytes(file),
                 }
             );
-        await page.GetByText("Upload and check").ClickAsync();
-        await FindButton("Start the import").ClickAsync();
+        await page.GetByText("Upload and check").ClickAndWaitAsync();
+        await FindButton("Start the import").ClickAndWaitAsync();
         await Expect(page.GetByText("The import is complete.")).ToBeVisibleAsync();
     }
 
@@ -88,17 +88,17 @@ public sealed class MoveInTests
         await FollowAsync("/newsroom/settings");
         await page.GetByLabel("Name", new() { Exact = true }).FillAsync("The Lowmere Bell");
         await page.GetByLabel("Light design", new() { Exact = true }).FillAsync("#1d5a8c");
-        await page.GetByText("Save and publish").ClickAsync();
+        await page.GetByText("Save and publish").ClickAndWaitAsync();
         await Expect(page.GetByText("The settings were saved.")).ToBeVisibleAsync();
     }
 
     private async Task CurateAsync()
     {
         await FollowAsync("/newsroom/fronts");
-        await page.GetByRole(AriaRole.Link, new() { Name = "Home page" }).ClickAsync();
+        await page.GetByRole(AriaRole.Link, new() { Name = "Home page" }).ClickAndWaitAsync();
         await PressAsync($"Add “Race 1 {export.Run}”", "is now in place 1");
         await page.Locator(".fronts-row.slot.is-placed").First.HoverAsync();
-        await page.GetByRole(AriaRole.Link, new() { Name = "Edit the slot of “Race 1" }).ClickAsync();
+        await page.GetByRole(AriaRole.Link, new() { Name = "Edit the slot of “Race 1" }).ClickAndWaitAsync();
         await page.GetByLabel("Headline on this front").FillAsync("Our first regatta");
         await PressAsync("Save to the draft", "The slot is saved");
         await PressAsync("Launch now", "The front is launched");
@@ -113,15 +113,15 @@ public sealed class MoveInTests
                     .SetInputFilesAsync(Path.Combine(TestEnvironment.Root, "tests/EndToEnd/Recordings/constant.mp3")),
             response => response.Url.Contains("/newsroom/recordings") && response.Ok
         );
-        await page.GetByRole(AriaRole.Button, new() { Name = "New article" }).First.ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "New article" }).First.ClickAndWaitAsync();
         await page.Locator(".text-page").PressSequentiallyAsync("Sounds of the regatta");
-        await page.Locator("#toggle-panel").ClickAsync();
-        await page.GetByText("Add audio").ClickAsync();
-        await page.Locator(".library-picker [data-item]").ClickAsync();
+        await page.Locator("#toggle-panel").ClickAndWaitAsync();
+        await page.GetByText("Add audio").ClickAndWaitAsync();
+        await page.Locator(".library-picker [data-item]").ClickAndWaitAsync();
         await Expect(page.Locator("#recordings")).ToContainTextAsync("constant.mp3");
         await tab.CheckAsync("move-in-audio");
-        await FindButton("Publish").ClickAsync();
-        await FindButton("Publish now").ClickAsync();
+        await FindButton("Publish").ClickAndWaitAsync();
+        await FindButton("Publish now").ClickAndWaitAsync();
         await Poll.UntilAsync("the episode", async () =>
             (await tab.Person.GetPageAsync("/podcast.xml")).Contains("<enclosure")
         );
@@ -133,15 +133,15 @@ public sealed class MoveInTests
         var link = page.Locator($"#menu a[href='{path}']");
         await link.WaitForAsync(new() { State = WaitForSelectorState.Attached });
         if (!await link.IsVisibleAsync())
-            await page.Locator($"#menu details:has(a[href='{path}']) summary").ClickAsync();
-        await link.ClickAsync();
+            await page.Locator($"#menu details:has(a[href='{path}']) summary").ClickAndWaitAsync();
+        await link.ClickAndWaitAsync();
     }
 
     private ILocator FindButton(string name) => page.GetByRole(AriaRole.Button, new() { Name = name, Exact = true });
 
     private async Task PressAsync(string button, string announcement)
     {
-        await FindButton(button).ClickAsync();
+        await FindButton(button).ClickAndWaitAsync();
         await Expect(page.Locator("#front-status")).ToContainTextAsync(announcement);
     }
 }

@@ -65,10 +65,10 @@ public sealed class NewsletterJourneyTests : IAsyncLifetime
         await CheckAsync(page, "manage", javaScript);
 
         await desk.Page.GotoAsync("/newsroom/drafts/" + await desk.Person.CreateDraftAsync("The ferry is back"));
-        await desk.Page.Locator("#open-publish").ClickAsync();
+        await desk.Page.Locator("#open-publish").ClickAndWaitAsync();
         await desk.Page.GetByLabel("Also send by mail").SelectOptionAsync("Morning Tide");
         await desk.CheckAsync("publish-and-mail");
-        await desk.Page.Locator("#publish button.primary").ClickAsync();
+        await desk.Page.Locator("#publish button.primary").ClickAndWaitAsync();
         var mail = await mailpit.WaitForAsync(Address, "The ferry is back");
         await browser.Site.SettleAsync();
         await desk.Page.GotoAsync(TestNewsletter.Url);
@@ -189,22 +189,12 @@ public sealed class NewsletterJourneyTests : IAsyncLifetime
     }
 
     private static Task PressAsync(IPage page, string name) =>
-        page.GetByRole(AriaRole.Button, new() { Name = name, Exact = true }).ClickAsync();
+        page.GetByRole(AriaRole.Button, new() { Name = name, Exact = true }).ClickAndWaitAsync();
 
     private static Task ClickLinkAsync(IPage page, string name) =>
-        page.GetByRole(AriaRole.Link, new() { Name = name }).ClickAsync();
+        page.GetByRole(AriaRole.Link, new() { Name = name }).ClickAndWaitAsync();
 
     // Axe needs JavaScript.
-    private async Task CheckAsync(IPage page, string name, bool javaScript = true)
-    {
-        var path = Path.Combine(browser.ScreenshotFolder, $"newsletter-{name}-{page.ViewportSize!.Width}.png");
-        await page.ScreenshotAsync(new() { Path = path, FullPage = true });
-        Assert.InRange(
-            await page.EvaluateAsync<int>("document.documentElement.scrollWidth"),
-            0,
-            page.ViewportSize.Width
-        );
-        if (javaScript)
-            Assert.Empty(await BrowserFixture.FindViolationsAsync(page));
-    }
+    private static Task CheckAsync(IPage page, string name, bool javaScript = true) =>
+        javaScript ? page.AssertAccessibleAsync($"newsletter-{name}") : page.AssertFitsAsync($"newsletter-{name}");
 }

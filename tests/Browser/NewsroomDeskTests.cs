@@ -114,9 +114,9 @@ public sealed class NewsroomDeskTests(BrowserFixture browser) : IClassFixture<Br
         var (page, url) = (tab.Page, $"/newsroom/articles/{story.Id}");
         await tab.CheckAsync("desk-fa");
         await page.GotoAsync(url);
-        await page.GetByText("افزودن یادداشت…").ClickAsync();
+        await page.GetByText("افزودن یادداشت…").ClickAndWaitAsync();
         await tab.CheckAsync("article-fa");
-        await page.GetByLabel("تغییرهای نسخهٔ 2").ClickAsync();
+        await page.GetByLabel("تغییرهای نسخهٔ 2").ClickAndWaitAsync();
         await Expect(page.Locator("ins").First).ToContainTextAsync("پل بسته شد");
         await tab.CheckAsync("diff-fa");
 
@@ -124,7 +124,7 @@ public sealed class NewsroomDeskTests(BrowserFixture browser) : IClassFixture<Br
         await tab.CheckAsync("kill-fa");
         await page.Locator("[name=reason]").FillAsync("نادرست");
         await page.Locator("[name=confirm]").CheckAsync();
-        await Button(page, "ابطال مطلب").ClickAsync();
+        await Button(page, "ابطال مطلب").ClickAndWaitAsync();
         await Expect(page.Locator("#receipts .notice.good")).ToBeVisibleAsync();
 
         // One process confirms before the page has loaded. So the page gets a red line, which its script must replace.

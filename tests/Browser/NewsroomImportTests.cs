@@ -46,7 +46,7 @@ public sealed class NewsroomImportTests
         await tab.CheckAsync("import-doubts");
         await page.SetViewportSizeAsync(1280, 900);
         await page.GetByLabel("frame").CheckAsync();
-        await page.GetByRole(AriaRole.Button, new() { Name = "Mark as harmless" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Mark as harmless" }).ClickAndWaitAsync();
         await Expect(page.Locator(".import-notes").First).ToContainTextAsync("/latest/ shows something else");
 
         var folder = TestEnvironment.CreateFolder("uploads");
@@ -71,14 +71,14 @@ public sealed class NewsroomImportTests
             await phone.CheckAsync("import-upload");
         }
 
-        await page.GetByRole(AriaRole.Button, new() { Name = "Start the import" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Start the import" }).ClickAndWaitAsync();
         await Expect(page.GetByText("The import is complete.")).ToContainTextAsync("added: 4");
         await Expect(page.GetByText("The import is complete.")).ToContainTextAsync("Media files stored: 2");
         await tab.CheckAsync("import-done");
         Assert.Contains("absent.webp is missing", await tab.Person.GetPageAsync(page.Url + "/report"));
         Assert.Contains("Started an import", await tab.Person.GetPageAsync("/newsroom/audit"));
         await page.GotoAsync("/newsroom");
-        await page.GetByText("Unfinished " + export.Run).ClickAsync();
+        await page.GetByText("Unfinished " + export.Run).ClickAndWaitAsync();
         await Expect(page.GetByText("Report number 3.")).ToBeVisibleAsync();
     }
 
@@ -91,6 +91,6 @@ public sealed class NewsroomImportTests
             Buffer = Encoding.UTF8.GetBytes(content),
         };
         await page.GetByLabel("Export file").SetInputFilesAsync(file);
-        await page.GetByText("Upload and check").ClickAsync();
+        await page.GetByText("Upload and check").ClickAndWaitAsync();
     }
 }

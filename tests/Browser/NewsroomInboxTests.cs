@@ -99,7 +99,7 @@ public sealed class NewsroomInboxTests(BrowserFixture browser) : IClassFixture<B
         var read = await SendAsync("Read");
         await using var editor = await OpenAsync();
         var page = editor.Page;
-        await page.Locator("#rows button").First.ClickAsync();
+        await page.Locator("#rows button").First.ClickAndWaitAsync();
         await SendAsync("Arrived");
         await other.SendAsync("POST /reject");
         await ExpectRowsAsync(page, "Arrived", "Read");

@@ -42,7 +42,7 @@ public sealed class NewsroomMailTests(NewsroomMailTests.Fixture fixture) : IClas
         await tab.CheckAsync("mail-account");
 
         await page.GotoAsync("/newsroom/sign-in");
-        await page.GetByText("Forgot your password?").ClickAsync();
+        await page.GetByText("Forgot your password?").ClickAndWaitAsync();
         await Expect(page.Locator("h1")).ToHaveTextAsync("Forgot your password?");
         await page.FillAsync("[name=email]", tab.Person.Email);
         await tab.CheckAsync("mail-forgot");
@@ -51,10 +51,10 @@ public sealed class NewsroomMailTests(NewsroomMailTests.Fixture fixture) : IClas
         await fixture.Browser.Site.SettleAsync();
 
         await page.GotoAsync("/newsroom/mail");
-        await page.GetByText("Reset your password").First.ClickAsync();
+        await page.GetByText("Reset your password").First.ClickAndWaitAsync();
         await Expect(page.Locator(".mail-text")).ToContainTextAsync("Somebody asked");
         await tab.CheckAsync("mail-message");
-        await page.Locator(".mail-text a").ClickAsync();
+        await page.Locator(".mail-text a").ClickAndWaitAsync();
         await page.FillAsync("[name=password]", "a new password");
         await tab.CheckAsync("mail-reset");
         await ClickAsync(page, "Save password");
@@ -63,7 +63,7 @@ public sealed class NewsroomMailTests(NewsroomMailTests.Fixture fixture) : IClas
     }
 
     private static Task ClickAsync(IPage page, string button) =>
-        page.GetByRole(AriaRole.Button, new() { Name = button }).ClickAsync();
+        page.GetByRole(AriaRole.Button, new() { Name = button }).ClickAndWaitAsync();
 
     /// <summary>A site with a sender and a key, whose DNS records are partly right.</summary>
     public sealed class Fixture : IAsyncLifetime

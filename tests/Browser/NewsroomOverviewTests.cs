@@ -45,7 +45,7 @@ public sealed class NewsroomOverviewTests
             .ToContainTextAsync(
                 new Regex(@"search\.example\s*2\s*Direct, apps and mail\s*1.*letter / may\s*1", RegexOptions.Singleline)
             );
-        await page.GetByText("Show as a table").ClickAsync();
+        await page.GetByText("Show as a table").ClickAndWaitAsync();
         await Expect(page.Locator("details td")).ToHaveTextAsync(["1", "0", "0", "0", "0", "0", "0"]);
         await tab.CheckAsync("overview");
         await page.SetViewportSizeAsync(390, 844);
@@ -54,7 +54,7 @@ public sealed class NewsroomOverviewTests
         await Expect(page.Locator("#reads dd")).ToHaveTextAsync(["1", "1", "0"]);
 
         await page.SetViewportSizeAsync(1366, 660);
-        await page.Locator("#menu").GetByText("Administration").ClickAsync();
+        await page.Locator("#menu").GetByText("Administration").ClickAndWaitAsync();
         foreach (var name in (string[])["Sources", "API keys", "Webhooks", "Mirrors", "Backups"])
         {
             await OpenAsync(name);
@@ -63,11 +63,12 @@ public sealed class NewsroomOverviewTests
             await tab.CheckAsync(name.Replace(' ', '-'));
         }
         var download = await page.RunAndWaitForDownloadAsync(() =>
-            page.GetByRole(AriaRole.Button, new() { Name = "Download a backup" }).ClickAsync()
+            page.GetByRole(AriaRole.Button, new() { Name = "Download a backup" }).ClickAndWaitAsync()
         );
         Assert.Null(await download.FailureAsync());
         Assert.EndsWith(".tar", download.SuggestedFilename);
 
-        Task OpenAsync(string link) => page.GetByRole(AriaRole.Link, new() { Name = link, Exact = true }).ClickAsync();
+        Task OpenAsync(string link) =>
+            page.GetByRole(AriaRole.Link, new() { Name = link, Exact = true }).ClickAndWaitAsync();
     }
 }

@@ -12,12 +12,13 @@ namespace Broadsheet.Tests.Browser;
 public sealed class NewsroomPage : IAsyncDisposable
 {
     private readonly ConcurrentQueue<string> faults = [];
-    private readonly BrowserFixture browser;
     private readonly bool isDark;
 
-    private NewsroomPage(BrowserFixture browser, IPage page, NewsroomClient person, bool isDark)
+    private NewsroomPage(IPage page, NewsroomClient person, bool isDark)
     {
-        (this.browser, Page, Person, this.isDark) = (browser, page, person, isDark);
+        Page = page;
+        Person = person;
+        this.isDark = isDark;
         var host = person.Http.BaseAddress!.Host;
         page.Context.WebError += (_, error) => faults.Enqueue("Script error: " + error.Error);
         page.Context.Console += (_, message) =>
@@ -71,7 +72,7 @@ public sealed class NewsroomPage : IAsyncDisposable
                     HttpOnly = true,
                 })
         );
-        var opened = new NewsroomPage(browser, await context.NewPageAsync(), person, dark);
+        var opened = new NewsroomPage(await context.NewPageAsync(), person, dark);
         await opened.Page.GotoAsync(path);
         return opened;
     }
@@ -98,31 +99,17 @@ public sealed class NewsroomPage : IAsyncDisposable
 
     /// <summary>
     /// Asserts that axe finds nothing and that nothing scrolls sideways in the page's current state: light in its own
-    /// direction of writing, and dark in the other. Writes a screenshot of each.
+    /// direction of writing, and dark in the other.
     /// </summary>
     public async Task CheckAsync(string name)
     {
-        foreach (var scheme in new[] { ColorScheme.Light, ColorScheme.Dark })
-        {
-            await Page.EmulateMediaAsync(new() { ColorScheme = scheme });
-            var direction = await Page.EvaluateAsync<string>("() => document.dir");
-            var file = $"newsroom-{name}-{Page.ViewportSize!.Width}-{scheme}-{direction}.png".ToLowerInvariant();
-            var path = Path.Combine(browser.ScreenshotFolder, file);
-            await Page.ScreenshotAsync(
-                new()
-                {
-                    Path = path,
-                    FullPage = true,
-                    Animations = ScreenshotAnimations.Disabled,
-                    Caret = ScreenshotCaret.Initial,
-                }
-            );
-            var violations = await BrowserFixture.FindViolationsAsync(Page);
-            Assert.True(violations.Length == 0, $"{path}: {string.Join("; ", violations)}");
-            var width = await Page.EvaluateAsync<int>("() => document.documentElement.scrollWidth");
-            Assert.True(width <= Page.ViewportSize.Width, $"{path} is {width} px wide.");
-            await Page.EvaluateAsync("() => { document.dir = document.dir === 'rtl' ? 'ltr' : 'rtl'; }");
-        }
+        const string Reverse = "() => { document.dir = document.dir === 'rtl' ? 'ltr' : 'rtl'; }";
+        await Page.EmulateMediaAsync(new() { ColorScheme = ColorScheme.Light });
+        await Page.AssertAccessibleAsync($"newsroom-{name}");
+        await Page.EmulateMediaAsync(new() { ColorScheme = ColorScheme.Dark });
+        await Page.EvaluateAsync(Reverse);
+        await Page.AssertAppearanceAsync($"newsroom-{name}-dark-reversed");
+        await Page.EvaluateAsync(Reverse);
         await Page.EmulateMediaAsync(new() { ColorScheme = isDark ? ColorScheme.Dark : ColorScheme.Light });
     }
 

@@ -45,7 +45,7 @@ public sealed class NewsroomPeopleTests(NewsroomPeopleTests.Fixture fixture)
         };
         await devTools.SendAsync("WebAuthn.addVirtualAuthenticator", new() { ["options"] = options });
         await page.GotoAsync("/newsroom/account");
-        await page.GetByText("Add a passkey").ClickAsync();
+        await page.GetByText("Add a passkey").ClickAndWaitAsync();
         await page.FillAsync("#passkeys [name=name]", Markup);
         await page.FillAsync("#passkeys [name=current]", "wrong");
         await ClickAsync(page, "Create passkey");
@@ -142,7 +142,7 @@ public sealed class NewsroomPeopleTests(NewsroomPeopleTests.Fixture fixture)
         Assert.DoesNotContain("<img", await echoed.Content.ReadAsStringAsync());
 
         await page.GotoAsync("/newsroom/people");
-        await page.GetByRole(AriaRole.Link, new() { Name = Markup }).ClickAsync();
+        await page.GetByRole(AriaRole.Link, new() { Name = Markup }).ClickAndWaitAsync();
         await page.CheckAsync("[value=Editor]");
         await ClickAsync(page, "Save");
         await Expect(page.Locator(".people-heading")).ToContainTextAsync(new Regex(@"sport\s*news/local\s*Editor"));
@@ -179,7 +179,7 @@ public sealed class NewsroomPeopleTests(NewsroomPeopleTests.Fixture fixture)
         await page.ReloadAsync();
         await Expect(done).ToHaveTextAsync(["Invite a colleague"]);
         await tab.CheckAsync("checklist");
-        await page.GetByText("Add a source").ClickAsync();
+        await page.GetByText("Add a source").ClickAndWaitAsync();
         await Expect(page.Locator("#name a[href='/newsroom/settings']")).ToBeVisibleAsync();
         await page.FillAsync("[name=address]", $"http://127.0.0.1:{feed.Port}/feed.xml");
         await ClickAsync(page, "Add source");
@@ -208,14 +208,14 @@ public sealed class NewsroomPeopleTests(NewsroomPeopleTests.Fixture fixture)
         using var visitor = new NewsroomClient(fixture.Address);
         await using var tab = await NewsroomPage.OpenAsync(fixture.Browser, visitor, "/newsroom/join?token=" + token);
         await tab.CheckAsync("join");
-        await tab.Page.GetByText("Continue with Harbour ID").ClickAsync();
-        await tab.Page.GetByRole(AriaRole.Link, new() { Name = "Your account" }).ClickAsync();
+        await tab.Page.GetByText("Continue with Harbour ID").ClickAndWaitAsync();
+        await tab.Page.GetByRole(AriaRole.Link, new() { Name = "Your account" }).ClickAndWaitAsync();
         await Expect(tab.Page.GetByLabel("Name", new() { Exact = true })).ToHaveValueAsync("Ida Provider");
         await Expect(tab.Page.Locator("#passkeys")).ToHaveCountAsync(0);
     }
 
     private static Task ClickAsync(IPage page, string button) =>
-        page.GetByRole(AriaRole.Button, new() { Name = button }).ClickAsync();
+        page.GetByRole(AriaRole.Button, new() { Name = button }).ClickAndWaitAsync();
 
     private async Task<NewsroomPage> JoinAsync(string role, string name, int width = 1280)
     {

@@ -36,22 +36,22 @@ public sealed class NewsroomSamplesTests
         await using (var phone = await NewsroomPage.OpenAsync(browser, "administrator", width: 390, language: "fa"))
         {
             await phone.CheckAsync("samples-desk");
-            await phone.Page.GetByText("حذف نمونه‌ها…").ClickAsync();
+            await phone.Page.GetByText("حذف نمونه‌ها…").ClickAndWaitAsync();
             await Expect(phone.Page.Locator("h1")).ToHaveTextAsync("حذف نمونه‌ها");
             await phone.CheckAsync("samples");
         }
 
         await using var tab = await NewsroomPage.OpenAsync(browser, "administrator", "/newsroom/setup");
         var page = tab.Page;
-        await page.GetByText("Remove samples…").ClickAsync();
+        await page.GetByText("Remove samples…").ClickAndWaitAsync();
         await Expect(page.Locator("main")).ToContainTextAsync($"Sample articles: {samples.Count - 1}.");
         await Expect(page.Locator("main li")).ToHaveTextAsync("Our <b>choir");
         await tab.CheckAsync("samples");
         await page.GetByLabel("Remove these too").CheckAsync();
-        await page.GetByText("Remove samples permanently").ClickAsync();
+        await page.GetByText("Remove samples permanently").ClickAndWaitAsync();
         // A busy machine needs more than one request.
         for (var attempt = 0; attempt < 5 && await page.GetByText("Continue the removal").IsVisibleAsync(); attempt++)
-            await page.GetByText("Continue the removal").ClickAsync();
+            await page.GetByText("Continue the removal").ClickAndWaitAsync();
 
         await Expect(page.GetByText("The samples were removed.")).ToBeVisibleAsync();
         await Expect(page.GetByText("Restart Broadsheet. Until then")).ToBeVisibleAsync();

@@ -28,7 +28,7 @@ public sealed class NewsroomSettingsTests
         await browser.InitializeAsync();
         await using var tab = await NewsroomPage.OpenAsync(browser, "administrator", width: 1360);
         var page = tab.Page;
-        await page.GetByText("Name your publication").ClickAsync();
+        await page.GetByText("Name your publication").ClickAndWaitAsync();
         var preview = page.FrameLocator("#preview-stage iframe:first-child");
         await Expect(preview.Locator(".masthead .name")).ToHaveTextAsync("The Oster Courier");
         await Expect(page.Locator("[name=timeZone]")).ToBeDisabledAsync();
@@ -39,7 +39,7 @@ public sealed class NewsroomSettingsTests
         await page.GetByLabel("Name", new() { Exact = true }).FillAsync("Harbour Post");
         await page.GetByLabel("Choose a logo").SetInputFilesAsync(Logo);
         await page.GetByLabel("Custom CSS").Last.FillAsync("/* </style> */\n.masthead { padding-top: 7px }");
-        await page.GetByText("Add a menu link").ClickAsync();
+        await page.GetByText("Add a menu link").ClickAndWaitAsync();
         await page.Keyboard.TypeAsync("Who we are");
         await page.Keyboard.PressAsync("Tab");
         await page.Keyboard.TypeAsync("/about");
@@ -50,13 +50,13 @@ public sealed class NewsroomSettingsTests
         Assert.DoesNotContain("Harbour Post", await browser.Site.GetTextAsync("/"));
         await tab.CheckAsync("settings");
 
-        await page.GetByText("Save and publish").ClickAsync();
+        await page.GetByText("Save and publish").ClickAndWaitAsync();
         await Expect(page.GetByText("The settings were saved.")).ToBeVisibleAsync();
         var reader = await page.Context.NewPageAsync();
         await reader.GotoAsync("/");
         await Expect(reader.GetByAltText("Harbour Post")).ToBeVisibleAsync();
         await Expect(reader.Locator(".masthead")).ToHaveCSSAsync("padding-top", "7px");
-        Assert.Empty(await BrowserFixture.FindViolationsAsync(reader));
+        Assert.Empty(await reader.FindViolationsAsync());
         await reader.CloseAsync();
 
         await using (
@@ -68,10 +68,10 @@ public sealed class NewsroomSettingsTests
             await phone.CheckAsync("settings-history");
         }
 
-        await page.GetByText("Version history").ClickAsync();
+        await page.GetByText("Version history").ClickAndWaitAsync();
         await Expect(page.Locator("dt")).ToHaveTextAsync(["Name", "Logo", "Colour", "Custom CSS", "Menu links"]);
         await tab.CheckAsync("settings-history");
-        await page.GetByLabel("Restore version 1").ClickAsync();
+        await page.GetByLabel("Restore version 1").ClickAndWaitAsync();
         await Expect(page.GetByLabel("Name", new() { Exact = true })).ToHaveValueAsync("The Oster Courier");
     }
 }

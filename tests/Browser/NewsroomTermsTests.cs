@@ -35,7 +35,7 @@ public sealed class NewsroomTermsTests
         await using var tab = await NewsroomPage.OpenAsync(browser, path: "/newsroom/sections", width: 1360);
         var page = tab.Page;
         await tab.CheckAsync("sections");
-        await page.GetByLabel("Add to navigation: Wire <b>stories").ClickAsync();
+        await page.GetByLabel("Add to navigation: Wire <b>stories").ClickAndWaitAsync();
         // The focus stays on the row's button, so each press moves it on.
         for (var press = 0; press < 2; press++)
         {
@@ -44,19 +44,19 @@ public sealed class NewsroomTermsTests
             await page.Keyboard.PressAsync("Enter");
             await Expect(page.Locator("#outcome")).Not.ToHaveTextAsync(outcome);
         }
-        await page.GetByLabel("Hide: News", new() { Exact = true }).ClickAsync();
+        await page.GetByLabel("Hide: News", new() { Exact = true }).ClickAndWaitAsync();
         await WaitForNavigationAsync(site, [.. configured[1..^2], "/wire-b-stories", .. configured[^2..]]);
 
         await page.GetByLabel("Name", new() { Exact = true }).FillAsync("Tides");
         await page.GetByLabel("Parent section").SelectOptionAsync("wire-b-stories");
-        await page.GetByText("Create", new() { Exact = true }).ClickAsync();
+        await page.GetByText("Create", new() { Exact = true }).ClickAndWaitAsync();
         await Expect(page.Locator("h1")).ToHaveTextAsync("Wire <b>stories / Tides");
         await page.GotoAsync("/newsroom/sections/wire-b-stories");
         await page.GetByLabel("Name", new() { Exact = true }).FillAsync("Coast");
         await page.GetByLabel("Description").FillAsync("From the shore.");
         await page.GetByLabel("Use its own colour").CheckAsync();
         await page.GetByLabel("Colour", new() { Exact = true }).FillAsync("#123456");
-        await page.GetByText("Save", new() { Exact = true }).ClickAsync();
+        await page.GetByText("Save", new() { Exact = true }).ClickAndWaitAsync();
         await Expect(page.Locator("#outcome")).ToContainTextAsync("Renamed");
         await tab.CheckAsync("section");
         await WaitForNavigationAsync(site, [.. configured[1..^2], "/coast", .. configured[^2..]]);
@@ -67,11 +67,11 @@ public sealed class NewsroomTermsTests
         await page.GotoAsync("/newsroom/topics");
         await page.GetByLabel("Find a topic").FillAsync("otter");
         await page.Keyboard.PressAsync("Enter");
-        await page.GetByLabel("Feature: Otters").ClickAsync();
-        await page.GetByRole(AriaRole.Link, new() { Name = "Otter", Exact = true }).ClickAsync();
+        await page.GetByLabel("Feature: Otters").ClickAndWaitAsync();
+        await page.GetByRole(AriaRole.Link, new() { Name = "Otter", Exact = true }).ClickAndWaitAsync();
         await page.GetByLabel("Merge into").FillAsync("Otters");
         await page.GetByLabel("I know that").CheckAsync();
-        await page.GetByRole(AriaRole.Button, new() { Name = "Merge" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Merge" }).ClickAndWaitAsync();
         await Expect(page.Locator("#outcome")).ToContainTextAsync("Merged into “Otters”");
         await page.GotoAsync("/newsroom/topics");
         await tab.CheckAsync("topics");
@@ -90,7 +90,7 @@ public sealed class NewsroomTermsTests
                     Buffer = await page.ScreenshotAsync(),
                 }
             );
-        await page.GetByText("Upload photo").ClickAsync();
+        await page.GetByText("Upload photo").ClickAndWaitAsync();
         await Expect(page.Locator("img.people-avatar")).ToHaveJSPropertyAsync("naturalWidth", 144);
         await tab.CheckAsync("author");
         await story.WaitForPageAsync("/assets/author-guest-writer.");

@@ -42,7 +42,7 @@ public sealed class NewsroomUrlTests(BrowserFixture browser) : IClassFixture<Bro
         await ClickAsync("Move Jobs up");
         await Expect(page.GetByLabel("Move Jobs down")).ToBeFocusedAsync();
         await CheckAsync(editor, "pages");
-        await page.GetByRole(AriaRole.Link, new() { Name = "Remove… Jobs" }).ClickAsync();
+        await page.GetByRole(AriaRole.Link, new() { Name = "Remove… Jobs" }).ClickAndWaitAsync();
         await CheckAsync(editor, "page-removal");
         await page.GetByLabel("Page to keep").SelectOptionAsync(new SelectOptionValue { Label = "Our team (/staff)" });
         await ClickAsync("Merge pages");
@@ -79,7 +79,7 @@ public sealed class NewsroomUrlTests(BrowserFixture browser) : IClassFixture<Bro
         await page.GetByLabel("Search old URLs and targets").FillAsync("subscr");
         await page.Keyboard.PressAsync("Enter");
         await Expect(page.Locator(".urls-list li")).ToHaveCountAsync(1);
-        await page.GetByRole(AriaRole.Link, new() { Name = "/subscribe" }).ClickAsync();
+        await page.GetByRole(AriaRole.Link, new() { Name = "/subscribe" }).ClickAndWaitAsync();
         await CheckAsync(administrator, "redirect");
         await ClickAsync("Delete redirect");
         await ExpectNoticeAsync("The redirect is deleted.");
@@ -120,7 +120,7 @@ public sealed class NewsroomUrlTests(BrowserFixture browser) : IClassFixture<Bro
     }
 
     private Task ClickAsync(string button) =>
-        page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).ClickAsync();
+        page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).ClickAndWaitAsync();
 
     private Task ExpectNoticeAsync(string text) => Expect(page.Locator(".notice")).ToContainTextAsync(text);
 }

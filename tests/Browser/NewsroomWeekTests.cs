@@ -98,7 +98,7 @@ public sealed class NewsroomWeekTests(BrowserFixture browser) : IClassFixture<Br
             await fields.First.FillAsync("The wall");
             await fields.Last.FillAsync(index == 0 ? "Ada Berg" : "Jon Eick");
         }
-        await Page.Locator(".text-body > p").Last.ClickAsync();
+        await Page.Locator(".text-body > p").Last.ClickAndWaitAsync();
         await Text.TypeAsync("/docu{Enter}");
         var chooser = await Page.RunAndWaitForFileChooserAsync(() => PressAsync("Upload"));
         await chooser.SetFilesAsync(
@@ -125,7 +125,7 @@ public sealed class NewsroomWeekTests(BrowserFixture browser) : IClassFixture<Br
         await OpenActionsAsync();
         await CheckAsync("week-actions");
         await Page.ClickAsync("#versions");
-        await Page.GetByText("Compare").First.ClickAsync();
+        await Page.GetByText("Compare").First.ClickAndWaitAsync();
         await PressAsync("Restore this text");
         await Expect(Page.Locator(".text-body")).ToContainTextAsync(Report);
     }
@@ -149,11 +149,11 @@ public sealed class NewsroomWeekTests(BrowserFixture browser) : IClassFixture<Br
         await OpenActionsAsync();
         await Page.ClickAsync("#tab-details");
         await Page.FillAsync("[name=unpublishAt]", "2099-06-01T12:30");
-        await Page.GetByText("Search and sharing", new() { Exact = true }).ClickAsync();
+        await Page.GetByText("Search and sharing", new() { Exact = true }).ClickAndWaitAsync();
         await Page.FillAsync("[name=metaTitle]", "Lowmere harbour wall");
         await Page.CheckAsync("[name=noIndex]");
         await Page.ClickAsync("#share-picture [data-choose]");
-        await Page.Locator("[data-item]").First.ClickAsync();
+        await Page.Locator("[data-item]").First.ClickAndWaitAsync();
         await Page.Locator("#share-picture img").WaitForAsync();
         await CheckAsync("week-details");
         await PressAsync("Publish");
@@ -174,7 +174,9 @@ public sealed class NewsroomWeekTests(BrowserFixture browser) : IClassFixture<Br
         await Expect(Page.Locator("meta[name=robots]")).ToHaveAttributeAsync("content", new Regex("noindex"));
         await Expect(Page.Locator(".shots .credit")).ToContainTextAsync(["Ada Berg", "Jon Eick"]);
         await CheckAsync("week-article");
-        var download = await Page.RunAndWaitForDownloadAsync(() => Page.GetByText("Council report (PDF").ClickAsync());
+        var download = await Page.RunAndWaitForDownloadAsync(() =>
+            Page.GetByText("Council report (PDF").ClickAndWaitAsync()
+        );
         Assert.Equal("council-report.pdf", download.SuggestedFilename);
     }
 
@@ -228,7 +230,7 @@ public sealed class NewsroomWeekTests(BrowserFixture browser) : IClassFixture<Br
     {
         var newer = await new TestFront(browser.Site).PublishAsync(2);
         await Page.GotoAsync("/newsroom/fronts");
-        await Page.GetByRole(AriaRole.Link, new() { Name = "Home page" }).First.ClickAsync();
+        await Page.GetByRole(AriaRole.Link, new() { Name = "Home page" }).First.ClickAndWaitAsync();
         await Page.DragAndDropAsync($"#front-rows [data-article='{newer[1]}']", $"#front-rows [data-article='{id}']");
         await Expect(Page.Locator("#front-status")).ToContainTextAsync("is now in place 1");
         await CheckAsync("week-front");
@@ -263,5 +265,5 @@ public sealed class NewsroomWeekTests(BrowserFixture browser) : IClassFixture<Br
     }
 
     private Task PressAsync(string name) =>
-        Page.GetByRole(AriaRole.Button, new() { Name = name, Exact = true }).ClickAsync();
+        Page.GetByRole(AriaRole.Button, new() { Name = name, Exact = true }).ClickAndWaitAsync();
 }

@@ -41,7 +41,7 @@ public sealed class OpenDraft(NewsroomPage tab, string id) : IAsyncDisposable
 
     public async Task MoveToParagraphAsync(int index)
     {
-        await Page.Locator(".text-body p").Nth(index).ClickAsync();
+        await Page.Locator(".text-body p").Nth(index).ClickAndWaitAsync();
         await Page.Keyboard.PressAsync("End");
     }
 

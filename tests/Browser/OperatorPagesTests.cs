@@ -13,7 +13,6 @@ namespace Broadsheet.Tests.Browser;
 /// </summary>
 public sealed class OperatorPagesTests(BrowserFixture browser) : IClassFixture<BrowserFixture>, IAsyncLifetime
 {
-    private readonly List<string> violations = [];
     private LocalWebServer server = null!;
     private volatile bool broken;
 
@@ -30,31 +29,31 @@ public sealed class OperatorPagesTests(BrowserFixture browser) : IClassFixture<B
         var page = await browser.OpenAsync("/ops/sources");
         await CheckPageAsync(page, "sign-in");
         await page.GetByLabel("Key").FillAsync("not-the-key");
-        await page.GetByRole(AriaRole.Button, new() { Name = "Sign in" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Sign in" }).ClickAndWaitAsync();
         Assert.Contains("This key is not valid", await page.GetByRole(AriaRole.Alert).InnerTextAsync());
         await page.GetByLabel("Key").FillAsync(browser.Site.Key);
-        await page.GetByRole(AriaRole.Button, new() { Name = "Sign in" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Sign in" }).ClickAndWaitAsync();
         var cookie = (await page.Context.CookiesAsync()).Single(cookie => cookie.Name == "broadsheet-ops");
         Assert.Equal((true, SameSiteAttribute.Strict, "/ops"), (cookie.HttpOnly, cookie.SameSite, cookie.Path));
 
-        await page.GetByRole(AriaRole.Link, new() { Name = "Keys", Exact = true }).ClickAsync();
+        await page.GetByRole(AriaRole.Link, new() { Name = "Keys", Exact = true }).ClickAndWaitAsync();
         await page.GetByLabel("Name: who or what uses the key").FillAsync("the night desk");
         await page.GetByRole(AriaRole.Checkbox, new() { Name = "write" }).CheckAsync();
-        await page.GetByRole(AriaRole.Button, new() { Name = "Create a key" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Create a key" }).ClickAndWaitAsync();
         Assert.Equal(64, (await page.Locator("code").InnerTextAsync()).Length);
         Assert.Equal(2, await page.Locator(".sources li").CountAsync());
         await CheckPageAsync(page, "keys");
-        await page.GetByText("Remove …").ClickAsync();
-        await page.GetByRole(AriaRole.Button, new() { Name = "Remove this key" }).ClickAsync();
+        await page.GetByText("Remove …").ClickAndWaitAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Remove this key" }).ClickAndWaitAsync();
         Assert.Equal(1, await page.Locator(".sources li").CountAsync());
-        await page.GetByRole(AriaRole.Link, new() { Name = "Sources", Exact = true }).ClickAsync();
+        await page.GetByRole(AriaRole.Link, new() { Name = "Sources", Exact = true }).ClickAndWaitAsync();
 
         await page.GetByLabel("Site or feed URL").FillAsync(Address("/missing"));
-        await page.GetByRole(AriaRole.Button, new() { Name = "Find its feed" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Find its feed" }).ClickAndWaitAsync();
         Assert.Contains("404", await page.GetByRole(AriaRole.Alert).InnerTextAsync());
 
         await page.GetByLabel("Site or feed URL").FillAsync(Address("/"));
-        await page.GetByRole(AriaRole.Button, new() { Name = "Find its feed" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Find its feed" }).ClickAndWaitAsync();
         Assert.Equal("A feed was found", await page.Locator("h1").InnerTextAsync());
         Assert.Equal(
             ["Ferry runs again", "<script>alert('Market')</script> opens"],
@@ -62,7 +61,7 @@ public sealed class OperatorPagesTests(BrowserFixture browser) : IClassFixture<B
         );
         await CheckPageAsync(page, "found");
         await page.GetByLabel("Default section").FillAsync("News / Island");
-        await page.GetByRole(AriaRole.Button, new() { Name = "Add this source" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Add this source" }).ClickAndWaitAsync();
 
         Assert.Equal("The Island Paper", await page.Locator("h1").InnerTextAsync());
         Assert.Equal(2, await page.Locator("main ol li").CountAsync());
@@ -75,27 +74,27 @@ public sealed class OperatorPagesTests(BrowserFixture browser) : IClassFixture<B
         );
 
         broken = true;
-        await page.GetByRole(AriaRole.Button, new() { Name = "Poll now" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Poll now" }).ClickAndWaitAsync();
         Assert.Contains("500", await page.GetByRole(AriaRole.Alert).InnerTextAsync());
         Assert.Equal("Failing", await page.Locator(".badge").InnerTextAsync());
         await CheckPageAsync(page, "failing");
-        await page.GetByRole(AriaRole.Button, new() { Name = "Pause" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Pause" }).ClickAndWaitAsync();
         Assert.Equal("Paused", await page.Locator(".badge").InnerTextAsync());
         broken = false;
-        await page.GetByRole(AriaRole.Button, new() { Name = "Resume" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Resume" }).ClickAndWaitAsync();
         Assert.Equal("OK", await page.Locator(".badge").InnerTextAsync());
         Assert.Equal(0, await page.GetByRole(AriaRole.Alert).CountAsync());
 
         await page.GetByLabel("Poll every").FillAsync("0");
-        await page.GetByRole(AriaRole.Button, new() { Name = "Save" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Save" }).ClickAndWaitAsync();
         Assert.Contains("between 1 and 1440", await page.GetByRole(AriaRole.Alert).InnerTextAsync());
         await page.GetByLabel("Poll every").FillAsync("7");
         await page.GetByLabel("Section rules").FillAsync("/sport = Sport\nmarkets = Business / Markets");
-        await page.GetByRole(AriaRole.Button, new() { Name = "Save" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Save" }).ClickAndWaitAsync();
         Assert.Equal("7", await page.GetByLabel("Poll every").InputValueAsync());
         Assert.Contains("markets = Business / Markets", await page.GetByLabel("Section rules").InputValueAsync());
 
-        await page.GetByRole(AriaRole.Link, new() { Name = "All sources" }).ClickAsync();
+        await page.GetByRole(AriaRole.Link, new() { Name = "All sources" }).ClickAndWaitAsync();
         Assert.Equal(1, await page.Locator(".sources li").CountAsync());
         await page.Locator("input[type=file]")
             .SetInputFilesAsync(
@@ -108,7 +107,7 @@ public sealed class OperatorPagesTests(BrowserFixture browser) : IClassFixture<B
                     ),
                 }
             );
-        await page.GetByRole(AriaRole.Button, new() { Name = "Import sources" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Import sources" }).ClickAndWaitAsync();
         Assert.Contains("1 source added", await page.GetByRole(AriaRole.Status).InnerTextAsync());
         await browser.Site.ExpectAsync("what is wrong with it", async () =>
         {
@@ -116,9 +115,9 @@ public sealed class OperatorPagesTests(BrowserFixture browser) : IClassFixture<B
             return await page.Locator(".sources .failing").CountAsync() > 0;
         });
         await CheckPageAsync(page, "list");
-        await page.GetByRole(AriaRole.Link, new() { Name = "Gone", Exact = true }).ClickAsync();
-        await page.GetByText("Remove …").ClickAsync();
-        await page.GetByRole(AriaRole.Button, new() { Name = "Remove this source" }).ClickAsync();
+        await page.GetByRole(AriaRole.Link, new() { Name = "Gone", Exact = true }).ClickAndWaitAsync();
+        await page.GetByText("Remove …").ClickAndWaitAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Remove this source" }).ClickAndWaitAsync();
         Assert.Equal(1, await page.Locator(".sources li").CountAsync());
 
         // A form of another site changes nothing, with or without the cookie.
@@ -127,38 +126,20 @@ public sealed class OperatorPagesTests(BrowserFixture browser) : IClassFixture<B
             new() { Form = page.Context.APIRequest.CreateFormData().Set("address", Address("/")).Set("name", "Forged") }
         );
         Assert.Equal(403, forged.Status);
-        await page.GetByRole(AriaRole.Button, new() { Name = "Sign out" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Sign out" }).ClickAndWaitAsync();
         Assert.Equal("Sign in", await page.Locator("h1").InnerTextAsync());
-        Assert.Empty(violations);
     }
 
-    // Checks accessibility and overflow in the light design on a phone and in the dark design on a desktop, and saves
-    // screenshots. These pages have no script; the checker adds its own.
-    private async Task CheckPageAsync(IPage page, string name)
+    // Checks accessibility and overflow in the light design on a phone and in the dark design on a desktop.
+    // These pages have no script; the checker adds its own.
+    private static async Task CheckPageAsync(IPage page, string name)
     {
         Assert.Equal(0, await page.Locator("script").CountAsync());
         foreach (var (width, scheme) in new[] { (390, ColorScheme.Light), (1280, ColorScheme.Dark) })
         {
             await page.SetViewportSizeAsync(width, 900);
             await page.EmulateMediaAsync(new PageEmulateMediaOptions { ColorScheme = scheme });
-            await page.ScreenshotAsync(
-                new PageScreenshotOptions
-                {
-                    Path = Path.Combine(browser.ScreenshotFolder, $"ops-{name}-{width}-{scheme}.png"),
-                    FullPage = true,
-                }
-            );
-            violations.AddRange(
-                (await BrowserFixture.FindViolationsAsync(page)).Select(violation =>
-                    $"{name}, {width}, {scheme}: {violation}"
-                )
-            );
-            Assert.True(
-                await page.EvaluateAsync<int>(
-                    "document.documentElement.scrollWidth - document.documentElement.clientWidth"
-                ) <= 0,
-                $"{name} is wider than {width} px"
-            );
+            await page.AssertAccessibleAsync($"ops-{name}-{scheme}");
         }
     }
 

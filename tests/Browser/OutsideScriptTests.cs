@@ -69,7 +69,7 @@ public sealed class OutsideScriptTests() : WebServerTestBase("127.0.0.1")
             }
         )
             await page.Locator($"[name={name}]").FillAsync(value);
-        await page.Locator("form .primary").ClickAsync();
+        await page.Locator("form .primary").ClickAndWaitAsync();
         await Expect(page.GetByText("Secret scoop")).ToBeVisibleAsync();
         await page.GotoAsync(main + "/newsroom/settings");
         await page.GetByLabel("Analytics script")
@@ -77,7 +77,7 @@ public sealed class OutsideScriptTests() : WebServerTestBase("127.0.0.1")
                 $"<script>var source = '{GetAddress("/")}';</script>\n<script src='{GetAddress("/a.js")}' "
                     + $"data-desk='{desk}'></script>"
             );
-        await page.GetByRole(AriaRole.Button, new() { Name = "Save" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Save" }).ClickAndWaitAsync();
         await site.ExpectTextAsync("/", "<template");
         await page.GotoAsync(desk + "/newsroom/settings/preview");
         await page.GotoAsync(site.Mirror.ToString());
@@ -136,7 +136,7 @@ public sealed class OutsideScriptTests() : WebServerTestBase("127.0.0.1")
 
         foreach (var height in (string[])["431px", "702px"])
         {
-            await page.Locator("[data-frame]").First.ClickAsync();
+            await page.Locator("[data-frame]").First.ClickAndWaitAsync();
             await Expect(page.Locator("iframe").Last).ToHaveCSSAsync("height", height);
         }
     }

@@ -102,17 +102,7 @@ public sealed class PageDisplayTests(BrowserFixture browser) : IClassFixture<Bro
         {
             // The measurement needs a script. The pages themselves have none.
             var page = await browser.OpenAsync(path, width);
-            await page.ScreenshotAsync(
-                new PageScreenshotOptions
-                {
-                    Path = Path.Combine(browser.ScreenshotFolder, $"{name}-{width}.png"),
-                    FullPage = true,
-                }
-            );
-            var overflow = await page.EvaluateAsync<int>(
-                "document.documentElement.scrollWidth - document.documentElement.clientWidth"
-            );
-            Assert.True(overflow <= 0, $"{name} is {overflow} px wider than a screen of {width} px");
+            await page.AssertFitsAsync($"display-{name}");
             Assert.Equal(1, await page.Locator("h1").CountAsync());
             Assert.Equal(
                 name == "persian" ? "rtl" : "ltr",
@@ -176,10 +166,10 @@ public sealed class PageDisplayTests(BrowserFixture browser) : IClassFixture<Bro
             (await site.SearchAsync("q=Farrow"))["total"]!.GetValue<int>() == 1
         );
         var page = await browser.OpenAsync("/", 360, javaScript: false);
-        await page.Locator("header a[href='/search']").First.ClickAsync();
+        await page.Locator("header a[href='/search']").First.ClickAndWaitAsync();
         await page.Locator("main input[name=q]").FillAsync("lighthouses Farrow");
         await page.Locator("main input[name=q]").PressAsync("Enter");
-        await page.Locator($"main a[href$='{id}']").First.ClickAsync();
+        await page.Locator($"main a[href$='{id}']").First.ClickAndWaitAsync();
         Assert.Equal("Lighthouse keeper retires", (await page.Locator("h1").InnerTextAsync()).Trim());
     }
 }

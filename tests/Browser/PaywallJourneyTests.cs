@@ -27,12 +27,12 @@ public sealed class PaywallJourneyTests
 
         var page = await browser.OpenAsync("/", 1280);
         await CheckAsync("home");
-        await page.Locator(".card").GetByRole(AriaRole.Link, new() { Name = "Ferry" }).ClickAsync();
+        await page.Locator(".card").GetByRole(AriaRole.Link, new() { Name = "Ferry" }).ClickAndWaitAsync();
         await Expect(page.Locator(".paywall")).ToBeVisibleAsync();
         await Expect(page.Locator(".body")).Not.ToContainTextAsync(Rest);
         var article = page.Url;
         await CheckAsync("teaser");
-        await page.GetByRole(AriaRole.Link, new() { Name = "Become a member" }).ClickAsync();
+        await page.GetByRole(AriaRole.Link, new() { Name = "Become a member" }).ClickAndWaitAsync();
         await PressAsync(page, "a month");
         await page.GetByLabel("E-mail address").FillAsync(reader.Email);
         await PressAsync(page, "Sign in");
@@ -44,14 +44,14 @@ public sealed class PaywallJourneyTests
 
         await page.GotoAsync("/_account/me");
         await PressAsync(page, "Manage or cancel");
-        await page.GetByRole(AriaRole.Button, new() { Name = "Cancel", Exact = true }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Cancel", Exact = true }).ClickAndWaitAsync();
         await Expect(page.Locator("main")).ToContainTextAsync("Ends on");
         await CheckAsync("cancelled");
         await page.GotoAsync(article);
         await Expect(page.Locator(".body")).ToContainTextAsync(Rest);
 
         await page.GotoAsync("/_account/me");
-        await page.Locator("main summary", new() { HasText = "Delete your data" }).ClickAsync();
+        await page.Locator("main summary", new() { HasText = "Delete your data" }).ClickAndWaitAsync();
         await PressAsync(page, "Delete your data");
         await Expect(page.Locator(".outcome")).ToHaveTextAsync("Your data is deleted.");
         await page.GotoAsync(article);
@@ -65,15 +65,7 @@ public sealed class PaywallJourneyTests
             foreach (var width in new[] { 390, 1280 })
             {
                 await page.SetViewportSizeAsync(width, 800);
-                await page.ScreenshotAsync(
-                    new()
-                    {
-                        Path = Path.Combine(browser.ScreenshotFolder, $"paywall-{name}-{width}.png"),
-                        FullPage = true,
-                    }
-                );
-                Assert.Empty(await BrowserFixture.FindViolationsAsync(page));
-                Assert.InRange(await page.EvaluateAsync<int>("document.documentElement.scrollWidth"), 0, width);
+                await page.AssertAccessibleAsync($"paywall-{name}");
             }
         }
     }
@@ -86,13 +78,13 @@ public sealed class PaywallJourneyTests
         {
             await draft.MoveToParagraphAsync(paragraph);
             await draft.TypeAsync("\n/paywall");
-            await draft.Page.GetByRole(AriaRole.Option, new() { Name = "Paywall" }).ClickAsync();
+            await draft.Page.GetByRole(AriaRole.Option, new() { Name = "Paywall" }).ClickAndWaitAsync();
         }
         Assert.Matches(
             $"^<p>The ferry is back.</p>\\s*<hr id=\"paywall\">\\s*<p>{Rest}</p>$",
             await draft.ReadSavedBodyAsync()
         );
-        await draft.Page.Locator("#toggle-panel").ClickAsync();
+        await draft.Page.Locator("#toggle-panel").ClickAndWaitAsync();
         await Expect(draft.Page.GetByLabel("Members of any tier")).ToBeCheckedAsync();
         await draft.Page.GetByLabel("Supporter").CheckAsync();
         await draft.Page.GetByLabel("Members of any tier").UncheckAsync();
@@ -115,7 +107,7 @@ public sealed class PaywallJourneyTests
         await desk.Page.GetByLabel("Text").FillAsync("Fresh bread from six, beside the landing stage.");
         await desk.Page.GetByLabel("Link").FillAsync("https://bakery.invalid");
         await desk.Page.Locator("[name=picture]").EvaluateAsync("(field, id) => field.value = id", picture.Id);
-        await desk.Page.GetByText("Limit to sections").ClickAsync();
+        await desk.Page.GetByText("Limit to sections").ClickAndWaitAsync();
         await desk.CheckAsync("sponsor");
         await PressAsync(desk.Page, "Save");
         await Expect(desk.Page.GetByText("Running")).ToBeVisibleAsync();
@@ -126,6 +118,6 @@ public sealed class PaywallJourneyTests
     private static async Task PressAsync(IPage page, params string[] names)
     {
         foreach (var name in names)
-            await page.GetByRole(AriaRole.Button, new() { Name = name }).ClickAsync();
+            await page.GetByRole(AriaRole.Button, new() { Name = name }).ClickAndWaitAsync();
     }
 }

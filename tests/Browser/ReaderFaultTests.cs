@@ -144,13 +144,13 @@ public sealed class ReaderFaultTests(BrowserFixture browser) : IClassFixture<Bro
         var shown = page.Locator("figure:target");
         var counter = shown.Locator(".turn span");
         // The lead picture is the first of them.
-        await page.Locator(".leading > a").ClickAsync();
+        await page.Locator(".leading > a").ClickAndWaitAsync();
         await Assertions.Expect(counter).ToHaveTextAsync("1 / 6");
         await page.Keyboard.PressAsync("ArrowRight");
         await Assertions.Expect(counter).ToHaveTextAsync("2 / 6");
         var box = await shown.BoundingBoxAsync();
         Assert.Equal((0, 0, 1280, 900), ((int)box!.X, (int)box.Y, (int)box.Width, (int)box.Height));
-        Assert.Empty(await BrowserFixture.FindViolationsAsync(page));
+        Assert.Empty(await page.FindViolationsAsync());
         await page.Keyboard.PressAsync("ArrowLeft");
         await Assertions.Expect(counter).ToHaveTextAsync("1 / 6");
         await page.Keyboard.PressAsync("Escape");
@@ -172,10 +172,10 @@ public sealed class ReaderFaultTests(BrowserFixture browser) : IClassFixture<Bro
             },
             390
         );
-        await page.Locator("sup a[href]").ClickAsync();
+        await page.Locator("sup a[href]").ClickAndWaitAsync();
         await Assertions.Expect(page.Locator(".body li")).ToBeInViewportAsync();
         Assert.NotEqual("rgba(0, 0, 0, 0)", Assert.Single(await GetStylesAsync(page, ".body li", "backgroundColor")));
-        await page.Locator(".body li a[href]").ClickAsync();
+        await page.Locator(".body li a[href]").ClickAndWaitAsync();
         await Assertions.Expect(page.Locator("sup")).ToBeInViewportAsync();
         Assert.NotEqual("rgba(0, 0, 0, 0)", Assert.Single(await GetStylesAsync(page, ".body sup", "backgroundColor")));
         await page.Context.CloseAsync();
@@ -254,14 +254,14 @@ public sealed class ReaderFaultTests(BrowserFixture browser) : IClassFixture<Bro
         await SetContentAsync(page, CreateContext(), Sample, script: true);
         var body = page.Locator(".story > .body");
         var before = await body.EvaluateAsync<string>("element => getComputedStyle(element).fontSize");
-        await page.Locator("[data-size]").ClickAsync();
+        await page.Locator("[data-size]").ClickAndWaitAsync();
         Assert.NotEqual(before, await body.EvaluateAsync<string>("element => getComputedStyle(element).fontSize"));
         // The next article has the same size.
         await SetContentAsync(page, CreateContext(), Sample, script: true);
         await Assertions.Expect(body).Not.ToHaveCSSAsync("font-size", before);
 
         var listen = page.Locator("[data-listen]");
-        await listen.ClickAsync();
+        await listen.ClickAndWaitAsync();
         await Assertions.Expect(listen).ToHaveAttributeAsync("aria-pressed", "true");
         Assert.Equal(
             [Sample.Headline, Sample.Standfirst!, "Words."],

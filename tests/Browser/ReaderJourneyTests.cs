@@ -56,17 +56,17 @@ public sealed class ReaderJourneyTests(BrowserFixture browser) : IClassFixture<B
             await page.EvaluateAsync<string>("getComputedStyle(document.body).direction")
         );
 
-        await page.Locator(".sections > ul a", new() { HasTextString = told.Section }).ClickAsync();
-        await page.Locator("main h3 a", new() { HasTextString = told.Headline }).ClickAsync();
+        await page.Locator(".sections > ul a", new() { HasTextString = told.Section }).ClickAndWaitAsync();
+        await page.Locator("main h3 a", new() { HasTextString = told.Headline }).ClickAndWaitAsync();
         await OnTheStoryAsync();
-        await page.Locator("footer .pills a", new() { HasTextString = told.Topic }).ClickAsync();
-        await page.Locator("main h3 a", new() { HasTextString = told.Headline }).ClickAsync();
-        await page.Locator("a[rel=author]", new() { HasTextString = told.Author }).ClickAsync();
+        await page.Locator("footer .pills a", new() { HasTextString = told.Topic }).ClickAndWaitAsync();
+        await page.Locator("main h3 a", new() { HasTextString = told.Headline }).ClickAndWaitAsync();
+        await page.Locator("a[rel=author]", new() { HasTextString = told.Author }).ClickAndWaitAsync();
         Assert.Equal(told.Author, (await page.Locator("h1").InnerTextAsync()).Trim());
 
         // Desktops have the search form on every page, phones a link to it.
         if (width < 500)
-            await page.Locator("header a.find").ClickAsync();
+            await page.Locator("header a.find").ClickAndWaitAsync();
         var form = page.Locator(width < 500 ? "main form" : "header form").First;
         await form.Locator("input[name=q]").FillAsync(told.Word);
         await form.Locator("input[name=q]").PressAsync("Enter");
@@ -74,20 +74,20 @@ public sealed class ReaderJourneyTests(BrowserFixture browser) : IClassFixture<B
         await page.Locator("select[name=section]").SelectOptionAsync(new SelectOptionValue { Index = 1 });
         await page.Locator("input[name=from]").FillAsync("2026-05-01");
         await page.Locator("select[name=sort]").SelectOptionAsync("newest");
-        await page.Locator(".filters button").ClickAsync();
+        await page.Locator(".filters button").ClickAndWaitAsync();
         // WaitForURLAsync can miss that the page has loaded, and then waits until its time limit
         // (microsoft/playwright-dotnet#3364).
         await Assertions.Expect(page).ToHaveURLAsync(new Regex("from=2026-05-01"));
-        await page.Locator("main h3 a", new() { HasTextString = told.Headline }).ClickAsync();
+        await page.Locator("main h3 a", new() { HasTextString = told.Headline }).ClickAndWaitAsync();
         await OnTheStoryAsync();
 
-        await page.Locator("details.share summary").ClickAsync();
+        await page.Locator("details.share summary").ClickAndWaitAsync();
         Assert.Contains(
             Uri.EscapeDataString(site.Address.ToString().TrimEnd('/') + path),
             await page.Locator("details.share a[href^='https://t.me/']").GetAttributeAsync("href")
         );
         // The story also exists in the other language, so the link to the other edition leads there.
-        await page.Locator($"header .editions a[hreflang={told.Other}]").ClickAsync();
+        await page.Locator($"header .editions a[hreflang={told.Other}]").ClickAndWaitAsync();
         Assert.Equal(InLanguage[told.Other].Headline, (await page.Locator("h1").InnerTextAsync()).Trim());
         await page.Context.CloseAsync();
 
@@ -125,7 +125,7 @@ public sealed class ReaderJourneyTests(BrowserFixture browser) : IClassFixture<B
             (await site.GetTextAsync("/fa")).Contains(id, StringComparison.Ordinal)
         );
         await plain.ReloadAsync();
-        await plain.Locator($"main a[href$='{id}']").First.ClickAsync();
+        await plain.Locator($"main a[href$='{id}']").First.ClickAndWaitAsync();
         Assert.Equal(Headline, (await plain.Locator("h1").InnerTextAsync()).Trim());
         await page.Context.CloseAsync();
         await plain.Context.CloseAsync();

@@ -28,13 +28,13 @@ public sealed class ReaderScriptTests(BrowserFixture browser) : IClassFixture<Br
             "fixed",
             await home.Locator(".live").EvaluateAsync<string>("element => getComputedStyle(element).position")
         );
-        await notice.ClickAsync();
+        await notice.ClickAndWaitAsync();
         Assert.Equal(headline, (await home.Locator("h1").InnerTextAsync()).Trim());
         Assert.EndsWith(breaking.Path, home.Url);
 
         await site.PostArticleAsync(CreateArticle("Quiet morning at the harbour", 1, "Words, and more."));
         await Assertions.Expect(story.Locator(".live p").First).ToContainTextAsync("Updated:");
-        await story.Locator(".live button").First.ClickAsync();
+        await story.Locator(".live button").First.ClickAndWaitAsync();
         await Assertions.Expect(story.Locator(".live p")).ToHaveCountAsync(0);
         await CloseAsync(home, story);
     }
@@ -61,7 +61,7 @@ public sealed class ReaderScriptTests(BrowserFixture browser) : IClassFixture<Br
 
         await page.GotoAsync(other.Path);
         await Assertions.Expect(page.Locator("h1")).ToHaveTextAsync("You are offline");
-        await page.Locator("[data-list] a", new() { HasText = "Kept for the train" }).ClickAsync();
+        await page.Locator("[data-list] a", new() { HasText = "Kept for the train" }).ClickAndWaitAsync();
         await Assertions.Expect(page.Locator("h1")).ToHaveTextAsync("Kept for the train");
 
         await page.Context.SetOfflineAsync(false);
@@ -103,7 +103,7 @@ public sealed class ReaderScriptTests(BrowserFixture browser) : IClassFixture<Br
         var page = await browser.OpenAsync(article.Path, 360);
         await page.WaitForFunctionAsync("() => navigator.serviceWorker.ready.then(() => true)");
         var save = page.Locator("[data-save]");
-        await save.ClickAsync();
+        await save.ClickAndWaitAsync();
         await Assertions.Expect(save).ToHaveAttributeAsync("aria-pressed", "true");
         await browser.Site.ExpectAsync("the list to be saved with it", () =>
             page.EvaluateAsync<bool>("async () => !!(await caches.match('/saved'))")
@@ -115,11 +115,11 @@ public sealed class ReaderScriptTests(BrowserFixture browser) : IClassFixture<Br
         await page.EvaluateAsync("() => caches.delete('pages-1')");
         await page.Context.SetOfflineAsync(true);
         await page.GotoAsync("/saved");
-        await page.Locator("[data-list] a", new() { HasText = "Saved for the island" }).ClickAsync();
+        await page.Locator("[data-list] a", new() { HasText = "Saved for the island" }).ClickAndWaitAsync();
         await Assertions.Expect(page.Locator("h1")).ToHaveTextAsync("Saved for the island");
         await page.Context.SetOfflineAsync(false);
 
-        await page.Locator("[data-save]").ClickAsync();
+        await page.Locator("[data-save]").ClickAndWaitAsync();
         await Assertions.Expect(page.Locator("[data-save]")).ToHaveAttributeAsync("aria-pressed", "false");
         await page.GotoAsync("/saved");
         await Assertions.Expect(page.Locator("h1")).ToHaveTextAsync("Saved articles");
@@ -156,12 +156,12 @@ public sealed class ReaderScriptTests(BrowserFixture browser) : IClassFixture<Br
         );
         await page.GotoAsync(path, new() { WaitUntil = WaitUntilState.NetworkIdle });
         Assert.Empty(foreign);
-        Assert.Empty(await BrowserFixture.FindViolationsAsync(page));
-        await page.GetByText("Load from YouTube").ClickAsync();
+        Assert.Empty(await page.FindViolationsAsync());
+        await page.GetByText("Load from YouTube").ClickAndWaitAsync();
         await Assertions
             .Expect(page.FrameLocator("iframe[title=YouTube]").Locator("p"))
             .ToHaveTextAsync("Their player.");
-        await page.GetByText("Load from X").ClickAsync();
+        await page.GetByText("Load from X").ClickAndWaitAsync();
         await Assertions.Expect(page.FrameLocator("iframe[title=X]").Locator("p")).ToHaveTextAsync("Their player.");
         Assert.Equal(
             [
@@ -207,19 +207,19 @@ public sealed class ReaderScriptTests(BrowserFixture browser) : IClassFixture<Br
         await page.GotoAsync(site.Mirror + article.Path[1..]);
         var main = site.Address.ToString().TrimEnd('/') + article.Path;
         Assert.Equal(main, await page.Locator("link[rel=canonical]").GetAttributeAsync("href"));
-        await page.Locator("details.share summary").ClickAsync();
-        await page.Locator("[data-share-sheet]").ClickAsync();
+        await page.Locator("details.share summary").ClickAndWaitAsync();
+        await page.Locator("[data-share-sheet]").ClickAndWaitAsync();
         Assert.Equal(main, (await page.EvaluateAsync<JsonElement>("shared")).GetProperty("url").GetString());
         // In the reader's zone, and how long ago.
         Assert.Contains("ago", await page.Locator("article.story time[data-exact]").First.InnerTextAsync());
         await CloseAsync(page);
 
         var plain = await browser.OpenAsync(article.Path, 360, javaScript: false);
-        await plain.Locator($".mirrors a[href^='{site.Mirror}']").ClickAsync();
+        await plain.Locator($".mirrors a[href^='{site.Mirror}']").ClickAndWaitAsync();
         Assert.StartsWith(site.Mirror.ToString(), plain.Url);
         Assert.Equal("Shared by its main address", (await plain.Locator("h1").InnerTextAsync()).Trim());
         Assert.Contains("UTC", await plain.Locator("article.story time").First.InnerTextAsync());
-        await plain.Locator("details.share summary").ClickAsync();
+        await plain.Locator("details.share summary").ClickAndWaitAsync();
         Assert.True(await plain.Locator("details.share a[href^='mailto:']").IsVisibleAsync());
         Assert.False(await plain.Locator("[data-share-sheet]").IsVisibleAsync());
         await CloseAsync(plain);
@@ -248,7 +248,7 @@ public sealed class ReaderScriptTests(BrowserFixture browser) : IClassFixture<Br
         await Assertions.Expect(bar).ToContainTextAsync("New stories: 2");
         await Assertions.Expect(bar).ToHaveCountAsync(1);
         Assert.InRange((await bar.BoundingBoxAsync())!.Height, 1, 48);
-        await bar.GetByText("Show").ClickAsync();
+        await bar.GetByText("Show").ClickAndWaitAsync();
         await Assertions.Expect(home.Locator("main")).ToContainTextAsync("Second of two new stories");
         await Assertions.Expect(bar).ToHaveCountAsync(0);
         await CloseAsync(home);

@@ -133,29 +133,27 @@ public sealed class ReviewPagesTests(BrowserFixture browser) : IClassFixture<Bro
 
     private Task<string> ReadAsync() => page.Locator("main").InnerTextAsync();
 
-    private Task OpenAsync(string link) => page.GetByRole(AriaRole.Link, new() { Name = link }).ClickAsync();
+    private Task OpenAsync(string link) => page.GetByRole(AriaRole.Link, new() { Name = link }).ClickAndWaitAsync();
 
-    private Task PressAsync(string button) => page.GetByRole(AriaRole.Button, new() { Name = button }).ClickAsync();
+    private Task PressAsync(string button) =>
+        page.GetByRole(AriaRole.Button, new() { Name = button }).ClickAndWaitAsync();
 
     private async Task SignInAsync()
     {
         page = await browser.OpenAsync("/ops/review");
         await page.GetByLabel("Key").FillAsync(browser.Site.Key);
         await PressAsync("Sign in");
-        await page.GetByRole(AriaRole.Link, new() { Name = "Review", Exact = true }).ClickAsync();
+        await page.GetByRole(AriaRole.Link, new() { Name = "Review", Exact = true }).ClickAndWaitAsync();
     }
 
-    // Checks accessibility and overflow on a phone and, in the dark design, on a desktop, and saves screenshots.
+    // Checks accessibility and overflow on a phone and, in the dark design, on a desktop.
     private async Task CheckPageAsync(string name)
     {
         foreach (var (width, scheme) in new[] { (390, ColorScheme.Light), (1280, ColorScheme.Dark) })
         {
             await page.SetViewportSizeAsync(width, 900);
             await page.EmulateMediaAsync(new() { ColorScheme = scheme });
-            var path = Path.Combine(browser.ScreenshotFolder, $"ops-review-{name}-{width}-{scheme}.png");
-            await page.ScreenshotAsync(new() { Path = path, FullPage = true });
-            Assert.Empty(await BrowserFixture.FindViolationsAsync(page));
-            Assert.InRange(await page.EvaluateAsync<int>("document.documentElement.scrollWidth"), 0, width);
+            await page.AssertAccessibleAsync($"ops-review-{name}-{scheme}");
         }
     }
 }

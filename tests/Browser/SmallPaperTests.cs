@@ -109,18 +109,15 @@ public sealed class SmallPaperTests(BrowserFixture browser) : IClassFixture<Brow
         return (await ApiCall.SendAsync(site, "POST /api/media", file))["id"]!;
     }
 
-    private async Task CheckRowsAsync(IPage page, string rows, string name)
+    private static async Task CheckRowsAsync(IPage page, string rows, string name)
     {
         foreach (var width in (int[])[1280, 390])
         {
             await page.SetViewportSizeAsync(width, 900);
-            await page.ScreenshotAsync(
-                new() { Path = Path.Combine(browser.ScreenshotFolder, $"{name}-{width}.png"), FullPage = true }
-            );
+            await page.AssertAccessibleAsync(name);
             var gaps = await page.Locator(rows).EvaluateAllAsync<double[]>(MeasureRows);
             Assert.NotEmpty(gaps);
             Assert.All(gaps, gap => Assert.InRange(gap, -2, 2));
-            Assert.Empty(await BrowserFixture.FindViolationsAsync(page));
         }
     }
 }

@@ -41,9 +41,9 @@ public sealed class TextEditorTests(BrowserFixture browser) : IClassFixture<Brow
         ];
         foreach (var (selector, texts) in expected)
             Assert.Equal(texts, await page.Locator(".story > .body").Locator(selector).AllTextContentsAsync());
-        await page.Locator(".body sup a").Last.ClickAsync();
+        await page.Locator(".body sup a").Last.ClickAndWaitAsync();
         await Expect(page.Locator("li:has(> :target)")).ToContainTextAsync("Second");
-        await page.Locator("li:has(> :target) a[href]").ClickAsync();
+        await page.Locator("li:has(> :target) a[href]").ClickAndWaitAsync();
         await Expect(page.Locator("sup > :target")).ToHaveTextAsync("2");
 
         // The stored notes are footnotes again, so a new one takes its place among them.
@@ -69,7 +69,7 @@ public sealed class TextEditorTests(BrowserFixture browser) : IClassFixture<Brow
         {
             await editor.MoveAfterAsync(words);
             await editor.TypeAsync("{Shift+Home}{Alt+F10}{ArrowLeft}{Enter}");
-            await editor.Page.GetByRole(AriaRole.Option, new() { Name = choice }).ClickAsync();
+            await editor.Page.GetByRole(AriaRole.Option, new() { Name = choice }).ClickAndWaitAsync();
             await editor.TypeAsync(keys);
         }
 
@@ -148,7 +148,7 @@ public sealed class TextEditorTests(BrowserFixture browser) : IClassFixture<Brow
             body = "<p>One</p>" + Table,
         };
         await using var editor = await TextEditorPage.OpenAsync(browser, article);
-        await editor.Page.Locator(".text-headline").ClickAsync();
+        await editor.Page.Locator(".text-headline").ClickAndWaitAsync();
         await editor.TypeAsync("{Control+a}New{Control+Shift+End}{Delete}{Delete}");
         await editor.MoveAfterAsync("One");
         await editor.TypeAsync("{Control+a}{Backspace}{Backspace}");

@@ -31,8 +31,8 @@ public sealed class TextPictureTests(BrowserFixture browser) : IClassFixture<Bro
         await editor.ChoosePicturesAsync("gal{Enter}", "light-1.webp", "light-2.webp");
         await editor.TypeAsync("A <light>{Enter}Two lights");
 
-        await editor.Page.Locator("#open-publish").ClickAsync();
-        await editor.Page.Locator("[data-target='picture:1']").ClickAsync();
+        await editor.Page.Locator("#open-publish").ClickAndWaitAsync();
+        await editor.Page.Locator("[data-target='picture:1']").ClickAndWaitAsync();
         await editor.TypeAsync("{Tab}{Space}");
         await editor.Tab.CheckAsync("text-pictures");
 

@@ -5,8 +5,10 @@ namespace Broadsheet.Tests.Browser.Manual;
 /// <summary>Takes the screenshots that <c>docs/screenshots</c> copies into the manual.</summary>
 internal static class ManualScreenshots
 {
-    public static async Task SaveForManualAsync(this BrowserFixture browser, IPage page, string name)
+    public static async Task SaveForManualAsync(this IPage page, string name)
     {
+        if (!Screenshots.AreRequested)
+            return;
         foreach (var frame in page.Frames)
             await frame.WaitForFunctionAsync(
                 """
@@ -14,6 +16,6 @@ internal static class ManualScreenshots
                   image.complete || !image.checkVisibility() || image.getBoundingClientRect().top > innerHeight)
                 """
             );
-        await page.ScreenshotAsync(new() { Path = Path.Combine(browser.ScreenshotFolder, "manual", name + ".png") });
+        await page.ScreenshotAsync(new() { Path = Path.Combine(Screenshots.Folder, "manual", name + ".png") });
     }
 }

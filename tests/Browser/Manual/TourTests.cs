@@ -30,7 +30,7 @@ public sealed class TourTests
         await EditTogetherAsync(tab.Page, ferry);
         await tab.Page.GotoAsync("/newsroom");
         await Expect(tab.Page.Locator("main")).ToContainTextAsync("forty bicycles");
-        await browser.SaveForManualAsync(tab.Page, "desk");
+        await tab.Page.SaveForManualAsync("desk");
         await ReviewAsync(tab.Page);
     }
 
@@ -39,13 +39,13 @@ public sealed class TourTests
         var reader = new NewsroomClient(browser.Site.Address);
         await using var tab = await NewsroomPage.OpenAsync(browser, reader, path, width, dark: isDark);
         await Expect(tab.Page.Locator("body")).ToContainTextAsync(text);
-        await browser.SaveForManualAsync(tab.Page, name);
+        await tab.Page.SaveForManualAsync(name);
     }
 
     private async Task EditTogetherAsync(IPage page, JsonNode article)
     {
         await page.GotoAsync($"/newsroom/articles/{article["id"]}/edit");
-        await page.Locator(".text-headline").ClickAsync();
+        await page.Locator(".text-headline").ClickAndWaitAsync();
         await page.Keyboard.PressAsync("ArrowDown");
         await page.Keyboard.PressAsync("End");
         for (var word = 0; word < 2; word++)
@@ -66,7 +66,7 @@ public sealed class TourTests
                 }
             );
         await Expect(page.Locator(".text-body .editor-cursor[data-name='Lena Abernathy']")).ToHaveCountAsync(1);
-        await browser.SaveForManualAsync(page, "editor");
+        await page.SaveForManualAsync("editor");
     }
 
     private async Task ReviewAsync(IPage page)
@@ -91,6 +91,6 @@ public sealed class TourTests
         await page.GotoAsync("/newsroom/inbox");
         await Expect(page.Locator("#item")).ToContainTextAsync("Hold until Friday");
         await Expect(page.GetByRole(AriaRole.Button, new() { Name = "Publish" }).First).ToBeEnabledAsync();
-        await browser.SaveForManualAsync(page, "inbox");
+        await page.SaveForManualAsync("inbox");
     }
 }

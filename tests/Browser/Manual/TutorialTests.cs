@@ -34,7 +34,7 @@ public sealed class TutorialTests
         await page.GotoAsync("/");
         await Expect(page.Locator(".masthead .name")).ToHaveTextAsync("The Lowmere Bell");
         await Expect(page.Locator("main h3").First).ToHaveTextAsync("Old bridge closes for repairs");
-        await browser.SaveForManualAsync(page, "tutorial-home");
+        await page.SaveForManualAsync("tutorial-home");
         Assert.DoesNotContain("**", unread);
     }
 
@@ -45,7 +45,7 @@ public sealed class TutorialTests
         await FindField("Password").FillAsync(NewsroomClient.Password);
         await ChooseAsync("Create account");
         await Expect(page.GetByText("Set up your publication")).ToBeVisibleAsync();
-        await browser.SaveForManualAsync(page, "tutorial-desk");
+        await page.SaveForManualAsync("tutorial-desk");
     }
 
     private async Task NameSiteAsync()
@@ -54,7 +54,7 @@ public sealed class TutorialTests
         await FindField("Name").FillAsync(ReadText("The Lowmere Bell"));
         await Expect(page.FrameLocator("#preview-stage iframe:first-child").Locator(".masthead .name"))
             .ToHaveTextAsync("The Lowmere Bell");
-        await browser.SaveForManualAsync(page, "tutorial-settings");
+        await page.SaveForManualAsync("tutorial-settings");
         await ChooseAsync("Save and publish");
         await Expect(page.GetByText("The settings were saved.")).ToBeVisibleAsync();
     }
@@ -70,8 +70,8 @@ public sealed class TutorialTests
         await chooser.SetFilesAsync(Path.Combine(TestEnvironment.Root, ReadText("deploy/samples/pictures/tides.webp")));
         await page.Locator(".text-photo input").First.FillAsync(ReadText("A tide gauge in calm water"));
         await OpenDraft.WaitUntilSavedAsync(page);
-        await page.Locator(".text-headline").ClickAsync();
-        await browser.SaveForManualAsync(page, "tutorial-editor");
+        await page.Locator(".text-headline").ClickAndWaitAsync();
+        await page.SaveForManualAsync("tutorial-editor");
         await ChooseAsync("Publish");
         await Expect(page.Locator(".checklist")).ToContainTextAsync("Otherwise it goes to News.");
         await ChooseAsync("Publish now");
@@ -81,7 +81,7 @@ public sealed class TutorialTests
     private async Task CorrectAsync()
     {
         await ChooseAsync("Keep editing");
-        await page.Locator(".text-body p").First.ClickAsync();
+        await page.Locator(".text-body p").First.ClickAndWaitAsync();
         await page.Keyboard.PressAsync("End");
         foreach (var _ in ReadText("Saturday") + ".")
             await page.Keyboard.PressAsync("Backspace");
@@ -90,7 +90,7 @@ public sealed class TutorialTests
         await Expect(page.Locator(".publish-diff ins")).ToContainTextAsync("Sunday");
         await ChooseAsync("Add a note for readers");
         await FindField("Text of the note").FillAsync(ReadText("We first gave the wrong day."));
-        await browser.SaveForManualAsync(page, "correction");
+        await page.SaveForManualAsync("correction");
         await ChooseAsync("Publish changes");
         await Expect(page.Locator(".receipts .done")).ToHaveCountAsync(3);
         await page.GotoAsync((await Find("View on the site").GetAttributeAsync("href"))!);
@@ -107,16 +107,16 @@ public sealed class TutorialTests
         await page.Locator("main [type=search]").FillAsync(ReadText("bridge"));
         await page.Keyboard.PressAsync("Enter");
         await Expect(page.Locator("#front-status")).ToContainTextAsync("Articles found");
-        await page.GetByRole(AriaRole.Button, new() { Name = $"{ReadLabel("Add")} “Old bridge" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = $"{ReadLabel("Add")} “Old bridge" }).ClickAndWaitAsync();
         await Expect(page.Locator("#front-status")).ToContainTextAsync("is now in place 1");
         await Expect(page.Locator(".fronts-row:not(.is-placed):visible")).ToHaveCountAsync(0);
-        await browser.SaveForManualAsync(page, "tutorial-front");
+        await page.SaveForManualAsync("tutorial-front");
         await ChooseAsync("Launch now");
         await Expect(page.Locator("#front-status")).ToContainTextAsync("The front is launched");
         await browser.Site.SettleAsync();
     }
 
-    private Task ChooseAsync(string label) => Find(label).ClickAsync();
+    private Task ChooseAsync(string label) => Find(label).ClickAndWaitAsync();
 
     private ILocator Find(string label) =>
         page.GetByText(ReadLabel(label), new() { Exact = true }).Filter(new() { Visible = true }).First;
