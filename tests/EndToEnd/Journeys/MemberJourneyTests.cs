@@ -1,0 +1,191 @@
+using Broadsheet.Tests.EndToEnd.Members;
+using Broadsheet.Tests.EndToEnd.Newsletters;
+using Broadsheet.Tests.EndToEnd.Paywalls;
+using Broadsheet.Tests.EndToEnd.Shapes;
+using MimeKit;
+using Xunit;
+
+namespace Broadsheet.Tests.EndToEnd.Journeys;
+
+/// <summary>One story and one reader on a <see cref="CompleteSite"/>. A feature that crosses services adds a step.</summary>
+[Trait("level", "all")]
+public sealed class MemberJourneyTests : IAsyncDisposable
+{
+    private const string Account = "/_account/me";
+    private const string Headline = "Council sells the ferry";
+    private const string Secret = "The buyer is Quillfeather.";
+    private const string CorrectedSecret = "The buyer is Marrowgate.";
+    private const string Note = "We had named the wrong buyer.";
+
+    private readonly CompleteSite site = new();
+    private readonly TestMember reader;
+    private TestNewsletter letter = null!;
+    private string draftUrl = "";
+    private string articleId = "";
+    private string path = "";
+
+    public MemberJourneyTests() => reader = new(site, site.Relay);
+
+    [Fact]
+    public async Task A_reader_pays_gets_a_correction_outlasts_an_outage_cancels_and_is_erased()
+    {
+        await OpenSiteAsync();
+        await SubscribeAsync();
+        await PublishAsync();
+        await SignInAndPayAsync();
+        await CorrectAsync();
+        await ReadWithoutAudienceAsync();
+        await CancelAsync();
+        await EraseAsync();
+
+        // Neither the second Audience nor the restart has sent the story or its correction again.
+        Assert.Equal([Headline, $"Correction: {Headline}"], ListStoryMails().Select(mail => mail.Subject));
+        Assert.Equal("[]", await site.Operator.GetStringAsync("/api/failed"));
+    }
+
+    /// <inheritdoc />
+    public async ValueTask DisposeAsync()
+    {
+        reader.Dispose();
+        letter?.Dispose();
+        await site.DisposeAsync();
+    }
+
+    private static object CreateArticle(string secret) =>
+        new
+        {
+            headline = Headline,
+            section = "News",
+            language = "en",
+            restrictedTo = new[] { "paid" },
+            body = $"<p>{PaidStory.Teaser}</p><hr id=\"paywall\"><p>{secret}</p>",
+        };
+
+    private static void AssertTeaser(string page)
+    {
+        Assert.Contains(PaidStory.Teaser, page);
+        Assert.DoesNotContain(Secret, page);
+        Assert.DoesNotContain(CorrectedSecret, page);
+    }
+
+    private async Task OpenSiteAsync()
+    {
+        await site.InitializeAsync();
+        await MemberSite.AddOffersAsync(site);
+        letter = await TestNewsletter.CreateAsync(site);
+    }
+
+    private async Task SubscribeAsync()
+    {
+        await reader.Browser.SendFormAsync("/_account", ("email", reader.Email), ("newsletter", letter.Id));
+        var invitation = await Poll.ForAsync("the invitation", () =>
+            Task.FromResult(site.Relay.ListTo(reader.Email).SingleOrDefault())
+        );
+        var (_, page) = await reader.Browser.SendFormAsync(TestNewsletter.FindLink(invitation, "confirm"));
+        Assert.Contains("Your choices are saved", page);
+    }
+
+    private async Task PublishAsync()
+    {
+        var draft = await letter.Desk.PostJsonAsync("/newsroom/api/drafts", new { article = CreateArticle(Secret) });
+        draftUrl = $"/newsroom/api/drafts/{draft["id"]}";
+        var report = await letter.Desk.PostJsonAsync($"{draftUrl}/publish", new { newsletter = letter.Id });
+        articleId = (string)report["articleId"]!;
+        path = await site.WaitForPathAsync(articleId);
+
+        AssertTeaser(await site.GetTextAsync(path));
+        AssertTeaser((await WaitForMailAsync(Headline)).TextBody!);
+        await site.ExpectAsync("the story in search", async () =>
+            (await site.GetTextAsync("/search?q=council")).Contains(path)
+        );
+        Assert.DoesNotContain(Secret, await site.GetTextAsync("/search?q=council"));
+    }
+
+    private async Task SignInAndPayAsync()
+    {
+        await reader.SignInAsync();
+        AssertTeaser(await reader.Browser.GetPageAsync(path));
+
+        var checkout = await reader.CheckOutAsync(query: $"?article={articleId}");
+        using var back = await reader.Browser.Http.GetAsync(await reader.Browser.SubmitAsync(checkout));
+        await site.Stripe.DeliverAsync();
+
+        Assert.Equal($"/articles/{articleId}", back.Headers.Location!.OriginalString);
+        Assert.Single(site.Stripe.List("subscription", "status", "active"));
+        Assert.Contains(Secret, await reader.Browser.GetPageAsync(path));
+        AssertTeaser(await site.GetTextAsync(path));
+    }
+
+    private async Task CorrectAsync()
+    {
+        await letter.Desk.SendJsonAsync(HttpMethod.Put, $"{draftUrl}/article", CreateArticle(CorrectedSecret));
+        await letter.Desk.PostJsonAsync($"{draftUrl}/publish", new { note = new { kind = "Correction", text = Note } });
+        await site.ExpectAsync("the corrected text", async () =>
+            (await reader.Browser.GetPageAsync(path)).Contains(CorrectedSecret)
+        );
+        await site.ExpectAsync("the note beside the teaser", async () =>
+            (await site.GetTextAsync(path)).Contains(Note)
+        );
+        AssertTeaser(await site.GetTextAsync(path));
+
+        await letter.Desk.SubmitAsync($"/newsroom/articles/{articleId}/send-correction");
+        Assert.Contains(Note, (await WaitForMailAsync($"Correction: {Headline}")).TextBody);
+    }
+
+    private async Task ReadWithoutAudienceAsync()
+    {
+        var audiences = site.GetRunning("audience");
+        await Task.WhenAll(audiences.Select(process => process.StopAsync()));
+
+        // A visit to the account page also makes the gateway ask Audience again at the next article.
+        using var account = await reader.Browser.Http.GetAsync(Account);
+        Assert.Equal(503, (int)account.StatusCode);
+        Assert.Contains(CorrectedSecret, await reader.Browser.GetPageAsync(path));
+        AssertTeaser(await site.GetTextAsync(path));
+
+        // Each process, running alone, knows the session and the subscription.
+        await site.ResumeAsync(audiences[0]);
+        Assert.Contains("Renews on", await reader.Browser.GetPageAsync(Account));
+        await audiences[0].StopAsync();
+        await site.ResumeAsync(audiences[1]);
+        Assert.Contains("Renews on", await reader.Browser.GetPageAsync(Account));
+        await site.ResumeAsync(audiences[0]);
+    }
+
+    private async Task CancelAsync()
+    {
+        var portal = await reader.Browser.SubmitAsync($"{Account}/portal");
+        using var back = await reader.Browser.Http.GetAsync(await reader.Browser.SubmitAsync(portal));
+        await site.Stripe.DeliverAsync();
+
+        Assert.Contains("Ends on", await reader.Browser.GetPageAsync(Account));
+        Assert.Contains(CorrectedSecret, await reader.Browser.GetPageAsync(path));
+    }
+
+    private async Task EraseAsync()
+    {
+        Assert.NotEmpty(await site.FindCollectionsAsync(reader.Email));
+        using var copiedSession = new NewsroomClient(site.Address);
+        copiedSession.Http.DefaultRequestHeaders.Add("Cookie", $"reader={reader.Session}");
+        Assert.Contains(CorrectedSecret, await copiedSession.GetPageAsync(path));
+
+        var (_, page) = await reader.Browser.SendFormAsync($"{Account}/erase");
+        await site.Stripe.DeliverAsync();
+
+        Assert.Contains("Your data is deleted.", page);
+        Assert.Single(site.Stripe.List("subscription", "status", "canceled"));
+        Assert.Empty(await site.FindCollectionsAsync(reader.Email));
+        AssertTeaser(await reader.Browser.GetPageAsync(path));
+        await site.ExpectAsync("the end of the session", async () =>
+            !(await copiedSession.GetPageAsync(path)).Contains(CorrectedSecret)
+        );
+    }
+
+    private IEnumerable<MimeMessage> ListStoryMails() =>
+        site.Relay.ListTo(reader.Email).Where(mail => mail.Subject!.Contains(Headline));
+
+    private Task<MimeMessage> WaitForMailAsync(string subject) =>
+        Poll.ForAsync($"the mail '{subject}'", () =>
+            Task.FromResult(ListStoryMails().FirstOrDefault(mail => mail.Subject == subject))
+        );
+}
