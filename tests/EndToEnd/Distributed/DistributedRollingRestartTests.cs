@@ -8,8 +8,11 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 [Trait("duration", "long")]
 [Trait("level", "all")]
 public sealed class DistributedRollingRestartTests(ITestOutputHelper output)
-    : RollingRestartTests(output, pagesPerSecond: 500, articlesPerSecond: 20)
+    : RollingRestartTests(output, pagesPerSecond: 50 * Cores, articlesPerSecond: Cores)
 {
+    // The site, its servers and the load share the machine, and a starting process takes a core of its own.
+    private static readonly int Cores = Math.Min(Environment.ProcessorCount, 20);
+
     /// <inheritdoc />
     protected override async Task<TestSite> StartSiteAsync()
     {

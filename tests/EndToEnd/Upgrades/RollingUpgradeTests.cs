@@ -4,6 +4,7 @@ using System.Globalization;
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.RegularExpressions;
+using Broadsheet.Tests.EndToEnd.Mail;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Microsoft.AspNetCore.Http;
 using Xunit;
@@ -31,6 +32,8 @@ public sealed partial class RollingUpgradeTests(ITestOutputHelper output) : WebS
         .. ReadersSide,
         .. WritersSide,
         .. WritersSide,
+        "audience",
+        "audience",
         "newsroom",
     ];
 
@@ -59,13 +62,17 @@ public sealed partial class RollingUpgradeTests(ITestOutputHelper output) : WebS
     {
         var release = Environment.GetEnvironmentVariable("BROADSHEET_TEST_RELEASE");
         Assert.SkipWhen(string.IsNullOrEmpty(release), "No BROADSHEET_TEST_RELEASE: see tests/release/setup --help.");
+        using var relay = new ScriptedRelay();
         await using var site = new SiteWithOwnServers
         {
             IsBalanced = true,
             NewsroomProcesses = 1,
+            AudienceProcesses = 2,
+            Settings = { ["ConnectionStrings__Smtp"] = relay.Connection },
             Release = Path.GetFullPath(release),
         };
         await site.InitializeAsync();
+        using var audience = await UpgradeAudience.CreateAsync(site, relay);
         await Task.WhenAll(ReadersSide.Concat(WritersSide).Select(program => site.ScaleAsync(program, 2)));
         using (var added = await site.Operator.PostAsJsonAsync("/api/webhooks", new { address = GetAddress("/hook") }))
             Assert.Equal(HttpStatusCode.Created, added.StatusCode);
@@ -97,9 +104,8 @@ public sealed partial class RollingUpgradeTests(ITestOutputHelper output) : WebS
         {
             site.Release = Path.GetFullPath(release);
             await ReplaceAsync(rollback);
-            // The release sends nothing to this one, so it does not grow.
             var unused = await BrokerQueues.ListUnusedAsync(site);
-            Assert.Equal(["record-act"], unused.Where(queue => !queue.Expires).Select(queue => queue.Name));
+            Assert.DoesNotContain(unused, queue => !queue.Expires);
         }
 
         await load.FinishAsync();
@@ -107,6 +113,7 @@ public sealed partial class RollingUpgradeTests(ITestOutputHelper output) : WebS
         Assert.True(load.ArticleFailures.Count == 0, string.Join('\n', load.ArticleFailures));
         await load.AssertNothingLostOrDoubledAsync();
         await desk.CheckAllAsync();
+        await audience.CheckAsync();
         foreach (var id in load.ArticleIds.Concat(desk.PublicIds))
             await Poll.UntilAsync($"{id} at the webhook", () =>
                 Task.FromResult(webhookMessages.Any(message => message.Contains(id, StringComparison.Ordinal)))
@@ -123,8 +130,9 @@ public sealed partial class RollingUpgradeTests(ITestOutputHelper output) : WebS
                 var started = Stopwatch.GetTimestamp();
                 var old = site.GetRunning(program).First();
                 await site.StartInstanceAsync(program);
-                await Task.WhenAll(old.StopAsync(), desk.WriteAsync());
+                await Task.WhenAll(old.StopAsync(), desk.WriteAsync(), audience.SendIssueAsync());
                 await desk.CheckAsync();
+                await audience.CheckAsync();
                 output.WriteLine($"{program} in {Stopwatch.GetElapsedTime(started).TotalSeconds:0} s; {load.Summary}");
             }
         }
