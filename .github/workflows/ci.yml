@@ -36,7 +36,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [format, unit, stores, endtoend, browser]
+        part: [format, unit, stores, endtoend, browser, packages]
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     # The tests take Chromium and Prometheus from Debian. They start servers in namespaces and mount a tmpfs.
@@ -44,7 +44,7 @@ jobs:
       image: node:22-bookworm
       options: --init --cap-add SYS_ADMIN --security-opt apparmor=unconfined --shm-size 1g --ulimit nofile=64000
     env:
-      IS_LONG: ${{ github.event_name == 'schedule' && matrix.part == 'endtoend' }}
+      IS_LONG: ${{ github.event_name == 'schedule' && contains('stores endtoend packages', matrix.part) }}
     steps:
       - uses: actions/checkout@v6
         with:

@@ -1,5 +1,5 @@
-# shellcheck shell=bash
-# Part of tests/run: the formatter, the linters and the check of the logs. Each counts as one test.
+# shellcheck shell=bash disable=SC2154 # tests/run sets the options.
+# Part of tests/run: the formatter, the linters, and the checks of logs and packages. Each counts as one test.
 
 # run_check REMEDY COMMAND …
 run_check() {
@@ -11,13 +11,18 @@ run_check() {
   fi
 }
 
+# skip_check REASON
+skip_check() {
+  skip_reasons+=("$1")
+  skipped=$((skipped + 1))
+}
+
 # run_lint KIND PROGRAM ADVICE: runs a check of tests/lint if its program is there.
 run_lint() {
   if has "$2"; then
     run_check "tests/run --only format" tests/lint "$1"
   else
-    skip_reasons+=("$3")
-    skipped=$((skipped + 1))
+    skip_check "$3"
   fi
 }
 
@@ -43,4 +48,28 @@ run_checks() {
     run_lint workflows actionlint "No actionlint on PATH: install it, or micromamba."
   ! has node || eslint=tests/client/node_modules/.bin/eslint
   run_lint javascript "$eslint" "No ESLint: install Node.js 20.19 or later, with npm."
+}
+
+# Building the packages compiles the product twice more, so only --long does that.
+check_packages() {
+  local platform=linux-x64 folder=tests/out/packages again='tests/run --only packages --long' kind
+  [ "$(uname -m)" != aarch64 ] || platform=linux-arm64
+  announce packages
+  if ! has jq || ! has dpkg-deb || [ ! -e .git ]; then
+    skip_check "The packages need a git checkout on Debian or Ubuntu, with jq."
+    return
+  fi
+  if [ "$long" = 0 ]; then
+    run_check "tests/run --only packages" deploy/packaging/build --check --platforms $platform
+    return
+  fi
+  run_check "$again" deploy/packaging/build $folder --platforms $platform
+  [ -f $folder/SHA256SUMS ] || return 0
+  for kind in tool archive git deb; do
+    if [ $kind = deb ] && ! timeout 30 docker info >/dev/null 2>&1; then
+      skip_check "No Docker engine, in which the .deb is installed."
+    else
+      run_check "$again" tests/packages/run $folder --only $kind
+    fi
+  done
 }

@@ -2,7 +2,7 @@
 # Part of tests/run: builds and runs the test programs, shows their progress, and reports.
 
 declare -A projects=([unit]=Unit [stores]=Stores [endtoend]=EndToEnd [browser]=Browser)
-declare -A running=() lines_shown=()
+declare -A running=() started=() lines_shown=()
 finished=() failures=() skip_reasons=()
 passed=0 failed=0 skipped=0
 chosen_level=$level suffix=''
@@ -20,9 +20,9 @@ build_tests() {
   elif [ "$level" = quick ]; then
     target=tests/Quick.slnf
   fi
-  # Analysers take most of the time between an edit and its test.
-  if [ -n "$filter" ] && ! is_ci; then analysers=false; fi
-  announce "building $target (three minutes the first time)"
+  # Analysers take much of a build's time. CI has them from its first build, so that it compiles each project once.
+  if [[ -n $filter || $level = quick ]] && ! is_ci; then analysers=false; fi
+  announce "building $target (two or three minutes the first time)"
   dotnet build "$target" -c "$configuration" -v quiet -p:RunAnalyzers=$analysers
 }
 
@@ -52,8 +52,8 @@ set_program() {
 choose_parts_with_matches() {
   local part matching=() needs_all=0
   for part in "${parts[@]}"; do
-    [ "$part" = format ] || set_program "$part"
-    if [ "$part" = format ]; then
+    [ -z "${projects[$part]:-}" ] || set_program "$part"
+    if [ -z "${projects[$part]:-}" ]; then
       needs_all=1
     elif [ "$("${program[@]}" -list methods/json)" = '[]' ]; then
       continue
@@ -78,9 +78,9 @@ start_program() {
     unit) program+=(-trait- measures=time) ;;
     timing) program+=(-trait measures=time) ;;
     endtoend)
-      if [ -n "${BROADSHEET_TEST_SITE:-}" ]; then program+=(-trait shape=running); else program+=(-trait- shape=running); fi
-      [ "$long" = 1 ] || [ -n "$filter${BROADSHEET_TEST_SITE:-}" ] || program+=(-trait- duration=long) ;;
+      if [ -n "${BROADSHEET_TEST_SITE:-}" ]; then program+=(-trait shape=running); else program+=(-trait- shape=running); fi ;;
   esac
+  [ "$long" = 1 ] || [ -n "$filter${BROADSHEET_TEST_SITE:-}" ] || program+=(-trait- duration=long)
   # Every test of timing and of the browser is beyond the quick level. Two -trait options would mean either.
   if [ "$level" = quick ]; then
     program+=(-trait- level=all -trait- duration=long)
@@ -96,6 +96,7 @@ start_program() {
   BROADSHEET_TEST_LONG=1 DOTNET_TC_CallCountThreshold=$calls DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0 \
     setsid "${program[@]}" -reporter verbose -xml "tests/out/$1$suffix.xml" >"tests/out/$1$suffix.txt" 2>&1 &
   running[$1]=$!
+  started[$1]=$SECONDS
 }
 
 # describe_progress NAME: prints something like "unit 1200 (1 failed)".
@@ -115,8 +116,8 @@ show_new_failures() {
   lines_shown[$1]=$lines
 }
 
-# Real processes have deadlines of seconds, and timing has limits of its own. A neighbour makes both miss.
-needs_whole_machine() { [ "$1" = timing ] || { [ "$1" = endtoend ] && [ "$level" != quick ]; }; }
+# Real processes have deadlines of seconds, which a neighbour makes them miss.
+needs_whole_machine() { [ "$1" = endtoend ] && [ "$level" != quick ]; }
 
 # can_start NAME: otherwise two programs run at a time, because tests often wait for a disk, a server or a page.
 can_start() {
@@ -127,7 +128,7 @@ can_start() {
 # The longest programs start first.
 run_programs() {
   local name waiting=() shown=$SECONDS progress
-  for name in endtoend unit browser stores; do ! wants "$name" || waiting+=("$name"); done
+  for name in endtoend browser unit stores; do ! wants "$name" || waiting+=("$name"); done
   if wants unit && [ "$level" != quick ]; then waiting+=(timing); fi
   [ ${#waiting[@]} = 0 ] || announce "running ${waiting[*]}"
   while [ $((${#waiting[@]} + ${#running[@]})) -gt 0 ]; do
@@ -140,6 +141,7 @@ run_programs() {
       ! kill -0 "${running[$name]}" 2>/dev/null || continue
       unset "running[$name]"
       finished+=("$name")
+      note_phase "$name tests" "${started[$name]}"
       show_new_failures "$name"
       announce "finished: $(describe_progress "$name")"
     done
@@ -187,9 +189,9 @@ count_program() {
 }
 
 report() {
-  local name count reason expected='Cannot mount a tmpfs|BROADSHEET_TEST_(HOST|NAMESPACE)'
+  local name count reason expected='Cannot mount a tmpfs|No Docker engine|BROADSHEET_TEST_(HOST|NAMESPACE)'
   for name in "${finished[@]}"; do count_program "$name"; done
-  # CI allows only the skips that this script cannot prevent: a privilege, the network of a running site, the corpora.
+  # CI allows only the skips that this script cannot prevent: a privilege, Docker, a running site, the corpora.
   [ -n "${BROADSHEET_CORPORA:-}" ] || expected+='|BROADSHEET_CORPORA'
   if [ ${#skip_reasons[@]} -gt 0 ]; then
     echo "== skipped (tests/out/*.txt names the tests)"
@@ -206,6 +208,7 @@ report() {
     [ "$chosen_level" = all ] || failures+=("       Only the tests of --$chosen_level were searched.")
     failed=1
   fi
+  report_cost
   announce "done"
   [ ${#failures[@]} = 0 ] || printf '%s\n' "${failures[@]}"
   echo "$passed passed, $failed failed, $skipped skipped"

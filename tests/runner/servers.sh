@@ -19,6 +19,7 @@ install_debian_packages() {
     packages+=(chromium-headless-shell fonts-dejavu-core fonts-noto-core)
   fi
   if wants format && ! has shellcheck; then packages+=(shellcheck); fi
+  if wants packages && ! has jq; then packages+=(jq); fi
   [ ${#packages[@]} -gt 0 ] || return 0
   echo "Installing ${packages[*]}"
   [ $EUID = 0 ] || sudo=(sudo -n)
