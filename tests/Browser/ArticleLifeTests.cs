@@ -259,7 +259,7 @@ public sealed class ArticleLifeTests(BrowserFixture browser) : IClassFixture<Bro
     private async Task FocusAsync(ILocator control, string key)
     {
         await control.WaitForAsync();
-        await page.WaitForLoadStateAsync();
+        await page.WaitUntilLoadedAsync();
         var element = await control.ElementHandleAsync();
         for (
             var presses = 0;

@@ -154,7 +154,7 @@ public sealed class EditorSafetyTests(BrowserFixture browser) : IClassFixture<Br
         var original = page.Url;
         await page.ClickAsync("#tab-actions");
         await PressAsync("Duplicate");
-        await page.WaitForURLAsync(url => url != original);
+        await Expect(page).Not.ToHaveURLAsync(original);
         await Expect(page.Locator(".text-body")).ToHaveTextAsync(Words);
     }
 

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Microsoft.Playwright;
 using Xunit;
@@ -28,7 +27,7 @@ public sealed class NewsroomDeskTests(BrowserFixture browser) : IClassFixture<Br
         await PressAsync(page, "a Tab Tab Tab Enter");
         await Expect(page.GetByRole(AriaRole.Region, new() { Name = "Moved to the bin: 2 of 2" })).ToBeFocusedAsync();
         Assert.Equal(ids[2..], await tab.Person.ListDeskAsync("view=mine"));
-        await page.WaitForLoadStateAsync();
+        await page.WaitUntilLoadedAsync();
         await tab.CheckAsync("desk-report");
 
         await PressAsync(page, "j x Escape");
@@ -37,7 +36,7 @@ public sealed class NewsroomDeskTests(BrowserFixture browser) : IClassFixture<Br
         await PressAsync(page, "j");
         await Expect(page.GetByLabel("Single-key shortcuts")).ToBeFocusedAsync();
         await PressAsync(page, "Space j j Shift+Tab Enter");
-        await page.WaitForURLAsync("**/newsroom/drafts/" + ids[3]);
+        await page.WaitUntilLoadedAsync($"/newsroom/drafts/{ids[3]}$");
     }
 
     [Fact]
@@ -56,7 +55,7 @@ public sealed class NewsroomDeskTests(BrowserFixture browser) : IClassFixture<Br
         await Expect(page.Locator(".palette input")).ToHaveAttributeAsync("aria-activedescendant", "palette-1");
         await tab.CheckAsync("palette");
         await PressAsync(page, "Enter");
-        await page.WaitForURLAsync("**/newsroom/articles/" + story.Id);
+        await page.WaitUntilLoadedAsync($"/newsroom/articles/{story.Id}$");
 
         await page.Locator("#open-palette").PressAsync("Enter");
         await Expect(options.First).ToBeVisibleAsync();
@@ -66,9 +65,9 @@ public sealed class NewsroomDeskTests(BrowserFixture browser) : IClassFixture<Br
 
         // Enter comes before the results of the last letters.
         await PressAsync(page, "Control+k m i n e Enter");
-        await page.WaitForURLAsync(new Regex("view=mine$"));
+        await page.WaitUntilLoadedAsync("view=mine$");
         await PressAsync(page, "Control+k Enter");
-        await page.WaitForURLAsync("**/newsroom/drafts/*");
+        await page.WaitUntilLoadedAsync("/newsroom/drafts/[^/]*$");
     }
 
     [Fact]
@@ -82,11 +81,11 @@ public sealed class NewsroomDeskTests(BrowserFixture browser) : IClassFixture<Br
         await Button(page, "Menu").TapAsync();
         await tab.CheckAsync("menu");
         await page.GetByRole(AriaRole.Link, new() { Name = "Published", Exact = true }).TapAsync();
-        await page.WaitForURLAsync(new Regex("view=published$"));
+        await page.WaitUntilLoadedAsync("view=published$");
         await page.GetByText("Filters").TapAsync();
         await page.GetByLabel("Author").FillAsync(word);
         await Button(page, "Apply").TapAsync();
-        await page.WaitForURLAsync(new Regex("author=" + word));
+        await page.WaitUntilLoadedAsync("author=" + word);
         await page.GetByLabel("Select: Bridge " + word).TapAsync();
         await tab.CheckAsync("desk");
         await Button(page, "Unpublish…").TapAsync();

@@ -52,7 +52,7 @@ public sealed class NewsroomInboxTests(BrowserFixture browser) : IClassFixture<B
 
         await page.GotoAsync("/newsroom/inbox");
         await PressAsync(page, "Harbour closes", "e");
-        await page.WaitForURLAsync("**/newsroom/drafts/*");
+        await page.WaitUntilLoadedAsync("/newsroom/drafts/[^/]*$");
         Assert.Contains("Harbour closes", await page.ContentAsync());
         Assert.Equal("review", (await edited.SendAsync("GET"))["state"]);
         var audit = await browser.Site.Operator.GetStringAsync("/api/audit");

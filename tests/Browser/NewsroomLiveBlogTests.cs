@@ -21,7 +21,7 @@ public sealed class NewsroomLiveBlogTests(BrowserFixture browser) : IClassFixtur
         await using var editor = await OpenAsync();
         await page.GotoAsync("/newsroom/live");
         await TapAsync("New live blog");
-        await page.WaitForURLAsync("**/newsroom/drafts/*");
+        await page.WaitUntilLoadedAsync("/newsroom/drafts/[^/]*$");
         Assert.Equal("Live", (await blog.SendAsync($"GET /api/drafts/{page.Url.Split('/')[^1]}"))["article.kind"]);
         await page.GotoAsync("/newsroom/live");
         await editor.CheckAsync("live-list");

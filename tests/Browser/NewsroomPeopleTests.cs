@@ -231,7 +231,7 @@ public sealed class NewsroomPeopleTests(NewsroomPeopleTests.Fixture fixture)
         await tab.Page.FillAsync("[name=name]", name);
         await tab.Page.FillAsync("[name=password]", NewsroomClient.Password);
         await tab.Page.Keyboard.PressAsync("Enter");
-        await tab.Page.WaitForURLAsync("**/newsroom");
+        await tab.Page.WaitUntilLoadedAsync("/newsroom$");
         return tab;
     }
 

@@ -51,7 +51,7 @@ internal static class PageChecks
     /// </remarks>
     public static async Task<string[]> FindViolationsAsync(this IPage page, string[]? rules = null)
     {
-        await page.WaitForLoadStateAsync();
+        await page.WaitUntilLoadedAsync();
         Assert.All(page.MainFrame.ChildFrames, frame => Assert.StartsWith("preview", frame.Name));
         if (!await page.EvaluateAsync<bool>("() => 'axe' in window"))
             await page.EvaluateAsync(Axe);
@@ -60,7 +60,7 @@ internal static class PageChecks
 
     private static async Task AssertNoFaultsAsync(IPage page, string name, string[] violations)
     {
-        await page.WaitForLoadStateAsync();
+        await page.WaitUntilLoadedAsync();
         var faults = violations.ToList();
         var width = await page.EvaluateAsync<int>("() => document.documentElement.scrollWidth");
         if (width > page.ViewportSize!.Width)

@@ -75,8 +75,6 @@ public sealed class ReaderJourneyTests(BrowserFixture browser) : IClassFixture<B
         await page.Locator("input[name=from]").FillAsync("2026-05-01");
         await page.Locator("select[name=sort]").SelectOptionAsync("newest");
         await page.Locator(".filters button").ClickAndWaitAsync();
-        // WaitForURLAsync can miss that the page has loaded, and then waits until its time limit
-        // (microsoft/playwright-dotnet#3364).
         await Assertions.Expect(page).ToHaveURLAsync(new Regex("from=2026-05-01"));
         await page.Locator("main h3 a", new() { HasTextString = told.Headline }).ClickAndWaitAsync();
         await OnTheStoryAsync();

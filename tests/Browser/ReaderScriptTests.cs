@@ -171,16 +171,20 @@ public sealed class ReaderScriptTests(BrowserFixture browser) : IClassFixture<Br
             foreign
         );
         // The page's policy allows no other frames.
-        await page.EvaluateAsync(
+        var violated = page.EvaluateAsync<string>(
             """
-            () => {
+            () => new Promise(resolve => {
+              document.addEventListener('securitypolicyviolation', event => resolve(event.effectiveDirective));
               const frame = document.createElement('iframe');
               frame.src = 'https://other.example/';
               document.body.append(frame);
-            }
+            })
             """
         );
-        await page.WaitForLoadStateAsync(LoadState.NetworkIdle);
+        Assert.Equal(
+            "frame-src",
+            await violated.WaitAsync(TestSite.DefaultTimeout, TestContext.Current.CancellationToken)
+        );
         Assert.Equal(2, foreign.Count);
         await CloseAsync(page);
 

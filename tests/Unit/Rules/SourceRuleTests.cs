@@ -55,6 +55,18 @@ public sealed class SourceRuleTests
         );
     }
 
+    [Theory]
+    [InlineData("WaitForLoadStateAsync")]
+    [InlineData("WaitForURLAsync")]
+    public void Browser_tests_use_no_wait_that_can_miss_its_event(string method) =>
+        AssertNone(
+            "Use WaitUntilLoadedAsync or ClickAndWaitAsync; PageActions says why.",
+            from file in SourceFile.All
+            where file.Path != "tests/Browser/PageActions.cs"
+            where file.Lines.Any(line => line.Contains($".{method}(", StringComparison.Ordinal))
+            select $"{file.Path} calls {method}"
+        );
+
     private static void AssertNone(string advice, IEnumerable<string> violations)
     {
         var found = violations.ToList();
