@@ -107,9 +107,9 @@ public abstract class EditedReleaseTests(TestSite site)
     [Fact]
     public async Task A_proposal_is_read_with_its_difference_and_taken_at_a_time()
     {
-        await story.SendWireAsync();
-        await story.SendAsync("PATCH", new { topics = "harbour" });
-        await story.SendWireAsync(new { headline = "Second " + story.Marker });
+        Assert.Equal(202, (await story.SendWireAsync()).Status);
+        Assert.Equal(200, (await story.SendAsync("PATCH", new { topics = "harbour" })).Status);
+        Assert.Equal(202, (await story.SendWireAsync(new { headline = "Second " + story.Marker })).Status);
         var path = "/proposals/" + (await story.SendAsync("GET /proposals"))["0.id"];
         var proposal = await story.SendAsync("GET " + path);
         Assert.Equal(

@@ -42,7 +42,7 @@ public sealed class ReadingBudget
     public static Result<T> Run<T>(TimeSpan limit, Func<Result<T>> read, Func<TimeSpan>? clock = null)
         where T : class
     {
-        var budget = new ReadingBudget(limit, clock ?? ThreadTime);
+        var budget = new ReadingBudget(limit, clock ?? ReadingClock.GetTime);
         current = budget;
         try
         {

@@ -1,3 +1,4 @@
+using System.Reflection.Emit;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
@@ -61,6 +62,37 @@ public sealed class ReadingBudgetTests
                 )
                 .Ok
         );
+
+    [Fact]
+    public void Compiling_the_reader_does_not_use_up_the_budget()
+    {
+        var limit = TimeSpan.FromMilliseconds(100);
+        var uncompiled = new Stack<DynamicMethod>(Enumerable.Range(0, 2_000).Select(_ => CreateLongMethod()));
+
+        var result = ReadingBudget.Run<string>(limit, () =>
+        {
+            var start = ReadingBudget.ThreadTime();
+            while (ReadingBudget.ThreadTime() - start <= limit)
+                uncompiled.Pop().CreateDelegate<Func<int, int>>()(1);
+            return "read";
+        });
+
+        Assert.Equal("read", result.Value);
+
+        static DynamicMethod CreateLongMethod()
+        {
+            var method = new DynamicMethod("Square", typeof(int), [typeof(int)]);
+            var code = method.GetILGenerator();
+            code.Emit(OpCodes.Ldarg_0);
+            for (var step = 0; step < 500; step++)
+            {
+                code.Emit(OpCodes.Dup);
+                code.Emit(OpCodes.Mul);
+            }
+            code.Emit(OpCodes.Ret);
+            return method;
+        }
+    }
 
     [Fact]
     public void A_regular_expression_that_times_out_counts_as_over_budget() =>

@@ -32,7 +32,7 @@ internal sealed class ReadingQueue
 
     /// <summary>Creates a queue that reads half as many documents at the same time as there are processors.</summary>
     public ReadingQueue(TimeProvider time)
-        : this(time, Math.Max(1, Environment.ProcessorCount / 2), ReadingBudget.ThreadTime) { }
+        : this(time, Math.Max(1, Environment.ProcessorCount / 2), ReadingClock.GetTime) { }
 
     /// <summary>Creates a queue.</summary>
     /// <param name="time">The time.</param>
