@@ -13,6 +13,7 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
     nameof(Concurrent_strangers_get_five_guesses_and_cannot_lock_out_a_known_browser),
     nameof(An_invitation_works_once_among_concurrent_requests_and_survives_a_bad_form),
     nameof(The_audit_log_has_sign_ins_and_changes_by_person_and_action_in_pages),
+    nameof(The_first_link_creates_one_administrator_and_one_always_remains),
     nameof(The_tool_invites_and_lists)
 )]
 public sealed class DistributedPeopleTests : PeopleTests, IClassFixture<DistributedPeopleTests.Fixture>

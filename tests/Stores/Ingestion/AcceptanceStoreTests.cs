@@ -73,6 +73,18 @@ public abstract class AcceptanceStoreTests
     }
 
     [Fact]
+    public async Task Removing_an_acceptance_leaves_the_others_of_its_article()
+    {
+        var removed = Acceptance();
+        var kept = Acceptance(second: 1);
+        await Store.AddAsync([removed, kept], none);
+
+        await Store.RemoveAsync(removed.Id, none);
+
+        Assert.Equal(kept.Id, Assert.Single(await Store.ListWaitingAsync(Guid.Empty, 10, none)).Id);
+    }
+
+    [Fact]
     public async Task Accepted_articles_wait_in_order_until_they_are_stored()
     {
         Assert.True(await Store.IsEmptyAsync(none));

@@ -263,6 +263,26 @@ public abstract class ArticleStoreTests
         Assert.Null(await ClaimAsync("d", 15, null, "one", "two", "three"));
     }
 
+    [Theory]
+    [InlineData(true, "a")]
+    [InlineData(false, null)]
+    public async Task Deleting_a_history_frees_only_its_own_claims_unless_they_are_kept(
+        bool keepsClaims,
+        string? holder
+    )
+    {
+        await ClaimAsync("a", "one");
+        await ClaimAsync("b", "two");
+
+        await Store.DeleteHistoryAsync("a", keepsClaims, none);
+
+        Assert.Equal(holder, (await ClaimAsync("c", "one"))?.Holder);
+        Assert.Equal("b", (await ClaimAsync("c", "two"))?.Holder);
+
+        Task<CopyClaim?> ClaimAsync(string id, string key) =>
+            Store.CopyIndex.ClaimKeysAsync([key], id, Noon, Noon, null, none);
+    }
+
     [Fact]
     public async Task Only_one_of_many_concurrent_claims_succeeds()
     {
