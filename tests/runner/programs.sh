@@ -22,7 +22,7 @@ build_tests() {
   fi
   # Analysers take much of a build's time. CI has them from its first build, so that it compiles each project once.
   if [[ -n $filter || $level = quick ]] && ! is_ci; then analysers=false; fi
-  announce "building $target (two or three minutes the first time)"
+  announce "building $target (a few minutes the first time)"
   dotnet build "$target" -c "$configuration" -v quiet -p:RunAnalyzers=$analysers
 }
 
@@ -78,7 +78,11 @@ start_program() {
     unit) program+=(-trait- measures=time) ;;
     timing) program+=(-trait measures=time) ;;
     endtoend)
-      if [ -n "${BROADSHEET_TEST_SITE:-}" ]; then program+=(-trait shape=running); else program+=(-trait- shape=running); fi ;;
+      if [ -n "${BROADSHEET_TEST_SITE:-}" ]; then
+        program+=(-trait shape=running)
+      else
+        program+=(-trait- shape=running)
+      fi ;;
   esac
   [ "$long" = 1 ] || [ -n "$filter${BROADSHEET_TEST_SITE:-}" ] || program+=(-trait- duration=long)
   # Every test of timing and of the browser is beyond the quick level. Two -trait options would mean either.

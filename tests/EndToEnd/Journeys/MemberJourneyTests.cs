@@ -7,7 +7,9 @@ using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Journeys;
 
-/// <summary>One story and one reader on a <see cref="CompleteSite"/>. A feature that crosses services adds a step.</summary>
+/// <summary>
+/// One story and one reader on a <see cref="CompleteSite"/>. A feature that crosses services adds a step.
+/// </summary>
 [Trait("level", "all")]
 public sealed class MemberJourneyTests : IAsyncDisposable
 {
