@@ -21,7 +21,7 @@ build_tests() {
     target=tests/Quick.slnf
   fi
   # Analysers take much of a build's time. CI has them from its first build, so that it compiles each project once.
-  if [[ -n $filter || $level = quick ]] && ! is_ci; then analysers=false; fi
+  if [[ $level = quick || (-n $filter && -z $given_level) ]] && ! is_ci; then analysers=false; fi
   announce "building $target (a few minutes the first time)"
   dotnet build "$target" -c "$configuration" -v quiet -p:RunAnalyzers=$analysers
 }
