@@ -9,6 +9,7 @@ using Broadsheet.Ingestion.Intake;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Sources;
 using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Sources;
@@ -22,6 +23,15 @@ public sealed class PollWorkerTests : HttpMessageHandler, IHttpClientFactory
     private const int MaxPolls = 16;
     private const int MaxPollsPerHost = 2;
     private const int Rounds = 3;
+
+    private static readonly FeedSource SlowSource = new()
+    {
+        Id = "slow",
+        Name = "Slow",
+        Address = "http://slow-0.example/",
+        Host = "slow-0.example",
+        State = new SourceState { NextPoll = DateTimeOffset.UnixEpoch },
+    };
 
     private readonly string folder = Directory.CreateTempSubdirectory("broadsheet").FullName;
     private readonly ConcurrentDictionary<string, int> requestCounts = new();
@@ -115,17 +125,10 @@ public sealed class PollWorkerTests : HttpMessageHandler, IHttpClientFactory
     [Fact]
     public async Task A_source_whose_poll_is_interrupted_by_a_stop_is_due_again_at_once()
     {
-        using var services = new PollingServices(folder, this, TimeProvider.System);
+        var time = new FakeTimeProvider();
+        using var services = new PollingServices(folder, this, time);
         using var poller = services.CreateWorker();
-        var source = new FeedSource
-        {
-            Id = "slow",
-            Name = "Slow",
-            Address = "http://slow-0.example/",
-            Host = "slow-0.example",
-            State = new SourceState { NextPoll = DateTimeOffset.UnixEpoch },
-        };
-        await services.Sources.AddAsync(source, CancellationToken.None);
+        await services.Sources.AddAsync(SlowSource, CancellationToken.None);
         using var stopping = new CancellationTokenSource();
         await poller.RunAsync(stopping.Token);
         Assert.Equal(1, poller.Running);
@@ -133,8 +136,34 @@ public sealed class PollWorkerTests : HttpMessageHandler, IHttpClientFactory
         await stopping.CancelAsync();
         await poller.ReleaseAsync(CancellationToken.None);
 
-        var now = TimeProvider.System.GetUtcNow();
+        var now = time.GetUtcNow();
         Assert.NotNull(await services.Sources.ClaimDueAsync(now, now.AddMinutes(5), [], CancellationToken.None));
+    }
+
+    [Fact]
+    public async Task A_stop_keeps_the_result_that_a_poll_has_already_stored()
+    {
+        var time = new FakeTimeProvider();
+        using var services = new PollingServices(folder, this, time);
+        using var poller = services.CreateWorker();
+        await services.Sources.AddAsync(SlowSource, CancellationToken.None);
+        using var stopping = new CancellationTokenSource();
+        await poller.RunAsync(stopping.Token);
+        var now = time.GetUtcNow();
+        var result = new SourceState
+        {
+            LastPoll = now,
+            Failures = 1,
+            NextPoll = now.AddHours(1),
+        };
+        await services.Sources.SetStateAsync(SlowSource.Id, result, CancellationToken.None);
+
+        await stopping.CancelAsync();
+        await poller.ReleaseAsync(CancellationToken.None);
+
+        var stored = await services.Sources.FindAsync(SlowSource.Id, CancellationToken.None);
+        Assert.Equal(1, stored!.State.Failures);
+        Assert.Equal(result.NextPoll, stored.State.NextPoll);
     }
 
     private static async Task<int> CountAcceptedAsync(SqliteAcceptanceStore acceptances) =>

@@ -101,9 +101,7 @@ internal sealed partial class PollWorker(
         catch (Exception)
         {
             // The process stops. If the claim cannot be given back, it ends by itself.
-            using var timeout = new CancellationTokenSource(CheckInterval, time);
-            Task release = sources.SetStateAsync(source.Id, source.State with { NextPoll = time.Now() }, timeout.Token);
-            await release.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await ReleaseClaimAsync(source).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
         finally
         {
@@ -112,6 +110,17 @@ internal sealed partial class PollWorker(
             if (hosts.EndRequest(host))
                 Wake();
         }
+    }
+
+    private async Task ReleaseClaimAsync(FeedSource claimed)
+    {
+        using var timeout = new CancellationTokenSource(CheckInterval, time);
+        var current = await sources.FindAsync(claimed.Id, timeout.Token);
+        // The stop may have ended only the wait for a write, so the poll's result can be stored already.
+        if (current is null || current.State.LastPoll != claimed.State.LastPoll)
+            return;
+
+        await sources.SetStateAsync(claimed.Id, current.State with { NextPoll = time.Now() }, timeout.Token);
     }
 
     public void Dispose() => slots.Dispose();
