@@ -46,7 +46,7 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
         builder.Services.AddSingleton<DeliveryReports>().AddSingleton<PushSignUp>().AddSingleton<VapidKeys>();
         builder.Services.AddSingleton<SendingStore>().AddSingleton<RestoreHold>().AddSingleton<DigestPlanner>();
         builder.Services.AddSingleton<MailChannel>().AddSingleton<PushChannel>().AddSingleton<PushPlanner>();
-        builder.Services.AddSingleton<SendingDesk>().AddSingleton<MailPreviews>().AddSingleton<Statistics>();
+        builder.Services.AddSingleton<SendingDesk>().AddSingleton<MailPreviews>();
         AddJobs(builder.Services);
         AddMembers(builder.Services);
         AddPayments(builder);
@@ -86,6 +86,8 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
     private static void AddJobs(IServiceCollection services)
     {
         services.AddJob<ConfirmationMailer>();
+        services.AddJob<Statistics>();
+        services.AddJob<MemberStatistics>();
         services.AddJob<Dispatcher<MailChannel>>();
         services.AddJob<Dispatcher<PushChannel>>();
         services.AddJob<DigestPlanner>(new("digests", TimeSpan.FromSeconds(30)), (planner, stopping) =>
@@ -107,7 +109,7 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
         );
         services.AddDocuments(Name, SignInRequest.Schema);
         services.AddSingleton<MemberStore>().AddSingleton<ReaderSessions>().AddSingleton<GiftLinks>();
-        services.AddSingleton<MemberDesk>().AddSingleton<MemberStatistics>().AddSingleton<MemberImporter>();
+        services.AddSingleton<MemberDesk>().AddSingleton<MemberImporter>();
         services.AddScoped<Visitor>().AddScoped<CodeSignIn>().AddScoped<OwnAccount>().AddScoped<GiftForms>();
     }
 

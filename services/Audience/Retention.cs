@@ -26,15 +26,12 @@ internal sealed class Retention(
     public async Task RunAsync(CancellationToken stopping)
     {
         var now = time.Now();
-        await confirmations.RemoveAsync(
-            new DocumentQuery((nameof(Confirmation.Expires), Comparison.Less, now)),
-            stopping
-        );
-        await limits.RemoveAsync(new DocumentQuery((nameof(LimitCount.Expires), Comparison.Less, now)), stopping);
-        await signIns.RemoveAsync(new DocumentQuery((nameof(SignInRequest.Expires), Comparison.Less, now)), stopping);
+        await confirmations.RemoveAsync(Confirmation.ByExpires.LessThan(now), stopping);
+        await limits.RemoveAsync(LimitCount.ByExpires.LessThan(now), stopping);
+        await signIns.RemoveAsync(SignInRequest.ByExpires.LessThan(now), stopping);
         await sessions.Store.RemoveIdleAsync(stopping);
         await gifts.RemoveOldAsync(stopping);
-        DocumentQuery unpurged = new((nameof(Sending.IsPurged), Comparison.Equal, false));
+        DocumentQuery<Sending> unpurged = new(Sending.ByIsPurged.Is(false));
         foreach (var sending in await sendings.ListAsync(unpurged, stopping))
             if (
                 sending.State is SendingState.Done or SendingState.Cancelled

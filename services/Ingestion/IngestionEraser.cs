@@ -22,22 +22,19 @@ internal sealed class IngestionEraser(
         IReadOnlyList<string> articleIds,
         CancellationToken cancellation
     ) =>
-        (await reviews.ListAsync(SelectIds(articleIds), cancellation))
+        (await reviews.ListAsync(new(ReviewItem.ById.In(articleIds)), cancellation))
             .Where(item => item.State == ReviewItem.Waiting)
             .Select(item => item.Id);
 
     public override async Task<IEnumerable<string>> EraseAsync(DraftErasure erasure, CancellationToken cancellation)
     {
         var (ids, media) = erasure;
-        await reviews.RemoveAsync(SelectIds(ids), cancellation);
-        await changes.RemoveAsync(SelectIds(ids), cancellation);
+        await reviews.RemoveAsync(ReviewItem.ById.In(ids), cancellation);
+        await changes.RemoveAsync(ChangeLog.Entry.ById.In(ids), cancellation);
         await DeleteFromSourcesAsync(ids, cancellation);
 
         var used = new HashSet<string>();
-        var inReview = await reviews.ListAsync(
-            new((nameof(ReviewItem.State), Comparison.Equal, ReviewItem.Waiting)),
-            cancellation
-        );
+        var inReview = await reviews.ListAsync(new(ReviewItem.ByState.Is(ReviewItem.Waiting)), cancellation);
         var accepted = await acceptances.ListWaitingAsync(Guid.Empty, MaxWaiting, cancellation);
         var isErased = accepted.ToLookup(one => ids.Contains(one.Article?.Id));
         foreach (var copy in isErased[true])
@@ -66,7 +63,4 @@ internal sealed class IngestionEraser(
             )
                 await sources.SetStateAsync(source.Id, source.State with { Latest = rest }, cancellation);
     }
-
-    private static DocumentQuery SelectIds(IReadOnlyList<string> ids) =>
-        new((nameof(IDocument.Id), Comparison.In, ids));
 }

@@ -50,10 +50,10 @@ internal sealed partial class SiteRecordStore(
     )
     {
         // 0 is the character after the slash.
-        DocumentQuery query = new(
-            (nameof(SiteRecordRow.Id), Comparison.Greater, SiteRecord.CreateId(kind, afterKey)),
-            (nameof(SiteRecordRow.Id), Comparison.Less, kind + "0"),
-            (nameof(SiteRecordRow.Value), Comparison.NotEqual, null)
+        DocumentQuery<SiteRecordRow> query = new(
+            SiteRecordRow.ById.GreaterThan(SiteRecord.CreateId(kind, afterKey)),
+            SiteRecordRow.ById.LessThan(kind + "0"),
+            SiteRecordRow.ByValue.IsNot(null)
         )
         {
             Limit = limit,
@@ -149,14 +149,14 @@ internal sealed partial class SiteRecordStore(
     public async Task<SiteRecordPage> ReadPageAsync(long from, bool withRedirects, CancellationToken cancellation)
     {
         var now = GetMicroseconds();
-        (string, Comparison, object?) recent = (nameof(SiteRecordRow.Stamp), Comparison.AtLeast, from);
-        DocumentQuery query = withRedirects
+        DocumentCondition<SiteRecordRow> recent = SiteRecordRow.ByStamp.AtLeast(from);
+        DocumentQuery<SiteRecordRow> query = withRedirects
             ? new(recent)
-            : new(recent, (nameof(SiteRecordRow.Kind), Comparison.In, SiteRecordKinds.InMemory));
+            : new(recent, SiteRecordRow.ByKind.In(SiteRecordKinds.InMemory));
         var page = await rows.ListAsync(
             query with
             {
-                OrderBy = nameof(SiteRecordRow.Stamp),
+                OrderBy = SiteRecordRow.ByStamp,
                 Limit = BatchSize,
             },
             cancellation

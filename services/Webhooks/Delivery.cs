@@ -1,10 +1,18 @@
+using Broadsheet.Contracts;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Webhooks;
 
 /// <summary>A message to one subscriber, repeated until it is accepted or too old.</summary>
-internal sealed record Delivery : IDocument
+internal sealed record Delivery : ExtensibleRecord, IDocument
 {
+    public static readonly DocumentField<Delivery, string?> ByBody = new(delivery => delivery.Body);
+    public static readonly DocumentField<Delivery, DateTimeOffset> ByCreated = new(delivery => delivery.Created);
+    public static readonly DocumentField<Delivery, DateTimeOffset?> ByDue = new(delivery => delivery.Due);
+    public static readonly DocumentField<Delivery, bool> ByIsSlow = new(delivery => delivery.IsSlow);
+    public static readonly DocumentField<Delivery, string?> ByMessageId = new(delivery => delivery.MessageId);
+    public static readonly DocumentField<Delivery, string> BySubscriberId = new(delivery => delivery.SubscriberId);
+
     /// <summary>
     /// A subscriber has one delivery for its feed, with its own id, and one for each message of a webhook. An id that
     /// exists is not added again, so repeated events do no harm.

@@ -1,10 +1,12 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Webhooks;
 
 /// <summary>One attempt to deliver a message.</summary>
 /// <param name="Time">Start of the attempt.</param>
 /// <param name="Status">HTTP status of the answer; null if there was none.</param>
 /// <param name="Error">Reason of a failure.</param>
-internal sealed record DeliveryAttempt(DateTimeOffset Time, int? Status, string? Error)
+internal sealed record DeliveryAttempt(DateTimeOffset Time, int? Status, string? Error) : ExtensibleRecord
 {
     /// <summary>Time until the answer, or until the attempt was given up.</summary>
     public TimeSpan Duration { get; init; }

@@ -13,14 +13,14 @@ internal sealed class DeliveryEraser(
     // The message about the erasure itself has no words, and stays until it is delivered.
     public override async Task<IEnumerable<string>> EraseAsync(DraftErasure erasure, CancellationToken cancellation)
     {
-        foreach (var subscriber in await subscribers.ListAsync(cancellation))
+        foreach (var subscriber in await subscribers.ScanAsync(cancellation))
         foreach (var own in erasure.ArticleIds.Select(id => new MessageSubject(id, null, Erasure.Version)))
         foreach (var prefix in new[] { own.ArticlePrefix, own.PostsPrefix })
             await deliveries.RemoveAsync(
-                new DocumentQuery(
-                    (nameof(Delivery.Id), Comparison.AtLeast, $"{subscriber.Id}/{prefix}"),
-                    (nameof(Delivery.Id), Comparison.Less, $"{subscriber.Id}/{prefix}~"),
-                    (nameof(Delivery.Id), Comparison.NotEqual, $"{subscriber.Id}/{own.MessageId}")
+                new DocumentQuery<Delivery>(
+                    Delivery.ById.AtLeast($"{subscriber.Id}/{prefix}"),
+                    Delivery.ById.LessThan($"{subscriber.Id}/{prefix}~"),
+                    Delivery.ById.IsNot($"{subscriber.Id}/{own.MessageId}")
                 ),
                 cancellation
             );

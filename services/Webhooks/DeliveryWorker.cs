@@ -95,7 +95,7 @@ internal sealed partial class DeliveryWorker(
     // nothing.
     private async Task MarkAllAsync(CancellationToken cancellation) =>
         await AddFeedDeliveriesAsync(
-            (await store.Subscribers.ListAsync(cancellation)).Where(subscriber => subscriber.Topic is not null),
+            (await store.Subscribers.ScanAsync(cancellation)).Where(subscriber => subscriber.Topic is not null),
             _ => 1,
             cancellation
         );
@@ -302,7 +302,7 @@ internal sealed partial class DeliveryWorker(
     private async Task CleanAsync(CancellationToken cancellation)
     {
         nextCleaning = time.Now() + CleaningInterval;
-        var subscribers = await store.Subscribers.ListAsync(cancellation);
+        var subscribers = await store.Subscribers.ScanAsync(cancellation);
         // After a long stop, the catch-up needs the last messages before it, or it would send them again.
         var needed = subscribers.Min(subscriber => subscriber.CaughtUp) - CleaningInterval;
         var old = time.Now() - MaxMessageAge;

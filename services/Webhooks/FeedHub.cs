@@ -57,7 +57,7 @@ internal sealed partial class FeedHub(
         {
             if (await feeds.ReadAsync(path, 1, cancellation) is null)
                 return new Problem("hub.topic: there is no such feed.", StatusCodes.Status404NotFound);
-            if (await store.Subscribers.CountAsync(new(), cancellation) >= MaxSubscribers)
+            if (await store.Subscribers.CountAsync(new() { IsScan = true }, cancellation) >= MaxSubscribers)
                 return new Problem(
                     "This hub has no place for another subscriber. Read the feed instead.",
                     StatusCodes.Status503ServiceUnavailable

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using Broadsheet.Contracts;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Webhooks;
@@ -8,8 +9,10 @@ namespace Broadsheet.Webhooks;
 /// A program elsewhere that is told of changes. It gets a feed by WebSub (<see cref="Topic"/> is set), or messages as a
 /// webhook.
 /// </summary>
-internal sealed record Subscriber : IDocument
+internal sealed record Subscriber : ExtensibleRecord, IDocument
 {
+    public static readonly DocumentField<Subscriber, string?> ByTag = new(subscriber => subscriber.Tag);
+
     /// <summary>Tag of all webhooks.</summary>
     public const string WebhookTag = "webhook";
 

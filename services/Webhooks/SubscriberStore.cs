@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Stores.Documents;
-using static Broadsheet.Stores.Documents.Comparison;
 
 namespace Broadsheet.Webhooks;
 
@@ -11,12 +10,16 @@ internal sealed class SubscriberStore(
     DocumentCollection<Delivery> deliveries
 )
 {
-    public static readonly DocumentSchema<Subscriber> SubscriberSchema = new("subscribers", [nameof(Subscriber.Tag)])
+    public static readonly DocumentSchema<Subscriber> SubscriberSchema = new("subscribers", [Subscriber.ByTag])
     {
         Holds = HeldData.None,
     };
 
-    public static readonly DocumentSchema<Delivery> DeliverySchema = new("deliveries", [SubscriberId, Created], [Due])
+    public static readonly DocumentSchema<Delivery> DeliverySchema = new(
+        "deliveries",
+        [Delivery.BySubscriberId, Delivery.ByCreated],
+        [Delivery.ByDue]
+    )
     {
         Holds = HeldData.Article,
         // A webhook's message that this site has delivered or cancelled meanwhile is not sent again.
@@ -27,23 +30,19 @@ internal sealed class SubscriberStore(
                 : restored,
     };
 
-    private const string SubscriberId = nameof(Delivery.SubscriberId);
-    private const string Created = nameof(Delivery.Created);
-    private const string Due = nameof(Delivery.Due);
-
     public DocumentCollection<Subscriber> Subscribers => subscribers;
 
     public DocumentCollection<Delivery> Deliveries => deliveries;
 
     /// <summary>Subscribers with one of the tags.</summary>
     public Task<IReadOnlyList<Subscriber>> ListByTagAsync(IEnumerable<string> tags, CancellationToken cancellation) =>
-        subscribers.ListAsync(new((nameof(Subscriber.Tag), In, tags)), cancellation);
+        subscribers.ListAsync(new(Subscriber.ByTag.In(tags)), cancellation);
 
     /// <summary>Removes a subscriber with its deliveries.</summary>
     public async Task RemoveAsync(string id, CancellationToken cancellation)
     {
         await subscribers.RemoveAsync(id, cancellation);
-        await deliveries.RemoveAsync(new DocumentQuery((SubscriberId, Equal, id)), cancellation);
+        await deliveries.RemoveAsync(Delivery.BySubscriberId.Is(id), cancellation);
     }
 
     /// <summary>
@@ -72,8 +71,11 @@ internal sealed class SubscriberStore(
     )
     {
         // Not "equal to false": deliveries of earlier releases do not have the field.
-        var query = new DocumentQuery((Due, AtMost, now), (nameof(Delivery.IsSlow), isSlow ? Equal : NotEqual, true));
-        var due = await deliveries.ListAsync(query with { OrderBy = Due, Limit = limit }, cancellation);
+        var query = new DocumentQuery<Delivery>(
+            Delivery.ByDue.AtMost(now),
+            isSlow ? Delivery.ByIsSlow.Is(true) : Delivery.ByIsSlow.IsNot(true)
+        );
+        var due = await deliveries.ListAsync(query with { OrderBy = Delivery.ByDue, Limit = limit }, cancellation);
         var taken = new ConcurrentDictionary<string, Delivery?>();
         await Parallel.ForEachAsync(due, InBatches(cancellation), async (listed, stopping) =>
             await deliveries.UpsertAsync(listed.Id, known => Take(listed.Id, known), stopping)
@@ -88,7 +90,7 @@ internal sealed class SubscriberStore(
     /// <summary>Makes the deliveries due again that were taken until a time and have no recorded attempt.</summary>
     public async Task ReleaseAsync(DateTimeOffset until, DateTimeOffset now, CancellationToken cancellation) =>
         await Parallel.ForEachAsync(
-            await deliveries.ListAsync(new((Due, Equal, until)), cancellation),
+            await deliveries.ListAsync(new(Delivery.ByDue.Is(until)), cancellation),
             InBatches(cancellation),
             async (taken, stopping) =>
                 await deliveries.ChangeAsync(
@@ -100,18 +102,18 @@ internal sealed class SubscriberStore(
 
     /// <summary>Deliveries whose id begins with a prefix, markers included.</summary>
     public Task<IReadOnlyList<Delivery>> ListDeliveriesByPrefixAsync(string prefix, CancellationToken cancellation) =>
-        deliveries.ListAsync(new(("Id", AtLeast, prefix), ("Id", Less, prefix + "~")), cancellation);
+        deliveries.ListAsync(new(Delivery.ById.AtLeast(prefix), Delivery.ById.LessThan(prefix + "~")), cancellation);
 
     /// <summary>Deliveries to a subscriber, newest first, without markers (<see cref="Delivery.Body"/>).</summary>
     public async Task<IReadOnlyList<Delivery>> ListDeliveriesAsync(string id, int limit, CancellationToken cancellation)
     {
         if (await deliveries.FindAsync(id, cancellation) is { } feed)
             return [feed];
-        var query = new DocumentQuery((SubscriberId, Equal, id), (nameof(Delivery.Body), NotEqual, null));
+        var query = new DocumentQuery<Delivery>(Delivery.BySubscriberId.Is(id), Delivery.ByBody.IsNot(null));
         return await deliveries.ListAsync(
             query with
             {
-                OrderBy = Created,
+                OrderBy = Delivery.ByCreated,
                 IsDescending = true,
                 Limit = limit,
             },
@@ -122,10 +124,10 @@ internal sealed class SubscriberStore(
     /// <summary>Removes webhooks' messages that are older and not due.</summary>
     public Task RemoveOldDeliveriesAsync(DateTimeOffset before, CancellationToken cancellation) =>
         deliveries.RemoveAsync(
-            new DocumentQuery(
-                (Due, Equal, null),
-                (Created, Less, before),
-                (nameof(Delivery.MessageId), NotEqual, null)
+            new DocumentQuery<Delivery>(
+                Delivery.ByDue.Is(null),
+                Delivery.ByCreated.LessThan(before),
+                Delivery.ByMessageId.IsNot(null)
             ),
             cancellation
         );

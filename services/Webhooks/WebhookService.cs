@@ -99,14 +99,14 @@ internal sealed class WebhookService(SubscriberStore store, TimeProvider time)
     /// <summary>Records the number of the messages that are not delivered yet, and the age of the oldest.</summary>
     public async Task RecordBacklogAsync(CancellationToken cancellation)
     {
-        var waiting = new DocumentQuery(
-            (nameof(Delivery.Due), Comparison.AtLeast, DateTimeOffset.UnixEpoch),
-            (nameof(Delivery.MessageId), Comparison.NotEqual, null)
+        var waiting = new DocumentQuery<Delivery>(
+            Delivery.ByDue.AtLeast(DateTimeOffset.UnixEpoch),
+            Delivery.ByMessageId.IsNot(null)
         );
         var oldest = await store.Deliveries.ListAsync(
             waiting with
             {
-                OrderBy = nameof(Delivery.Created),
+                OrderBy = Delivery.ByCreated,
                 Limit = 1,
             },
             cancellation

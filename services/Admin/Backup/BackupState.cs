@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Admin.Backup;
@@ -5,7 +6,7 @@ namespace Broadsheet.Admin.Backup;
 /// <summary>
 /// The site's one record of its backups. It is not backed up, because it describes this installation.
 /// </summary>
-internal sealed record BackupState : IDocument
+internal sealed record BackupState : ExtensibleRecord, IDocument
 {
     public const string OnlyId = "site";
 

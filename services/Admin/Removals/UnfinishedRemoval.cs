@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Admin.Removals;
@@ -7,7 +8,9 @@ namespace Broadsheet.Admin.Removals;
 /// <param name="IsPicture">Whether it is a picture's kill.</param>
 /// <param name="By">The key or person that has ordered it.</param>
 /// <param name="Reason">The reason for a kill.</param>
-internal sealed record UnfinishedRemoval(string Id, bool IsPicture, string? By, string Reason = "") : IDocument
+internal sealed record UnfinishedRemoval(string Id, bool IsPicture, string? By, string Reason = "")
+    : ExtensibleRecord,
+        IDocument
 {
     public static readonly DocumentSchema<UnfinishedRemoval> Schema = new("unfinished_removals")
     {

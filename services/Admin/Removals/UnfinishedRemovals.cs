@@ -36,12 +36,12 @@ internal sealed class UnfinishedRemovals(DocumentCollection<UnfinishedRemoval> r
         if (!await ContainsAsync(id, CancellationToken.None))
             return;
         await records.RemoveAsync(id, CancellationToken.None);
-        hasAny = await records.CountAsync(new(), CancellationToken.None) > 0;
+        hasAny = await records.CountAsync(new() { IsScan = true }, CancellationToken.None) > 0;
     }
 
     public override async Task RunAsync(CancellationToken stopping)
     {
-        var unfinished = await records.ListAsync(stopping);
+        var unfinished = await records.ScanAsync(stopping);
         hasAny = unfinished.Count > 0;
         foreach (var removal in unfinished)
         {

@@ -27,12 +27,9 @@ internal sealed class ConfirmationMailer(
     public override async Task RunAsync(CancellationToken stopping)
     {
         var now = time.Now();
-        DocumentQuery due = new(
-            (nameof(Confirmation.Due), Comparison.AtMost, now),
-            (nameof(Confirmation.Expires), Comparison.Greater, now)
-        )
+        DocumentQuery<Confirmation> due = new(Confirmation.ByDue.AtMost(now), Confirmation.ByExpires.GreaterThan(now))
         {
-            OrderBy = nameof(Confirmation.Due),
+            OrderBy = Confirmation.ByDue,
         };
         await using var connection = mailer.CreateConnection();
         foreach (var confirmation in await confirmations.ListAsync(due, stopping))

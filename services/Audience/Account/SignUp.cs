@@ -126,8 +126,7 @@ internal sealed class SignUp(
     }
 
     private async Task<Confirmation?> FindAsync(string? token) =>
-        await confirmations.ListAsync(new((nameof(Confirmation.Token), Comparison.Equal, token ?? "")), default)
-            is [var found]
+        await confirmations.ListAsync(new(Confirmation.ByToken.Is(token ?? "")), default) is [var found]
         && found.Expires > time.Now()
             ? found
             : null;

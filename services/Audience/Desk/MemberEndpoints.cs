@@ -16,7 +16,9 @@ internal static class MemberEndpoints
             .MapPost(AccessQuery.Path, (AccessQuery query, MemberDesk desk) => desk.FindAccessAsync(query))
             .ExcludeFromDescription();
         var group = routes.MapGroup(MemberClient.Root).ExcludeFromDescription();
-        group.MapGet("", (MemberStatistics figures, CancellationToken cancellation) => figures.ReadAsync(cancellation));
+        group.MapGet("", (MemberStatistics figures, CancellationToken cancellation) =>
+            figures.ReadOverviewAsync(cancellation)
+        );
         group.MapPost("", ([FromBody] string email, MemberDesk desk) => NewsroomApi.RespondAsync(desk.AddAsync(email)));
         group.MapPost("/search", ([FromBody] string text, MemberStore members) => members.SearchAsync(text));
         group.MapPost("/import", (MemberImportOrder order, MemberImporter importer) =>

@@ -93,17 +93,17 @@ internal sealed class MemberImporter(
     private async Task<List<GhostMember>> SelectNewAsync(GhostMember[] batch, List<string> rejected)
     {
         var known = await readers.ListAsync(
-            Select(nameof(Reader.Id), batch.Select(row => Reader.DeriveId(row.Email))),
+            new(Reader.ById.In(batch.Select(row => Reader.DeriveId(row.Email)))),
             default
         );
         var accounts = await records.ListAsync(
-            Select(nameof(Member.Id), known.Select(reader => reader.MemberId)),
+            new(Member.ById.In(known.Select(reader => reader.MemberId).OfType<string>())),
             default
         );
         var payers = await records.ListAsync(
-            Select(nameof(Member.CustomerId), batch.Select(row => row.CustomerId)) with
+            new(Member.ByCustomerId.In(batch.Select(row => row.CustomerId).OfType<string>()))
             {
-                OrderBy = nameof(Member.CustomerId),
+                OrderBy = Member.ByCustomerId,
             },
             default
         );
@@ -130,9 +130,6 @@ internal sealed class MemberImporter(
                 fresh.Add(row);
         }
         return fresh;
-
-        static DocumentQuery Select(string property, IEnumerable<string?> values) =>
-            new((property, Comparison.In, values.OfType<string>().ToList()));
     }
 
     // The customer that an abandoned checkout has left gives way to Ghost's.

@@ -26,7 +26,7 @@ internal sealed class SendingDesk(
 
     public async Task<SendingReport[]> ListAsync(bool isPush, DateTimeOffset? before)
     {
-        var earlier = (nameof(Sending.Due), Comparison.Less, before ?? DateTimeOffset.MaxValue);
+        var earlier = Sending.ByDue.LessThan(before ?? DateTimeOffset.MaxValue);
         var found = await store.ListAsync(isPush, AudienceClient.PageSize, default, earlier);
         return await Task.WhenAll(found.Select(sending => store.ReportAsync(sending, default)));
     }

@@ -21,28 +21,29 @@ internal sealed class Statistics(
     Mailer mailer,
     IOptions<SiteOptions> site,
     TimeProvider time
-)
+) : TotalsJob<ReaderTotals>("reader-totals", markers, time)
 {
     private const int ChartDays = 30;
 
+    private readonly DocumentCollection<Marker> markers = markers;
+    private readonly TimeProvider time = time;
+
+    protected override long Writes => readers.Writes + devices.Writes;
+
     public async Task<AudienceOverview> ReadOverviewAsync(bool hasCharts, CancellationToken cancellation)
     {
-        var subscribers = new Dictionary<string, long>();
-        foreach (var newsletter in site.Value.Newsletters)
-            subscribers[newsletter.Id] = await readers.CountAsync(new(Reader.Subscribes(newsletter.Id)), cancellation);
-        return new(subscribers, await devices.CountAsync(new(), cancellation), mailer.Relay is not null)
+        var totals = await ReadAsync(cancellation);
+        var subscribers = site.Value.Newsletters.ToDictionary(
+            newsletter => newsletter.Id,
+            newsletter => totals.Subscribers.GetValueOrDefault(newsletter.Id)
+        );
+        return new(subscribers, totals.Devices, mailer.Relay is not null)
         {
             IsOnHold = await hold.IsOnAsync(cancellation),
             ConfirmationFailure = (await markers.FindAsync(ConfirmationMailer.FailureId, cancellation))?.Value,
-            Joined = hasCharts ? await CountByDayAsync(CountJoinedAsync) : [],
+            Joined = hasCharts ? totals.Joined : [],
             Sent = hasCharts ? await CountByDayAsync(CountAcceptedAsync) : [],
         };
-
-        Task<long> CountJoinedAsync(DateTimeOffset from, DateTimeOffset to) =>
-            readers.CountAsync(
-                new([.. Between(nameof(Reader.Joined), from, to), Reader.Subscribes(null)]),
-                cancellation
-            );
 
         async Task<long> CountAcceptedAsync(DateTimeOffset from, DateTimeOffset to)
         {
@@ -50,7 +51,8 @@ internal sealed class Statistics(
                 false,
                 int.MaxValue,
                 cancellation,
-                Between(nameof(Sending.Due), from, to)
+                Sending.ByDue.AtLeast(from),
+                Sending.ByDue.LessThan(to)
             );
             var reports = await Task.WhenAll(due.Select(sending => sendings.ReportAsync(sending, cancellation)));
             return reports.Sum(report => report.Counts.Accepted);
@@ -76,8 +78,28 @@ internal sealed class Statistics(
         return total;
     }
 
-    private static (string, Comparison, object?)[] Between(string property, DateTimeOffset from, DateTimeOffset to) =>
-        [(property, Comparison.AtLeast, from), (property, Comparison.Less, to)];
+    protected override async Task<(ReaderTotals Totals, long Records)> CountAsync(
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
+    {
+        var subscribers = new Dictionary<string, long>();
+        foreach (var newsletter in site.Value.Newsletters)
+            subscribers[newsletter.Id] = await readers.CountAsync(
+                Reader.SelectSubscribers(newsletter.Id),
+                cancellation
+            );
+        var deviceCount = await devices.CountAsync(new() { IsScan = true }, cancellation);
+        var joined = await CountByDayAsync(CountJoinedAsync);
+        var readerCount = await readers.CountAsync(new() { IsScan = true }, cancellation);
+        return (new(subscribers, deviceCount, joined), readerCount + deviceCount);
+
+        Task<long> CountJoinedAsync(DateTimeOffset from, DateTimeOffset to) =>
+            readers.CountAsync(
+                Reader.SelectSubscribers(null).And(Reader.ByJoined.AtLeast(from), Reader.ByJoined.LessThan(to)),
+                cancellation
+            );
+    }
 
     private async Task<List<DayReadCount>> CountByDayAsync(Func<DateTimeOffset, DateTimeOffset, Task<long>> count)
     {

@@ -54,10 +54,7 @@ internal sealed class GiftLinks(
 
     public async Task RemoveOldAsync(CancellationToken stopping)
     {
-        DocumentQuery due = new((nameof(Member.GiftsExpire), Comparison.Less, time.Now()))
-        {
-            OrderBy = nameof(Member.GiftsExpire),
-        };
+        DocumentQuery<Member> due = new(Member.ByGiftsExpire.LessThan(time.Now())) { OrderBy = Member.ByGiftsExpire };
         foreach (var member in await records.ListAsync(due, stopping))
             await records.ChangeAsync(member.Id, known => Keep(known, known.Gifts), stopping);
     }

@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Site.Members;
 using Broadsheet.Stores.Documents;
 
@@ -7,9 +8,12 @@ namespace Broadsheet.Audience.Members;
 /// A reader's account. Its id is random, so it outlasts a change of address and tells the audit log nothing. An erased
 /// one stays as an empty record, so that no restore brings it back.
 /// </summary>
-internal sealed record Member : IDocument
+internal sealed record Member : ExtensibleRecord, IDocument
 {
-    public static readonly DocumentSchema<Member> Schema = new("members", [nameof(CustomerId)], [nameof(GiftsExpire)])
+    public static readonly DocumentField<Member, string?> ByCustomerId = new(member => member.CustomerId);
+    public static readonly DocumentField<Member, DateTimeOffset?> ByGiftsExpire = new(member => member.GiftsExpire);
+
+    public static readonly DocumentSchema<Member> Schema = new("members", [ByCustomerId], [ByGiftsExpire])
     {
         Holds = HeldData.Person,
         IsPermanent = true,

@@ -26,37 +26,25 @@ internal sealed class MemberStore(
         await FindAsync(reader?.MemberId) is { } found && found.ReaderId == reader!.Id ? found : null;
 
     public async Task<Member?> FindByCustomerAsync(string id) =>
-        await members.ListAsync(new((nameof(Member.CustomerId), Comparison.Equal, id)), default) is [var found, ..]
-            ? found
-            : null;
+        await members.ListAsync(new(Member.ByCustomerId.Is(id)), default) is [var found, ..] ? found : null;
 
     public async Task<Reader?> FindReaderAsync(Member? member) =>
         member?.ReaderId is { } id && await readers.FindAsync(id, default) is { Email: not null } found ? found : null;
 
-    public IAsyncEnumerable<Member> ListAsync(CancellationToken cancellation) =>
-        BackupPaging
-            .ReadPagesAsync<Member>(
-                last =>
-                    members.ListAsync(
-                        new((nameof(Member.Id), Comparison.Greater, last?.Id ?? "")) { Limit = 1000 },
-                        cancellation
-                    ),
-                cancellation
-            )
-            .Where(member => member.ReaderId is not null);
+    public IAsyncEnumerable<Member> ScanAsync(CancellationToken cancellation) =>
+        members.ScanPagesAsync(cancellation).Where(member => member.ReaderId is not null);
 
     /// <summary>The newest members whose address has a text.</summary>
     public async Task<List<MemberReport>> SearchAsync(string text)
     {
-        DocumentQuery query = new(
-            (nameof(Reader.MemberId), Comparison.NotEqual, null),
-            (nameof(Reader.Email), Comparison.Contains, text.Trim().ToLowerInvariant())
-        )
+        var part = text.Trim().ToLowerInvariant();
+        DocumentQuery<Reader> newest = new(Reader.ByMemberId.IsNot(null), Reader.ByEmail.Contains(part))
         {
-            OrderBy = nameof(Reader.Joined),
+            OrderBy = Reader.ByJoined,
             IsDescending = true,
             Limit = AudienceClient.PageSize,
         };
+        var query = await readers.NarrowAsync(newest, Reader.ByMemberAddress, [part], default);
         var found = new List<MemberReport>();
         foreach (var reader in await readers.ListAsync(query, default))
             if (await FindAsync(reader) is { } member)

@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Audience.Members;
@@ -16,9 +17,13 @@ internal sealed record SignInRequest(
     string LinkHash,
     string? MemberId,
     DateTimeOffset Expires
-) : IDocument
+) : ExtensibleRecord, IDocument
 {
-    public static readonly DocumentSchema<SignInRequest> Schema = new("codes", [nameof(Expires)])
+    public static readonly DocumentField<SignInRequest, string> ByEmail = new(request => request.Email);
+    public static readonly DocumentField<SignInRequest, DateTimeOffset> ByExpires = new(request => request.Expires);
+    public static readonly DocumentField<SignInRequest, string?> ByMemberId = new(request => request.MemberId);
+
+    public static readonly DocumentSchema<SignInRequest> Schema = new("codes", [ByExpires])
     {
         Holds = HeldData.Person,
         IsBackedUp = false,

@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Site.Members;
 using Broadsheet.Stores.Documents;
 
@@ -7,7 +8,7 @@ namespace Broadsheet.Audience.Payments;
 /// <param name="Id">Id of the payment at Stripe.</param>
 /// <param name="Kept">Its amount less refunds; nothing once it is disputed.</param>
 /// <param name="Time">Time at which it was made.</param>
-internal sealed record Donation(string Id, Money Kept, DateTimeOffset Time) : IDocument
+internal sealed record Donation(string Id, Money Kept, DateTimeOffset Time) : ExtensibleRecord, IDocument
 {
     public static readonly DocumentSchema<Donation> Schema = new("donations")
     {

@@ -25,13 +25,16 @@ internal sealed class ReaderEraser(
             if (await billing.CloseAsync(member) is { } problem)
                 return problem;
             await sessions.Store.EndAllAsync(member.Id);
-            await RemoveCodesAsync(nameof(SignInRequest.MemberId), member.Id);
+            await signIns.RemoveAsync(
+                new DocumentQuery<SignInRequest>(SignInRequest.ByMemberId.Is(member.Id)) { IsScan = true },
+                default
+            );
         }
-        await RemoveCodesAsync(nameof(SignInRequest.Email), reader.Email ?? "");
+        await signIns.RemoveAsync(
+            new DocumentQuery<SignInRequest>(SignInRequest.ByEmail.Is(reader.Email ?? "")) { IsScan = true },
+            default
+        );
         await addresses.EraseAsync(readerId);
         return null;
     }
-
-    private Task RemoveCodesAsync(string property, string value) =>
-        signIns.RemoveAsync(new DocumentQuery((property, Comparison.Equal, value)), default);
 }

@@ -100,7 +100,7 @@ internal sealed class Reconciler(
                 await RecoverAsync(subscription.CustomerId, stopping);
         }
         var current = listed.ToLookup(entry => entry.Customer, entry => entry.Paid);
-        await foreach (var member in members.ListAsync(stopping))
+        await foreach (var member in members.ScanAsync(stopping))
             if (
                 member.CustomerId is { } id
                 && (

@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Audience.Payments;
@@ -6,9 +7,12 @@ namespace Broadsheet.Audience.Payments;
 /// <param name="Id">Id of a customer or a payment.</param>
 /// <param name="Nonce">Tells it from a later hint that arrives during the fetch.</param>
 /// <param name="Due">Time of the next attempt.</param>
-internal sealed record StripeHint(string Id, string Nonce, DateTimeOffset Due) : IDocument
+internal sealed record StripeHint(string Id, string Nonce, DateTimeOffset Due) : ExtensibleRecord, IDocument
 {
-    public static readonly DocumentSchema<StripeHint> Schema = new("hints", [nameof(Due)])
+    public static readonly DocumentField<StripeHint, DateTimeOffset> ByDue = new(hint => hint.Due);
+    public static readonly DocumentField<StripeHint, string> ByNonce = new(hint => hint.Nonce);
+
+    public static readonly DocumentSchema<StripeHint> Schema = new("hints", [ByDue])
     {
         Holds = HeldData.None,
         IsBackedUp = false,

@@ -45,17 +45,14 @@ internal sealed class StripeSync(
                 throw new InvalidOperationException(problem.Detail);
             }
             await hints.RemoveAsync(
-                new DocumentQuery(
-                    (nameof(hint.Id), Comparison.Equal, hint.Id),
-                    (nameof(hint.Nonce), Comparison.Equal, hint.Nonce)
-                ),
+                new DocumentQuery<StripeHint>(StripeHint.ById.Is(hint.Id), StripeHint.ByNonce.Is(hint.Nonce)),
                 stopping
             );
         }
     }
 
-    private DocumentQuery SelectNext() =>
-        new((nameof(StripeHint.Due), Comparison.AtMost, time.Now())) { OrderBy = nameof(StripeHint.Due), Limit = 1 };
+    private DocumentQuery<StripeHint> SelectNext() =>
+        new(StripeHint.ByDue.AtMost(time.Now())) { OrderBy = StripeHint.ByDue, Limit = 1 };
 
     private async Task<Problem?> FetchAsync(string id, CancellationToken stopping)
     {

@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Audience.Push;
@@ -20,7 +21,7 @@ internal sealed record Device(
     bool WantsBreaking,
     IReadOnlyList<string> Sections,
     DateTimeOffset Changed
-) : IDocument
+) : ExtensibleRecord, IDocument
 {
     public static readonly DocumentSchema<Device> Schema = new("devices")
     {

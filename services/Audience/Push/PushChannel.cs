@@ -43,7 +43,7 @@ internal sealed class PushChannel(
         DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(time.Now(), site.Value.FindZone()).Date).DayNumber;
 
     public Task<long> CountAsync(Sending sending, CancellationToken cancellation) =>
-        devices.CountAsync(new(), cancellation);
+        devices.CountAsync(new() { IsScan = true }, cancellation);
 
     public async Task<(List<string> Ids, string? Last)> ListAsync(
         Sending sending,
@@ -51,7 +51,7 @@ internal sealed class PushChannel(
         CancellationToken cancellation
     )
     {
-        DocumentQuery next = new((nameof(Device.Id), Comparison.Greater, sending.Cursor)) { Limit = limit };
+        DocumentQuery<Device> next = new(Device.ById.GreaterThan(sending.Cursor)) { Limit = limit };
         var page = await devices.ListAsync(next, cancellation);
         return (
             [.. page.Where(device => Wants(device, sending)).Select(device => device.Id)],

@@ -28,7 +28,7 @@ internal sealed class PushPlanner(
 
     public async Task RunAsync(CancellationToken stopping)
     {
-        if (!site.Value.Notifications || await devices.ListAsync(new() { Limit = 1 }, stopping) is [])
+        if (!site.Value.Notifications || await devices.ListAsync(new() { Limit = 1, IsScan = true }, stopping) is [])
             return;
         var (now, isOnHold) = (time.Now(), await hold.IsOnAsync(stopping));
         foreach (var language in site.Value.Editions.Select(edition => edition.Language).Prepend(site.Value.Language))

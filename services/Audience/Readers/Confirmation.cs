@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Audience.Readers;
@@ -18,14 +19,15 @@ internal sealed record Confirmation(
     string Token,
     DateTimeOffset Due,
     DateTimeOffset Expires
-) : IDocument
+) : ExtensibleRecord, IDocument
 {
-    public static readonly DocumentSchema<Confirmation> Schema = new(
-        "confirmations",
-        [nameof(Token)],
-        [nameof(Due)],
-        [nameof(Expires)]
-    )
+    public static readonly DocumentField<Confirmation, DateTimeOffset> ByDue = new(confirmation => confirmation.Due);
+    public static readonly DocumentField<Confirmation, DateTimeOffset> ByExpires = new(confirmation =>
+        confirmation.Expires
+    );
+    public static readonly DocumentField<Confirmation, string> ByToken = new(confirmation => confirmation.Token);
+
+    public static readonly DocumentSchema<Confirmation> Schema = new("confirmations", [ByToken], [ByDue], [ByExpires])
     {
         Holds = HeldData.Person,
         IsBackedUp = false,

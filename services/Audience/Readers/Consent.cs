@@ -1,3 +1,5 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Audience.Readers;
 
 /// <summary>A change of a reader's newsletters, kept as proof.</summary>
@@ -10,4 +12,4 @@ internal sealed record Consent(
     ConsentOrigin Origin,
     IReadOnlyList<string> Newsletters,
     string? Wording
-);
+) : ExtensibleRecord;

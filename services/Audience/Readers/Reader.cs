@@ -1,4 +1,5 @@
 using Broadsheet.Clients.Audience;
+using Broadsheet.Contracts;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Audience.Readers;
@@ -7,10 +8,24 @@ namespace Broadsheet.Audience.Readers;
 /// An e-mail address and its choices. The record of an erased or opted-out address stays without the address, so that
 /// neither an import nor a restore brings it back.
 /// </summary>
-internal sealed record Reader : IDocument
+internal sealed record Reader : ExtensibleRecord, IDocument
 {
-    public static readonly DocumentSchema<Reader> Schema = new("readers", [nameof(Token)], [nameof(Joined)])
+    public static readonly DocumentField<Reader, string?> ByEmail = new(reader => reader.Email);
+    public static readonly DocumentField<Reader, DateTimeOffset> ByJoined = new(reader => reader.Joined);
+    public static readonly DocumentField<Reader, string?> ByMemberId = new(reader => reader.MemberId);
+    public static readonly DocumentField<Reader, string> ByNewsletters = new(reader => reader.Newsletters);
+    public static readonly DocumentField<Reader, string> ByToken = new(reader => reader.Token);
+
+    public static readonly ListIndex<Reader> ByNewsletter = new("newsletter", reader => reader.ListNewsletters());
+
+    /// <summary>Only members' addresses are indexed, which keeps the import of a large list fast.</summary>
+    public static readonly SubstringIndex<Reader> ByMemberAddress = new("member_address", reader =>
+        reader.MemberId is null ? null : reader.Email
+    );
+
+    public static readonly DocumentSchema<Reader> Schema = new("readers", [ByToken], [ByJoined, Reader.ById])
     {
+        Lists = [ByNewsletter, ByMemberAddress],
         Holds = HeldData.Person,
         IsPermanent = true,
         Merge = (known, restored) => restored.Changed > known.Changed ? restored : known,
@@ -30,7 +45,7 @@ internal sealed record Reader : IDocument
     /// <summary>Language of the edition in which the reader has signed up.</summary>
     public string Language { get; init; } = "";
 
-    /// <summary>Ids of the newsletters, each between spaces, so that both stores can search for one.</summary>
+    /// <summary>Ids of the newsletters, each between spaces, as release 0.4 stores and searches them.</summary>
     public string Newsletters { get; init; } = "";
 
     /// <summary>Paths of the sections to which digests are limited; empty for all.</summary>
@@ -53,9 +68,9 @@ internal sealed record Reader : IDocument
     /// <summary>The id of an address. Both stores keep ids unique, also when a backup is restored.</summary>
     public static string DeriveId(string email) => Secrets.Hash(email.ToLowerInvariant());
 
-    /// <summary>The condition for the subscribers of a newsletter, or of any for null.</summary>
-    public static (string, Comparison, object?) Subscribes(string? newsletter) =>
-        (nameof(Newsletters), Comparison.Contains, newsletter is null ? " " : $" {newsletter} ");
+    /// <summary>Selects the subscribers of a newsletter, or of any for null.</summary>
+    public static DocumentQuery<Reader> SelectSubscribers(string? newsletter) =>
+        newsletter is null ? new(ByNewsletters.IsNot("")) { IsScan = true } : new(ByNewsletter.Has(newsletter));
 
     public static Reader Create(string email, string language, DateTimeOffset now) =>
         new()

@@ -38,7 +38,7 @@ internal sealed class ReaderImporter(DocumentCollection<Reader> readers, IOption
         foreach (var batch in list.Entries.Chunk(BatchSize).TakeWhile(_ => time.GetElapsedTime(started) < TimeLimit))
         {
             var ids = batch.Select(entry => Reader.DeriveId(entry.Key)).ToList();
-            var stored = await readers.ListAsync(new((nameof(Reader.Id), Comparison.In, ids)), cancellation);
+            var stored = await readers.ListAsync(new(Reader.ById.In(ids)), cancellation);
             var known = stored.ToDictionary(reader => reader.Id);
             var results = await Task.WhenAll(
                 batch.Zip(ids, (entry, id) => ImportOneAsync(known.GetValueOrDefault(id), entry.Key, entry.Value))

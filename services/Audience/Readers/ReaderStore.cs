@@ -13,34 +13,30 @@ internal sealed class ReaderStore(
     TimeProvider time
 )
 {
-    private static readonly (string, Comparison, object?) HasAddress = (
-        nameof(Reader.Email),
-        Comparison.NotEqual,
-        null
-    );
+    private static readonly DocumentCondition<Reader> HasAddress = Reader.ByEmail.IsNot(null);
 
     public async Task<Reader?> FindByTokenAsync(string? token, CancellationToken cancellation) =>
         token is { Length: > 0 }
-        && await readers.ListAsync(new((nameof(Reader.Token), Comparison.Equal, token)), cancellation)
-            is [{ Email: not null } found]
+        && await readers.ListAsync(new(Reader.ByToken.Is(token)), cancellation) is [{ Email: not null } found]
             ? found
             : null;
 
     /// <summary>The newest readers whose address has a text.</summary>
     public Task<IReadOnlyList<Reader>> SearchAsync(string text, CancellationToken cancellation) =>
         readers.ListAsync(
-            new(HasAddress, (nameof(Reader.Email), Comparison.Contains, text.Trim().ToLowerInvariant()))
+            new(HasAddress, Reader.ByEmail.Contains(text.Trim().ToLowerInvariant()))
             {
-                OrderBy = nameof(Reader.Joined),
+                OrderBy = Reader.ByJoined,
                 IsDescending = true,
                 Limit = AudienceClient.PageSize,
+                IsScan = true,
             },
             cancellation
         );
 
     /// <summary>The next readers by id.</summary>
     public Task<IReadOnlyList<Reader>> ListAsync(string after, int limit, CancellationToken cancellation) =>
-        readers.ListAsync(new((nameof(Reader.Id), Comparison.Greater, after)) { Limit = limit }, cancellation);
+        readers.ListAsync(new(Reader.ById.GreaterThan(after)) { Limit = limit }, cancellation);
 
     /// <summary>Ends all mail to an address. Null lets it sign up again.</summary>
     public Task<Reader?> SuppressAsync(string id, Suppression? reason, CancellationToken cancellation)

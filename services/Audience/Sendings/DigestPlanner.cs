@@ -54,8 +54,8 @@ internal sealed class DigestPlanner(
             isPush: false,
             int.MaxValue,
             cancellation,
-            (nameof(Sending.Due), Comparison.AtLeast, start),
-            (nameof(Sending.Newsletter), Comparison.Equal, newsletter.Id)
+            Sending.ByDue.AtLeast(start),
+            Sending.ByNewsletter.Is(newsletter.Id)
         );
         var sent = earlier
             .Where(sending => sending.IsBegun || sending.State == SendingState.Active)
@@ -74,7 +74,7 @@ internal sealed class DigestPlanner(
         CancellationToken stopping
     )
     {
-        if (await readers.CountAsync(new(Reader.Subscribes(newsletter.Id)), stopping) == 0)
+        if (await readers.CountAsync(Reader.SelectSubscribers(newsletter.Id), stopping) == 0)
             return;
         var found = await ListStoriesAsync(newsletter, due, stopping);
         if ((found.Value ?? throw new InvalidOperationException(found.Problem!.Detail)) is not [_, ..] stories)

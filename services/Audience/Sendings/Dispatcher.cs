@@ -64,12 +64,12 @@ internal sealed partial class Dispatcher<TChannel>(
     private Task<IReadOnlyList<Sending>> ListDueAsync(CancellationToken stopping) =>
         sendings.ListAsync(
             new(
-                (nameof(Sending.State), Comparison.Equal, SendingState.Active),
-                (nameof(Sending.NotBefore), Comparison.AtMost, time.Now()),
-                (nameof(Sending.IsPush), Comparison.Equal, channel.IsPush)
+                Sending.ByState.Is(SendingState.Active),
+                Sending.ByNotBefore.AtMost(time.Now()),
+                Sending.ByIsPush.Is(channel.IsPush)
             )
             {
-                OrderBy = nameof(Sending.NotBefore),
+                OrderBy = Sending.ByNotBefore,
             },
             stopping
         );
@@ -118,7 +118,7 @@ internal sealed partial class Dispatcher<TChannel>(
         var waiting = await recipients.ListAsync(
             Recipient.Select(sending.Id, RecipientState.Waiting) with
             {
-                OrderBy = nameof(Recipient.Time),
+                OrderBy = Recipient.ByTime,
                 Limit = BatchSize,
             },
             stopping

@@ -49,7 +49,7 @@ internal sealed class MailChannel(
         $"{sendingId}.{reader.Id}.{Secrets.Sign(reader.Token, sendingId)}";
 
     public Task<long> CountAsync(Sending sending, CancellationToken cancellation) =>
-        readers.CountAsync(new(Reader.Subscribes(sending.Newsletter)), cancellation);
+        readers.CountAsync(Reader.SelectSubscribers(sending.Newsletter), cancellation);
 
     public async Task<(List<string> Ids, string? Last)> ListAsync(
         Sending sending,

@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Mail;
 using Broadsheet.Stores.Documents;
@@ -11,12 +12,15 @@ namespace Broadsheet.Audience.Sendings;
 /// <param name="Time">Time of its last change; while it waits, of its next attempt.</param>
 /// <param name="Stories">The stories that it has, as <see cref="Sending.StoryLetters"/>.</param>
 internal sealed record Recipient(string Id, string SendingId, RecipientState State, DateTimeOffset Time, string Stories)
-    : IDocument
+    : ExtensibleRecord,
+        IDocument
 {
-    public static readonly DocumentSchema<Recipient> Schema = new(
-        "recipients",
-        [nameof(SendingId), nameof(State), nameof(Time)]
-    )
+    public static readonly DocumentField<Recipient, string> BySendingId = new(recipient => recipient.SendingId);
+    public static readonly DocumentField<Recipient, RecipientState> ByState = new(recipient => recipient.State);
+    public static readonly DocumentField<Recipient, string> ByStories = new(recipient => recipient.Stories);
+    public static readonly DocumentField<Recipient, DateTimeOffset> ByTime = new(recipient => recipient.Time);
+
+    public static readonly DocumentSchema<Recipient> Schema = new("recipients", [BySendingId, ByState, ByTime])
     {
         Holds = HeldData.None,
         Merge = (known, _) => known,
@@ -45,14 +49,14 @@ internal sealed record Recipient(string Id, string SendingId, RecipientState Sta
 
     public static string CreateId(string sendingId, string readerId) => $"{sendingId}.{readerId}";
 
-    public static DocumentQuery Select(string sendingId, params (string, Comparison, object?)[] conditions) =>
-        new([(nameof(SendingId), Comparison.Equal, sendingId), .. conditions]);
+    public static DocumentQuery<Recipient> Select(string sendingId, params DocumentCondition<Recipient>[] conditions) =>
+        new([BySendingId.Is(sendingId), .. conditions]);
 
-    public static DocumentQuery Select(
+    public static DocumentQuery<Recipient> Select(
         string sendingId,
         RecipientState state,
-        params (string, Comparison, object?)[] conditions
-    ) => Select(sendingId, [(nameof(State), Comparison.Equal, state), .. conditions]);
+        params DocumentCondition<Recipient>[] conditions
+    ) => Select(sendingId, [ByState.Is(state), .. conditions]);
 
     public string GetReaderId() => Id[(SendingId.Length + 1)..];
 

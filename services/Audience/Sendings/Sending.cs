@@ -1,19 +1,32 @@
 using Broadsheet.Clients.Audience;
+using Broadsheet.Contracts;
 using Broadsheet.Site.Newsletters;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Audience.Sendings;
 
 /// <summary>One message to many readers. Its id follows from what it sends, so nothing is ordered twice.</summary>
-internal sealed record Sending : IDocument
+internal sealed record Sending : ExtensibleRecord, IDocument
 {
+    public static readonly DocumentField<Sending, DateTimeOffset> ByDue = new(sending => sending.Due);
+    public static readonly DocumentField<Sending, bool> ByIsBegun = new(sending => sending.IsBegun);
+    public static readonly DocumentField<Sending, bool> ByIsPurged = new(sending => sending.IsPurged);
+    public static readonly DocumentField<Sending, bool> ByIsPush = new(sending => sending.IsPush);
+    public static readonly DocumentField<Sending, string> ByLanguage = new(sending => sending.Language);
+    public static readonly DocumentField<Sending, string?> ByNewsletter = new(sending => sending.Newsletter);
+    public static readonly DocumentField<Sending, DateTimeOffset> ByNotBefore = new(sending => sending.NotBefore);
+    public static readonly DocumentField<Sending, SendingState> ByState = new(sending => sending.State);
+
+    public static readonly ListIndex<Sending> ByStory = new("story", sending => sending.ListArticleIds());
+
     public static readonly DocumentSchema<Sending> Schema = new(
         "sendings",
-        [nameof(State), nameof(NotBefore)],
-        [nameof(IsPush), nameof(Due)],
-        [nameof(IsPurged)]
+        [ByState, ByNotBefore],
+        [ByIsPush, ByDue, Sending.ById],
+        [ByIsPurged]
     )
     {
+        Lists = [ByStory],
         Holds = HeldData.None,
         Merge = (known, _) => known,
     };
@@ -35,7 +48,7 @@ internal sealed record Sending : IDocument
     /// <summary>Language of its edition.</summary>
     public required string Language { get; init; }
 
-    /// <summary>Ids of its stories with spaces between them, so that both stores can search for one.</summary>
+    /// <summary>Ids of its stories with spaces between them, as release 0.4 stores them.</summary>
     public required string Articles { get; init; }
 
     /// <summary>The section of each story, where recipients choose by section.</summary>

@@ -131,7 +131,7 @@ internal sealed class SendingBatch(
     private async Task<bool> HaveOthersPassedAsync(Recipient claim) =>
         claim.Rejected is { } before
         && await recipients.CountAsync(
-            Recipient.Select(sending.Id, RecipientState.Accepted, (nameof(Recipient.Time), Comparison.Greater, before)),
+            Recipient.Select(sending.Id, RecipientState.Accepted, Recipient.ByTime.GreaterThan(before)),
             CancellationToken.None
         ) > 0;
 

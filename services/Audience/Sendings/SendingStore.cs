@@ -24,12 +24,12 @@ internal sealed class SendingStore(
         bool isPush,
         int limit,
         CancellationToken cancellation,
-        params (string, Comparison, object?)[] conditions
+        params DocumentCondition<Sending>[] conditions
     ) =>
         sendings.ListAsync(
-            new([(nameof(Sending.IsPush), Comparison.Equal, isPush), .. conditions])
+            new([Sending.ByIsPush.Is(isPush), .. conditions])
             {
-                OrderBy = nameof(Sending.Due),
+                OrderBy = Sending.ByDue,
                 IsDescending = true,
                 Limit = limit,
             },
@@ -39,11 +39,8 @@ internal sealed class SendingStore(
     /// <summary>The sendings that have told readers a story. Corrections are not among them.</summary>
     public async Task<List<Sending>> ListWithStoryAsync(string articleId, CancellationToken cancellation) =>
         [
-            .. (
-                await sendings.ListAsync(new((nameof(Sending.Articles), Comparison.Contains, articleId)), cancellation)
-            ).Where(sending =>
+            .. (await sendings.ListAsync(new(Sending.ByStory.Has(articleId)), cancellation)).Where(sending =>
                 sending is { IsBegun: true, Kind: not MessageKind.Correction }
-                && sending.ListArticleIds().Contains(articleId)
             ),
         ];
 
@@ -57,10 +54,10 @@ internal sealed class SendingStore(
             isPush: false,
             IssuesPerPage + 1,
             default,
-            (nameof(Sending.Due), Comparison.Less, end),
-            (nameof(Sending.Language), Comparison.Equal, language),
-            (nameof(Sending.Newsletter), Comparison.NotEqual, null),
-            (nameof(Sending.IsBegun), Comparison.Equal, true)
+            Sending.ByDue.LessThan(end),
+            Sending.ByLanguage.Is(language),
+            Sending.ByNewsletter.IsNot(null),
+            Sending.ByIsBegun.Is(true)
         );
         return ([.. found.Take(IssuesPerPage).Select(sending => sending.ToIssue())], found.Count > IssuesPerPage);
     }
@@ -68,21 +65,21 @@ internal sealed class SendingStore(
     /// <summary>The mails of one reader that are still on record.</summary>
     public async Task<IReadOnlyList<Recipient>> ListRecipientsAsync(string readerId)
     {
-        var kept = await ListAsync(false, int.MaxValue, default, (nameof(Sending.IsPurged), Comparison.Equal, false));
+        var kept = await ListAsync(false, int.MaxValue, default, Sending.ByIsPurged.Is(false));
         return await FindRecipientsAsync(kept.Select(sending => Recipient.CreateId(sending.Id, readerId)), default);
     }
 
     public Task<IReadOnlyList<Recipient>> FindRecipientsAsync(
         IEnumerable<string> ids,
         CancellationToken cancellation
-    ) => recipients.ListAsync(new((nameof(Recipient.Id), Comparison.In, ids.ToList())), cancellation);
+    ) => recipients.ListAsync(new(Recipient.ById.In(ids.ToList())), cancellation);
 
     public async Task<RecipientCounts> CountAsync(string id, bool isFinished, CancellationToken cancellation)
     {
         var abandoned = Recipient.Select(
             id,
             RecipientState.Claimed,
-            isFinished ? [] : [(nameof(Recipient.Time), Comparison.Less, time.Now() - ClaimLifetime)]
+            isFinished ? [] : [Recipient.ByTime.LessThan(time.Now() - ClaimLifetime)]
         );
         return new(
             await CountInAsync(RecipientState.Accepted),
@@ -100,7 +97,7 @@ internal sealed class SendingStore(
     {
         if (sending is { IsPurged: true, Counts: { } counts })
             return counts.Accepted + counts.Unknown;
-        var (total, hasStory) = (0L, (nameof(Recipient.Stories), Comparison.Contains, sending.ToLetters([articleId])));
+        var (total, hasStory) = (0L, Recipient.ByStories.Contains(sending.ToLetters([articleId])));
         foreach (var state in Recipient.Reached)
             total += await recipients.CountAsync(Recipient.Select(sending.Id, state, hasStory), cancellation);
         return total;

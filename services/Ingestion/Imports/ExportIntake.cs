@@ -49,7 +49,7 @@ internal sealed class ExportIntake(
         var ids = await ListArticlesAsync(job.Id);
         await imports.StartAsync(job.Id, null, CancellationToken.None);
         var status = await imports.WaitAsync(job.Id, MaxWait - time.GetElapsedTime(started), cancellation);
-        var items = await reviews.ListAsync(new((nameof(ReviewItem.Id), Comparison.In, ids)), cancellation);
+        var items = await reviews.ListAsync(new(ReviewItem.ById.In(ids)), cancellation);
         var held = items
             .Where(item => item is { Pending: not null, IsSuperseded: false })
             .ToDictionary(item => item.Id);

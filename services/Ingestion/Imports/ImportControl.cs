@@ -25,9 +25,17 @@ internal sealed class ImportControl(
 
     public async Task<IReadOnlyList<ArchiveImport>> ListAsync(CancellationToken cancellation) =>
         [
-            .. (await jobs.ListAsync(new() { IsDescending = true, Limit = MaxListed }, cancellation)).Select(job =>
-                job.Status
-            ),
+            .. (
+                await jobs.ListAsync(
+                    new()
+                    {
+                        IsDescending = true,
+                        Limit = MaxListed,
+                        IsScan = true,
+                    },
+                    cancellation
+                )
+            ).Select(job => job.Status),
         ];
 
     public async Task<Result<ArchiveImport>> FindAsync(string id, CancellationToken cancellation) =>

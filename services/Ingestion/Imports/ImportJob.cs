@@ -7,10 +7,12 @@ namespace Broadsheet.Ingestion.Imports;
 /// <param name="Id">Ids sort by time.</param>
 /// <param name="Status">The part that clients see.</param>
 /// <param name="Order">The sender's choices.</param>
-internal sealed record ImportJob(string Id, ArchiveImport Status, ImportOrder Order) : IDocument
+internal sealed record ImportJob(string Id, ArchiveImport Status, ImportOrder Order) : ExtensibleRecord, IDocument
 {
+    public static readonly DocumentField<ImportJob, bool> ByHasSpool = new(job => job.HasSpool);
+
     // A job is of no use without its spool, which must stay out of backups.
-    public static readonly DocumentSchema<ImportJob> Schema = new("imports", [nameof(HasSpool)])
+    public static readonly DocumentSchema<ImportJob> Schema = new("imports", [ByHasSpool])
     {
         Holds = HeldData.Person,
         IsBackedUp = false,

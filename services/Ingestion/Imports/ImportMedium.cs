@@ -9,7 +9,7 @@ namespace Broadsheet.Ingestion.Imports;
 /// <param name="Id">The job's id, and <see cref="GetKey"/> of the URL.</param>
 /// <param name="Url">The URL by which posts refer to it.</param>
 /// <param name="Sources">URLs to try, the best first.</param>
-internal sealed record ImportMedium(string Id, string Url, IReadOnlyList<string> Sources) : IDocument
+internal sealed record ImportMedium(string Id, string Url, IReadOnlyList<string> Sources) : ExtensibleRecord, IDocument
 {
     public static readonly DocumentSchema<ImportMedium> Schema = new("import_media")
     {

@@ -1,10 +1,11 @@
+using Broadsheet.Contracts;
 using Broadsheet.Formats.Archives.Ghost;
 
 namespace Broadsheet.Ingestion.Imports;
 
 /// <summary>The choices and the rights of the sender of an export.</summary>
 /// <param name="By">Name of the key or person, for the history of the articles.</param>
-internal sealed record ImportOrder(string By)
+internal sealed record ImportOrder(string By) : ExtensibleRecord
 {
     /// <summary>Name of the file.</summary>
     public string? Name { get; init; }

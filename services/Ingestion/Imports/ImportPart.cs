@@ -8,7 +8,7 @@ namespace Broadsheet.Ingestion.Imports;
 /// <summary>A batch of a job's spool, or some lines of its report.</summary>
 /// <param name="Id">The job's id, and the part's place in it.</param>
 /// <param name="Content">Compressed JSON, because a SQLite file keeps the size that it once had.</param>
-internal sealed record ImportPart(string Id, byte[] Content) : IDocument
+internal sealed record ImportPart(string Id, byte[] Content) : ExtensibleRecord, IDocument
 {
     public static readonly DocumentSchema<ImportPart> Schema = new("import_parts")
     {

@@ -55,7 +55,7 @@ internal sealed class ImportStore(
     public async Task RemoveNotesAsync(string jobId, string step, CancellationToken cancellation)
     {
         foreach (var kind in ImportNote.Kinds)
-            await parts.RemoveAsync(Select(GetNotesPrefix(jobId, kind) + step), cancellation);
+            await parts.RemoveAsync(Select<ImportPart>(GetNotesPrefix(jobId, kind) + step), cancellation);
     }
 
     /// <summary>Some notes of one kind, or of all kinds if that is null.</summary>
@@ -67,7 +67,9 @@ internal sealed class ImportStore(
     )
     {
         var (notes, prefix) = (new List<ImportNote>(), GetNotesPrefix(jobId, kind));
-        while (await parts.ListAsync(Select(prefix, after, PartsPerRead), cancellation) is { Count: > 0 } found)
+        while (
+            await parts.ListAsync(Select<ImportPart>(prefix, after, PartsPerRead), cancellation) is { Count: > 0 } found
+        )
             foreach (var part in found)
             {
                 if (notes.Count >= NotesPerPage)
@@ -107,8 +109,7 @@ internal sealed class ImportStore(
     )
     {
         var ids = urls.Distinct().Select(url => GetMediumId(jobId, ImportMedium.GetKey(url))).ToList();
-        var found =
-            ids.Count == 0 ? [] : await media.ListAsync(new((nameof(IDocument.Id), Comparison.In, ids)), cancellation);
+        var found = ids.Count == 0 ? [] : await media.ListAsync(new(ImportMedium.ById.In(ids)), cancellation);
         return found.ToDictionary(file => file.Url);
     }
 
@@ -118,7 +119,7 @@ internal sealed class ImportStore(
         string? after,
         int limit,
         CancellationToken cancellation
-    ) => media.ListAsync(Select(jobId + "/", after, limit), cancellation);
+    ) => media.ListAsync(Select<ImportMedium>(jobId + "/", after, limit), cancellation);
 
     /// <summary>Deletes the texts and the list of media of a job that has ended. Its report stays.</summary>
     public async Task RemoveSpoolAsync(ImportJob job, CancellationToken cancellation)
@@ -126,21 +127,21 @@ internal sealed class ImportStore(
         // In steps, because other writers wait for each.
         for (var end = RemovedAtOnce; end < job.Batches; end += RemovedAtOnce)
             await parts.RemoveAsync(
-                new DocumentQuery(
-                    (nameof(IDocument.Id), Comparison.AtLeast, GetBatchId(job.Id, 0)),
-                    (nameof(IDocument.Id), Comparison.Less, GetBatchId(job.Id, end))
+                new DocumentQuery<ImportPart>(
+                    ImportPart.ById.AtLeast(GetBatchId(job.Id, 0)),
+                    ImportPart.ById.LessThan(GetBatchId(job.Id, end))
                 ),
                 cancellation
             );
-        await parts.RemoveAsync(Select(job.Id + "/batch/"), cancellation);
-        await media.RemoveAsync(Select(job.Id + "/"), cancellation);
+        await parts.RemoveAsync(Select<ImportPart>(job.Id + "/batch/"), cancellation);
+        await media.RemoveAsync(Select<ImportMedium>(job.Id + "/"), cancellation);
         await jobs.ChangeAsync(job.Id, known => known with { HasSpool = false }, cancellation);
     }
 
     public async Task RemoveAsync(string jobId, CancellationToken cancellation)
     {
-        await parts.RemoveAsync(Select(jobId + "/"), cancellation);
-        await media.RemoveAsync(Select(jobId + "/"), cancellation);
+        await parts.RemoveAsync(Select<ImportPart>(jobId + "/"), cancellation);
+        await media.RemoveAsync(Select<ImportMedium>(jobId + "/"), cancellation);
         await jobs.RemoveAsync(jobId, cancellation);
     }
 
@@ -152,12 +153,10 @@ internal sealed class ImportStore(
         : kind == ImportNote.Url ? $"{jobId}/notes/0u-"
         : $"{jobId}/notes/{ImportNote.Kinds.Except([ImportNote.Url]).TakeWhile(one => one != kind).Count()}-";
 
-    private static DocumentQuery Select(string prefix, string? after = null, int limit = int.MaxValue) =>
-        new(
-            (nameof(IDocument.Id), Comparison.Greater, prefix + after),
-            (nameof(IDocument.Id), Comparison.Less, prefix + "~")
-        )
-        {
-            Limit = limit,
-        };
+    private static DocumentQuery<T> Select<T>(string prefix, string? after = null, int? limit = null)
+        where T : class, IDocument
+    {
+        var id = DocumentFields.GetId<T>();
+        return new(id.GreaterThan(prefix + after), id.LessThan(prefix + "~")) { Limit = limit };
+    }
 }

@@ -155,7 +155,7 @@ internal sealed partial class ImportWorker(
             work.TryRemove(ended);
         await RemoveOldReportsAsync(stopping);
         var now = time.Now();
-        foreach (var job in await jobs.ListAsync(new((nameof(ImportJob.HasSpool), Comparison.Equal, true)), stopping))
+        foreach (var job in await jobs.ListAsync(new(ImportJob.ByHasSpool.Is(true)), stopping))
         {
             if (work.ContainsKey(job.Id) || job.Lease is not null && !isAlone && job.LeaseEnd > now)
                 continue;
@@ -190,7 +190,7 @@ internal sealed partial class ImportWorker(
     private async Task RemoveOldReportsAsync(CancellationToken stopping)
     {
         var oldest = Guid.CreateVersion7(time.Now() - ReportRetention).ToString("N");
-        foreach (var job in await jobs.ListAsync(new((nameof(ImportJob.Id), Comparison.Less, oldest)), stopping))
+        foreach (var job in await jobs.ListAsync(new(ImportJob.ById.LessThan(oldest)), stopping))
             if (!job.HasSpool)
                 await store.RemoveAsync(job.Id, stopping);
     }

@@ -8,7 +8,7 @@ namespace Broadsheet.Ingestion.Imports;
 /// draft nor needs the file again. Articles are remembered by their receipts.
 /// </summary>
 /// <param name="Id">Id of the draft, or <see cref="ImportMedium.GetKey"/> of the file's old URL, or as below.</param>
-internal sealed record ImportedItem(string Id) : IDocument
+internal sealed record ImportedItem(string Id) : ExtensibleRecord, IDocument
 {
     public static readonly DocumentSchema<ImportedItem> Schema = new("imported_items")
     {

@@ -56,7 +56,7 @@ internal sealed class MediaKeeper(
     {
         var keys = files.Keys.Select(ImportMedium.GetKey).ToList();
         var items = (
-            keys is [] ? [] : await imported.ListAsync(new((nameof(IDocument.Id), Comparison.In, keys)), cancellation)
+            keys is [] ? [] : await imported.ListAsync(new(ImportedItem.ById.In(keys)), cancellation)
         ).ToDictionary(item => item.Id);
         return files.ToDictionary(
             file => file.Key,

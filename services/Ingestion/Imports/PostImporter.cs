@@ -39,7 +39,7 @@ internal sealed class PostImporter(
             return null;
         var ids = posts.Select(post => post.Article.Id).ToList();
         var receipts = (await acceptances.ListReceiptsAsync(ids, cancellation)).ToDictionary(known => known.Id);
-        var items = (await reviews.ListAsync(SelectIds(ids), cancellation)).ToDictionary(item => item.Id);
+        var items = (await reviews.ListAsync(new(ReviewItem.ById.In(ids)), cancellation)).ToDictionary(item => item.Id);
         var (pending, drafts) = (new List<PendingArticle>(), new List<ImportPost>());
         foreach (var post in posts)
         {
@@ -159,7 +159,7 @@ internal sealed class PostImporter(
             post.Article.Updated,
             post.Target == ImportTarget.Bin
         ));
-        var sent = await imported.ListAsync(SelectIds(drafts.ConvertAll(draft => draft.Id)), cancellation);
+        var sent = await imported.ListAsync(new(ImportedItem.ById.In(drafts.Select(draft => draft.Id))), cancellation);
         drafts.RemoveAll(draft => sent.Any(item => item.Id == draft.Id));
         if (drafts.Count > 0)
         {
@@ -170,6 +170,4 @@ internal sealed class PostImporter(
         tally.Added += drafts.Count;
         tally.Skipped += sent.Count;
     }
-
-    private static DocumentQuery SelectIds(List<string> ids) => new((nameof(IDocument.Id), Comparison.In, ids));
 }

@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Newsroom.Audit;
@@ -18,9 +19,13 @@ public sealed record AuditEntry(
     string Action,
     string? Subject,
     string? Url
-) : IDocument
+) : ExtensibleRecord, IDocument
 {
-    internal static readonly DocumentSchema<AuditEntry> Schema = new("audit", [nameof(ActorId), nameof(Id)])
+    internal static readonly DocumentField<AuditEntry, string> ByAction = new(entry => entry.Action);
+    internal static readonly DocumentField<AuditEntry, string> ByActorId = new(entry => entry.ActorId);
+    internal static readonly DocumentField<AuditEntry, string?> ByUrl = new(entry => entry.Url);
+
+    internal static readonly DocumentSchema<AuditEntry> Schema = new("audit", [ByActorId, AuditEntry.ById], [ByUrl])
     {
         Holds = HeldData.Article | HeldData.Person,
         IsPermanent = true,

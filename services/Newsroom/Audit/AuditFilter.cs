@@ -15,7 +15,12 @@ public sealed record AuditFilter(string? Actor, string? Action, string? Before)
         DocumentCollection<AuditEntry> log
     )
     {
-        var query = new DocumentQuery([.. ListConditions()]) { IsDescending = true, Limit = PageSize + 1 };
+        var query = new DocumentQuery<AuditEntry>([.. ListConditions()])
+        {
+            IsDescending = true,
+            Limit = PageSize + 1,
+            IsScan = true,
+        };
         var entries = await log.ListAsync(query, default);
         if (entries.Count <= PageSize)
             return (entries, null);
@@ -28,16 +33,16 @@ public sealed record AuditFilter(string? Actor, string? Action, string? Before)
         return ([.. entries.Take(PageSize)], QueryString.Create(next.Where(pair => pair.Value is { Length: > 0 })));
     }
 
-    private IEnumerable<(string, Comparison, object?)> ListConditions()
+    private IEnumerable<DocumentCondition<AuditEntry>> ListConditions()
     {
         if (Actor is { Length: > 0 })
-            yield return (nameof(AuditEntry.ActorId), Comparison.Equal, Actor);
+            yield return AuditEntry.ByActorId.Is(Actor);
         if (Before is { Length: > 0 })
-            yield return (nameof(AuditEntry.Id), Comparison.Less, Before);
+            yield return AuditEntry.ById.LessThan(Before);
         if (Action is not { Length: > 0 })
             yield break;
         // The slash is the character after the dot.
-        yield return (nameof(AuditEntry.Action), Comparison.AtLeast, Action);
-        yield return (nameof(AuditEntry.Action), Comparison.Less, Action + "/");
+        yield return AuditEntry.ByAction.AtLeast(Action);
+        yield return AuditEntry.ByAction.LessThan(Action + "/");
     }
 }

@@ -10,9 +10,9 @@ internal sealed class AuditLog(DocumentCollection<AuditEntry> entries, TimeProvi
     /// <summary>Takes the headlines out of the entries about some pages. Actor, act and time stay.</summary>
     public async Task EraseSubjectsAsync(IReadOnlyList<string> urls, CancellationToken cancellation)
     {
-        var found = await entries.ListAsync(new((nameof(AuditEntry.Url), Comparison.In, urls)), cancellation);
+        var found = await entries.ListAsync(new(AuditEntry.ByUrl.In(urls)), cancellation);
         foreach (var entry in found.Where(entry => entry.Subject is not null))
-            await entries.SetAsync(entry with { Subject = null }, cancellation);
+            await entries.RedactAsync(entry.Id, known => known with { Subject = null }, cancellation);
         if (found.Count > 0)
             await entries.Journal!.NoteRemovalAsync(AuditEntry.Schema.Name, cancellation);
     }
@@ -20,7 +20,7 @@ internal sealed class AuditLog(DocumentCollection<AuditEntry> entries, TimeProvi
     /// <summary>Points the entries about a page that is gone to another.</summary>
     public async Task MoveAsync(string from, string to)
     {
-        foreach (var entry in await entries.ListAsync(new((nameof(AuditEntry.Url), Comparison.Equal, from)), default))
+        foreach (var entry in await entries.ListAsync(new(AuditEntry.ByUrl.Is(from)), default))
             await entries.ChangeAsync(entry.Id, known => known with { Url = to }, default);
     }
 

@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Newsroom.Drafts;
@@ -6,17 +7,28 @@ namespace Broadsheet.Newsroom.Drafts;
 /// The text of a new article or static page, or the pending edits of a stored one. One record holds text, version and
 /// state, so that one conditional write changes them together.
 /// </summary>
-public sealed record Draft : IDocument
+public sealed record Draft : ExtensibleRecord, IDocument
 {
+    internal static readonly DocumentField<Draft, string> ByArticle = new(draft => draft.Article);
+    internal static readonly DocumentField<Draft, string?> ByArticleId = new(draft => draft.ArticleId);
+    internal static readonly DocumentField<Draft, DateTimeOffset> ByChanged = new(draft => draft.Changed);
+    internal static readonly DocumentField<Draft, string?> ByCopiedArticleId = new(draft => draft.CopiedArticleId);
+    internal static readonly DocumentField<Draft, string?> ByDocument = new(draft => draft.Document);
+    internal static readonly DocumentField<Draft, string?> ByOriginalId = new(draft => draft.OriginalId);
+    internal static readonly DocumentField<Draft, string?> ByOwnerId = new(draft => draft.OwnerId);
+    internal static readonly DocumentField<Draft, string?> ByPageId = new(draft => draft.PageId);
+    internal static readonly DocumentField<Draft, DraftState> ByState = new(draft => draft.State);
+    internal static readonly DocumentField<Draft, string?> ByWaitsFor = new(draft => draft.WaitsFor);
+
     /// <summary>The value of <see cref="WaitsFor"/> while any editor may act.</summary>
     internal const string AnyEditor = "editors";
 
     internal static readonly DocumentSchema<Draft> Schema = new(
         "drafts",
-        [nameof(State), nameof(Changed)],
-        [nameof(OwnerId), nameof(Changed)],
-        [nameof(WaitsFor), nameof(Changed)],
-        [nameof(ArticleId)]
+        [ByState, ByChanged],
+        [ByOwnerId, ByChanged],
+        [ByWaitsFor, ByChanged],
+        [ByArticleId]
     )
     {
         Holds = HeldData.Article | HeldData.Picture | HeldData.Person,

@@ -1,3 +1,5 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Newsroom.Drafts;
 
 /// <summary>A comment for colleagues. It is stored beside the article, so readers never get it.</summary>
@@ -16,4 +18,4 @@ public sealed record DraftComment(
     string? Quote,
     string? Parent,
     bool IsResolved
-);
+) : ExtensibleRecord;

@@ -12,8 +12,6 @@ internal sealed class DraftLists(DocumentCollection<Draft> drafts, DraftSections
 {
     private const int MaxLimit = 200;
 
-    private static readonly string[] OpenStates = [.. DraftRules.OpenStates.Select(state => state.ToString())];
-
     public async Task<Result<DraftListPage>> ListAsync(DraftFilter filter, CancellationToken cancellation)
     {
         if (
@@ -26,9 +24,9 @@ internal sealed class DraftLists(DocumentCollection<Draft> drafts, DraftSections
         for (var size = filter.Limit + 1; ; size *= 2)
         {
             var page = await drafts.ListAsync(
-                new([.. view, (nameof(Draft.Changed), Comparison.AtMost, position.Changed)])
+                new([.. view, Draft.ByChanged.AtMost(position.Changed)])
                 {
-                    OrderBy = nameof(Draft.Changed),
+                    OrderBy = Draft.ByChanged,
                     IsDescending = true,
                     Limit = size,
                 },
@@ -59,12 +57,9 @@ internal sealed class DraftLists(DocumentCollection<Draft> drafts, DraftSections
         CancellationToken cancellation
     ) =>
         [
-            .. (
-                await drafts.ListAsync(
-                    new((nameof(Draft.ArticleId), Comparison.In, articleIds.ToArray())),
-                    cancellation
-                )
-            ).Where(draft => DraftRules.OpenStates.Contains(draft.State) && actor.Reaches(draft.SectionPath)),
+            .. (await drafts.ListAsync(new(Draft.ByArticleId.In(articleIds.ToArray())), cancellation)).Where(draft =>
+                DraftRules.OpenStates.Contains(draft.State) && actor.Reaches(draft.SectionPath)
+            ),
         ];
 
     /// <summary>
@@ -77,24 +72,16 @@ internal sealed class DraftLists(DocumentCollection<Draft> drafts, DraftSections
             && (isProposal ? origin.ProposalId : origin.ReviewTag) is not null
         );
 
-    private (string, Comparison, object?)[]? SelectView(string? view) =>
+    private DocumentCondition<Draft>[]? SelectView(string? view) =>
         view switch
         {
-            null or "drafts" => [(nameof(Draft.State), Comparison.In, OpenStates)],
-            "mine" =>
-            [
-                (nameof(Draft.OwnerId), Comparison.Equal, actor.Id),
-                (nameof(Draft.State), Comparison.NotEqual, DraftState.Binned),
-            ],
+            null or "drafts" => [Draft.ByState.In(DraftRules.OpenStates)],
+            "mine" => [Draft.ByOwnerId.Is(actor.Id), Draft.ByState.IsNot(DraftState.Binned)],
             "waiting" =>
             [
-                (
-                    nameof(Draft.WaitsFor),
-                    Comparison.In,
-                    actor.May(Permissions.Publish) ? [actor.Id, Draft.AnyEditor] : new[] { actor.Id }
-                ),
+                Draft.ByWaitsFor.In(actor.May(Permissions.Publish) ? [actor.Id, Draft.AnyEditor] : new[] { actor.Id }),
             ],
-            "bin" => [(nameof(Draft.State), Comparison.Equal, DraftState.Binned)],
+            "bin" => [Draft.ByState.Is(DraftState.Binned)],
             _ => null,
         };
 

@@ -36,7 +36,7 @@ internal sealed class DraftOpener(
         var details = read.Value;
         if (isQuickFix && details.State != ArticleStates.Published)
             return new Problem(text["draft.error.notLive"], StatusCodes.Status409Conflict);
-        var known = await drafts.ListAsync(new((nameof(Draft.ArticleId), Comparison.Equal, articleId)), cancellation);
+        var known = await drafts.ListAsync(new(Draft.ByArticleId.Is(articleId)), cancellation);
         var fitting = known.Where(draft =>
             isQuickFix ? draft.IsQuickFix && draft.OwnerId == actor.Id : !draft.IsQuickFix
         );

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Broadsheet.Contracts;
 
 namespace Broadsheet.Newsroom.Drafts;
 
@@ -7,7 +8,7 @@ namespace Broadsheet.Newsroom.Drafts;
 /// <param name="Stored">
 /// A hash of each field as it was stored, after cleaning. Another hash means that somebody else changed the field.
 /// </param>
-public sealed record DraftOrigin(string Article, Dictionary<string, string> Stored)
+public sealed record DraftOrigin(string Article, Dictionary<string, string> Stored) : ExtensibleRecord
 {
     /// <summary>The item in review that the draft edits. Publishing releases it.</summary>
     public string? ReviewTag { get; init; }

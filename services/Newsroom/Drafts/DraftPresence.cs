@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Newsroom.Drafts;
@@ -16,9 +17,12 @@ internal sealed record DraftPresence(
     int Version,
     int Cursor,
     DateTimeOffset Seen
-) : IDocument
+) : ExtensibleRecord, IDocument
 {
-    public static readonly DocumentSchema<DraftPresence> Schema = new("presence", [nameof(DraftId)], [nameof(Seen)])
+    public static readonly DocumentField<DraftPresence, string> ByDraftId = new(presence => presence.DraftId);
+    public static readonly DocumentField<DraftPresence, DateTimeOffset> BySeen = new(presence => presence.Seen);
+
+    public static readonly DocumentSchema<DraftPresence> Schema = new("presence", [ByDraftId], [BySeen])
     {
         Holds = HeldData.Person,
         IsBackedUp = false,

@@ -36,7 +36,7 @@ internal static class DraftRegistration
             var drafts = provider.GetRequiredService<DocumentCollection<Draft>>();
             foreach (var state in DraftRules.OpenStates)
                 SiteMetrics.Drafts.Record(
-                    await drafts.CountAsync(new((nameof(Draft.State), Comparison.Equal, state)), cancellation),
+                    await drafts.CountAsync(new(Draft.ByState.Is(state)), cancellation),
                     new KeyValuePair<string, object?>("state", state.ToString())
                 );
         });

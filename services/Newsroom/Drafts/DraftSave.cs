@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Newsroom.Drafts;
@@ -7,10 +8,14 @@ namespace Broadsheet.Newsroom.Drafts;
 /// <param name="Time">Time of the save.</param>
 /// <param name="Steps">The editor's steps as JSON, opaque here; null if the content was replaced.</param>
 /// <param name="Article">The content that replaced the text; null if there are steps.</param>
-public sealed record DraftSave(string Id, DateTimeOffset Time, string? Steps, string? Article) : IDocument
+public sealed record DraftSave(string Id, DateTimeOffset Time, string? Steps, string? Article)
+    : ExtensibleRecord,
+        IDocument
 {
+    internal static readonly DocumentField<DraftSave, DateTimeOffset> ByTime = new(save => save.Time);
+
     // A restored draft needs only its text.
-    internal static readonly DocumentSchema<DraftSave> Schema = new("saves", [nameof(Time)])
+    internal static readonly DocumentSchema<DraftSave> Schema = new("saves", [ByTime])
     {
         Holds = HeldData.Article,
         IsBackedUp = false,

@@ -103,28 +103,19 @@ internal sealed class DraftStore(
     public async Task RemoveAsync(string id, CancellationToken cancellation)
     {
         await drafts.RemoveAsync(
-            new DocumentQuery(
-                (nameof(Draft.Id), Comparison.Equal, id),
-                (nameof(Draft.State), Comparison.Equal, DraftState.Binned)
-            ),
+            new DocumentQuery<Draft>(Draft.ById.Is(id), Draft.ByState.Is(DraftState.Binned)),
             cancellation
         );
         await saves.RemoveAsync(SelectSaves(id, 0, int.MaxValue), cancellation);
         await versions.RemoveAsync(SelectVersions(id), cancellation);
     }
 
-    public static DocumentQuery SelectSaves(string id, int after, int last) =>
-        new(
-            (nameof(DraftSave.Id), Comparison.Greater, DraftSave.GetId(id, after)),
-            (nameof(DraftSave.Id), Comparison.AtMost, DraftSave.GetId(id, last))
-        );
+    public static DocumentQuery<DraftSave> SelectSaves(string id, int after, int last) =>
+        new(DraftSave.ById.GreaterThan(DraftSave.GetId(id, after)), DraftSave.ById.AtMost(DraftSave.GetId(id, last)));
 
     /// <summary>The earlier texts of a draft, up to a version.</summary>
-    public static DocumentQuery SelectVersions(string id, int last = int.MaxValue) =>
-        new(
-            (nameof(DraftVersion.Id), Comparison.Greater, id + ":"),
-            (nameof(DraftVersion.Id), Comparison.AtMost, DraftSave.GetId(id, last))
-        );
+    public static DocumentQuery<DraftVersion> SelectVersions(string id, int last = int.MaxValue) =>
+        new(DraftVersion.ById.GreaterThan(id + ":"), DraftVersion.ById.AtMost(DraftSave.GetId(id, last)));
 
     private async Task KeepVersionAsync(Draft draft, string next, bool isReplaced, CancellationToken cancellation)
     {

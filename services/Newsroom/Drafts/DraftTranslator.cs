@@ -21,8 +21,8 @@ internal sealed class DraftTranslator(
 )
 {
     /// <summary>Selects the translations of some articles that were never published.</summary>
-    public static DocumentQuery SelectUnpublished(IReadOnlyList<string> articleIds) =>
-        new((nameof(Draft.ArticleId), Comparison.Equal, null), (nameof(Draft.OriginalId), Comparison.In, articleIds));
+    public static DocumentQuery<Draft> SelectUnpublished(IReadOnlyList<string> articleIds) =>
+        new(Draft.ByArticleId.Is(null), Draft.ByOriginalId.In(articleIds));
 
     /// <summary>The draft of the translation into an edition's language. A new one has the original's text.</summary>
     public async Task<Result<Draft>> TranslateAsync(string articleId, string language, CancellationToken cancellation)

@@ -14,14 +14,12 @@ internal sealed class DraftUpkeep(IServiceProvider services, TimeProvider time)
 
     public override async Task RunAsync(CancellationToken stopping)
     {
-        await RemoveAsync<DraftSave>(nameof(DraftSave.Time), SaveRetention, stopping);
-        await RemoveAsync<DraftVersion>(nameof(DraftVersion.Kept), DraftHistory.Retention, stopping);
-        await RemoveAsync<DraftPresence>(nameof(DraftPresence.Seen), Interval, stopping);
+        await RemoveAsync(DraftSave.ByTime, SaveRetention, stopping);
+        await RemoveAsync(DraftVersion.ByKept, DraftHistory.Retention, stopping);
+        await RemoveAsync(DraftPresence.BySeen, Interval, stopping);
     }
 
-    private Task RemoveAsync<T>(string property, TimeSpan age, CancellationToken stopping)
+    private Task RemoveAsync<T>(DocumentField<T, DateTimeOffset> field, TimeSpan age, CancellationToken stopping)
         where T : class, IDocument =>
-        services
-            .GetRequiredService<DocumentCollection<T>>()
-            .RemoveAsync(new DocumentQuery((property, Comparison.Less, time.Now() - age)), stopping);
+        services.GetRequiredService<DocumentCollection<T>>().RemoveAsync(field.LessThan(time.Now() - age), stopping);
 }

@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Newsroom.Drafts;
@@ -14,9 +15,11 @@ public sealed record DraftVersion(
     DateTimeOffset Time,
     IReadOnlyList<string> Authors,
     string Article
-) : IDocument
+) : ExtensibleRecord, IDocument
 {
-    internal static readonly DocumentSchema<DraftVersion> Schema = new("draftVersions", [nameof(Kept)])
+    internal static readonly DocumentField<DraftVersion, DateTimeOffset> ByKept = new(version => version.Kept);
+
+    internal static readonly DocumentSchema<DraftVersion> Schema = new("draftVersions", [ByKept])
     {
         Holds = HeldData.Article | HeldData.Person,
         IsJournaled = true,

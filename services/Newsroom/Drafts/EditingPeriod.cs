@@ -1,3 +1,5 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Newsroom.Drafts;
 
 /// <summary>The few minutes in which a draft was last edited. It decides which texts its history keeps.</summary>
@@ -5,6 +7,7 @@ namespace Broadsheet.Newsroom.Drafts;
 /// <param name="Until">Time of its last edit.</param>
 /// <param name="Authors">Names of those who edited.</param>
 public sealed record EditingPeriod(DateTimeOffset Since, DateTimeOffset Until, IReadOnlyList<string> Authors)
+    : ExtensibleRecord
 {
     // More than a corrected slip. Where several people write, one word may be all that a colleague has added.
     private const int OwnLoss = 40;

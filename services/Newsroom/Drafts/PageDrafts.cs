@@ -93,14 +93,9 @@ internal sealed class PageDrafts(
     /// <summary>The drafts of pages that have unpublished text.</summary>
     public async Task<IReadOnlyList<Draft>> ListPendingAsync(CancellationToken cancellation) =>
         [
-            .. (
-                await drafts.ListAsync(
-                    new(
-                        (nameof(Draft.State), Comparison.In, DraftRules.OpenStates.Select(state => $"{state}").ToList())
-                    ),
-                    cancellation
-                )
-            ).Where(draft => draft.IsPage && actor.Reaches(draft.SectionPath) && !DraftArticle.IsBlank(draft.Article)),
+            .. (await drafts.ListAsync(new(Draft.ByState.In(DraftRules.OpenStates)), cancellation)).Where(draft =>
+                draft.IsPage && actor.Reaches(draft.SectionPath) && !DraftArticle.IsBlank(draft.Article)
+            ),
         ];
 
     /// <summary>Deletes the drafts of a deleted page, with their history.</summary>
@@ -124,10 +119,7 @@ internal sealed class PageDrafts(
             : page.Path;
 
     private Task<IReadOnlyList<Draft>> ListAsync(string pageId, CancellationToken cancellation) =>
-        drafts.ListAsync(
-            new((nameof(Draft.ArticleId), Comparison.Equal, null), (nameof(Draft.PageId), Comparison.Equal, pageId)),
-            cancellation
-        );
+        drafts.ListAsync(new(Draft.ByArticleId.Is(null), Draft.ByPageId.Is(pageId)), cancellation);
 
     private Draft Align(Draft draft, StaticPageReport page)
     {

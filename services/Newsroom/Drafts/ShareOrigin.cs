@@ -8,7 +8,7 @@ namespace Broadsheet.Newsroom.Drafts;
 /// <param name="Time">Time at which the link was made.</param>
 /// <param name="Version">Version of the article; 0 if there was none.</param>
 /// <param name="State">One of <see cref="ArticleStates"/>; null if there was no article.</param>
-public sealed record ShareOrigin(string ActorId, DateTimeOffset Time, int Version, string? State)
+public sealed record ShareOrigin(string ActorId, DateTimeOffset Time, int Version, string? State) : ExtensibleRecord
 {
     /// <summary>Whether the draft's source was killed before. A duplicate may be another story by now.</summary>
     public bool WasSourceKilled { get; init; }

@@ -187,18 +187,14 @@ internal sealed class LibraryEditor(
     private async Task<List<Draft>> FindDraftsAsync(string id)
     {
         var found = new List<Draft>();
-        foreach (var property in new[] { nameof(Draft.Article), nameof(Draft.Document) })
+        foreach (var hasFile in new[] { Draft.ByArticle.Contains(id), Draft.ByDocument.Contains(id) })
             found.AddRange(
                 await drafts.ListAsync(
                     new(
-                        (
-                            nameof(Draft.State),
-                            Comparison.In,
-                            Enum.GetNames<DraftState>()
-                                .Except([nameof(DraftState.Published), nameof(DraftState.Binned)])
-                                .ToList()
+                        Draft.ByState.In(
+                            Enum.GetValues<DraftState>().Except([DraftState.Published, DraftState.Binned])
                         ),
-                        (property, Comparison.Contains, id)
+                        hasFile
                     )
                     {
                         Limit = MostDrafts,

@@ -34,7 +34,7 @@ internal sealed class KeyRingRepository(DocumentCollection<KeyRingEntry> keys) :
     }
 
     public IReadOnlyCollection<XElement> GetAllElements() =>
-        [.. keys.ListAsync(default).GetAwaiter().GetResult().Select(key => XElement.Parse(key.Xml))];
+        [.. keys.ScanAsync(default).GetAwaiter().GetResult().Select(key => XElement.Parse(key.Xml))];
 
     public void StoreElement(XElement element, string friendlyName) =>
         keys.SetAsync(new(friendlyName, element.ToString()), default).GetAwaiter().GetResult();

@@ -16,7 +16,7 @@ internal sealed class PeopleDirectory(
     /// <summary>The enabled people, by name.</summary>
     public async Task<IReadOnlyList<Actor>> ListAsync(CancellationToken cancellation = default) =>
         [
-            .. (await people.ListAsync(cancellation))
+            .. (await people.ScanAsync(cancellation))
                 .Where(person => !person.IsDisabled)
                 .OrderBy(person => person.Name, StringComparer.InvariantCultureIgnoreCase)
                 .Select(CreateActor),
@@ -37,5 +37,5 @@ internal sealed class PeopleDirectory(
         };
 
     public async Task<bool> HasAdministratorAsync(CancellationToken cancellation = default) =>
-        (await people.ListAsync(cancellation)).Any(person => person.IsAdministrator);
+        (await people.ScanAsync(cancellation)).Any(person => person.IsAdministrator);
 }

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.People.Passkeys;
 using Broadsheet.Stores.Documents;
@@ -7,8 +8,10 @@ using Broadsheet.Stores.Sessions;
 namespace Broadsheet.Newsroom.People;
 
 /// <summary>Somebody who may sign in. Its properties have setters because Identity changes a user in place.</summary>
-public sealed record Person : IDocument
+public sealed record Person : ExtensibleRecord, IDocument
 {
+    internal static readonly DocumentField<Person, string?> ByOidcSubject = new(person => person.OidcSubject);
+
     internal static readonly DocumentSchema<Person> Schema = new("people")
     {
         Holds = HeldData.Person,

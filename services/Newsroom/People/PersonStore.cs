@@ -101,7 +101,7 @@ internal sealed class PersonStore(DocumentCollection<Person> people)
         Task.FromResult(Find(user, credentialId)?.ToInfo());
 
     public async Task<Person?> FindByPasskeyIdAsync(byte[] credentialId, CancellationToken cancellation) =>
-        (await people.ListAsync(cancellation)).FirstOrDefault(person => Find(person, credentialId) is not null);
+        (await people.ScanAsync(cancellation)).FirstOrDefault(person => Find(person, credentialId) is not null);
 
     public void Dispose() { }
 

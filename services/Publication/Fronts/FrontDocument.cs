@@ -8,7 +8,7 @@ namespace Broadsheet.Publication.Fronts;
 /// A front with its draft and all launches. They are one document with one version, so that a launch takes exactly the
 /// draft that its editor has seen.
 /// </summary>
-internal sealed record FrontDocument(string Id) : IDocument
+internal sealed record FrontDocument(string Id) : ExtensibleRecord, IDocument
 {
     public const int MaxPlanned = 20;
     public const int MaxHistory = 50;

@@ -17,7 +17,7 @@ internal sealed class FrontStore(
 )
 {
     public Task<IReadOnlyList<FrontDocument>> ListAsync(CancellationToken cancellation) =>
-        documents.ListAsync(cancellation);
+        documents.ScanAsync(cancellation);
 
     /// <summary>
     /// Reads a front; an untouched one has version 1. Also finishes a launch whose process ended before it had written
@@ -99,7 +99,7 @@ internal sealed class FrontStore(
     /// <summary>Moves the fronts of a renamed section and its subsections to their new ids in all editions.</summary>
     public async Task FollowRenameAsync(IReadOnlyList<string> from, IReadOnlyList<string> to)
     {
-        var fronts = await documents.ListAsync(CancellationToken.None);
+        var fronts = await documents.ScanAsync(CancellationToken.None);
         foreach (var edition in site.Value.Editions.Select(edition => edition.Segment).Append(""))
         {
             var (former, present) = (GetId(from, edition), GetId(to, edition));
@@ -132,8 +132,8 @@ internal sealed class FrontStore(
     )
     {
         var fronts = new List<FrontDocument>();
-        foreach (var listed in await documents.ListAsync(cancellation))
-            if (await documents.ChangeAsync(listed.Id, Rewrite, cancellation) is { } stored)
+        foreach (var listed in await documents.ScanAsync(cancellation))
+            if (await documents.RedactAsync(listed.Id, Rewrite, cancellation) is { } stored)
                 fronts.Add(await PublishAsync(stored));
         return fronts;
 

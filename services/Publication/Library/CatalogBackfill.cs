@@ -64,7 +64,7 @@ internal sealed class CatalogBackfill(
     }
 
     /// <summary>The one record of the backfill. It is missing before the first run.</summary>
-    internal sealed record State(string Id) : IDocument
+    internal sealed record State(string Id) : ExtensibleRecord, IDocument
     {
         /// <summary>The time of the next run; null if the catalogue is complete.</summary>
         public DateTimeOffset? DueAt { get; init; }

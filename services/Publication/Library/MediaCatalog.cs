@@ -42,9 +42,14 @@ internal sealed class MediaCatalog(DocumentCollection<MediaEntry> entries, TimeP
         var stored = await entries.ChangeAsync(
             id,
             known =>
-                (isOutdated = version != 0 && version != known.Version)
-                    ? known
-                    : (change(known) with { Version = known.Version + 1, IsEdited = true }).Index(),
+            {
+                isOutdated = version != 0 && version != known.Version;
+                if (isOutdated)
+                    return known;
+
+                var edited = change(known) with { Version = known.Version + 1, IsEdited = true };
+                return edited.Index();
+            },
             cancellation
         );
         return stored is null ? DescribeMissing(id)
@@ -63,20 +68,15 @@ internal sealed class MediaCatalog(DocumentCollection<MediaEntry> entries, TimeP
     /// <summary>Deletes the words that came with some articles, also from the next backup.</summary>
     public async Task EraseWordsAsync(IReadOnlyList<string> articleIds, CancellationToken cancellation)
     {
-        List<MediaEntry> found =
-        [
-            .. await entries.ListAsync(new((nameof(MediaEntry.ArticleId), Comparison.In, articleIds)), cancellation),
-        ];
+        List<MediaEntry> found = [.. await entries.ListAsync(new(MediaEntry.ByArticleId.In(articleIds)), cancellation)];
         foreach (var id in articleIds)
-            found.AddRange(
-                await entries.ListAsync(new((nameof(MediaEntry.MentionedIn), Comparison.Contains, id)), cancellation)
-            );
+            found.AddRange(await entries.ListAsync(new(MediaEntry.ByMention.Has(id)), cancellation));
         if (found.Count == 0)
             return;
         // Noted on both sides, because a repetition after a crash would find no entry.
         await entries.Journal!.NoteRemovalAsync(MediaEntry.Schema.Name, cancellation);
         foreach (var entry in found.DistinctBy(entry => entry.Id))
-            await entries.ChangeAsync(entry.Id, Erase, cancellation);
+            await entries.RedactAsync(entry.Id, Erase, cancellation);
         await entries.Journal.NoteRemovalAsync(MediaEntry.Schema.Name, cancellation);
 
         MediaEntry Erase(MediaEntry known)

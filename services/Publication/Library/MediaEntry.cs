@@ -10,8 +10,14 @@ namespace Broadsheet.Publication.Library;
 /// A file in the catalogue of the media library; <see cref="MediaItem"/> explains the fields. The chosen focal point
 /// and the end of the right are in the site record <see cref="PictureRule"/>, because readers' pages need them.
 /// </summary>
-internal sealed record MediaEntry : IDocument
+internal sealed record MediaEntry : ExtensibleRecord, IDocument
 {
+    public static readonly DocumentField<MediaEntry, string?> ByAlt = new(entry => entry.Alt);
+    public static readonly DocumentField<MediaEntry, string?> ByArticleId = new(entry => entry.ArticleId);
+    public static readonly DocumentField<MediaEntry, MediaKind> ByKind = new(entry => entry.Kind);
+    public static readonly DocumentField<MediaEntry, string> ByPosition = new(entry => entry.Position);
+    public static readonly DocumentField<MediaEntry, string> BySearchText = new(entry => entry.SearchText);
+
     /// <summary>Most characters of a caption, an alternative text, the keywords and the rights.</summary>
     public const int MaxText = 2_000;
 
@@ -20,9 +26,15 @@ internal sealed record MediaEntry : IDocument
 
     private const int MaxMention = 600;
 
+    public static readonly ListIndex<MediaEntry> ByMention = new("mention", entry =>
+        entry.Mentions.Select(mention => mention.ArticleId)
+    );
+    public static readonly SubstringIndex<MediaEntry> ByWord = new("word", entry => entry.SearchText);
+
     public static DocumentSchema<MediaEntry> Schema { get; } =
-        new("mediaEntries", [nameof(Position)], [nameof(ArticleId)])
+        new("mediaEntries", [ByPosition, MediaEntry.ById], [ByArticleId])
         {
+            Lists = [ByMention, ByWord],
             Holds = HeldData.Article | HeldData.Picture,
             IsJournaled = true,
         };
@@ -79,7 +91,7 @@ internal sealed record MediaEntry : IDocument
     /// <summary>The first articles that have it. Their headlines and captions find it too.</summary>
     public IReadOnlyList<Mention> Mentions { get; init; } = [];
 
-    /// <summary>Ids of the <see cref="Mentions"/> in one text, which an erasure can search.</summary>
+    /// <summary>Ids of the <see cref="Mentions"/> in one text, which release 0.4 searches.</summary>
     public string MentionedIn { get; init; } = "";
 
     /// <summary>Sorts by <see cref="Added"/>, and is unique.</summary>
@@ -213,5 +225,5 @@ internal sealed record MediaEntry : IDocument
         );
 
     /// <summary>The headline of an article and its caption of the picture. Release 0.3 stored no section.</summary>
-    internal sealed record Mention(string ArticleId, string Text, string? Section = null);
+    internal sealed record Mention(string ArticleId, string Text, string? Section = null) : ExtensibleRecord;
 }

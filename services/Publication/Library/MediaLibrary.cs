@@ -37,20 +37,20 @@ internal sealed class MediaLibrary(
 
     public async Task<MediaListPage> ListAsync(MediaQuery query, string? sections, CancellationToken cancellation)
     {
-        var (conditions, found, after) = (ListConditions(query), new List<(string, MediaItem)>(), query.After ?? "~");
+        var newest = new DocumentQuery<MediaEntry>([.. ListConditions(query)])
+        {
+            OrderBy = MediaEntry.ByPosition,
+            IsDescending = true,
+            Limit = query.Limit + 1,
+        };
+        var search = await entries.NarrowAsync(newest, MediaEntry.ByWord, ListWords(query), cancellation);
+        var found = new List<(string, MediaItem)>();
+        var after = query.After ?? "~";
         var words = sections is null ? [] : ListWords(query);
         // Some entries are left out, so a page may take several reads.
         while (found.Count <= query.Limit)
         {
-            var page = await entries.ListAsync(
-                new([.. conditions, (nameof(MediaEntry.Position), Comparison.Less, after)])
-                {
-                    OrderBy = nameof(MediaEntry.Position),
-                    IsDescending = true,
-                    Limit = query.Limit + 1,
-                },
-                cancellation
-            );
+            var page = await entries.ListAsync(search.And(MediaEntry.ByPosition.LessThan(after)), cancellation);
             var visible = page.Where(entry => entry.IsVisibleTo(sections))
                 .Select(entry => entry.LimitTo(sections))
                 // The store has also searched the words of other sections.
@@ -158,10 +158,7 @@ internal sealed class MediaLibrary(
 
     private Task<IReadOnlyList<SiteRecordRow>> FindRecordsAsync(string id, CancellationToken cancellation) =>
         rows.ListAsync(
-            new(
-                (nameof(SiteRecordRow.Kind), Comparison.In, KindsWithPictures),
-                (nameof(SiteRecordRow.Value), Comparison.Contains, id)
-            ),
+            new(SiteRecordRow.ByKind.In(KindsWithPictures), SiteRecordRow.ByValue.Contains(id)),
             cancellation
         );
 
@@ -171,20 +168,18 @@ internal sealed class MediaLibrary(
             ? []
             : [.. SearchWords.Fold(query.Text).Split(' ').Distinct().Select(word => word.Length > 0 ? word : "?")];
 
-    private List<(string, Comparison, object?)> ListConditions(MediaQuery query)
+    private List<DocumentCondition<MediaEntry>> ListConditions(MediaQuery query)
     {
-        List<(string, Comparison, object?)> conditions = [];
+        List<DocumentCondition<MediaEntry>> conditions = [];
         if (Rendition.IsMediumId(query.Text))
-            conditions.Add((nameof(MediaEntry.Id), Comparison.Equal, query.Text));
-        conditions.AddRange(
-            ListWords(query).Select(word => (nameof(MediaEntry.SearchText), Comparison.Contains, (object?)word))
-        );
+            conditions.Add(MediaEntry.ById.Is(query.Text));
+        conditions.AddRange(ListWords(query).Select(word => MediaEntry.BySearchText.Contains(word)));
         if (query.Kind is { } kind)
-            conditions.Add((nameof(MediaEntry.Kind), Comparison.Equal, kind.ToString()));
+            conditions.Add(MediaEntry.ByKind.Is(kind));
         if (query.Filter == MediaQuery.WithoutAlt)
         {
-            conditions.Add((nameof(MediaEntry.Kind), Comparison.Equal, nameof(MediaKind.Picture)));
-            conditions.Add((nameof(MediaEntry.Alt), Comparison.Equal, null));
+            conditions.Add(MediaEntry.ByKind.Is(MediaKind.Picture));
+            conditions.Add(MediaEntry.ByAlt.Is(null));
         }
         else if (query.Filter is not null)
         {
@@ -193,7 +188,7 @@ internal sealed class MediaLibrary(
                 .List<PictureRule>(SiteRecordKinds.Picture)
                 .Where(rule => rule.Value.RightsEnd is { } end && end <= now == isEnded)
                 .Select(rule => rule.Key);
-            conditions.Add((nameof(MediaEntry.Id), Comparison.In, ids.ToList()));
+            conditions.Add(MediaEntry.ById.In(ids.ToList()));
         }
         return conditions;
     }

@@ -1,11 +1,13 @@
 using System.Security.Cryptography;
+using Broadsheet.Contracts;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Publication.Mirrors;
 
 /// <summary>The record with the states of all mirrors.</summary>
 internal sealed record MirrorRecord(string Id, IReadOnlyList<MirrorState> Mirrors, string Secret, long Revision)
-    : IDocument
+    : ExtensibleRecord,
+        IDocument
 {
     /// <summary>The id of the only record.</summary>
     public const string OnlyId = "mirrors";

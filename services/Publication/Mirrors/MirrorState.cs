@@ -1,7 +1,9 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Publication.Mirrors;
 
 /// <summary>State of a mirror. Its address is configured.</summary>
-internal sealed record MirrorState
+internal sealed record MirrorState : ExtensibleRecord
 {
     /// <summary>Its host name, which identifies it.</summary>
     public required string Host { get; init; }

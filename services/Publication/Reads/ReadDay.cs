@@ -8,12 +8,14 @@ namespace Broadsheet.Publication.Reads;
 /// The reads of one day. It keeps each gateway's latest report apart, so reports may come twice, late or in any order.
 /// When no more can come, they are added up and the day is closed.
 /// </summary>
-internal sealed record ReadDay : IDocument
+internal sealed record ReadDay : ExtensibleRecord, IDocument
 {
+    public static readonly DocumentField<ReadDay, bool> ByIsClosed = new(day => day.IsClosed);
+
     // Each restart of a gateway adds a share. Beyond this number, the smallest shares keep only their totals.
     private const int MaxDetailedShares = 50;
 
-    public static readonly DocumentSchema<ReadDay> Schema = new("reads", [nameof(IsClosed)])
+    public static readonly DocumentSchema<ReadDay> Schema = new("reads", [ByIsClosed])
     {
         Holds = HeldData.None,
         Merge = Merge,

@@ -6,7 +6,7 @@ namespace Broadsheet.Publication.Reads;
 /// <param name="Gateway">Name of its process; empty for the sum of a closed day.</param>
 /// <param name="Total">Reads of all articles.</param>
 /// <param name="Articles">Reads by id, of the most read articles.</param>
-internal sealed record ReadShare(string Gateway, long Total, Dictionary<string, long> Articles)
+internal sealed record ReadShare(string Gateway, long Total, Dictionary<string, long> Articles) : ExtensibleRecord
 {
     public VisitCounts? Visits { get; init; }
 

@@ -30,11 +30,11 @@ internal sealed class ReadStore(DocumentCollection<ReadDay> days, IOptions<SiteO
         // Days end by the reports' dates, because after an outage the queue still has reports of past days.
         var reached = reads.Day < Today ? reads.Day : Today;
         var ended = await days.ListAsync(
-            new((nameof(ReadDay.IsClosed), Comparison.Equal, false), Before(reached.AddDays(-OpenDays))),
+            new(ReadDay.ByIsClosed.Is(false), Before(reached.AddDays(-OpenDays))),
             cancellation
         );
         if (ended.Count > 0)
-            await days.RemoveAsync(new DocumentQuery(Before(reached.AddDays(-KeptDays))), cancellation);
+            await days.RemoveAsync(Before(reached.AddDays(-KeptDays)), cancellation);
         foreach (var day in ended)
             await days.ChangeAsync(day.Id, known => known.Close(), cancellation);
     }
@@ -42,13 +42,9 @@ internal sealed class ReadStore(DocumentCollection<ReadDay> days, IOptions<SiteO
     /// <summary>The days that had reads, from the first to the last inclusive.</summary>
     public Task<IReadOnlyList<ReadDay>> ListAsync(DateOnly first, DateOnly last, CancellationToken cancellation) =>
         days.ListAsync(
-            new(
-                (nameof(ReadDay.Id), Comparison.AtLeast, ReadDay.GetId(first)),
-                (nameof(ReadDay.Id), Comparison.AtMost, ReadDay.GetId(last))
-            ),
+            new(ReadDay.ById.AtLeast(ReadDay.GetId(first)), ReadDay.ById.AtMost(ReadDay.GetId(last))),
             cancellation
         );
 
-    private static (string, Comparison, object?) Before(DateOnly day) =>
-        (nameof(ReadDay.Id), Comparison.Less, ReadDay.GetId(day));
+    private static DocumentCondition<ReadDay> Before(DateOnly day) => ReadDay.ById.LessThan(ReadDay.GetId(day));
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Broadsheet.Contracts;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Publication.Settings;
@@ -8,7 +9,9 @@ namespace Broadsheet.Publication.Settings;
 /// <param name="Version">Number of the version.</param>
 /// <param name="ChangedAt">Time at which it was saved; null for version 1.</param>
 /// <param name="Json">The <see cref="Site.StoredSettings"/> without the pictures' bytes.</param>
-internal sealed record EarlierSettings(string Id, int Version, DateTimeOffset? ChangedAt, string Json) : IDocument
+internal sealed record EarlierSettings(string Id, int Version, DateTimeOffset? ChangedAt, string Json)
+    : ExtensibleRecord,
+        IDocument
 {
     public static readonly DocumentSchema<EarlierSettings> Schema = new("settingsVersions")
     {

@@ -19,9 +19,9 @@ internal sealed class LogoStore(DocumentCollection<UploadedLogo> uploads, TimePr
             cancellation
         );
         await uploads.RemoveAsync(
-            new DocumentQuery(
-                (nameof(UploadedLogo.UploadedAt), Comparison.Less, time.Now() - LifeOfUnused),
-                (nameof(UploadedLogo.IsUsed), Comparison.Equal, false)
+            new DocumentQuery<UploadedLogo>(
+                UploadedLogo.ByUploadedAt.LessThan(time.Now() - LifeOfUnused),
+                UploadedLogo.ByIsUsed.Is(false)
             ),
             cancellation
         );

@@ -32,7 +32,7 @@ internal sealed class SettingsEditor(
         var current = await ReadCurrentAsync(cancellation);
         var older = EarlierSettings.ToId(Math.Min(before, current.Version));
         var earlier = await history.ListAsync(
-            new((nameof(IDocument.Id), Comparison.Less, older)) { IsDescending = true, Limit = limit },
+            new(EarlierSettings.ById.LessThan(older)) { IsDescending = true, Limit = limit },
             cancellation
         );
         return

@@ -40,7 +40,7 @@ internal sealed class TermCatalog(
     )
     {
         // Before the counts, so that these are final if no move is listed.
-        var running = await moves.ListAsync(cancellation);
+        var running = await moves.ScanAsync(cancellation);
         var all = await LoadAsync(kind, null, cancellation);
         if (!all.Ok)
             return all.Problem;

@@ -6,8 +6,10 @@ using Broadsheet.Stores.Documents;
 namespace Broadsheet.Publication.Terms;
 
 /// <summary>The job that gives the articles of a renamed or merged term their new names.</summary>
-internal sealed record TermMove : IDocument
+internal sealed record TermMove : ExtensibleRecord, IDocument
 {
+    public static readonly DocumentField<TermMove, string?> ByLease = new(move => move.Lease);
+
     public static readonly DocumentSchema<TermMove> Schema = new("term_moves") { Holds = HeldData.None };
 
     /// <summary>See <see cref="CreateId"/>.</summary>

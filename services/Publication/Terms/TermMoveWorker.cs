@@ -40,7 +40,7 @@ internal sealed partial class TermMoveWorker(
 
     public override async Task RunAsync(CancellationToken stopping)
     {
-        var known = await moves.ListAsync(stopping);
+        var known = await moves.ScanAsync(stopping);
         isResting = known.Any(move => move is { IsFinished: false, Problem: null });
         if (known.MinBy(move => move.DueAt) is not { } next)
             return;
@@ -60,10 +60,7 @@ internal sealed partial class TermMoveWorker(
         if (step.Value?.IsAtEnd == true && move.IsFinished)
         {
             await moves.RemoveAsync(
-                new DocumentQuery(
-                    (nameof(TermMove.Id), Comparison.Equal, id),
-                    (nameof(TermMove.Lease), Comparison.Equal, lease)
-                ),
+                new DocumentQuery<TermMove>(TermMove.ById.Is(id), TermMove.ByLease.Is(lease)),
                 cancellation
             );
             return;

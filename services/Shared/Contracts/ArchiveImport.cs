@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Broadsheet.Contracts;
 
 /// <summary>The state of an import from WordPress or Ghost.</summary>
-public sealed record ArchiveImport
+public sealed record ArchiveImport : ExtensibleRecord
 {
     /// <summary>The export is being read. Nothing has changed yet.</summary>
     public const string Reading = "reading";

@@ -4,7 +4,7 @@ namespace Broadsheet.Contracts;
 /// An article, as all services exchange it. Only <see cref="Body"/> is HTML; all other texts are plain. Times are UTC
 /// in whole milliseconds, which every store can represent.
 /// </summary>
-public sealed record Article
+public sealed record Article : ExtensibleRecord
 {
     /// <summary>
     /// 16 characters of <c>a-z0-9</c>, derived from the source's own identifier: the same item always has the same id.

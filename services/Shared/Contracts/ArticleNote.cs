@@ -1,7 +1,7 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>A note for readers about a change of an article, such as a correction.</summary>
-public sealed record ArticleNote
+public sealed record ArticleNote : ExtensibleRecord
 {
     /// <summary>The kind of change.</summary>
     public ArticleNoteKind Kind { get; init; }

@@ -1,7 +1,7 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>A sound recording, such as an episode of a podcast.</summary>
-public sealed record AudioFile
+public sealed record AudioFile : ExtensibleRecord
 {
     /// <summary>An absolute http(s) address.</summary>
     public required string Address { get; init; }

@@ -1,7 +1,7 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>Captions of a video in one language: what is said and heard, for those who cannot hear it.</summary>
-public sealed record CaptionTrack
+public sealed record CaptionTrack : ExtensibleRecord
 {
     /// <summary>An absolute http(s) address of a WebVTT or SubRip file; null if the article has the text.</summary>
     public string? Address { get; init; }

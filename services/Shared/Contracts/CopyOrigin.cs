@@ -1,7 +1,7 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>The sender of an article from the API, and its role.</summary>
-public sealed record CopyOrigin
+public sealed record CopyOrigin : ExtensibleRecord
 {
     /// <summary>Name of the key that sent it.</summary>
     public string? By { get; init; }

@@ -1,7 +1,7 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>Decides which of several sources' copies of one article is shown.</summary>
-public sealed record CopyRank
+public sealed record CopyRank : ExtensibleRecord
 {
     /// <summary>The source's priority. The copy with the highest one is shown.</summary>
     public int Priority { get; init; }

@@ -1,7 +1,7 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>The content of an export, and what its import has done so far.</summary>
-public sealed record ImportCounts
+public sealed record ImportCounts : ExtensibleRecord
 {
     /// <summary>Posts that become public articles.</summary>
     public int Published { get; init; }

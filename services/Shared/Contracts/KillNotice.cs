@@ -1,7 +1,7 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>The public part of a kill: readers get it instead of the article.</summary>
-public sealed record KillNotice
+public sealed record KillNotice : ExtensibleRecord
 {
     /// <summary>The kind of reason, which decides the HTTP status of the page.</summary>
     public KillKind Kind { get; init; }

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Broadsheet.Contracts;
 
 /// <summary>An uploaded PDF or office document that a text links to.</summary>
-public sealed partial record LinkedDocument
+public sealed partial record LinkedDocument : ExtensibleRecord
 {
     /// <summary>Its id in the media library.</summary>
     public required string MediaId { get; init; }

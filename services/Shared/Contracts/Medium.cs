@@ -4,7 +4,7 @@ namespace Broadsheet.Contracts;
 /// Facts about the master of a picture, which Storage keeps. The master is upright, in sRGB, at most 2,560 pixels long
 /// and without metadata. All renditions are made from it.
 /// </summary>
-public sealed record Medium
+public sealed record Medium : ExtensibleRecord
 {
     /// <summary>
     /// 32 hexadecimal digits: the first half of the SHA-256 of the original file and, if given, of the focal point. The

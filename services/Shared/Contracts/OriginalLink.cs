@@ -1,7 +1,7 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>The article that a translation was made from.</summary>
-public sealed record OriginalLink
+public sealed record OriginalLink : ExtensibleRecord
 {
     /// <summary>The <c>originalChange</c> of a translation whose original has other words, or a new note.</summary>
     public const string Corrected = "corrected";

@@ -6,7 +6,7 @@ namespace Broadsheet.Contracts;
 /// A picture. It has an <see cref="Address"/> or a <see cref="MediaId"/>, or neither if only its caption is known, as
 /// in a page saved as text.
 /// </summary>
-public sealed record Picture
+public sealed record Picture : ExtensibleRecord
 {
     /// <summary>Address at its source: absolute, http or https.</summary>
     public string? Address { get; init; }

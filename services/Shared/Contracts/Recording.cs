@@ -1,7 +1,7 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>Facts about an uploaded video, audio file or document, which Storage keeps and serves as it is.</summary>
-public sealed record Recording
+public sealed record Recording : ExtensibleRecord
 {
     /// <summary>Largest file in bytes.</summary>
     public const long MaxBytes = 8L << 30;

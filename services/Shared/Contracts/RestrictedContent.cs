@@ -1,7 +1,7 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>The fields of an <see cref="Article"/> as its members get them, the teaser included.</summary>
-public sealed record RestrictedContent
+public sealed record RestrictedContent : ExtensibleRecord
 {
     public required string Body { get; init; }
 

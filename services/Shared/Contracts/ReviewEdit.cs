@@ -6,7 +6,7 @@ namespace Broadsheet.Contracts;
 /// The desk's edit of an item that it releases from review. The copy that carries it has the edited text, so that the
 /// unedited one is never shown.
 /// </summary>
-public sealed record ReviewEdit
+public sealed record ReviewEdit : ExtensibleRecord
 {
     /// <summary>The item as its source sent it. The source's later copies are compared with it.</summary>
     [JsonConverter(typeof(SplitArticleConverter))]

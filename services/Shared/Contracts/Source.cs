@@ -1,7 +1,7 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>The source of an article.</summary>
-public sealed record Source
+public sealed record Source : ExtensibleRecord
 {
     /// <summary>
     /// Origin of the copy: <c>api</c>, or the id of a polled source. Two items of one source are never the

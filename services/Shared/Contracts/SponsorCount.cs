@@ -1,7 +1,7 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>The requests for pages with a sponsor, and for its link.</summary>
-public sealed record SponsorCount(string SponsorId, long Views, long Clicks)
+public sealed record SponsorCount(string SponsorId, long Views, long Clicks) : ExtensibleRecord
 {
     /// <summary>One count for each sponsor.</summary>
     public static List<SponsorCount> Sum(IEnumerable<SponsorCount> counts) =>

@@ -1,7 +1,7 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>A video file or stream.</summary>
-public sealed record Video
+public sealed record Video : ExtensibleRecord
 {
     /// <summary>An absolute http(s) address.</summary>
     public required string Address { get; init; }

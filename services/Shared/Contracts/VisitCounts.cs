@@ -10,7 +10,7 @@ public sealed record VisitCounts(
     long Direct,
     IReadOnlyDictionary<string, long> Sites,
     IReadOnlyDictionary<string, long> Campaigns
-)
+) : ExtensibleRecord
 {
     /// <summary>The most sites, and the most campaigns, that are named for a day.</summary>
     public const int MaxNames = 100;

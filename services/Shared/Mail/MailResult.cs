@@ -1,6 +1,8 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Mail;
 
 /// <summary>The result of one attempt to send a message.</summary>
 /// <param name="Outcome">Its kind.</param>
 /// <param name="Reason">The relay's response or the error, without any address, so that it may be logged.</param>
-public sealed record MailResult(MailOutcome Outcome, string? Reason = null);
+public sealed record MailResult(MailOutcome Outcome, string? Reason = null) : ExtensibleRecord;

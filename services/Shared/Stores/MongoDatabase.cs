@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Microsoft.Extensions.Configuration;
 using MongoDB.Bson;
@@ -35,6 +36,10 @@ public static class MongoDatabase
             );
             BsonSerializer.RegisterSerializer(new DateTimeOffsetSerializer(BsonType.DateTime));
             BsonSerializer.RegisterSerializer(new GuidSerializer(GuidRepresentation.Standard));
+            BsonClassMap.RegisterClassMap<ExtensibleRecord>(map =>
+                map.MapExtraElementsField(ExtensibleRecord.FieldName)
+            );
+            BsonTypeMapper.RegisterCustomTypeMapper(typeof(Guid), new GuidMapper());
             BsonSerializer.RegisterSerializer(new SplitArticleSerializer());
         }
 
@@ -92,5 +97,15 @@ public static class MongoDatabase
             type.AutoMap();
             map(type);
         });
+    }
+
+    // The driver reads an unknown UUID field as a Guid, but has no rule for writing one back.
+    private sealed class GuidMapper : ICustomBsonTypeMapper
+    {
+        public bool TryMapToBsonValue(object value, out BsonValue bsonValue)
+        {
+            bsonValue = new BsonBinaryData((Guid)value, GuidRepresentation.Standard);
+            return true;
+        }
     }
 }

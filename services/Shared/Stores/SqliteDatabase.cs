@@ -170,6 +170,14 @@ public sealed partial class SqliteDatabase : IDisposable
         }
     }
 
+    /// <summary>The names of a table's columns; none if there is no such table.</summary>
+    internal List<string> ListColumns(string table)
+    {
+        // A reader's connection would parse the whole schema again after each new table.
+        lock (writeLock)
+            return writer.Query(row => row.GetString(0), "SELECT name FROM pragma_table_info($name)", ("$name", table));
+    }
+
     /// <summary>
     /// Runs <paramref name="work"/> in a transaction, in order of submission, and rolls it back if it throws. It may
     /// share the transaction with other writes, and runs again if one of them fails. Returns when the data is on disk.

@@ -91,10 +91,7 @@ internal sealed class MediaMover(
         else if (!entry!.IsComplete)
         {
             await catalog.RemoveAsync(
-                new DocumentQuery(
-                    (nameof(S3Medium.Id), Comparison.Equal, id),
-                    (nameof(S3Medium.IsComplete), Comparison.Equal, false)
-                ),
+                new DocumentQuery<S3Medium>(S3Medium.ById.Is(id), S3Medium.ByIsComplete.Is(false)),
                 cancellation
             );
             // Either another move, a kill or an erasure was faster, or only the facts are left.

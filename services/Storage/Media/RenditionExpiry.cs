@@ -62,12 +62,12 @@ internal sealed partial class RenditionExpiry(
             known => known ?? new(UnrecordedId, now, []),
             cancellation
         );
-        var due = new DocumentQuery(
-            (nameof(RenditionUse.Oldest), Comparison.Less, limit),
-            (nameof(RenditionUse.Id), Comparison.NotEqual, UnrecordedId)
+        var due = new DocumentQuery<RenditionUse>(
+            RenditionUse.ByOldest.LessThan(limit),
+            RenditionUse.ById.IsNot(UnrecordedId)
         )
         {
-            OrderBy = nameof(RenditionUse.Oldest),
+            OrderBy = RenditionUse.ByOldest,
             Limit = BatchSize,
         };
         while (await uses.ListAsync(due, cancellation) is { Count: > 0 } batch)
@@ -87,10 +87,7 @@ internal sealed partial class RenditionExpiry(
             cancellation
         );
         await uses.RemoveAsync(
-            new DocumentQuery(
-                (nameof(RenditionUse.Id), Comparison.Equal, use.Id),
-                (nameof(RenditionUse.Oldest), Comparison.Less, limit)
-            ),
+            new DocumentQuery<RenditionUse>(RenditionUse.ById.Is(use.Id), RenditionUse.ByOldest.LessThan(limit)),
             cancellation
         );
 

@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Storage.Media;
@@ -9,10 +10,13 @@ namespace Broadsheet.Storage.Media;
 /// <param name="Oldest">The earliest of the times, by which the sweep finds the record.</param>
 /// <param name="Times">A time for each name of a rendition.</param>
 internal sealed record RenditionUse(string Id, DateTimeOffset Oldest, IReadOnlyList<RenditionUse.Entry> Times)
-    : IDocument
+    : ExtensibleRecord,
+        IDocument
 {
+    public static readonly DocumentField<RenditionUse, DateTimeOffset> ByOldest = new(use => use.Oldest);
+
     public static DocumentSchema<RenditionUse> Schema { get; } =
-        new("renditionUses", [nameof(Oldest)]) { Holds = HeldData.None };
+        new("renditionUses", [ByOldest]) { Holds = HeldData.None };
 
     /// <summary>The last picture that the pass over pictures without a record has done.</summary>
     public string? Position { get; init; }
@@ -21,5 +25,5 @@ internal sealed record RenditionUse(string Id, DateTimeOffset Oldest, IReadOnlyL
         new(id, times.Min(entry => entry.Time), times);
 
     /// <summary>The last use of a rendition.</summary>
-    internal sealed record Entry(string Name, DateTimeOffset Time);
+    internal sealed record Entry(string Name, DateTimeOffset Time) : ExtensibleRecord;
 }

@@ -57,10 +57,10 @@ internal static class S3MediaListing
     ) =>
         catalog.ListAsync(
             new(
-                (nameof(S3Medium.Id), Comparison.Greater, after),
+                S3Medium.ById.GreaterThan(after),
                 // Ids are hexadecimal, so all come before "z".
-                (nameof(S3Medium.Id), Comparison.AtMost, last ?? "z"),
-                (nameof(S3Medium.IsComplete), Comparison.Equal, true)
+                S3Medium.ById.AtMost(last ?? "z"),
+                S3Medium.ByIsComplete.Is(true)
             )
             {
                 Limit = limit,

@@ -53,14 +53,13 @@ internal sealed class ChunkedFiles(
     }
 
     public async Task<StoredRecording?> FindOwnerAsync(string file, CancellationToken cancellation) =>
-        await recordings.ListAsync(new((nameof(StoredRecording.File), Comparison.Equal, file)), cancellation)
-            is [var owner, ..]
+        await recordings.ListAsync(new(StoredRecording.ByFile.Is(file)), cancellation) is [var owner, ..]
             ? owner
             : null;
 
     public async Task DeleteAbandonedAsync(CancellationToken cancellation)
     {
-        DocumentQuery abandoned = new((nameof(LooseChunks.Since), Comparison.Less, time.Now() - Lifetime));
+        DocumentQuery<LooseChunks> abandoned = new(LooseChunks.BySince.LessThan(time.Now() - Lifetime));
         foreach (var old in await loose.ListAsync(abandoned, cancellation))
             await ReleaseAsync(old);
     }

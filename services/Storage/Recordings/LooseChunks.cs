@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Storage.Recordings;
@@ -6,12 +7,11 @@ namespace Broadsheet.Storage.Recordings;
 /// <param name="Id">Name of the chunks.</param>
 /// <param name="IsInS3">Whether they are in S3.</param>
 /// <param name="Since">Start of the upload or deletion, or arrival of the latest part.</param>
-internal sealed record LooseChunks(string Id, bool IsInS3, DateTimeOffset Since) : IDocument
+internal sealed record LooseChunks(string Id, bool IsInS3, DateTimeOffset Since) : ExtensibleRecord, IDocument
 {
-    public static readonly DocumentSchema<LooseChunks> Schema = new("looseChunks", [nameof(Since)])
-    {
-        Holds = HeldData.None,
-    };
+    public static readonly DocumentField<LooseChunks, DateTimeOffset> BySince = new(chunks => chunks.Since);
+
+    public static readonly DocumentSchema<LooseChunks> Schema = new("looseChunks", [BySince]) { Holds = HeldData.None };
 
     /// <summary>Size of a file that is sent in parts; null for other chunks.</summary>
     public long? Size { get; init; }

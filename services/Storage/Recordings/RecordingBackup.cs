@@ -21,16 +21,14 @@ internal sealed class RecordingBackup(
             .AddBackupPart<RecordingBackup, Chunk>(
                 service,
                 StoredRecording.Schema.Name,
-                (backup, cancellation) => backup.ReadAsync(new(), cancellation),
+                (backup, cancellation) => backup.ReadAsync(new() { IsScan = true }, cancellation),
                 (backup, chunk, cancellation) => backup.RestoreAsync(chunk, cancellation),
                 (backup, chunkId, cancellation) => backup.RemoveAsync(chunkId.Split('/')[0], cancellation),
                 changes: (backup, _) => backup.GetChanges()
             );
 
     private BackupChanges<Chunk> GetChanges() =>
-        new(recordings.Journal!, (ids, cancellation) =>
-            ReadAsync(new((nameof(StoredRecording.Id), Comparison.In, ids)), cancellation)
-        );
+        new(recordings.Journal!, (ids, cancellation) => ReadAsync(new(StoredRecording.ById.In(ids)), cancellation));
 
     private Task RestoreAsync(Chunk chunk, CancellationToken cancellation) =>
         store.RestoreAsync(chunk.Recording, chunk.Index, chunk.Content, cancellation);
@@ -42,7 +40,7 @@ internal sealed class RecordingBackup(
     }
 
     private async IAsyncEnumerable<Chunk> ReadAsync(
-        DocumentQuery query,
+        DocumentQuery<StoredRecording> query,
         [EnumeratorCancellation] CancellationToken cancellation
     )
     {

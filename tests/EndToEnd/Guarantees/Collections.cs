@@ -9,8 +9,7 @@ internal static class Collections
 {
     private const BindingFlags Static = BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic;
 
-    /// <summary>The declared data of each, by its name.</summary>
-    public static Dictionary<string, HeldData?> All { get; } =
+    public static List<object> Schemas { get; } =
         (
             from file in Directory.EnumerateFiles(AppContext.BaseDirectory, "Broadsheet.*.dll")
             where !file.Contains("Broadsheet.Tests.", StringComparison.Ordinal)
@@ -18,7 +17,11 @@ internal static class Collections
             from member in type.GetFields(Static)
             where !type.ContainsGenericParameters && member.FieldType.Name == typeof(DocumentSchema<>).Name
             select member.GetValue(null)!
-        ).ToDictionary(schema => (string)Read(schema, "Name")!, schema => (HeldData?)Read(schema, "Holds"));
+        ).ToList();
+
+    /// <summary>The declared data of each, by its name.</summary>
+    public static Dictionary<string, HeldData?> All { get; } =
+        Schemas.ToDictionary(schema => (string)Read(schema, "Name")!, schema => (HeldData?)Read(schema, "Holds"));
 
     /// <summary>The collections of a site on SQLite in which a record has a word.</summary>
     public static List<string> FindWord(string dataFolder, string word)

@@ -1,5 +1,7 @@
+using System.Text.Json.Serialization.Metadata;
 using System.Text.RegularExpressions;
 using Broadsheet.Api;
+using Broadsheet.Contracts;
 using Broadsheet.Tests.EndToEnd.Hosted;
 using Broadsheet.Tests.EndToEnd.Library;
 using Broadsheet.Tests.EndToEnd.Shapes;
@@ -101,6 +103,27 @@ public sealed class DeclarationTests(OneProcessSite site) : IClassFixture<OnePro
         Assert.Empty(
             Collections.All.Where(collection => collection.Value is null).Select(collection => collection.Key)
         );
+    }
+
+    [Fact]
+    public void Every_stored_record_keeps_unknown_fields_at_any_depth()
+    {
+        var stored = new HashSet<Type>();
+        foreach (var schema in Collections.Schemas)
+            Add(schema.GetType().GenericTypeArguments[0]);
+
+        Assert.Contains(typeof(Picture), stored);
+        Assert.Empty(stored.Where(type => !type.IsAssignableTo(typeof(ExtensibleRecord))).Select(type => type.Name));
+
+        void Add(Type type)
+        {
+            var json = ExtensibleRecord.StoredJson.GetTypeInfo(type);
+            if (json.ElementType is { } element)
+                Add(element);
+            else if (json.Kind == JsonTypeInfoKind.Object && type.IsClass && stored.Add(type))
+                foreach (var property in json.Properties)
+                    Add(property.PropertyType);
+        }
     }
 
     [Fact]

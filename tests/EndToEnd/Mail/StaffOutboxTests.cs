@@ -25,7 +25,7 @@ public sealed class StaffOutboxTests(StaffMailSite site)
         await site.AdvanceAsync(TimeSpan.FromHours(2));
         var token = StaffMailSite.ReadToken(Assert.Single(site.Relay.ListTo(person.Email)));
         await person.GetPageAsync("/newsroom/reset-password?token=" + token);
-        Assert.Empty(await Outbox.ListAsync(default));
+        Assert.Empty(await Outbox.ScanAsync(default));
     }
 
     [Theory]
@@ -50,7 +50,7 @@ public sealed class StaffOutboxTests(StaffMailSite site)
     {
         using var person = await RequestWithFaultAsync("RCPT", "450 4.2.0 later");
         await site.AdvanceAsync(TimeSpan.FromHours(23));
-        Assert.Equal(2, Assert.Single(await Outbox.ListAsync(default)).Failures);
+        Assert.Equal(2, Assert.Single(await Outbox.ScanAsync(default)).Failures);
         site.Relay.Answer("RCPT", null);
         await site.AdvanceAsync(TimeSpan.FromHours(1));
         Assert.Empty(site.Relay.ListTo(person.Email));
@@ -64,7 +64,7 @@ public sealed class StaffOutboxTests(StaffMailSite site)
         StaffMail? onDisk = null;
         site.Relay.Reply = async (step, _) =>
         {
-            onDisk = step == "END" ? (await Outbox.ListAsync(default)).Single() : onDisk;
+            onDisk = step == "END" ? (await Outbox.ScanAsync(default)).Single() : onDisk;
             return null;
         };
         await site.RequestResetAsync(person);
@@ -73,7 +73,7 @@ public sealed class StaffOutboxTests(StaffMailSite site)
         // A process that died during the transfer would have left this record.
         await Outbox.SetAsync(onDisk!, default);
         await site.SettleAsync();
-        Assert.Single(await Outbox.ListAsync(default));
+        Assert.Single(await Outbox.ScanAsync(default));
         await site.AdvanceAsync(TimeSpan.FromHours(1));
         Assert.Single(site.Relay.ListTo(person.Email));
         Assert.Matches("(?s)Nothing is waiting.*process stopped", await person.GetPageAsync("/newsroom/mail"));

@@ -40,16 +40,13 @@ internal sealed class NotesModule(string service)
     public override ModuleEraser CreateEraser(IServiceProvider services) =>
         new NoteEraser(services.GetRequiredService<DocumentCollection<Note>>());
 
-    internal sealed record Note(string Id, string Text) : IDocument;
+    internal sealed record Note(string Id, string Text) : ExtensibleRecord, IDocument;
 
     private sealed class NoteEraser(DocumentCollection<Note> notes) : ModuleEraser
     {
         public override async Task<IEnumerable<string>> EraseAsync(DraftErasure erasure, CancellationToken cancellation)
         {
-            await notes.RemoveAsync(
-                new DocumentQuery((nameof(Note.Id), Comparison.In, erasure.ArticleIds)),
-                cancellation
-            );
+            await notes.RemoveAsync(Note.ById.In(erasure.ArticleIds), cancellation);
             return [];
         }
     }

@@ -17,14 +17,21 @@ public abstract class DocumentCollectionTests
     private static readonly DateTimeOffset Noon = new(2026, 5, 3, 12, 0, 0, 125, TimeSpan.Zero);
     private static readonly DocumentSchema<Note> Schema = new(
         "notes",
-        ["OwnerId", "Due"],
-        ["Due"],
-        ["OwnerId", "Order"]
+        [Note.ByOwnerId, Note.ByDue],
+        [Note.ByDue],
+        [Note.ByOwnerId, Note.ByOrder]
     );
     private readonly CancellationToken none = CancellationToken.None;
 
     private sealed record Note(string Id) : IDocument
     {
+        public static readonly DocumentField<Note, string?> ByOwnerId = new(note => note.OwnerId);
+        public static readonly DocumentField<Note, DateTimeOffset?> ByDue = new(note => note.Due);
+        public static readonly DocumentField<Note, double> ByOrder = new(note => note.Order);
+        public static readonly DocumentField<Note, string?> ByText = new(note => note.Text);
+        public static readonly DocumentField<Note, int> ByCount = new(note => note.Count);
+        public static readonly DocumentField<Note, bool?> ByIsDone = new(note => note.IsDone);
+
         public string? OwnerId { get; init; }
         public DateTimeOffset? Due { get; init; }
         public double Order { get; init; } = 0.5;
@@ -46,10 +53,10 @@ public abstract class DocumentCollectionTests
         Assert.Equal(note, await notes.FindAsync(note.Id, none));
         await notes.SetAsync(note with { Due = null }, none);
         Assert.Equal(note with { Due = null }, await notes.FindAsync(note.Id, none));
-        Assert.Equal(2, await notes.CountAsync(new(), none));
-        Assert.Equal(1, await notes.CountAsync(new(("Text", Comparison.Equal, null)), none));
+        Assert.Equal(2, await notes.CountAsync(new() { IsScan = true }, none));
+        Assert.Equal(1, await notes.CountAsync(new(Note.ByText.Is(null)) { IsScan = true }, none));
         await notes.RemoveAsync(note.Id, none);
-        Assert.Equal([new("other")], await notes.ListAsync(none));
+        Assert.Equal([new("other")], await notes.ScanAsync(none));
         Assert.Null(await notes.ChangeAsync(note.Id, known => known with { Count = 1 }, none));
         Assert.Null(await notes.FindAsync(note.Id, none));
     }
@@ -101,34 +108,34 @@ public abstract class DocumentCollectionTests
         await notes.SetAsync(new("d"), none);
         string[] owners = ["y", "z"];
 
-        Assert.Equal("bc", await ListAsync(new(("Due", Comparison.AtMost, Noon))));
-        Assert.Equal("", await ListAsync(new(("Due", Comparison.Less, Noon))));
-        Assert.Equal("a", await ListAsync(new(("Due", Comparison.Greater, Noon))));
-        Assert.Equal("d", await ListAsync(new(("Due", Comparison.Equal, null))));
-        Assert.Equal("b", await ListAsync(new(("Text", Comparison.NotEqual, null))));
-        Assert.Equal("bcd", await ListAsync(new(("IsDone", Comparison.NotEqual, true))));
-        Assert.Equal("c", await ListAsync(new(("Count", Comparison.AtLeast, 3))));
-        Assert.Equal("c", await ListAsync(new(("OwnerId", Comparison.In, owners))));
-        Assert.Equal("c", await ListAsync(new(("OwnerId", Comparison.Contains, "y"))));
+        Assert.Equal("bc", await ListAsync(new(Note.ByDue.AtMost(Noon))));
+        Assert.Equal("", await ListAsync(new(Note.ByDue.LessThan(Noon))));
+        Assert.Equal("a", await ListAsync(new(Note.ByDue.GreaterThan(Noon))));
+        Assert.Equal("d", await ListAsync(new(Note.ByDue.Is(null))));
+        Assert.Equal("b", await ListAsync(new(Note.ByText.IsNot(null))));
+        Assert.Equal("bcd", await ListAsync(new(Note.ByIsDone.IsNot(true))));
+        Assert.Equal("c", await ListAsync(new(Note.ByCount.AtLeast(3))));
+        Assert.Equal("c", await ListAsync(new(Note.ByOwnerId.In(owners))));
+        Assert.Equal("c", await ListAsync(new(Note.ByOwnerId.Contains("y"))));
         foreach (var notPattern in new[] { ".", "%", "Y", "(", "y*" })
-            Assert.Equal("", await ListAsync(new(("OwnerId", Comparison.Contains, notPattern))));
-        Assert.Equal("bc", await ListAsync(new(("Id", Comparison.Greater, "a"), ("Id", Comparison.Less, "d"))));
+            Assert.Equal("", await ListAsync(new(Note.ByOwnerId.Contains(notPattern))));
+        Assert.Equal("bc", await ListAsync(new(Note.ById.GreaterThan("a"), Note.ById.LessThan("d"))));
         Assert.Equal(
             "ab",
             await ListAsync(
                 new()
                 {
-                    OrderBy = "Due",
+                    OrderBy = Note.ByDue,
                     IsDescending = true,
                     Limit = 2,
                 }
             )
         );
-        await notes.RemoveAsync(new DocumentQuery(("OwnerId", Comparison.Equal, "x")), none);
+        await notes.RemoveAsync(new DocumentQuery<Note>(Note.ByOwnerId.Is("x")), none);
         Assert.Equal("cd", await ListAsync(new()));
 
-        async Task<string> ListAsync(DocumentQuery query) =>
-            string.Concat((await notes.ListAsync(query, none)).Select(note => note.Id));
+        async Task<string> ListAsync(DocumentQuery<Note> query) =>
+            string.Concat((await notes.ListAsync(query with { IsScan = true }, none)).Select(note => note.Id));
     }
 
     [Fact]
@@ -141,11 +148,11 @@ public abstract class DocumentCollectionTests
         );
         using var lines = new MemoryStream();
         await part!.WriteLinesAsync(lines, none);
-        await notes.RemoveAsync(new DocumentQuery(("Id", Comparison.Greater, "1000")), none);
+        await notes.RemoveAsync(new DocumentQuery<Note>(Note.ById.GreaterThan("1000")), none);
         await notes.SetAsync(new("1000") { Text = "changed" }, none);
 
         Assert.Equal(520, await part.RestoreLinesAsync(new MemoryStream(lines.ToArray()), none));
-        Assert.Equal(all, await notes.ListAsync(none));
+        Assert.Equal(all, await notes.ScanAsync(none));
         Assert.Equal((Service, "notes"), (part.Service, part.Name));
         await part.Remove!("1001", none);
         Assert.Null(await notes.FindAsync("1001", none));
@@ -159,7 +166,7 @@ public abstract class DocumentCollectionTests
         await notes.SetAsync(new("b"), none);
         var lines = string.Concat("abc".Select(id => $$"""{"id":"{{id}}","count":5}""" + "\n"));
         await part!.RestoreLinesAsync(new MemoryStream(Encoding.UTF8.GetBytes(lines)), none);
-        Assert.Equal([1, 5, 5], (await notes.ListAsync(none)).Select(note => note.Count));
+        Assert.Equal([1, 5, 5], (await notes.ScanAsync(none)).Select(note => note.Count));
         Assert.Null(part.Remove);
         Assert.Null(Open(Schema with { IsBackedUp = false }).Part);
     }

@@ -194,7 +194,7 @@ public abstract class SourceAndKeyStoreTests
             none
         );
         Assert.Equal((Noon.AddHours(1), Noon.AddMinutes(48)), (changed!.LeaseEnds, changed.NextRequest));
-        Assert.Equivalent(changed, (await Subscriptions.ListAsync(none)).Single(), strict: true);
+        Assert.Equivalent(changed, (await Subscriptions.ScanAsync(none)).Single(), strict: true);
         Assert.Null(await Subscriptions.ChangeAsync("bbbb", subscription => subscription, none));
         await Subscriptions.RemoveAsync("aaaa", none);
         Assert.Null(await Subscriptions.FindAsync("aaaa", none));

@@ -60,7 +60,7 @@ public sealed class RecordingStoreTests : IAsyncLifetime
 
         await Assert.ThrowsAsync<IOException>(() => saving);
         Assert.Empty(await s3.ListAsync());
-        Assert.Empty(await loose.ListAsync(default));
+        Assert.Empty(await loose.ScanAsync(default));
     }
 
     [Fact]
@@ -99,7 +99,7 @@ public sealed class RecordingStoreTests : IAsyncLifetime
         Assert.Equal(IChunkStore.ChunkBytes, offset);
         Assert.Equal(file, await ReadAsync(Open(s3.Bucket), recording.Id));
         Assert.Equal(3, (await s3.ListAsync()).Count);
-        Assert.Empty(await loose.ListAsync(default));
+        Assert.Empty(await loose.ScanAsync(default));
     }
 
     [Theory]

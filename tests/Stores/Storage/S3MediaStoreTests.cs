@@ -101,7 +101,7 @@ public abstract class S3MediaStoreTests : MediaStoreTests, IAsyncLifetime
             Assert.Null(await Store.FindAsync(id, default));
             Assert.Equal(isKilled, await Store.FindKilledAsync(id, default) is not null);
         }
-        Assert.Empty(await Catalog.ListAsync(default));
+        Assert.Empty(await Catalog.ScanAsync(default));
         await AssertNothingIsLeftAsync();
     }
 

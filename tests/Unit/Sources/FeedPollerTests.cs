@@ -103,7 +103,7 @@ public sealed class FeedPollerTests : HttpMessageHandler, IHttpClientFactory
         Assert.Equal((1, 1), (poll.Accepted, poll.Review));
         Assert.Equal(0, (await Poller.PollAsync(source, CancellationToken.None)).Accepted);
         var live = Assert.Single(await services.Acceptances.ListWaitingAsync(Guid.Empty, 10, CancellationToken.None));
-        var item = Assert.Single(await services.Reviews.ListAsync(CancellationToken.None));
+        var item = Assert.Single(await services.Reviews.ScanAsync(CancellationToken.None));
         Assert.Equal(("Ferry sails", ArticleStatus.Published), (live.Article!.Headline, live.Article.Status));
         Assert.Equal(live.Article.Id, Assert.Single(item.Candidates!).Id);
     }

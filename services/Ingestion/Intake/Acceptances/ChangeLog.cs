@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Ingestion.Intake.Acceptances;
@@ -14,7 +15,9 @@ internal sealed class ChangeLog(DocumentCollection<ChangeLog.Entry> entries)
     /// <param name="Id">Id of the article.</param>
     /// <param name="Fingerprint">The copy that was changed. So a later copy without changes needs no write.</param>
     /// <param name="Changes">One sentence each.</param>
-    internal sealed record Entry(string Id, string? Fingerprint, IReadOnlyList<string> Changes) : IDocument;
+    internal sealed record Entry(string Id, string? Fingerprint, IReadOnlyList<string> Changes)
+        : ExtensibleRecord,
+            IDocument;
 
     /// <summary>Adds to the changes of a copy, in place of those of another copy.</summary>
     public Task AddAsync(

@@ -9,7 +9,7 @@ internal sealed record PendingArticle(
     string? Fingerprint,
     CopyRank? Rank = null,
     CopyOrigin? Origin = null
-)
+) : ExtensibleRecord
 {
     /// <summary>The reasons to ask a person before it is published, one sentence each.</summary>
     public IReadOnlyList<string> Doubts { get; init; } = [];

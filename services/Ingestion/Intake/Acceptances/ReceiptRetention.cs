@@ -34,7 +34,7 @@ internal sealed partial class ReceiptRetention(
         while (await store.ListExpiredAsync(before, BatchSize, cancellation) is { Count: > 0 } ids)
         {
             // The changes go first, because only the receipt leads to them.
-            await changes.RemoveAsync(new DocumentQuery((nameof(IDocument.Id), Comparison.In, ids)), cancellation);
+            await changes.RemoveAsync(ChangeLog.Entry.ById.In(ids), cancellation);
             await store.ExpireAsync(ids, before, cancellation);
             count += ids.Count;
         }

@@ -114,7 +114,7 @@ internal sealed class ArticleIntake(
         articles.Count == 0
             ? []
             : await reviews.ListAsync(
-                new((nameof(ReviewItem.Id), Comparison.In, articles.Select(pending => pending.Article.Id).ToList())),
+                new(ReviewItem.ById.In(articles.Select(pending => pending.Article.Id).ToList())),
                 cancellation
             );
 

@@ -48,7 +48,7 @@ internal sealed partial class ReviewDesk(
     )
     {
         var (since, id) = (isNewestFirst ? DateTimeOffset.MaxValue : DateTimeOffset.UnixEpoch, "");
-        var follows = isNewestFirst ? Comparison.Less : Comparison.Greater;
+
         if (after is not null)
         {
             if (
@@ -62,22 +62,22 @@ internal sealed partial class ReviewDesk(
         while (page.Count < limit)
         {
             // Items of one document share their time, so the rest of that millisecond comes first.
-            var found = await ScanAsync(
-                (nameof(ReviewItem.Since), Comparison.Equal, since),
-                (nameof(ReviewItem.Id), Comparison.Greater, id)
-            );
-            if (found.Count == 0 && (found = await ScanAsync((nameof(ReviewItem.Since), follows, since))).Count == 0)
+            var found = await ScanAsync(ReviewItem.BySince.Is(since), ReviewItem.ById.GreaterThan(id));
+            var following = isNewestFirst ? ReviewItem.BySince.LessThan(since) : ReviewItem.BySince.GreaterThan(since);
+            if (found.Count == 0)
+                found = await ScanAsync(following);
+            if (found.Count == 0)
                 break;
             page.AddRange(found.Where(isWanted).Take(limit - page.Count));
             (since, id) = (found[^1].Since, found[^1].Id);
         }
         return page;
 
-        Task<IReadOnlyList<ReviewItem>> ScanAsync(params (string, Comparison, object?)[] conditions) =>
+        Task<IReadOnlyList<ReviewItem>> ScanAsync(params DocumentCondition<ReviewItem>[] conditions) =>
             reviews.ListAsync(
-                new([(nameof(ReviewItem.State), Comparison.Equal, state), .. conditions])
+                new([ReviewItem.ByState.Is(state), .. conditions])
                 {
-                    OrderBy = nameof(ReviewItem.Since),
+                    OrderBy = ReviewItem.BySince,
                     IsDescending = isNewestFirst,
                     Limit = ScanSize,
                 },

@@ -1,7 +1,9 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Ingestion.Intake.Review;
 
 /// <summary>A public article that a kill may mean.</summary>
-internal sealed record KillCandidate(string Id, string Headline, string Path)
+internal sealed record KillCandidate(string Id, string Headline, string Path) : ExtensibleRecord
 {
     /// <summary>A sentence that names candidates, after a space; empty if there are none.</summary>
     public static string Describe(IReadOnlyList<KillCandidate>? candidates) =>

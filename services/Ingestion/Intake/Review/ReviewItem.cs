@@ -7,16 +7,18 @@ using Broadsheet.Stores.Documents;
 namespace Broadsheet.Ingestion.Intake.Review;
 
 /// <summary>An item that waits for a person, or the memory of the decision on it.</summary>
-internal sealed record ReviewItem : IDocument
+internal sealed record ReviewItem : ExtensibleRecord, IDocument
 {
+    public static readonly DocumentField<ReviewItem, bool?> ByIsKept = new(item => item.IsKept);
+    public static readonly DocumentField<ReviewItem, DateTimeOffset?> ByReleaseAt = new(item => item.ReleaseAt);
+    public static readonly DocumentField<ReviewItem, DateTimeOffset> BySince = new(item => item.Since);
+    public static readonly DocumentField<ReviewItem, string> ByState = new(item => item.State);
+
     public const string Waiting = ArticleStates.Review;
     public const string Released = "released";
     public const string Rejected = ArticleStates.Rejected;
 
-    public static readonly DocumentSchema<ReviewItem> Schema = new(
-        "reviews",
-        [nameof(State), nameof(Since), nameof(ReleaseAt)]
-    )
+    public static readonly DocumentSchema<ReviewItem> Schema = new("reviews", [ByState, BySince, ByReleaseAt])
     {
         Holds = HeldData.Article | HeldData.Picture,
     };

@@ -16,20 +16,21 @@ internal sealed partial class ReviewRetention(
 ) : Job(new("review-expiry", Interval) { FirstPause = Interval, ExclusiveIn = ServiceOptions.IngestionName })
 {
     private const int BatchSize = 100;
-    private const string State = nameof(ReviewItem.State);
-    private const string ReleaseAt = nameof(ReviewItem.ReleaseAt);
-    private const string Since = nameof(ReviewItem.Since);
 
-    private static readonly DocumentQuery WaitingItems = new((State, Comparison.Equal, ReviewItem.Waiting));
-    private static readonly DocumentQuery ExpiringItems = new([
-        .. WaitingItems.Conditions,
-        (nameof(ReviewItem.IsKept), Comparison.Equal, null),
-    ]);
+    private static readonly DocumentQuery<ReviewItem> WaitingItems = new(ReviewItem.ByState.Is(ReviewItem.Waiting));
+    private static readonly DocumentQuery<ReviewItem> ExpiringItems = WaitingItems.And(ReviewItem.ByIsKept.Is(null));
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
 
     public async Task RecordMetricsAsync(CancellationToken cancellation)
     {
-        var oldest = await reviews.ListAsync(ExpiringItems with { OrderBy = Since, Limit = 1 }, cancellation);
+        var oldest = await reviews.ListAsync(
+            ExpiringItems with
+            {
+                OrderBy = ReviewItem.BySince,
+                Limit = 1,
+            },
+            cancellation
+        );
         SiteMetrics.ReviewItems.Record(await reviews.CountAsync(WaitingItems, cancellation));
         SiteMetrics.OldestReviewAge.Record(
             oldest is [var item] ? Math.Max(0, (time.Now() - item.Since).TotalSeconds) : 0
@@ -46,7 +47,7 @@ internal sealed partial class ReviewRetention(
     {
         var (now, retention) = (time.Now(), options.Value.ReviewRetention);
 
-        var expired = new DocumentQuery([.. ExpiringItems.Conditions, (Since, Comparison.Less, now - retention)]);
+        var expired = ExpiringItems.And(ReviewItem.BySince.LessThan(now - retention));
         foreach (var item in await reviews.ListAsync(expired with { Limit = BatchSize }, cancellation))
         {
             await reviews.ChangeAsync(
@@ -64,19 +65,13 @@ internal sealed partial class ReviewRetention(
             );
             Log.Expired(logger, item.Id, retention.TotalDays);
         }
-        DocumentQuery Old(string state) =>
-            new((State, Comparison.Equal, state), (Since, Comparison.Less, now - retention));
+        DocumentQuery<ReviewItem> Old(string state) =>
+            new(ReviewItem.ByState.Is(state), ReviewItem.BySince.LessThan(now - retention));
         foreach (var state in (string[])[ReviewItem.Rejected, ReviewItem.Released])
         {
             // A release time that is still to come must go on holding against the source's updates.
-            await reviews.RemoveAsync(
-                new DocumentQuery([.. Old(state).Conditions, (ReleaseAt, Comparison.Equal, null)]),
-                cancellation
-            );
-            await reviews.RemoveAsync(
-                new DocumentQuery([.. Old(state).Conditions, (ReleaseAt, Comparison.AtMost, now)]),
-                cancellation
-            );
+            await reviews.RemoveAsync(Old(state).And(ReviewItem.ByReleaseAt.Is(null)), cancellation);
+            await reviews.RemoveAsync(Old(state).And(ReviewItem.ByReleaseAt.AtMost(now)), cancellation);
         }
     }
 

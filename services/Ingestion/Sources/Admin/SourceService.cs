@@ -24,7 +24,7 @@ internal sealed class SourceService(
     /// <summary>All sources by name.</summary>
     public async Task<IReadOnlyList<SourceReport>> ListAsync(CancellationToken cancellation)
     {
-        var hubs = (await subscriptions.ListAsync(cancellation)).ToDictionary(subscription => subscription.Id);
+        var hubs = (await subscriptions.ScanAsync(cancellation)).ToDictionary(subscription => subscription.Id);
         var notes = (await sources.ListNotesAsync(null, cancellation)).ToLookup(note => note.SourceId);
         return
         [

@@ -1,12 +1,18 @@
 using System.Security.Cryptography;
 using System.Text;
+using Broadsheet.Contracts;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Ingestion.Sources.WebSub;
 
 /// <summary>Subscription to one source at a hub (WebSub, W3C Recommendation).</summary>
-internal sealed record Subscription : IDocument
+internal sealed record Subscription : ExtensibleRecord, IDocument
 {
+    public static readonly DocumentField<Subscription, DateTimeOffset> ByNextRequest = new(subscription =>
+        subscription.NextRequest
+    );
+    public static readonly DocumentField<Subscription, string> ByToken = new(subscription => subscription.Token);
+
     /// <summary>Id of the source, which has one subscription at most.</summary>
     public required string Id { get; init; }
 

@@ -16,8 +16,6 @@ internal sealed class DraftEraser(
     [FromKeyedServices(NewsroomService.Name)] SqliteDatabase? sqlite = null
 ) : ModuleEraser
 {
-    private const int PageSize = 100;
-
     // Opening an article in the editor makes a draft that is only its copy.
     public override async Task<IEnumerable<string>> FindEditedAsync(
         IReadOnlyList<string> articleIds,
@@ -31,10 +29,7 @@ internal sealed class DraftEraser(
     public override async Task<IEnumerable<string>> EraseAsync(DraftErasure erasure, CancellationToken cancellation)
     {
         var duplicates = await drafts.ListAsync(
-            new(
-                (nameof(Draft.ArticleId), Comparison.Equal, null),
-                (nameof(Draft.CopiedArticleId), Comparison.In, erasure.ArticleIds)
-            ),
+            new(Draft.ByArticleId.Is(null), Draft.ByCopiedArticleId.In(erasure.ArticleIds)),
             cancellation
         );
         // A translation begins with the words of its original. A duplicate that was edited may be another story.
@@ -62,14 +57,7 @@ internal sealed class DraftEraser(
         var used = new HashSet<string>();
         if (erasure.Media.Count == 0)
             return used;
-        var others = BackupPaging.ReadPagesAsync<Draft>(
-            last =>
-                drafts.ListAsync(
-                    new((nameof(Draft.Id), Comparison.Greater, last?.Id ?? "")) { Limit = PageSize },
-                    cancellation
-                ),
-            cancellation
-        );
+        var others = drafts.ScanPagesAsync(cancellation);
         // A file that stayed for a duplicate would be served again, although it came from the erased article.
         await foreach (var draft in others.Where(draft => !duplicates.Any(duplicate => duplicate.Id == draft.Id)))
             used.UnionWith(
@@ -81,6 +69,6 @@ internal sealed class DraftEraser(
         return used;
     }
 
-    private static DocumentQuery SelectDrafts(IReadOnlyList<string> articleIds) =>
-        new((nameof(Draft.ArticleId), Comparison.In, articleIds));
+    private static DocumentQuery<Draft> SelectDrafts(IReadOnlyList<string> articleIds) =>
+        new(Draft.ByArticleId.In(articleIds));
 }

@@ -90,10 +90,7 @@ internal sealed class DraftSync(
             return [];
         }
         var all = await presence.ListAsync(
-            new(
-                (nameof(own.DraftId), Comparison.Equal, draft.Id),
-                (nameof(own.Seen), Comparison.Greater, own.Seen - PresenceLifetime)
-            ),
+            new(DraftPresence.ByDraftId.Is(draft.Id), DraftPresence.BySeen.GreaterThan(own.Seen - PresenceLifetime)),
             cancellation
         );
         var known = all.FirstOrDefault(other => other.Id == own.Id);

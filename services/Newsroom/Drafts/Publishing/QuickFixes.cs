@@ -52,7 +52,7 @@ internal sealed class QuickFixes(
     }
 
     private async Task<IEnumerable<Draft>> ListSharedAsync(string articleId) =>
-        (
-            await drafts.ListAsync(new((nameof(Draft.ArticleId), Comparison.Equal, articleId)), CancellationToken.None)
-        ).Where(draft => draft is { IsQuickFix: false, State: not DraftState.Binned });
+        (await drafts.ListAsync(new(Draft.ByArticleId.Is(articleId)), CancellationToken.None)).Where(draft =>
+            draft is { IsQuickFix: false, State: not DraftState.Binned }
+        );
 }

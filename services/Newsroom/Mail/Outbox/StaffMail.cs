@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Newsroom.Mail.Outbox;
@@ -7,10 +8,15 @@ namespace Broadsheet.Newsroom.Mail.Outbox;
 /// <param name="Kind">Its occasion.</param>
 /// <param name="PersonId">Id of the recipient. For a password reset, there may be no such person.</param>
 /// <param name="DraftPath">Path of the draft's page; null for a password reset.</param>
-public sealed record StaffMail(string Id, StaffMailKind Kind, string PersonId, string? DraftPath) : IDocument
+public sealed record StaffMail(string Id, StaffMailKind Kind, string PersonId, string? DraftPath)
+    : ExtensibleRecord,
+        IDocument
 {
+    internal static readonly DocumentField<StaffMail, string?> ByClaim = new(mail => mail.Claim);
+    internal static readonly DocumentField<StaffMail, DateTimeOffset> ByDue = new(mail => mail.Due);
+
     // A restored backup must not send mail again.
-    internal static readonly DocumentSchema<StaffMail> Schema = new("staffMail", [nameof(Due)])
+    internal static readonly DocumentSchema<StaffMail> Schema = new("staffMail", [ByDue])
     {
         Holds = HeldData.Person,
         IsBackedUp = false,

@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Mail;
 using Broadsheet.Stores.Documents;
 
@@ -9,7 +10,8 @@ namespace Broadsheet.Newsroom.Mail.Outbox;
 /// <param name="Result">The outcome, and the relay's reason.</param>
 /// <param name="IsFinal">Whether the mail was given up.</param>
 public sealed record StaffMailFailure(DateTimeOffset Time, StaffMailKind Kind, MailResult Result, bool IsFinal)
-    : IDocument
+    : ExtensibleRecord,
+        IDocument
 {
     internal const string OnlyId = "last";
 

@@ -35,11 +35,7 @@ internal sealed partial class StaffMailJob(
     public override async Task RunAsync(CancellationToken stopping)
     {
         var due = await mails.ListAsync(
-            new((nameof(StaffMail.Due), Comparison.AtMost, time.Now()))
-            {
-                OrderBy = nameof(StaffMail.Due),
-                Limit = BatchSize,
-            },
+            new(StaffMail.ByDue.AtMost(time.Now())) { OrderBy = StaffMail.ByDue, Limit = BatchSize },
             stopping
         );
         await using var connection = mailer.CreateConnection();
@@ -102,10 +98,7 @@ internal sealed partial class StaffMailJob(
             await mails.ChangeAsync(mail.Id, known => known.Claim == mail.Claim ? retry : known, default);
         else
             await mails.RemoveAsync(
-                new DocumentQuery(
-                    (nameof(StaffMail.Id), Comparison.Equal, mail.Id),
-                    (nameof(StaffMail.Claim), Comparison.Equal, mail.Claim)
-                ),
+                new DocumentQuery<StaffMail>(StaffMail.ById.Is(mail.Id), StaffMail.ByClaim.Is(mail.Claim)),
                 default
             );
         if (result is null or { Outcome: MailOutcome.Accepted })

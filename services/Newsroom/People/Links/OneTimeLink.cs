@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Newsroom.People.Links;
@@ -16,9 +17,13 @@ public sealed record OneTimeLink(
     string? Email,
     Grant Grant,
     DateTimeOffset Expires
-) : IDocument
+) : ExtensibleRecord, IDocument
 {
-    internal static readonly DocumentSchema<OneTimeLink> Schema = new("links", [nameof(TokenHash)], [nameof(Expires)])
+    internal static readonly DocumentField<OneTimeLink, DateTimeOffset> ByExpires = new(link => link.Expires);
+    internal static readonly DocumentField<OneTimeLink, string?> ByIssuerId = new(link => link.IssuerId);
+    internal static readonly DocumentField<OneTimeLink, string> ByTokenHash = new(link => link.TokenHash);
+
+    internal static readonly DocumentSchema<OneTimeLink> Schema = new("links", [ByTokenHash], [ByExpires])
     {
         Holds = HeldData.Person,
         IsBackedUp = false,

@@ -20,7 +20,7 @@ internal sealed class OneTimeLinks(DocumentCollection<OneTimeLink> links, IOptio
         var (token, now) = (Tokens.Create(), time.Now());
         var expires = now.AddDays(purpose == LinkPurpose.Invitation ? 7 : 1);
         var id = email is null ? "first" : Person.DeriveId(email);
-        await links.RemoveAsync(new DocumentQuery((nameof(OneTimeLink.Expires), Comparison.Less, now)), default);
+        await links.RemoveAsync(OneTimeLink.ByExpires.LessThan(now), default);
         var link = new OneTimeLink(id, Tokens.Hash(token), purpose, email, grant, expires)
         {
             IssuerId = issuerId,
@@ -33,7 +33,7 @@ internal sealed class OneTimeLinks(DocumentCollection<OneTimeLink> links, IOptio
     }
 
     public async Task<OneTimeLink?> FindAsync(string token) =>
-        (await ListAsync((nameof(OneTimeLink.TokenHash), Comparison.Equal, Tokens.Hash(token)))).SingleOrDefault();
+        (await ListAsync(OneTimeLink.ByTokenHash.Is(Tokens.Hash(token)))).SingleOrDefault();
 
     public async Task<IReadOnlyList<OneTimeLink>> ListInvitationsAsync() =>
         [.. (await ListAsync()).Where(link => link.Purpose == LinkPurpose.Invitation).OrderBy(link => link.Expires)];
@@ -52,8 +52,11 @@ internal sealed class OneTimeLinks(DocumentCollection<OneTimeLink> links, IOptio
     public Task RevokeAsync(string personId) => links.RemoveAsync(personId, default);
 
     public Task RevokeIssuedByAsync(string personId) =>
-        links.RemoveAsync(new DocumentQuery((nameof(OneTimeLink.IssuerId), Comparison.Equal, personId)), default);
+        links.RemoveAsync(
+            new DocumentQuery<OneTimeLink>(OneTimeLink.ByIssuerId.Is(personId)) { IsScan = true },
+            default
+        );
 
-    private Task<IReadOnlyList<OneTimeLink>> ListAsync(params (string, Comparison, object?)[] conditions) =>
-        links.ListAsync(new([.. conditions, (nameof(OneTimeLink.Expires), Comparison.Greater, time.Now())]), default);
+    private Task<IReadOnlyList<OneTimeLink>> ListAsync(params DocumentCondition<OneTimeLink>[] conditions) =>
+        links.ListAsync(new([.. conditions, OneTimeLink.ByExpires.GreaterThan(time.Now())]), default);
 }

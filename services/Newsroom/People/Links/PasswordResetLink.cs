@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Stores.Documents;
 using Broadsheet.Stores.Sessions;
 
@@ -11,9 +12,13 @@ namespace Broadsheet.Newsroom.People.Links;
 /// <param name="TokenHash">Hash of the secret in the URL.</param>
 /// <param name="StampHash">Hash of the person's security stamp, so that a new password ends the link.</param>
 /// <param name="Issued">Time at which it was mailed.</param>
-public sealed record PasswordResetLink(string Id, string TokenHash, string StampHash, DateTimeOffset Issued) : IDocument
+public sealed record PasswordResetLink(string Id, string TokenHash, string StampHash, DateTimeOffset Issued)
+    : ExtensibleRecord,
+        IDocument
 {
-    internal static readonly DocumentSchema<PasswordResetLink> Schema = new("passwordResets", [nameof(TokenHash)])
+    internal static readonly DocumentField<PasswordResetLink, string> ByTokenHash = new(link => link.TokenHash);
+
+    internal static readonly DocumentSchema<PasswordResetLink> Schema = new("passwordResets", [ByTokenHash])
     {
         Holds = HeldData.Person,
         IsBackedUp = false,

@@ -54,7 +54,7 @@ internal sealed class PasswordResetLinks(
 
     private async Task<PasswordResetLink?> FindAsync(string token)
     {
-        var query = new DocumentQuery((nameof(PasswordResetLink.TokenHash), Comparison.Equal, Tokens.Hash(token)));
+        var query = new DocumentQuery<PasswordResetLink>(PasswordResetLink.ByTokenHash.Is(Tokens.Hash(token)));
         return (await links.ListAsync(query, default)).SingleOrDefault();
     }
 }

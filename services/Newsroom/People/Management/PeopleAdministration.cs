@@ -105,5 +105,5 @@ internal sealed class PeopleAdministration(
     }
 
     private async Task<bool> HasOtherAdministratorAsync(string id) =>
-        (await people.ListAsync(default)).Any(person => person.IsAdministrator && person.Id != id);
+        (await people.ScanAsync(default)).Any(person => person.IsAdministrator && person.Id != id);
 }

@@ -39,7 +39,7 @@ internal static class PeopleApi
 
     private static async Task<PeopleList> ListAsync(DocumentCollection<Person> people, OneTimeLinks links) =>
         new(
-            (await people.ListAsync(default)).OrderBy(person => person.Email).Select(PersonSummary.From),
+            (await people.ScanAsync(default)).OrderBy(person => person.Email).Select(PersonSummary.From),
             (await links.ListInvitationsAsync()).Select(link => new InvitationSummary(
                 link.Id,
                 link.Email!,

@@ -29,7 +29,7 @@ internal sealed partial class OidcSignIn(
     {
         var claim = identity.FindFirst("sub")!;
         var subject = $"{claim.Issuer} {claim.Value}";
-        var known = await people.ListAsync(new((nameof(Person.OidcSubject), Comparison.Equal, subject)), default);
+        var known = await people.ListAsync(new(Person.ByOidcSubject.Is(subject)) { IsScan = true }, default);
         var person = known is [var linked, ..] ? linked : await LinkAsync(identity, subject);
         if (person is not { IsDisabled: false } || person.OidcSubject != subject)
         {

@@ -1,4 +1,5 @@
 using System.Buffers.Text;
+using Broadsheet.Contracts;
 using Microsoft.AspNetCore.Identity;
 
 namespace Broadsheet.Newsroom.People.Passkeys;
@@ -12,7 +13,7 @@ public sealed record StoredPasskey(
     long SignCount,
     bool IsBackupEligible,
     bool IsBackedUp
-)
+) : ExtensibleRecord
 {
     internal static StoredPasskey From(UserPasskeyInfo passkey) =>
         new(

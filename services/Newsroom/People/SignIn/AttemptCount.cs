@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Newsroom.People.SignIn;
@@ -7,9 +8,13 @@ namespace Broadsheet.Newsroom.People.SignIn;
 /// <param name="Count">Number of attempts.</param>
 /// <param name="NotBefore">Earliest time of the next one.</param>
 /// <param name="Expires">Time at which the count starts again.</param>
-public sealed record AttemptCount(string Id, int Count, DateTimeOffset NotBefore, DateTimeOffset Expires) : IDocument
+public sealed record AttemptCount(string Id, int Count, DateTimeOffset NotBefore, DateTimeOffset Expires)
+    : ExtensibleRecord,
+        IDocument
 {
-    internal static readonly DocumentSchema<AttemptCount> Schema = new("attempts", [nameof(Expires)])
+    internal static readonly DocumentField<AttemptCount, DateTimeOffset> ByExpires = new(count => count.Expires);
+
+    internal static readonly DocumentSchema<AttemptCount> Schema = new("attempts", [ByExpires])
     {
         Holds = HeldData.Person,
         IsBackedUp = false,

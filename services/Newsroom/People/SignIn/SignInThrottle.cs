@@ -18,7 +18,7 @@ internal sealed class SignInThrottle(DocumentCollection<AttemptCount> counts, Ui
     public async Task<Problem?> BeginAsync(params AttemptLimit[] limits)
     {
         var now = time.Now();
-        await counts.RemoveAsync(new DocumentQuery((nameof(AttemptCount.Expires), Comparison.Less, now)), default);
+        await counts.RemoveAsync(AttemptCount.ByExpires.LessThan(now), default);
         foreach (var limit in limits)
         {
             var (id, mustWait) = (Tokens.Hash(limit.Name), false);

@@ -1,3 +1,5 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Clients.Audience;
 
 /// <summary>The recipients of a sending, by what became of their messages.</summary>
@@ -5,4 +7,4 @@ namespace Broadsheet.Clients.Audience;
 /// <param name="Waiting">They will be tried again.</param>
 /// <param name="Refused">They will never arrive.</param>
 /// <param name="Unknown">A connection or a process broke off while they were on their way.</param>
-public sealed record RecipientCounts(long Accepted, long Waiting, long Refused, long Unknown);
+public sealed record RecipientCounts(long Accepted, long Waiting, long Refused, long Unknown) : ExtensibleRecord;

@@ -1,3 +1,5 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Site.Fronts;
 
 /// <summary>A draft that was launched, or is scheduled.</summary>
@@ -6,6 +8,7 @@ namespace Broadsheet.Site.Fronts;
 /// <param name="By">The person or key that launched it.</param>
 /// <param name="Slots">Its slots, the lead first.</param>
 public sealed record FrontLaunch(int Number, DateTimeOffset At, string By, IReadOnlyList<FrontSlot> Slots)
+    : ExtensibleRecord
 {
     /// <summary>Time at which it was undone; null if it was not.</summary>
     public DateTimeOffset? UndoneAt { get; init; }

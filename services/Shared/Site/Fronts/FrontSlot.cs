@@ -3,7 +3,7 @@ using Broadsheet.Contracts;
 namespace Broadsheet.Site.Fronts;
 
 /// <summary>A slot of a front. It pins an article, or has none and is filled automatically.</summary>
-public sealed record FrontSlot
+public sealed record FrontSlot : ExtensibleRecord
 {
     /// <summary>The most characters in a slot's own headline.</summary>
     public const int MaxHeadline = 300;

@@ -1,3 +1,5 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Site.Members;
 
 /// <summary>A link that opens one article with its giver's access.</summary>
@@ -6,6 +8,7 @@ namespace Broadsheet.Site.Members;
 /// <param name="Created">Time at which it was made.</param>
 /// <param name="End">Time at which it expires, or was revoked.</param>
 public sealed record GiftLink(string Token, string ArticleId, DateTimeOffset Created, DateTimeOffset End)
+    : ExtensibleRecord
 {
     public string GetPath() => $"/articles/{ArticleId}?{AccessQuery.GiftParameter}={Token}";
 }

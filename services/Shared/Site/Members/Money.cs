@@ -1,11 +1,12 @@
 using System.Globalization;
+using Broadsheet.Contracts;
 
 namespace Broadsheet.Site.Members;
 
 /// <summary>An amount as Stripe counts it.</summary>
 /// <param name="Amount">The number of the currency's smallest units, such as cents.</param>
 /// <param name="Currency">An ISO 4217 code in capitals.</param>
-public sealed record Money(long Amount, string Currency)
+public sealed record Money(long Amount, string Currency) : ExtensibleRecord
 {
     /// <summary>Stripe takes eight digits with most payment methods.</summary>
     public const long MaxAmount = 99_999_999;

@@ -1,3 +1,5 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Site.Members;
 
 /// <summary>A subscription as Stripe last reported it.</summary>
@@ -16,7 +18,7 @@ public sealed record PaidSubscription(
     double PeriodsPerYear,
     DateTimeOffset PeriodEnd,
     DateTimeOffset? CancelAt
-)
+) : ExtensibleRecord
 {
     // News of a renewal may be late, and nobody who has paid should be locked out meanwhile.
     private static readonly TimeSpan Grace = TimeSpan.FromDays(7);

@@ -1,7 +1,7 @@
 namespace Broadsheet.Stores.Documents;
 
 /// <summary>An operator of a query. Only <see cref="Equal"/> and <see cref="NotEqual"/> match a null.</summary>
-public enum Comparison
+internal enum Comparison
 {
     Equal,
     NotEqual,
@@ -10,9 +10,12 @@ public enum Comparison
     Greater,
     AtLeast,
 
-    /// <summary>Equal to one of a collection of strings.</summary>
+    /// <summary>Equal to one of several values.</summary>
     In,
 
     /// <summary>A string that has another in it, in the same case. No index helps.</summary>
     Contains,
+
+    /// <summary>A list with this entry, see <see cref="ListIndex{T}"/>.</summary>
+    Has,
 }

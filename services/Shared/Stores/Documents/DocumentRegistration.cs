@@ -1,4 +1,5 @@
 using Broadsheet.Hosting.Backup;
+using Broadsheet.Hosting.Jobs;
 using Microsoft.Extensions.DependencyInjection;
 using MongoDB.Driver;
 
@@ -26,19 +27,20 @@ public static class DocumentRegistration
         where T : class, IDocument
     {
         services.AddSingleton(provider => provider.OpenDocuments(service, schema));
+        // A query fills its index too, but should not have to wait for that after an upgrade.
+        foreach (var index in schema.Lists)
+            services.AddJob<DocumentCollection<T>>(
+                new($"index-{schema.Name}-{index.Name}", TimeSpan.FromHours(1)) { ExclusiveIn = service },
+                (records, stopping) => records.FillAsync(index, stopping)
+            );
         if (!schema.IsBackedUp)
             return;
         services.AddSingleton<BackupPart>(provider =>
         {
             var records = provider.GetRequiredService<DocumentCollection<T>>();
-            return new BackupPart<T>(
-                service,
-                schema.Name,
-                cancellation =>
-                    BackupPaging.ReadPagesAsync<T>(last => records.ListAsync(After(last), cancellation), cancellation),
-                (record, cancellation) =>
-                    restore?.Invoke(provider, record, cancellation)
-                    ?? records.UpsertAsync(record.Id, Restore(record), cancellation)
+            return new BackupPart<T>(service, schema.Name, records.ScanPagesAsync, (record, cancellation) =>
+                restore?.Invoke(provider, record, cancellation)
+                ?? records.UpsertAsync(record.Id, Restore(record), cancellation)
             )
             {
                 Remove = schema.Merge is null ? RemoveAsync : null,
@@ -53,12 +55,9 @@ public static class DocumentRegistration
         static BackupChanges<T> ReadChanges(DocumentCollection<T> records) =>
             new(records.Journal!, (ids, cancellation) =>
                 BackupPaging.ReadListAsync(() =>
-                    records.ListAsync(new((nameof(IDocument.Id), Comparison.In, ids)), cancellation)
+                    records.ListAsync(new(DocumentFields.GetId<T>().In(ids)), cancellation)
                 )
             );
-
-        static DocumentQuery After(T? last) =>
-            new((nameof(last.Id), Comparison.Greater, last?.Id ?? "")) { Limit = 500 };
 
         Func<T?, T?> Restore(T record) =>
             known => known is null ? record : schema.Merge?.Invoke(known, record) ?? record;

@@ -2,10 +2,16 @@ namespace Broadsheet.Stores.Documents;
 
 /// <summary>Declares a collection once, for SQLite, MongoDB and backups.</summary>
 /// <param name="Name">Name of the table, of the MongoDB collection and of the backup part.</param>
-/// <param name="Indexes">The properties of each index. Adding one to stored data needs a SQLite migration.</param>
-public sealed record DocumentSchema<T>(string Name, params string[][] Indexes)
+/// <param name="Indexes">
+/// The fields of each index. A new one goes last, and fills itself from the stored records. End an index with the id if
+/// a long list is read from it in descending order.
+/// </param>
+public sealed record DocumentSchema<T>(string Name, params DocumentField<T>[][] Indexes)
     where T : class, IDocument
 {
+    /// <summary>The indexes of lists and words. They fill themselves too.</summary>
+    public IReadOnlyList<ListIndex<T>> Lists { get; init; } = [];
+
     /// <summary>The data that its records hold. A test fails if a collection of the product does not say.</summary>
     public HeldData? Holds { get; init; }
 

@@ -48,5 +48,5 @@ public static class Leasing
         };
     }
 
-    internal sealed record JobLease(string Id, string? Holder, DateTimeOffset End) : IDocument;
+    internal sealed record JobLease(string Id, string? Holder, DateTimeOffset End) : ExtensibleRecord, IDocument;
 }

@@ -1,6 +1,3 @@
-using System.Text.Json;
-using System.Text.RegularExpressions;
-using Broadsheet.Hosting.Backup;
 using Broadsheet.Stores.Backup;
 using MongoDB.Bson;
 using MongoDB.Bson.Serialization;
@@ -8,95 +5,130 @@ using MongoDB.Driver;
 
 namespace Broadsheet.Stores.Documents;
 
-/// <summary>A MongoDB collection. A document is replaced only while it has the revision that was read.</summary>
+/// <summary>
+/// A MongoDB collection. A document is replaced only while it has the revision that was read. A release writes only the
+/// list indexes that it knows, so a missing array marks a document that must be indexed again.
+/// </summary>
 public sealed class MongoDocumentCollection<T> : DocumentCollection<T>
     where T : class, IDocument
 {
     private const string Revision = "revision";
 
+    private static readonly BsonDocument WithoutLists = new(MongoQuery.Lists, 0);
+
     private readonly IMongoCollection<BsonDocument> documents;
 
     /// <summary>Opens the collection, and creates its indexes in the background.</summary>
     public MongoDocumentCollection(IMongoDatabase database, DocumentSchema<T> schema)
+        : base(schema)
     {
         documents = database.GetCollection<BsonDocument>(schema.Name);
         Journal = schema.IsJournaled ? new MongoWriteJournal(database, (schema.Name, schema.Name)) : null;
-        // Later fields descend, as in the indexes that earlier releases created.
-        foreach (var index in schema.Indexes)
-            documents.WithIndexes(new CreateIndexModel<BsonDocument>(new BsonDocument(index.Select(ToKey))));
-
-        static BsonElement ToKey(string property, int at) => new(ToField(property), at == 0 ? 1 : -1);
+        var lists = schema.Lists.Select(index => new BsonDocument(MongoQuery.ToListField(index.Name), 1));
+        foreach (var keys in schema.Indexes.Select(MongoQuery.ToKeys).Concat(lists))
+            documents.WithIndexes(new CreateIndexModel<BsonDocument>(keys));
     }
 
-    public override async Task<IReadOnlyList<T>> ListAsync(DocumentQuery query, CancellationToken cancellation)
+    private protected override async Task<IReadOnlyList<T>> SelectAsync(
+        DocumentQuery<T> query,
+        CancellationToken cancellation
+    ) =>
+        await documents
+            .Find(MongoQuery.ToFilter(query))
+            .Sort(MongoQuery.ToOrder(query))
+            .Limit(query.Limit)
+            .Project<T>(WithoutLists)
+            .ToListAsync(cancellation);
+
+    private protected override Task<long> SelectCountAsync(DocumentQuery<T> query, CancellationToken cancellation) =>
+        documents.CountDocumentsAsync(MongoQuery.ToFilter(query), cancellationToken: cancellation);
+
+    private protected override async Task<List<string>> SelectIdsAsync(
+        ListIndex<T> index,
+        string first,
+        string last,
+        CancellationToken cancellation
+    )
     {
-        var order = new BsonDocument(ToField(query.OrderBy), query.IsDescending ? -1 : 1).Merge(new("_id", 1));
-        return await documents.Find(ToFilter(query)).Sort(order).Limit(query.Limit).As<T>().ToListAsync(cancellation);
+        var range = new BsonDocument("$elemMatch", new BsonDocument { ["$gte"] = first, ["$lte"] = last });
+        var found = await documents
+            .Find(new BsonDocument(MongoQuery.ToListField(index.Name), range))
+            .Project(new BsonDocument("_id", 1))
+            .Limit(PageSize)
+            .ToListAsync(cancellation);
+        return found.ConvertAll(document => document["_id"].AsString);
     }
 
-    public override Task<long> CountAsync(DocumentQuery query, CancellationToken cancellation) =>
-        documents.CountDocumentsAsync(ToFilter(query), cancellationToken: cancellation);
-
-    public override async Task<T?> UpsertAsync(string id, Func<T?, T?> change, CancellationToken cancellation)
+    private protected override async Task<T?> WriteAsync(string id, Func<T?, T?> change, CancellationToken cancellation)
     {
         while (true)
         {
-            var stored = await documents.Find(new BsonDocument("_id", id)).SingleOrDefaultAsync(cancellation);
+            var stored = await documents
+                .Find(new BsonDocument("_id", id))
+                .Project(WithoutLists)
+                .SingleOrDefaultAsync(cancellation);
             var known = stored is null ? null : BsonSerializer.Deserialize<T>(stored);
-            if (change(known) is not { } next || ReferenceEquals(next, known))
+            var next = change(known);
+            if (next is null || ReferenceEquals(next, known))
                 return known;
-            if (await TryWriteAsync(stored, next.ToBsonDocument(), cancellation))
+            if (await TryWriteAsync(stored, next, cancellation))
                 return next;
         }
     }
 
-    public override async Task RemoveAsync(DocumentQuery query, CancellationToken cancellation)
+    private protected override async Task DeleteAsync(DocumentQuery<T> query, CancellationToken cancellation)
     {
-        if ((await documents.DeleteManyAsync(ToFilter(query), cancellation)).DeletedCount > 0 && Journal is not null)
-            await Journal.NoteRemovalAsync(documents.CollectionNamespace.CollectionName, CancellationToken.None);
+        var result = await documents.DeleteManyAsync(MongoQuery.ToFilter(query), cancellation);
+        if (result.DeletedCount > 0 && Journal is not null)
+            await Journal.NoteRemovalAsync(Schema.Name, CancellationToken.None);
     }
 
-    private async Task<bool> TryWriteAsync(BsonDocument? stored, BsonDocument next, CancellationToken cancellation)
+    private protected override async Task<int> FillPageAsync(ListIndex<T> index, CancellationToken cancellation)
     {
+        var field = MongoQuery.ToListField(index.Name);
+        var missing = await documents
+            .Find(new BsonDocument(field, BsonNull.Value))
+            .Project(WithoutLists)
+            .Limit(PageSize)
+            .ToListAsync(cancellation);
+        if (missing.Count > 0)
+            await documents.BulkWriteAsync(missing.Select(AddEntries), new() { IsOrdered = false }, cancellation);
+        return missing.Count;
+
+        UpdateOneModel<BsonDocument> AddEntries(BsonDocument stored)
+        {
+            var entries = ListEntries(index, BsonSerializer.Deserialize<T>(stored));
+            return new(SelectUnchanged(stored), new BsonDocument("$set", new BsonDocument(field, entries)));
+        }
+    }
+
+    private async Task<bool> TryWriteAsync(BsonDocument? stored, T record, CancellationToken cancellation)
+    {
+        var next = record.ToBsonDocument();
         if (Journal is not null)
             next[MongoWriteJournal.Field] = MongoWriteJournal.Unstamped;
+        if (Schema.Lists.Count > 0)
+            next[MongoQuery.Lists] = new BsonDocument(
+                Schema.Lists.Select(index => new BsonElement(index.Name, ListEntries(index, record)))
+            );
+
         // Revisions start at random, so that a change of a removed record cannot hit a new one with the same id.
         if (stored is null)
             return await documents.TryInsertAsync(next.Merge(new(Revision, (long)Random.Shared.Next())), cancellation);
-        next[Revision] = stored[Revision].ToInt64() + 1;
-        var unchanged = new BsonDocument { ["_id"] = stored["_id"], [Revision] = stored[Revision] };
-        return (await documents.ReplaceOneAsync(unchanged, next, cancellationToken: cancellation)).MatchedCount == 1;
+
+        next.Remove(Revision);
+        next.Add(Revision, stored[Revision].ToInt64() + 1);
+        var result = await documents.ReplaceOneAsync(SelectUnchanged(stored), next, cancellationToken: cancellation);
+        return result.MatchedCount == 1;
     }
 
-    private static FilterDefinition<BsonDocument> ToFilter(DocumentQuery query) =>
-        query.Conditions.Aggregate(FilterDefinition<BsonDocument>.Empty, (all, one) =>
-            all & new BsonDocument(ToField(one.Property), ToCondition(one.Comparison, one.Value))
-        );
+    private static BsonDocument SelectUnchanged(BsonDocument stored) =>
+        new() { ["_id"] = stored["_id"], [Revision] = stored[Revision] };
 
-    private static BsonDocument ToCondition(Comparison comparison, object? value) =>
-        comparison == Comparison.Contains
-            ? new("$regex", Regex.Escape((string)value!))
-            : new(
-                comparison switch
-                {
-                    Comparison.Equal => "$eq",
-                    Comparison.NotEqual => "$ne",
-                    Comparison.Less => "$lt",
-                    Comparison.AtMost => "$lte",
-                    Comparison.Greater => "$gt",
-                    Comparison.AtLeast => "$gte",
-                    _ => "$in",
-                },
-                BsonValue.Create(
-                    value switch
-                    {
-                        DateTimeOffset time => time.UtcDateTime,
-                        Enum name => name.ToString(),
-                        _ => value,
-                    }
-                )
-            );
-
-    private static string ToField(string property) =>
-        property == nameof(IDocument.Id) ? "_id" : JsonNamingPolicy.CamelCase.ConvertName(property);
+    // The search for missing arrays would have to read every document with an empty one.
+    private static BsonValue ListEntries(ListIndex<T> index, T record)
+    {
+        var entries = index.ListEntries(record);
+        return entries.Length > 0 ? new BsonArray(entries) : BsonBoolean.False;
+    }
 }

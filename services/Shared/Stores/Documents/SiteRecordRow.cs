@@ -3,13 +3,13 @@ using Broadsheet.Contracts;
 namespace Broadsheet.Stores.Documents;
 
 /// <summary>A <see cref="SiteRecord"/> as it is stored.</summary>
-public sealed record SiteRecordRow : IDocument
+public sealed record SiteRecordRow : ExtensibleRecord, IDocument
 {
-    public static readonly DocumentSchema<SiteRecordRow> Schema = new(
-        "siteRecords",
-        [nameof(Stamp)],
-        [nameof(Kind), nameof(Stamp)]
-    )
+    public static readonly DocumentField<SiteRecordRow, string> ByKind = new(row => row.Kind);
+    public static readonly DocumentField<SiteRecordRow, long> ByStamp = new(row => row.Stamp);
+    public static readonly DocumentField<SiteRecordRow, string?> ByValue = new(row => row.Value);
+
+    public static readonly DocumentSchema<SiteRecordRow> Schema = new("siteRecords", [ByStamp], [ByKind, ByStamp])
     {
         Holds = HeldData.Article | HeldData.Picture | HeldData.Person,
         IsPermanent = true,

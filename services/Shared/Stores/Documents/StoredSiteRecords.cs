@@ -42,9 +42,9 @@ public sealed class StoredSiteRecords(DocumentCollection<SiteRecordRow> rows) : 
 
     public override async Task<IReadOnlyList<SiteRecord>> LoadAsync(CancellationToken cancellation)
     {
-        DocumentQuery query = new((nameof(SiteRecordRow.Kind), Comparison.In, SiteRecordKinds.InMemory))
+        DocumentQuery<SiteRecordRow> query = new(SiteRecordRow.ByKind.In(SiteRecordKinds.InMemory))
         {
-            OrderBy = nameof(SiteRecordRow.Kind),
+            OrderBy = SiteRecordRow.ByKind,
         };
         return [.. (await rows.ListAsync(query, cancellation)).Select(row => row.ToRecord())];
     }
@@ -57,7 +57,7 @@ public sealed class StoredSiteRecords(DocumentCollection<SiteRecordRow> rows) : 
         if (records.Count == 0)
             return [];
         // After a start nearly all are known, and one read is cheaper than a write for each.
-        DocumentQuery ids = new((nameof(SiteRecordRow.Id), Comparison.In, records.Select(r => r.Id).ToList()));
+        DocumentQuery<SiteRecordRow> ids = new(SiteRecordRow.ById.In(records.Select(r => r.Id).ToList()));
         var stamps = (await rows.ListAsync(ids, cancellation)).ToDictionary(row => row.Id, row => row.Stamp);
         var newer = records.Where(record => record.Stamp > stamps.GetValueOrDefault(record.Id)).ToList();
         foreach (var some in newer.Chunk(32))

@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Stores.Sessions;
@@ -18,10 +19,13 @@ public sealed record Session(
     DateTimeOffset LastSeen,
     string UserAgent,
     string? Address
-) : IDocument
+) : ExtensibleRecord, IDocument
 {
+    public static readonly DocumentField<Session, DateTimeOffset> ByLastSeen = new(session => session.LastSeen);
+    public static readonly DocumentField<Session, string> ByPersonId = new(session => session.PersonId);
+
     /// <summary>Each service has a collection of its own, so a session of one opens nothing in another.</summary>
-    public static readonly DocumentSchema<Session> Schema = new("sessions", [nameof(PersonId)], [nameof(LastSeen)])
+    public static readonly DocumentSchema<Session> Schema = new("sessions", [ByPersonId], [ByLastSeen])
     {
         Holds = HeldData.Person,
         IsBackedUp = false,

@@ -62,21 +62,14 @@ public sealed class SessionStore(
             .OrderByDescending(session => session.LastSeen);
 
     public Task EndAsync(string personId, string id) =>
-        sessions.RemoveAsync(
-            new DocumentQuery(BelongsTo(personId), (nameof(Session.Id), Comparison.Equal, id)),
-            default
-        );
+        sessions.RemoveAsync(new DocumentQuery<Session>(BelongsTo(personId), Session.ById.Is(id)), default);
 
-    public Task EndAllAsync(string personId) => sessions.RemoveAsync(new DocumentQuery(BelongsTo(personId)), default);
+    public Task EndAllAsync(string personId) => sessions.RemoveAsync(BelongsTo(personId), default);
 
     public Task RemoveIdleAsync(CancellationToken cancellation) =>
-        sessions.RemoveAsync(
-            new DocumentQuery((nameof(Session.LastSeen), Comparison.Less, time.Now() - idleLimit)),
-            cancellation
-        );
+        sessions.RemoveAsync(Session.ByLastSeen.LessThan(time.Now() - idleLimit), cancellation);
 
-    private static (string, Comparison, object?) BelongsTo(string personId) =>
-        (nameof(Session.PersonId), Comparison.Equal, personId);
+    private static DocumentCondition<Session> BelongsTo(string personId) => Session.ByPersonId.Is(personId);
 
     private bool IsCurrent(Session session) =>
         time.Now() - session.LastSeen < idleLimit && time.Now() - session.Started < lifetime;

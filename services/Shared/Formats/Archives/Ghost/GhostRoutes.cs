@@ -10,6 +10,7 @@ namespace Broadsheet.Formats.Archives.Ghost;
 /// <param name="Permalinks">The patterns of posts. Filters are not read, so each post gets them all.</param>
 /// <param name="Collections">The paths at which those posts were listed.</param>
 public sealed partial record GhostRoutes(IReadOnlyList<string> Permalinks, IReadOnlyList<string> Collections)
+    : ExtensibleRecord
 {
     private const int MaxPermalinks = 20;
 
