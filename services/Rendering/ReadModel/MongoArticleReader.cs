@@ -151,16 +151,27 @@ internal sealed class MongoArticleReader : IDisposable
         return [.. requests.Select(request => rows[request])];
     }
 
-    /// <summary>Corrected articles of a list without their bodies, the latest correction first.</summary>
+    /// <summary>Corrected articles of a list without their bodies, from a time of correction backwards.</summary>
     public async Task<IReadOnlyList<Article>> ListCorrectedAsync(
         string list,
+        long until,
         int skip,
         int take,
         CancellationToken cancellation
     ) =>
         (
             await articles
-                .Find(new BsonDocument("lists", list).AddRange(HasNote))
+                .Find(
+                    new BsonDocument
+                    {
+                        ["lists"] = list,
+                        ["notedAt"] = new BsonDocument
+                        {
+                            ["$gte"] = DateTime.MinValue,
+                            ["$lte"] = new BsonDateTime(until),
+                        },
+                    }
+                )
                 .Sort(LatestNoteFirst)
                 .Skip(skip)
                 .Limit(take)

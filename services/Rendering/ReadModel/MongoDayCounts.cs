@@ -11,14 +11,19 @@ namespace Broadsheet.Rendering.ReadModel;
 /// incremented, so none can drift. A writer marks the days that it changed, and the next reader counts those again. The
 /// current day is counted for each request, so that new articles need no mark.
 /// </summary>
+/// <param name="states">Holds the counts.</param>
+/// <param name="articles">The counted articles.</param>
+/// <param name="time">The clock.</param>
+/// <param name="timeField">The time by which the lists are sorted.</param>
+/// <param name="idPrefix">Begins the ids of the documents with these counts.</param>
 internal sealed class MongoDayCounts(
     IMongoCollection<BsonDocument> states,
     IMongoCollection<ArticleRow> articles,
-    TimeProvider time
+    TimeProvider time,
+    string timeField = "firstPublished",
+    string idPrefix = "days:"
 )
 {
-    private const string Prefix = "days:";
-
     // Earlier releases mark no days, but increase the count in this document with each write.
     private const string EarlierRelease = "flush";
 
@@ -32,17 +37,17 @@ internal sealed class MongoDayCounts(
 
     /// <summary>Marks past days of lists as changed. Call it after the articles are written.</summary>
     public async Task MarkChangedAsync(
-        IReadOnlyList<(IReadOnlyList<string> Lists, DateTimeOffset FirstPublished)> places,
+        IReadOnlyList<(IReadOnlyList<string> Lists, DateTimeOffset Time)> places,
         CancellationToken cancellation
     )
     {
         var today = DayCount.GetDay(time.GetUtcNow());
-        var past = places.Where(place => DayCount.GetDay(place.FirstPublished) < today).ToList();
+        var past = places.Where(place => DayCount.GetDay(place.Time) < today).ToList();
         if (past.Count == 0)
             return;
         // One write marks each of the days in each of the lists. A list without a document needs no mark.
-        var ids = past.SelectMany(place => place.Lists).Distinct().Select(list => Prefix + list);
-        var marks = past.Select(place => DayCount.GetDay(place.FirstPublished))
+        var ids = past.SelectMany(place => place.Lists).Distinct().Select(list => idPrefix + list);
+        var marks = past.Select(place => DayCount.GetDay(place.Time))
             .Distinct()
             .Select(day => new BsonElement($"marks.{day}", ObjectId.GenerateNewId()));
         await states.UpdateManyAsync(
@@ -69,6 +74,18 @@ internal sealed class MongoDayCounts(
         await firstCounts.GetOrAdd(list, _ => new(() => CountAllAsync(list))).Value.WaitAsync(cancellation);
         (stored, earlierWrites) = await FindAsync(list, cancellation);
         return stored is null ? [] : await UpdateAsync(list, stored, earlierWrites, cancellation);
+    }
+
+    /// <summary>Like <see cref="ReadAsync"/>, but counts anew if the days do not add up to the known length.</summary>
+    public async Task<IReadOnlyList<DayCount>> ReadCheckedAsync(string list, int length, CancellationToken cancellation)
+    {
+        var days = await ReadAsync(list, cancellation);
+        if (days.Sum(day => day.Count) == length)
+            return days;
+
+        var invalidate = new BsonDocument("$unset", new BsonDocument("earlierWrites", ""));
+        await states.UpdateOneAsync(ByIds([idPrefix + list]), invalidate, cancellationToken: cancellation);
+        return await ReadAsync(list, cancellation);
     }
 
     /// <summary>The lists with a prefix that ends in a colon. It reads every article of these lists.</summary>
@@ -102,7 +119,7 @@ internal sealed class MongoDayCounts(
         CancellationToken cancellation
     )
     {
-        var found = await states.Find(ByIds([Prefix + list, EarlierRelease])).ToListAsync(cancellation);
+        var found = await states.Find(ByIds([idPrefix + list, EarlierRelease])).ToListAsync(cancellation);
         return (
             found.Find(document => document["_id"] != EarlierRelease),
             found.Find(document => document["_id"] == EarlierRelease)?["count"] ?? 0
@@ -116,7 +133,7 @@ internal sealed class MongoDayCounts(
         {
             // The document comes first, so that it gets the marks of changes during the count.
             await states.UpdateOneAsync(
-                new BsonDocument("_id", Prefix + list),
+                new BsonDocument("_id", idPrefix + list),
                 new BsonDocument(
                     "$setOnInsert",
                     new BsonDocument { ["revision"] = ObjectId.GenerateNewId(), ["marks"] = new BsonDocument() }
@@ -211,7 +228,7 @@ internal sealed class MongoDayCounts(
     {
         var isAll = list == ListNames.All;
         var filter = isAll ? new BsonDocument("status", "Published") : new BsonDocument("lists", list);
-        filter["firstPublished"] = new BsonDocument
+        filter[timeField] = new BsonDocument
         {
             ["$gte"] = new BsonDateTime(DayCount.GetStart(from)),
             ["$lt"] = new BsonDateTime(DayCount.GetStart(to)),
@@ -221,7 +238,7 @@ internal sealed class MongoDayCounts(
             new BsonDocument
             {
                 ["startDate"] = new BsonDateTime(0),
-                ["endDate"] = "$firstPublished",
+                ["endDate"] = "$" + timeField,
                 ["unit"] = "day",
             }
         );

@@ -21,6 +21,7 @@ internal sealed class MongoReadModel : IReadModel, IDisposable
     private readonly IMongoCollection<CheckpointRow> checkpoints;
     private readonly MongoListVersions listVersions;
     private readonly MongoDayCounts dayCounts;
+    private readonly MongoDayCounts correctionCounts;
     private readonly MongoLivePosts livePosts;
     private readonly ListCache listCache = new(MaxListAge);
 
@@ -29,6 +30,7 @@ internal sealed class MongoReadModel : IReadModel, IDisposable
         var rows = database.GetCollection<ArticleRow>("articles" + IReadModel.Shape);
         var states = database.GetCollection<BsonDocument>("states" + IReadModel.Shape);
         (listVersions, dayCounts) = (new(states), new(states, rows, time ?? TimeProvider.System));
+        correctionCounts = new(states, rows, time ?? TimeProvider.System, "notedAt", "noted-days:");
         (articles, writer) = (new(rows, dayCounts), new(rows));
         sections = new(database.GetCollection<SectionRow>("sections" + IReadModel.Shape), articles);
         checkpoints = database.GetCollection<CheckpointRow>("checkpoint" + IReadModel.Shape);
@@ -55,6 +57,7 @@ internal sealed class MongoReadModel : IReadModel, IDisposable
             new Dictionary<string, Article>()
         );
         var places = new List<(IReadOnlyList<string>, DateTimeOffset)>();
+        var notes = new List<(IReadOnlyList<string>, DateTimeOffset)>();
         foreach (var (current, change, before) in await writer.StoreAsync(published, rewrite, cancellation))
         {
             stored.Add(current);
@@ -67,6 +70,10 @@ internal sealed class MongoReadModel : IReadModel, IDisposable
                     (before.Lists, before.FirstPublished),
                     (before.ListsBefore, before.FirstPublishedBefore ?? before.FirstPublished)
                 );
+            if (current.Article.Notes.Count > 0)
+                notes.Add((lists, current.Article.Notes.Max(note => note.Time)));
+            if (before?.NotedAt is { } notedBefore)
+                notes.Add((before.Lists, notedBefore));
             changedLists.UnionWith(lists.Concat(current.ListsBefore));
             if (change == SectionChange.Moved)
                 movedLists.UnionWith(lists.Concat(current.ListsBefore));
@@ -83,7 +90,11 @@ internal sealed class MongoReadModel : IReadModel, IDisposable
             cancellation
         );
         // Not cancellable: a sync does not repeat a version that is stored.
-        await Task.WhenAll(overtaken, dayCounts.MarkChangedAsync(places, CancellationToken.None));
+        await Task.WhenAll(
+            overtaken,
+            dayCounts.MarkChangedAsync(places, CancellationToken.None),
+            correctionCounts.MarkChangedAsync(notes, CancellationToken.None)
+        );
         movedLists.UnionWith(await overtaken);
         await Task.WhenAll(
             movedLists.Where(ListNames.IsSection).Select(section => sections.RefreshAsync(section, cancellation))
@@ -124,12 +135,23 @@ internal sealed class MongoReadModel : IReadModel, IDisposable
         CancellationToken cancellation
     ) => articles.ListAsync(list, skip, take, bodies, cancellation);
 
-    public Task<IReadOnlyList<Article>> ListCorrectedAsync(
+    public async Task<IReadOnlyList<Article>> ListCorrectedAsync(
         string list,
         int skip,
         int take,
         CancellationToken cancellation
-    ) => articles.ListCorrectedAsync(list, skip, take, cancellation);
+    )
+    {
+        if (skip <= DayCount.MaxWalk)
+            return await articles.ListCorrectedAsync(list, DayCount.MaxTime, skip, take, cancellation);
+
+        // Release 0.4 does not mark these days, and neither does a process that crashes after its write.
+        var length = await CountArticlesAsync(list, cancellation);
+        var days = await correctionCounts.ReadCheckedAsync(list, length, cancellation);
+        if (DayCount.Locate(days, skip) is not var (until, rest))
+            return [];
+        return await articles.ListCorrectedAsync(list, until, rest, take, cancellation);
+    }
 
     public async Task<int> CountArticlesAsync(string list, CancellationToken cancellation) =>
         (await dayCounts.ReadAsync(list, cancellation)).Sum(day => day.Count);

@@ -104,6 +104,31 @@ public sealed class MongoLongListTests : LongListTests, IAsyncDisposable
         Assert.All(writes, command => Assert.True(command["writeConcern"]["j"].AsBoolean));
     }
 
+    [Fact(Timeout = 120_000)]
+    public async Task An_old_page_of_corrections_is_exact_without_a_walk_through_the_newer_ones()
+    {
+        await model.GetCheckpointAsync(default);
+        await StoreAsync(Enumerable.Range(0, Count).Select(number => Correct(number, hoursAgo: number)));
+        Assert.Equal(Create(2_900).Id, await ReadAsync());
+        Assert.InRange(await CountWorkAsync(ReadAsync), 1, MaxWork);
+
+        await StoreAsync(Correct(2_950, hoursAgo: 100) with { Version = 2 });
+        Assert.Equal(Create(2_899).Id, await ReadAsync());
+
+        // This write marks no day.
+        await StoreAndCrashAsync(Expect(Correct(1_000, hoursAgo: 0) with { Version = 2 }));
+        Assert.Equal(Create(2_899).Id, await ReadAsync());
+
+        static Article Correct(int number, int hoursAgo) =>
+            Create(number) with
+            {
+                Notes = [Create(0).Notes[0] with { Time = Now.AddHours(-hoursAgo) }],
+            };
+
+        async Task<string> ReadAsync() =>
+            (await model.ListCorrectedAsync(ListNames.Corrections(""), 2_900, 24, default))[0].Id;
+    }
+
     public async ValueTask DisposeAsync()
     {
         model.Dispose();
