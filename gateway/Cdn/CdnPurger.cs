@@ -23,6 +23,7 @@ internal sealed partial class CdnPurger(
     : Job(
         new("cdn-purges", StepInterval)
         {
+            IsRoutine = true,
             IsMonitor = true,
             IsEnabled = !string.IsNullOrEmpty(options.Value.PurgeAddress),
         }
@@ -99,7 +100,7 @@ internal sealed partial class CdnPurger(
         catch (Exception exception) when (!stopping.IsCancellationRequested)
         {
             if (Warning is null)
-                Log.QueueUnreachable(logger, exception.Message);
+                Log.QueueUnreachable(logger, exception);
             Warning = "The CDN may serve outdated or killed pages: Ingestion, which queues purges, does not respond.";
         }
         SiteMetrics.CdnFailing.Record(Warning is null ? 0 : 1);
@@ -198,10 +199,7 @@ internal sealed partial class CdnPurger(
         )]
         public static partial void PurgeFailed(ILogger logger, int count, int? status, string reason);
 
-        [LoggerMessage(
-            Level = LogLevel.Warning,
-            Message = "Could not read the queue of CDN purges ({Reason}); retrying"
-        )]
-        public static partial void QueueUnreachable(ILogger logger, string reason);
+        [LoggerMessage(Level = LogLevel.Warning, Message = "Could not read the queue of CDN purges; retrying")]
+        public static partial void QueueUnreachable(ILogger logger, Exception exception);
     }
 }

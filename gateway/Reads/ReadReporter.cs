@@ -14,7 +14,14 @@ internal sealed partial class ReadReporter(
     IOptions<GatewayOptions> options,
     TimeProvider time,
     ILogger<ReadReporter> logger
-) : Job(new("read-reports", options.Value.ReadCountInterval) { FirstPause = options.Value.ReadCountInterval })
+)
+    : Job(
+        new("read-reports", options.Value.ReadCountInterval)
+        {
+            IsRoutine = true,
+            FirstPause = options.Value.ReadCountInterval,
+        }
+    )
 {
     private static readonly TimeSpan LastReportLimit = TimeSpan.FromSeconds(1);
 
@@ -49,13 +56,13 @@ internal sealed partial class ReadReporter(
         catch (Exception exception) when (!stopping.IsCancellationRequested)
         {
             // The next report has the same counts and more.
-            Log.Failed(logger, exception.Message);
+            Log.Failed(logger, exception);
         }
     }
 
     private static partial class Log
     {
-        [LoggerMessage(Level = LogLevel.Debug, Message = "Could not report the most read articles: {Reason}")]
-        public static partial void Failed(ILogger logger, string reason);
+        [LoggerMessage(Level = LogLevel.Debug, Message = "Could not report the most read articles")]
+        public static partial void Failed(ILogger logger, Exception exception);
     }
 }

@@ -94,7 +94,7 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
             planner.RunAsync(stopping)
         );
         services.AddJob<PushPlanner>(
-            new("push-planning", TimeSpan.FromSeconds(10)) { IsPolling = true },
+            new("push-planning", TimeSpan.FromSeconds(10)) { IsPolling = true, IsRoutine = true },
             (planner, stopping) => planner.RunAsync(stopping)
         );
         services.AddJob<Retention>(new("audience-retention", TimeSpan.FromHours(1)), (retention, stopping) =>

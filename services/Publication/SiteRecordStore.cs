@@ -206,7 +206,7 @@ internal sealed partial class SiteRecordStore(
         }
         catch (Exception exception)
         {
-            Log.NotAnnounced(logger, records.Count, exception.Message);
+            Log.NotAnnounced(logger, records.Count, exception);
         }
     }
 
@@ -214,8 +214,8 @@ internal sealed partial class SiteRecordStore(
     {
         [LoggerMessage(
             Level = LogLevel.Warning,
-            Message = "Could not announce {Count} changed site records ({Reason}); they show within a minute"
+            Message = "Could not announce {Count} changed site records; they show within a minute"
         )]
-        public static partial void NotAnnounced(ILogger logger, int count, string reason);
+        public static partial void NotAnnounced(ILogger logger, int count, Exception exception);
     }
 }

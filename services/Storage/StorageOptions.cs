@@ -5,11 +5,11 @@ namespace Broadsheet.Storage;
 /// <summary>Settings under <c>Storage</c>.</summary>
 internal sealed class StorageOptions
 {
-    /// <summary>Interval of the search for unannounced articles. An embargo may end late by up to this.</summary>
+    /// <summary>Interval of the search for scheduled changes. An embargo may end late by up to this.</summary>
     [Range(typeof(TimeSpan), "00:00:00.1", "01:00:00")]
     public TimeSpan SweepEvery { get; set; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>Longest time for an announcement before the sweep repeats it.</summary>
+    /// <summary>Longest time for an announcement, and the interval of the sweep that repeats overdue ones.</summary>
     [Range(typeof(TimeSpan), "00:00:00", "01:00:00")]
     public TimeSpan AnnounceWithin { get; set; } = TimeSpan.FromSeconds(10);
 

@@ -108,7 +108,8 @@ public sealed class StorageService() : SiteModule(ModuleManifest.Find("storage")
         services.AddJob(provider =>
         {
             var (editor, options) = (provider.GetRequiredService<LivePostEditor>(), GetOptions(provider));
-            return (new("post-announcements", options.SweepEvery) { Timeout = TimeSpan.FromSeconds(30) }, stopping =>
+            var interval = options.AnnounceWithin > options.SweepEvery ? options.AnnounceWithin : options.SweepEvery;
+            return (new("post-announcements", interval) { Timeout = TimeSpan.FromSeconds(30) }, stopping =>
                 editor.AnnounceOverdueAsync(options.AnnounceWithin, stopping)
             );
         });

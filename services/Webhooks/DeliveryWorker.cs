@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Backup;
+using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Webhooks;
 
@@ -36,6 +37,11 @@ internal sealed partial class DeliveryWorker(
 
     private readonly ConcurrentDictionary<string, int> changedTags = [];
     private readonly WebhookOrder order = new(store, time);
+    private readonly DueWatch<Delivery> watch = new(
+        store.Deliveries,
+        until => new(Delivery.ByDue.AtMost(until)) { OrderBy = Delivery.ByDue },
+        time
+    );
 
     // Confirmations wait for a round of deliveries, then for the outside hub. The kill report asks again for lost ones.
     private readonly ConcurrentQueue<Func<CancellationToken, Task>> awaitingDelivery = new();
@@ -147,6 +153,9 @@ internal sealed partial class DeliveryWorker(
 
     private async Task DeliverDueAsync(bool isSlow, CancellationToken cancellation)
     {
+        if (!await watch.MayBeDueAsync(cancellation))
+            return;
+
         IReadOnlyList<Delivery> due;
         do
         {

@@ -98,7 +98,7 @@ internal sealed partial class FeedHub(
                     }
                     catch (Exception exception) when (!stopping.IsCancellationRequested)
                     {
-                        Log.Failed(logger, request.Callback.Host, exception.Message);
+                        Log.Failed(logger, request.Callback.Host, exception);
                     }
                     Interlocked.Decrement(ref openRequests);
                 }
@@ -189,7 +189,7 @@ internal sealed partial class FeedHub(
         )]
         public static partial void NotConfirmed(ILogger logger, string host, string feed, string reason);
 
-        [LoggerMessage(Level = LogLevel.Warning, Message = "Could not handle a subscription of {Host}: {Reason}")]
-        public static partial void Failed(ILogger logger, string host, string reason);
+        [LoggerMessage(Level = LogLevel.Warning, Message = "Could not handle a subscription of {Host}")]
+        public static partial void Failed(ILogger logger, string host, Exception exception);
     }
 }

@@ -32,7 +32,7 @@ internal sealed class WebhookCatchUp : Job
         IOptions<SiteOptions> site,
         TimeProvider time
     )
-        : base(new("webhook-catch-up", TimeSpan.FromMinutes(5)))
+        : base(new("webhook-catch-up", TimeSpan.FromMinutes(5)) { IsRoutine = true })
     {
         (this.store, queue, this.clients, this.time) = (store, new(store, site, time), clients, time);
         bus.Restored += Wake;

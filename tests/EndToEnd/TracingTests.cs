@@ -1,5 +1,7 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Net.Http.Json;
+using System.Text;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Xunit;
 
@@ -60,5 +62,26 @@ public abstract class TracingTests(TestSite site, TraceCollector collector, para
         // MassTransit names spans after queues: store-article receive, store-article process.
         static bool Matches(string name, string step) =>
             name.Replace("-", "", StringComparison.Ordinal).Contains(step, StringComparison.OrdinalIgnoreCase);
+    }
+
+    [Fact]
+    public async Task Traces_have_neither_the_secrets_of_paths_nor_routine_reports()
+    {
+        var exported = new ConcurrentQueue<string>();
+        collector.Received += message => exported.Enqueue(Encoding.Latin1.GetString(message));
+        var secret = Guid.NewGuid().ToString("N");
+
+        foreach (var prefix in new[] { "/websub/", "/Newsroom/Preview/" })
+        {
+            (await site.Reader.GetAsync(prefix + secret)).Dispose();
+            await Poll.UntilAsync($"a span of {prefix}", () =>
+                Task.FromResult(exported.Any(spans => spans.Contains(prefix)))
+            );
+        }
+
+        Assert.DoesNotContain(exported, spans => spans.Contains(secret));
+        Assert.DoesNotContain(collector.ListNames(), name =>
+            name.Contains("Reported") || name.Contains("process-state")
+        );
     }
 }

@@ -32,9 +32,11 @@ check_format() { dotnet tool restore >/dev/null && dotnet csharpier check .; }
 # Sites whose data a test has damaged have a marker file.
 check_logs() {
   local log found=0
+  # A job that an outage has failed is logged without the type of its exception.
+  local faults='An unhandled exception|^Unhandled exception|The job [^ ]+ failed; trying again( |.*exception.type)'
   for log in tests/out/*/*.log; do
     [[ $log != tests/out/servers/* && -f $log && ! -e ${log%/*}/damaged-on-purpose ]] || continue
-    ! grep -HE -m 2 'An unhandled exception|^Unhandled exception' "$log" | cut -c 1-300 | grep . || found=1
+    ! grep -HE -m 2 "$faults" "$log" | cut -c 1-300 | grep . || found=1
   done
   return $found
 }

@@ -31,7 +31,7 @@ internal sealed partial class FirstKeyCreator(
         }
         catch (Exception exception) when (!cancellation.IsCancellationRequested)
         {
-            Log.NoStore(logger, exception.Message);
+            Log.NoStore(logger, exception);
             await base.StartAsync(cancellation);
         }
     }
@@ -100,8 +100,8 @@ internal sealed partial class FirstKeyCreator(
 
         [LoggerMessage(
             Level = LogLevel.Warning,
-            Message = "Could not look for API keys ({Reason}); the first one is created as soon as the store answers"
+            Message = "Could not look for API keys; the first one is created as soon as the store answers"
         )]
-        public static partial void NoStore(ILogger logger, string reason);
+        public static partial void NoStore(ILogger logger, Exception exception);
     }
 }

@@ -34,7 +34,7 @@ internal sealed partial class BackupDownload(
         }
         catch (Exception exception) when (!context.RequestAborted.IsCancellationRequested)
         {
-            Log.Failed(logger, exception.Message);
+            Log.Failed(logger, exception);
             if (!response.HasStarted)
             {
                 response.Headers.Remove("Content-Disposition");
@@ -48,7 +48,7 @@ internal sealed partial class BackupDownload(
 
     private static partial class Log
     {
-        [LoggerMessage(Level = LogLevel.Warning, Message = "The download of a backup failed: {Reason}")]
-        public static partial void Failed(ILogger logger, string reason);
+        [LoggerMessage(Level = LogLevel.Warning, Message = "The download of a backup failed")]
+        public static partial void Failed(ILogger logger, Exception exception);
     }
 }

@@ -46,7 +46,7 @@ internal sealed class ConfirmationMailer(
             waiting.Token
         );
         var rendered = await rendering.RenderMessageAsync(order, stopping);
-        var message = rendered.Value ?? throw new InvalidOperationException(rendered.Problem!.Detail);
+        var message = rendered.Value ?? throw new HttpRequestException(rendered.Problem!.Detail);
         var isSuppressed = (await readers.FindAsync(waiting.Id, stopping))?.Suppression is not null;
         var claimed = waiting with { Due = waiting.Expires };
         var stored = await confirmations.ChangeAsync(

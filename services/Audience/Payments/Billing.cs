@@ -16,7 +16,8 @@ internal sealed class Billing(
     MemberStore members,
     StripeApi stripe,
     RestoreHold hold,
-    TimeProvider time
+    TimeProvider time,
+    ILogger<Billing> logger
 )
 {
     private static readonly TimeSpan LeasePause = TimeSpan.FromMilliseconds(100);
@@ -166,7 +167,7 @@ internal sealed class Billing(
             {
                 while (true)
                 {
-                    await using var lease = await records.TryLeaseAsync(memberId, Terms, time, limit);
+                    await using var lease = await records.TryLeaseAsync(memberId, Terms, time, logger, limit);
                     if (lease is not null)
                         return lease.Record.ReaderId is null
                             ? new Problem("The member is erased.", StatusCodes.Status404NotFound)

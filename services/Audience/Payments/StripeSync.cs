@@ -28,6 +28,8 @@ internal sealed class StripeSync(
 {
     private static readonly TimeSpan RetryPause = TimeSpan.FromMinutes(1);
 
+    private readonly DueWatch<StripeHint> watch = new(hints, SelectNext, time);
+
     public async Task QueueAsync(string id)
     {
         await hints.SetAsync(new(id, Secrets.CreateToken(), time.Now()), CancellationToken.None);
@@ -36,13 +38,13 @@ internal sealed class StripeSync(
 
     public override async Task RunAsync(CancellationToken stopping)
     {
-        while (await hints.ListAsync(SelectNext(), stopping) is [var hint])
+        while (await hints.ListAsync(SelectNext(time.Now()), stopping) is [var hint])
         {
             if (await FetchAsync(hint.Id, stopping) is { } problem)
             {
                 // It goes to the end of the queue, so that it holds up no other.
                 await hints.ChangeAsync(hint.Id, known => known with { Due = time.Now() + RetryPause }, stopping);
-                throw new InvalidOperationException(problem.Detail);
+                throw new HttpRequestException(problem.Detail);
             }
             await hints.RemoveAsync(
                 new DocumentQuery<StripeHint>(StripeHint.ById.Is(hint.Id), StripeHint.ByNonce.Is(hint.Nonce)),
@@ -51,8 +53,10 @@ internal sealed class StripeSync(
         }
     }
 
-    private DocumentQuery<StripeHint> SelectNext() =>
-        new(StripeHint.ByDue.AtMost(time.Now())) { OrderBy = StripeHint.ByDue, Limit = 1 };
+    protected override Task<bool> MayBeDueAsync(CancellationToken stopping) => watch.MayBeDueAsync(stopping);
+
+    private static DocumentQuery<StripeHint> SelectNext(DateTimeOffset until) =>
+        new(StripeHint.ByDue.AtMost(until)) { OrderBy = StripeHint.ByDue, Limit = 1 };
 
     private async Task<Problem?> FetchAsync(string id, CancellationToken stopping)
     {

@@ -34,7 +34,7 @@ internal sealed class PushPlanner(
         foreach (var language in site.Value.Editions.Select(edition => edition.Language).Prepend(site.Value.Language))
         {
             var found = await rendering.ListNewStoriesAsync(new(language, now - Window, now.AddMinutes(1)), stopping);
-            foreach (var story in found.Value ?? throw new InvalidOperationException(found.Problem!.Detail))
+            foreach (var story in found.Value ?? throw new HttpRequestException(found.Problem!.Detail))
                 await PlanAsync(story, language, isOnHold, stopping);
         }
     }

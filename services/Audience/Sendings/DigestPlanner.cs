@@ -77,7 +77,7 @@ internal sealed class DigestPlanner(
         if (await readers.CountAsync(Reader.SelectSubscribers(newsletter.Id), stopping) == 0)
             return;
         var found = await ListStoriesAsync(newsletter, due, stopping);
-        if ((found.Value ?? throw new InvalidOperationException(found.Problem!.Detail)) is not [_, ..] stories)
+        if ((found.Value ?? throw new HttpRequestException(found.Problem!.Detail)) is not [_, ..] stories)
             return;
         var digest = new Sending
         {

@@ -34,13 +34,15 @@ internal sealed partial class Dispatcher<TChannel>(
 {
     private const int BatchSize = 500;
 
+    private readonly DueWatch<Sending> watch = new(sendings, until => SelectDue(channel.IsPush, until), time);
+
     private TimeSpan Patience => TimeSpan.FromHours(channel.IsPush ? 1 : 6);
 
     public override async Task RunAsync(CancellationToken stopping)
     {
         try
         {
-            while (await ListDueAsync(stopping) is [_, ..] due)
+            while (await sendings.ListAsync(SelectDue(channel.IsPush, time.Now()), stopping) is [_, ..] due)
                 foreach (var sending in due)
                 {
                     stopping.ThrowIfCancellationRequested();
@@ -61,18 +63,13 @@ internal sealed partial class Dispatcher<TChannel>(
         }
     }
 
-    private Task<IReadOnlyList<Sending>> ListDueAsync(CancellationToken stopping) =>
-        sendings.ListAsync(
-            new(
-                Sending.ByState.Is(SendingState.Active),
-                Sending.ByNotBefore.AtMost(time.Now()),
-                Sending.ByIsPush.Is(channel.IsPush)
-            )
-            {
-                OrderBy = Sending.ByNotBefore,
-            },
-            stopping
-        );
+    protected override Task<bool> MayBeDueAsync(CancellationToken stopping) => watch.MayBeDueAsync(stopping);
+
+    private static DocumentQuery<Sending> SelectDue(bool isPush, DateTimeOffset until) =>
+        new(Sending.ByState.Is(SendingState.Active), Sending.ByNotBefore.AtMost(until), Sending.ByIsPush.Is(isPush))
+        {
+            OrderBy = Sending.ByNotBefore,
+        };
 
     private async Task<Func<Sending, Sending>> StepAsync(Sending sending, CancellationToken stopping)
     {

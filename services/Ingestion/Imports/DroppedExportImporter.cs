@@ -39,7 +39,7 @@ internal sealed partial class DroppedExportImporter(
                 catch (FileNotFoundException) { }
                 catch (Exception exception) when (!stopping.IsCancellationRequested)
                 {
-                    Log.NotTaken(logger, file.Name, exception.Message);
+                    Log.NotTaken(logger, file.Name, exception);
                     await Task.Delay(RetryInterval, time, stopping);
                 }
                 finally
@@ -157,10 +157,7 @@ internal sealed partial class DroppedExportImporter(
 
     private static partial class Log
     {
-        [LoggerMessage(
-            Level = LogLevel.Warning,
-            Message = "The export {Name} could not be imported ({Reason}); trying again"
-        )]
-        public static partial void NotTaken(ILogger logger, string name, string reason);
+        [LoggerMessage(Level = LogLevel.Warning, Message = "The export {Name} could not be imported; trying again")]
+        public static partial void NotTaken(ILogger logger, string name, Exception exception);
     }
 }

@@ -47,7 +47,7 @@ internal sealed partial class ImportRun(
             }
             catch (Exception exception) when (!lease.Token.IsCancellationRequested)
             {
-                Log.Waiting(logger, lease.Record.Id, exception.Message);
+                Log.Waiting(logger, lease.Record.Id, exception);
                 await ReportWaitAsync(lease, exception.Message);
                 await Task.Delay(RetryInterval, time, lease.Token);
             }
@@ -163,7 +163,7 @@ internal sealed partial class ImportRun(
 
     private static partial class Log
     {
-        [LoggerMessage(Level = LogLevel.Warning, Message = "Import {Id} cannot go on ({Reason}); trying again")]
-        public static partial void Waiting(ILogger logger, string id, string reason);
+        [LoggerMessage(Level = LogLevel.Warning, Message = "Import {Id} cannot go on; trying again")]
+        public static partial void Waiting(ILogger logger, string id, Exception exception);
     }
 }

@@ -108,6 +108,7 @@ internal sealed partial class ImportWorker(
                 jobs,
                 LeaseTerms,
                 time,
+                logger,
                 lifetime.ApplicationStopping
             );
             var outcome = (complete is null ? null : await complete(lease.Token)) ?? await SpoolAsync(file, lease);
@@ -134,7 +135,7 @@ internal sealed partial class ImportWorker(
         catch (Exception exception) when (!lease.Token.IsCancellationRequested)
         {
             var reason = exception.GetBaseException().Message;
-            Log.Failed(logger, lease.Record.Id, reason);
+            Log.Failed(logger, lease.Record.Id, exception);
             return new($"The export could not be read ({reason}). Nothing was imported.", 500);
         }
         finally
@@ -174,7 +175,7 @@ internal sealed partial class ImportWorker(
     {
         await GuardAsync(job.Id, async () =>
         {
-            await using var lease = new RecordLease<ImportJob>(job, jobs, LeaseTerms, time, stopping);
+            await using var lease = new RecordLease<ImportJob>(job, jobs, LeaseTerms, time, logger, stopping);
             if (job.Status.State == ArchiveImport.Reading)
                 await MakeDryRunAsync(lease);
             if (lease.Record.Status.State != ArchiveImport.Running)
@@ -231,7 +232,7 @@ internal sealed partial class ImportWorker(
         catch (OperationCanceledException) { }
         catch (Exception exception)
         {
-            Log.Failed(logger, subject, exception.Message);
+            Log.Failed(logger, subject, exception);
         }
     }
 
@@ -243,7 +244,7 @@ internal sealed partial class ImportWorker(
         )]
         public static partial void Done(ILogger logger, string id, int added, int updated, int skipped);
 
-        [LoggerMessage(Level = LogLevel.Warning, Message = "Import {Id} was interrupted: {Reason}")]
-        public static partial void Failed(ILogger logger, string id, string reason);
+        [LoggerMessage(Level = LogLevel.Warning, Message = "Import {Id} was interrupted")]
+        public static partial void Failed(ILogger logger, string id, Exception exception);
     }
 }

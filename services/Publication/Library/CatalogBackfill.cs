@@ -45,7 +45,9 @@ internal sealed class CatalogBackfill(
     {
         // Read whole before the slow work, which would outlast a cursor of the database.
         var media = await storage.Media.ListAsync(stopping);
-        foreach (var some in (media.Value ?? throw new IOException("Storage does not list its pictures.")).Chunk(4))
+        foreach (
+            var some in (media.Value ?? throw new HttpRequestException("Storage does not list its pictures.")).Chunk(4)
+        )
             await Task.WhenAll(some.Select(AddAsync));
 
         async Task AddAsync(Medium medium)
@@ -55,7 +57,7 @@ internal sealed class CatalogBackfill(
                 return;
             var uses = await storage.ListMediumUsesAsync(medium.Id, stopping);
             if (!uses.Ok)
-                throw new IOException(uses.Problem.Detail);
+                throw new HttpRequestException(uses.Problem.Detail);
             foreach (var use in Enumerable.Reverse(uses.Value))
                 await catalog.AddAsync(MediaEntry.From(medium, use), stopping);
             if (uses.Value.Length == 0 && known is null)

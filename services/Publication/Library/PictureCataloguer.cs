@@ -29,7 +29,7 @@ internal sealed partial class PictureCataloguer(
         }
         catch (Exception exception) when (!cancellation.IsCancellationRequested)
         {
-            Log.Failed(logger, article.Id, exception.Message);
+            Log.Failed(logger, article.Id, exception);
         }
     }
 
@@ -53,8 +53,8 @@ internal sealed partial class PictureCataloguer(
     {
         [LoggerMessage(
             Level = LogLevel.Warning,
-            Message = "The pictures of article {Id} are missing in the media library until its next version: {Reason}"
+            Message = "The pictures of article {Id} are missing in the media library until its next version"
         )]
-        public static partial void Failed(ILogger logger, string id, string reason);
+        public static partial void Failed(ILogger logger, string id, Exception exception);
     }
 }

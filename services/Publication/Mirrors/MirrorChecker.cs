@@ -19,7 +19,7 @@ internal sealed partial class MirrorChecker(
     PublicationOptions options,
     TimeProvider time,
     ILogger<MirrorChecker> logger
-) : Job(new("mirror-checks", options.MirrorCheckEvery) { IsEnabled = mirrors.Addresses.Count > 0 })
+) : Job(new("mirror-checks", options.MirrorCheckEvery) { IsRoutine = true, IsEnabled = mirrors.Addresses.Count > 0 })
 {
     // The pause after a failure, doubled after each further one. A mirror counts as unreachable after the second
     // failure.

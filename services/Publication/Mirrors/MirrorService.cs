@@ -65,7 +65,7 @@ internal sealed partial class MirrorService(
         }
         catch (Exception exception) when (!cancellation.IsCancellationRequested)
         {
-            Log.NotTold(logger, exception.Message);
+            Log.NotTold(logger, exception);
             return false;
         }
     }
@@ -93,8 +93,8 @@ internal sealed partial class MirrorService(
     {
         [LoggerMessage(
             Level = LogLevel.Warning,
-            Message = "Could not announce the new state of mirrors ({Reason}); gateways and Rendering ask for it regularly"
+            Message = "Could not announce the new state of mirrors; gateways and Rendering ask for it regularly"
         )]
-        public static partial void NotTold(ILogger logger, string reason);
+        public static partial void NotTold(ILogger logger, Exception exception);
     }
 }

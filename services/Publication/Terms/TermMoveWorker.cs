@@ -53,7 +53,7 @@ internal sealed partial class TermMoveWorker(
     private async Task StepAsync(string id, CancellationToken cancellation)
     {
         var start = time.Now();
-        await using var held = await moves.TryLeaseAsync(id, LeaseTerms, time, cancellation);
+        await using var held = await moves.TryLeaseAsync(id, LeaseTerms, time, logger, cancellation);
         if (held?.Record is not { Lease: var lease } move)
             return;
         var step = await RefileAsync(move, cancellation);

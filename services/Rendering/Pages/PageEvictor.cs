@@ -87,7 +87,7 @@ internal sealed partial class PageEvictor(IBus bus, TimeProvider time, ILogger<P
         }
         catch (Exception exception)
         {
-            Log.Failed(logger, tags.Count, exception.Message);
+            Log.Failed(logger, tags.Count, exception);
             lock (gate)
             {
                 dueTags.UnionWith(tags);
@@ -101,8 +101,8 @@ internal sealed partial class PageEvictor(IBus bus, TimeProvider time, ILogger<P
     {
         [LoggerMessage(
             Level = LogLevel.Warning,
-            Message = "Could not evict the pages of {Count} tags at their time ({Reason}); retrying"
+            Message = "Could not evict the pages of {Count} tags at their time; retrying"
         )]
-        public static partial void Failed(ILogger logger, int count, string reason);
+        public static partial void Failed(ILogger logger, int count, Exception exception);
     }
 }

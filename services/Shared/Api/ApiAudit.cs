@@ -63,14 +63,20 @@ public static partial class ApiAudit
                 action,
                 act.SubjectId,
                 act.By,
-                exception.Message
+                exception
             );
         }
     }
 
     private static partial class Log
     {
-        [LoggerMessage(Level = LogLevel.Warning, Message = "The audit log lacks {Action} of {Id} by {By}: {Reason}")]
-        public static partial void NotRecorded(ILogger logger, string action, string? id, string by, string reason);
+        [LoggerMessage(Level = LogLevel.Warning, Message = "The audit log lacks {Action} of {Id} by {By}")]
+        public static partial void NotRecorded(
+            ILogger logger,
+            string action,
+            string? id,
+            string by,
+            Exception exception
+        );
     }
 }

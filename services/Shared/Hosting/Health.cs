@@ -209,7 +209,7 @@ public static partial class Health
                     Log.Failed(
                         services.GetRequiredService<ILoggerFactory>().CreateLogger(typeof(Health)),
                         context.Registration.Name,
-                        exception.Message
+                        exception
                     );
                 last.IsFailing = true;
                 return services.GetService<OutageSignal>()?.GetReason() is { } cause
@@ -234,7 +234,7 @@ public static partial class Health
 
     private static partial class Log
     {
-        [LoggerMessage(Level = LogLevel.Warning, Message = "Readiness check {Name} failed: {Reason}")]
-        public static partial void Failed(ILogger logger, string name, string reason);
+        [LoggerMessage(Level = LogLevel.Warning, Message = "Readiness check {Name} failed")]
+        public static partial void Failed(ILogger logger, string name, Exception exception);
     }
 }

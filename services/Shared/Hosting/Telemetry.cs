@@ -22,6 +22,15 @@ public static class Telemetry
     /// <summary>Source of the platform's own spans.</summary>
     public static ActivitySource Source { get; } = new("Broadsheet");
 
+    /// <summary>
+    /// Keeps routine work out of traces until the result is disposed. It becomes part of a trace that is not sampled,
+    /// and the services that get its requests and events follow that decision.
+    /// </summary>
+    public static Activity? SuppressTraces() =>
+        Source.HasListeners()
+            ? new Activity("routine").SetParentId(ActivityTraceId.CreateRandom(), ActivitySpanId.CreateRandom()).Start()
+            : null;
+
     internal static void AddTelemetry(this WebApplicationBuilder builder, string name)
     {
         builder.AddValidatedOptions<TelemetryOptions>("Telemetry");
@@ -65,7 +74,10 @@ public static class Telemetry
                         // Traces are stored, and nothing about readers may be.
                         http.EnrichWithHttpRequest = (span, _) => span.SetTag("user_agent.original", null);
                     })
-                    .AddHttpClientInstrumentation()
+                    .AddHttpClientInstrumentation(http =>
+                        http.EnrichWithHttpRequestMessage = PathRedactor.RedactOutsideUrl
+                    )
+                    .AddProcessor<PathRedactor>()
             )
             .WithLogging(null, logs => logs.IncludeFormattedMessage = true)
             .UseOtlpExporter();

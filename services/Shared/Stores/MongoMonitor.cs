@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Logging;
 using Broadsheet.Hosting.Metrics;
 using Microsoft.Extensions.Hosting;
@@ -9,8 +10,9 @@ using MongoDB.Driver;
 namespace Broadsheet.Stores;
 
 /// <summary>
-/// Pings MongoDB twice a second. So an outage is known within two seconds, also if the server is frozen and its
-/// connections stay open. An outage is logged once when it begins and once when it ends.
+/// Pings MongoDB twice a second while the process has requests, and otherwise every five seconds. So a request learns
+/// of an outage within two seconds, also if the server is frozen and its connections stay open. An outage is logged
+/// once when it begins and once when it ends.
 /// </summary>
 internal sealed partial class MongoMonitor(
     IMongoDatabase shared,
@@ -21,6 +23,7 @@ internal sealed partial class MongoMonitor(
 {
     private const string Outage = "database";
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan IdleInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan Timeout = TimeSpan.FromMilliseconds(1_400);
     private const int TimeoutSteps = 7;
 
@@ -36,7 +39,9 @@ internal sealed partial class MongoMonitor(
     ];
 
     private readonly IMongoDatabase database = OpenWithOwnPool(shared);
+    private readonly JobTimer idle = new(time);
     private volatile CancellationTokenSource outage = new();
+    private int requests;
 
     /// <summary>Whether the database does not answer.</summary>
     public bool IsAway => outage.IsCancellationRequested;
@@ -46,6 +51,14 @@ internal sealed partial class MongoMonitor(
 
     /// <summary>Cancelled when the next outage begins; already cancelled during an outage.</summary>
     public CancellationToken OutageToken => outage.Token;
+
+    public void BeginRequest()
+    {
+        if (Interlocked.Increment(ref requests) == 1)
+            idle.Wake();
+    }
+
+    public void EndRequest() => Interlocked.Decrement(ref requests);
 
     /// <inheritdoc />
     protected override async Task ExecuteAsync(CancellationToken stopping)
@@ -70,6 +83,8 @@ internal sealed partial class MongoMonitor(
                     Log.Back(logger, (long)time.GetElapsedTime(startedAt).TotalSeconds, outages.End(Outage));
                 }
                 await Task.Delay(Interval, time, stopping);
+                if (!IsAway && Volatile.Read(ref requests) == 0)
+                    await idle.WaitAsync(IdleInterval - Interval, stopping);
             }
         }
         catch (OperationCanceledException) when (stopping.IsCancellationRequested) { }

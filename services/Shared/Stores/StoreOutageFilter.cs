@@ -30,6 +30,7 @@ internal sealed class StoreOutageFilter(MongoMonitor monitor) : IStartupFilter
         using var outage = monitor.OutageToken.Register(() => cancellation.CancelAfter(patience));
         context.RequestAborted = cancellation.Token;
         var isCancelled = false;
+        monitor.BeginRequest();
         try
         {
             await next(context);
@@ -46,6 +47,7 @@ internal sealed class StoreOutageFilter(MongoMonitor monitor) : IStartupFilter
         }
         finally
         {
+            monitor.EndRequest();
             context.RequestAborted = clientGone;
         }
         if (!isCancelled || clientGone.IsCancellationRequested)

@@ -1,5 +1,6 @@
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Stores.Documents;
 using Microsoft.AspNetCore.Diagnostics;
@@ -7,6 +8,7 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 using MongoDB.Driver;
 
 namespace Broadsheet.Stores;
@@ -67,7 +69,8 @@ public static class StoreRegistration
             builder.Services.AddKeyedSingleton(service, (services, _) =>
                 Leasing.CreateExclusiveRun(
                     services.GetRequiredKeyedService<IMongoDatabase>(service),
-                    services.GetRequiredService<TimeProvider>()
+                    services.GetRequiredService<TimeProvider>(),
+                    services.GetRequiredService<ILogger<ExclusiveRun>>()
                 )
             );
             return;

@@ -23,16 +23,28 @@ internal sealed partial class AnnouncementSweep(
     private static readonly TimeSpan MinPause = TimeSpan.FromMilliseconds(50);
 
     private bool hasUpgraded;
+    private DateTimeOffset nextRepeat;
 
     public override async Task RunAsync(CancellationToken stopping)
     {
+        // An idle run is one query. It still comes as often, because any process may plan a change at short notice.
+        var isRepeatDue = time.Now() >= nextRepeat;
+        if (!isRepeatDue && await FindNextDueAsync(stopping) is null)
+            return;
+
         await SweepAsync(stopping);
-        // Wakes up at the very moment of the next change, which any process may have planned.
-        if (await store.FindDueAsync(time.Now() + options.Value.SweepEvery, 1, stopping) is [{ Due: { } due }])
+        // Wakes up at the very moment of the next change.
+        if (await FindNextDueAsync(stopping) is { } due)
         {
             var wait = DateTimeOffset.FromUnixTimeMilliseconds(due) - time.GetUtcNow();
             NextPause = wait > MinPause ? wait : MinPause;
         }
+    }
+
+    public override void PollNow()
+    {
+        nextRepeat = default;
+        base.PollNow();
     }
 
     internal async Task SweepAsync(CancellationToken stopping)
@@ -66,7 +78,12 @@ internal sealed partial class AnnouncementSweep(
         }
         if (unannounced.Count > 0)
             Log.Repeated(logger, unannounced.Count);
+        else
+            nextRepeat = time.Now() + options.Value.AnnounceWithin;
     }
+
+    private async Task<long?> FindNextDueAsync(CancellationToken stopping) =>
+        (await store.FindDueAsync(time.Now() + options.Value.SweepEvery, 1, stopping)).SingleOrDefault()?.Due;
 
     private static partial class Log
     {

@@ -46,7 +46,7 @@ internal sealed partial class RenditionQueue(
             }
             catch (Exception exception) when (!stopping.IsCancellationRequested)
             {
-                Log.Failed(logger, medium.Id, exception.Message);
+                Log.Failed(logger, medium.Id, exception);
             }
         }
     }
@@ -68,7 +68,7 @@ internal sealed partial class RenditionQueue(
             }
             catch (Exception exception) when (!stopping.IsCancellationRequested)
             {
-                Log.Failed(logger, medium.Id, exception.Message);
+                Log.Failed(logger, medium.Id, exception);
             }
         }
     }
@@ -77,9 +77,9 @@ internal sealed partial class RenditionQueue(
     {
         [LoggerMessage(
             Level = LogLevel.Warning,
-            Message = "Could not create the renditions of medium {Id} in advance ({Reason}); "
+            Message = "Could not create the renditions of medium {Id} in advance; "
                 + "each is created on its first request"
         )]
-        public static partial void Failed(ILogger logger, string id, string reason);
+        public static partial void Failed(ILogger logger, string id, Exception exception);
     }
 }

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text;
+using Broadsheet.Rendering.ReadModel;
 using Google.Protobuf;
 using Microsoft.AspNetCore.Http;
 
@@ -21,6 +22,9 @@ public sealed class TraceCollector : IAsyncDisposable
 
     /// <summary>All spans of a trace that have arrived so far.</summary>
     public IReadOnlyList<Span> GetSpans(string traceId) => [.. spans.Where(span => span.TraceId == traceId)];
+
+    /// <summary>The names of all spans so far.</summary>
+    public List<string> ListNames() => [.. spans.Select(span => span.Name).Distinct()];
 
     /// <summary>Settings that make a process send its traces here.</summary>
     public IReadOnlyDictionary<string, string> Settings =>

@@ -1,5 +1,6 @@
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Stores.Documents;
+using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
@@ -47,5 +48,6 @@ public sealed class JobLeaseTests : IAsyncDisposable
     private static Task<bool> TryAsync(ExclusiveRun process, string job) =>
         process(job, _ => Task.CompletedTask, CancellationToken.None);
 
-    private ExclusiveRun StartProcess(TimeProvider time) => Leasing.CreateExclusiveRun(temporary.Database, time);
+    private ExclusiveRun StartProcess(TimeProvider time) =>
+        Leasing.CreateExclusiveRun(temporary.Database, time, NullLogger.Instance);
 }

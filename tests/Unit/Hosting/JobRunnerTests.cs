@@ -1,7 +1,7 @@
+using System.Threading.Channels;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Jobs;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
@@ -14,6 +14,7 @@ public sealed class JobRunnerTests
 
     private readonly FakeTimeProvider time = new();
     private readonly ServiceCollection services = new();
+    private readonly LogRecorder log = new();
 
     [Fact]
     public async Task A_job_runs_at_its_interval_and_when_it_is_woken()
@@ -74,6 +75,49 @@ public sealed class JobRunnerTests
     }
 
     [Fact]
+    public async Task A_run_that_is_slow_to_cancel_is_not_overlapped_by_the_next()
+    {
+        var ending = new TaskCompletionSource();
+        var job = new CountingJob(Hourly with { Timeout = TimeSpan.FromSeconds(10) });
+        using var runner = await StartAsync(job);
+        var runs = Channel.CreateUnbounded<CancellationToken>();
+        job.Work = token =>
+        {
+            runs.Writer.TryWrite(token);
+            return ending.Task;
+        };
+        job.Wake();
+        await TestWait.UntilAsync(() => runs.Reader.Count == 1);
+
+        // With this, the next run follows without any pause.
+        job.Wake();
+        time.Advance(TimeSpan.FromSeconds(11));
+        await TestWait.UntilAsync(() => runner.ListStatuses()[0].Failures == 1);
+
+        Assert.True((await runs.Reader.ReadAsync()).IsCancellationRequested);
+        await Assert.ThrowsAsync<TimeoutException>(() =>
+            runs.Reader.WaitToReadAsync().AsTask().WaitAsync(TimeSpan.FromMilliseconds(200))
+        );
+        ending.SetResult();
+        await TestWait.UntilAsync(() => runner.ListStatuses()[0].Failures == 0);
+        Assert.Equal(3, job.Runs);
+    }
+
+    [Fact]
+    public async Task A_failure_is_logged_once_with_its_exception_and_so_is_the_recovery()
+    {
+        var fault = new InvalidOperationException("Broken.");
+        var job = new CountingJob(Hourly) { Work = _ => throw fault };
+        using var runner = await StartAsync(job);
+        await AdvanceAsync(job, TimeSpan.FromSeconds(2));
+        job.Work = _ => Task.CompletedTask;
+        await AdvanceAsync(job, TimeSpan.FromSeconds(3));
+
+        Assert.Single(log.Lines, line => line.Contains("InvalidOperationException: Broken.") && line.Contains(" at "));
+        Assert.Contains("The job test works again after 2 failures", log.Lines[^1]);
+    }
+
+    [Fact]
     public async Task A_stop_makes_the_last_run_and_releases_the_work()
     {
         var job = new CountingJob(Hourly with { FirstPause = Hourly.Interval, RunsAtStop = true });
@@ -106,7 +150,7 @@ public sealed class JobRunnerTests
 
     private async Task<JobRunner> StartAsync(params CountingJob[] jobs)
     {
-        var runner = new JobRunner(jobs, services.BuildServiceProvider(), time, NullLogger<JobRunner>.Instance);
+        var runner = new JobRunner(jobs, services.BuildServiceProvider(), time, log.CreateLogger<JobRunner>());
         await runner.StartedAsync(CancellationToken.None);
         await TestWait.UntilAsync(() => Task.FromResult(jobs.All(job => job.IsIdle)));
         return runner;

@@ -102,6 +102,7 @@ internal sealed class PollingServices : IDisposable
             subscriptions,
             new Discovery(fetcher, Queue, this.options, time),
             Poller,
+            CreateWorker(),
             time
         );
     }

@@ -129,7 +129,7 @@ internal sealed partial class AcceptanceSender(IAcceptanceStore store, IBus bus,
                     unanswered.TryRemove(id, out _);
                 else
                     unanswered[id] = sending;
-            Log.NotSent(logger, acceptances.Count, acceptances[0].ArticleId, exception.Message);
+            Log.NotSent(logger, acceptances.Count, acceptances[0].ArticleId, exception);
         }
     }
 
@@ -150,8 +150,8 @@ internal sealed partial class AcceptanceSender(IAcceptanceStore store, IBus bus,
     {
         [LoggerMessage(
             Level = LogLevel.Debug,
-            Message = "Could not send {Count} articles to Storage, {Id} first ({Reason}); they are sent again"
+            Message = "Could not send {Count} articles to Storage, {Id} first; they are sent again"
         )]
-        public static partial void NotSent(ILogger logger, int count, string id, string reason);
+        public static partial void NotSent(ILogger logger, int count, string id, Exception exception);
     }
 }

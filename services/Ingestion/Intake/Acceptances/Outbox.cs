@@ -187,7 +187,7 @@ internal sealed partial class Outbox(
         }
         catch (Exception exception) when (!stopping.IsCancellationRequested)
         {
-            Log.SweepFailed(logger, exception.Message);
+            Log.SweepFailed(logger, exception);
         }
         // The rest is left to the sweep, or was confirmed by another process.
         foreach (var id in now)
@@ -267,7 +267,7 @@ internal sealed partial class Outbox(
         }
         catch (Exception exception) when (!stopping.IsCancellationRequested)
         {
-            Log.NotFollowedUp(logger, acceptance.ArticleId, exception.Message);
+            Log.NotFollowedUp(logger, acceptance.ArticleId, exception);
         }
         catch (OperationCanceledException) { }
         finally
@@ -294,7 +294,7 @@ internal sealed partial class Outbox(
         }
         catch (Exception exception) when (!stopping.IsCancellationRequested)
         {
-            Log.NotRecorded(logger, acceptance.ArticleId, exception.Message);
+            Log.NotRecorded(logger, acceptance.ArticleId, exception);
         }
     }
 
@@ -312,7 +312,7 @@ internal sealed partial class Outbox(
             }
             catch (Exception exception) when (!stopping.IsCancellationRequested)
             {
-                Log.SweepFailed(logger, exception.Message);
+                Log.SweepFailed(logger, exception);
             }
         }
     }
@@ -363,17 +363,17 @@ internal sealed partial class Outbox(
 
         [LoggerMessage(
             Level = LogLevel.Warning,
-            Message = "Could not read the accepted articles that wait for Storage ({Reason}); trying again"
+            Message = "Could not read the accepted articles that wait for Storage; trying again"
         )]
-        public static partial void SweepFailed(ILogger logger, string reason);
+        public static partial void SweepFailed(ILogger logger, Exception exception);
 
         [LoggerMessage(
             Level = LogLevel.Warning,
-            Message = "Could not add late pictures to article {Id} ({Reason}); send the article again to add them"
+            Message = "Could not add late pictures to article {Id}; send the article again to add them"
         )]
-        public static partial void NotFollowedUp(ILogger logger, string id, string reason);
+        public static partial void NotFollowedUp(ILogger logger, string id, Exception exception);
 
-        [LoggerMessage(Level = LogLevel.Warning, Message = "Could not record missing pictures of {Id}: {Reason}")]
-        public static partial void NotRecorded(ILogger logger, string id, string reason);
+        [LoggerMessage(Level = LogLevel.Warning, Message = "Could not record missing pictures of {Id}")]
+        public static partial void NotRecorded(ILogger logger, string id, Exception exception);
     }
 }

@@ -65,7 +65,7 @@ internal sealed partial class SampleLoader(
             }
             catch (Exception exception) when (!stopping.IsCancellationRequested)
             {
-                Log.Failed(logger, folder, exception.Message);
+                Log.Failed(logger, folder, exception);
                 await Task.Delay(TimeSpan.FromSeconds(5), time, stopping);
             }
         }
@@ -198,8 +198,8 @@ internal sealed partial class SampleLoader(
 
         [LoggerMessage(
             Level = LogLevel.Warning,
-            Message = "Could not load the sample articles from {Folder} ({Reason}); trying again"
+            Message = "Could not load the sample articles from {Folder}; trying again"
         )]
-        public static partial void Failed(ILogger logger, string folder, string reason);
+        public static partial void Failed(ILogger logger, string folder, Exception exception);
     }
 }

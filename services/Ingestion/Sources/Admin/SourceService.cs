@@ -14,6 +14,7 @@ internal sealed class SourceService(
     DocumentCollection<Subscription> subscriptions,
     Discovery discovery,
     FeedPoller feed,
+    PollWorker worker,
     TimeProvider time
 )
 {
@@ -71,7 +72,9 @@ internal sealed class SourceService(
                 State = new SourceState { NextPoll = time.Now() },
             }
         );
-        return await sources.AddAsync(source, cancellation)
+        var isAdded = await sources.AddAsync(source, cancellation);
+        worker.Wake();
+        return isAdded
             ? SourceReport.Create(source, null, [], time.Now()) with
             {
                 Note = note,
@@ -180,9 +183,9 @@ internal sealed class SourceService(
         if (await sources.FindAsync(id, cancellation) is not { } source)
             return SourceNotFound(id);
         var changed = change(source);
-        return await sources.ReplaceAsync(changed, cancellation)
-            ? await CreateReportAsync(changed, cancellation)
-            : SourceNotFound(id);
+        var isReplaced = await sources.ReplaceAsync(changed, cancellation);
+        worker.Wake();
+        return isReplaced ? await CreateReportAsync(changed, cancellation) : SourceNotFound(id);
     }
 
     private async Task<SourceReport> CreateReportAsync(FeedSource source, CancellationToken cancellation) =>

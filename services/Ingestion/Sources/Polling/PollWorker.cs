@@ -23,6 +23,7 @@ internal sealed partial class PollWorker(
 ) : Job(new("source-polls", CheckInterval) { IsPolling = true }), IDisposable
 {
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan IdleInterval = TimeSpan.FromSeconds(5);
 
     // Longer than any poll can take. If the process dies during a poll, another process polls the source after this
     // time.
@@ -34,6 +35,7 @@ internal sealed partial class PollWorker(
     // Each of these polls may need memory for a document of many megabytes.
     private readonly int maxSlow = Math.Max(1, options.Value.PollsAtOnce / 16);
     private int slowCount;
+    private int idleRuns;
 
     /// <summary>The running polls.</summary>
     public int Running => options.Value.PollsAtOnce - slots.CurrentCount;
@@ -48,10 +50,15 @@ internal sealed partial class PollWorker(
             await slots.WaitAsync(stopping);
             slots.Release();
             if (await NextDueAsync(stopping) is not { } source)
-                return;
+                break;
+            idleRuns = 0;
             await slots.WaitAsync(stopping);
             Start(source, stopping);
         }
+
+        // A source that is added or changed wakes the job.
+        idleRuns = HasWork ? 0 : idleRuns + 1;
+        NextPause = Backoff.GetPause(idleRuns, CheckInterval, IdleInterval);
     }
 
     public override Task ReleaseAsync(CancellationToken cancellation) => Task.WhenAll(running.Keys);
@@ -96,7 +103,7 @@ internal sealed partial class PollWorker(
         catch (Exception exception) when (!stopping.IsCancellationRequested)
         {
             // The source stays claimed, so it is polled again in some minutes.
-            Log.NotPolled(logger, source.Name, exception.Message);
+            Log.NotPolled(logger, source.Name, exception);
         }
         catch (Exception)
         {
@@ -129,8 +136,8 @@ internal sealed partial class PollWorker(
     {
         [LoggerMessage(
             Level = LogLevel.Warning,
-            Message = "Source {Name} could not be polled ({Reason}); it is tried again in a few minutes"
+            Message = "Source {Name} could not be polled; it is tried again in a few minutes"
         )]
-        public static partial void NotPolled(ILogger logger, string name, string reason);
+        public static partial void NotPolled(ILogger logger, string name, Exception exception);
     }
 }

@@ -33,6 +33,11 @@ internal sealed partial class HubSubscriber(
     private static readonly TimeSpan LongestLease = TimeSpan.FromDays(365);
 
     private readonly WebSubOptions settings = options.Value.WebSub;
+    private readonly DueWatch<Subscription> watch = new(
+        store,
+        until => new(Subscription.ByNextRequest.AtMost(until)) { OrderBy = Subscription.ByNextRequest },
+        time
+    );
 
     /// <summary>
     /// Subscribes to the hub of a source, if it names one. Returns whether the hub already delivers changes.
@@ -169,6 +174,8 @@ internal sealed partial class HubSubscriber(
         );
 
     public override Task RunAsync(CancellationToken stopping) => RequestDueAsync(stopping);
+
+    protected override Task<bool> MayBeDueAsync(CancellationToken stopping) => watch.MayBeDueAsync(stopping);
 
     /// <summary>Sends the requests that are due.</summary>
     internal async Task RequestDueAsync(CancellationToken cancellation) =>

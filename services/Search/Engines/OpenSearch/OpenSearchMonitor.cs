@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Search.Indexing;
 using Broadsheet.Search.Language;
 
@@ -47,6 +48,7 @@ internal sealed partial class OpenSearchMonitor(
     /// <inheritdoc />
     protected override async Task ExecuteAsync(CancellationToken stopping)
     {
+        using var untraced = Telemetry.SuppressTraces();
         string? outage = null;
         while (!stopping.IsCancellationRequested)
         {

@@ -16,6 +16,9 @@ public abstract class Job(JobSchedule schedule) : IBackgroundJob
     /// <summary>Whether work goes on, or is about to, between two runs.</summary>
     protected virtual bool HasWork => false;
 
+    /// <summary>False skips a run before it takes its lease, which costs more than a look for work.</summary>
+    protected internal virtual Task<bool> MayBeDueAsync(CancellationToken stopping) => Task.FromResult(true);
+
     /// <summary>Does the work that is due. It may throw.</summary>
     public abstract Task RunAsync(CancellationToken stopping);
 

@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Logging;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Metrics;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -27,6 +29,7 @@ internal sealed partial class JobRunner(
             .Select(job => KeyValuePair.Create(job, new JobStatus(job.Schedule.Name)))
     );
     private readonly CancellationTokenSource stopping = new();
+    private readonly ConcurrentDictionary<Job, bool> warned = new();
     private Task loops = Task.CompletedTask;
 
     /// <summary>The last run of each job, by name.</summary>
@@ -83,7 +86,7 @@ internal sealed partial class JobRunner(
         }
         catch (Exception exception)
         {
-            Log.NotReleased(logger, job.Schedule.Name, exception.Message);
+            Log.NotReleased(logger, job.Schedule.Name, exception);
         }
     }
 
@@ -93,9 +96,10 @@ internal sealed partial class JobRunner(
         var (started, interval) = (time.GetTimestamp(), job.Schedule.Interval);
         try
         {
+            using var untraced = job.Schedule.IsMonitor || job.Schedule.IsRoutine ? Telemetry.SuppressTraces() : null;
             job.NextPause = null;
             if (await TryRunAsync(job, token))
-                Record(job, error: null);
+                Record(job, failure: null);
             var rest = interval - time.GetElapsedTime(started);
             return job.NextPause ?? (rest > TimeSpan.Zero ? rest : TimeSpan.Zero);
         }
@@ -103,8 +107,7 @@ internal sealed partial class JobRunner(
         {
             if (token.IsCancellationRequested)
                 return TimeSpan.Zero;
-            var error = exception.Message.ReplaceLineEndings(" ");
-            var failures = Record(job, error[..Math.Min(error.Length, MaxErrorLength)]);
+            var failures = exception is OverrunException ? statuses[job].Failures : Record(job, exception);
             return Backoff.AddJitter(Backoff.GetPause(failures, FirstRetry, interval));
         }
     }
@@ -112,6 +115,8 @@ internal sealed partial class JobRunner(
     // False if another process has the lease. A SQLite file has one process, so its service needs none.
     private async Task<bool> TryRunAsync(Job job, CancellationToken token)
     {
+        if (!await job.MayBeDueAsync(token))
+            return true;
         if (job.Schedule.ExclusiveIn is { } service && services.GetKeyedService<ExclusiveRun>(service) is { } exclusive)
             return await exclusive(job.Schedule.Name, held => RunInTimeAsync(job, held), token);
         await RunInTimeAsync(job, token);
@@ -127,29 +132,67 @@ internal sealed partial class JobRunner(
         }
         using var timeout = new CancellationTokenSource(limit, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, token);
-        await job.RunAsync(either.Token).WaitAsync(either.Token);
+        var run = job.RunAsync(either.Token);
+        using var patience = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, stopping.Token);
+        await run.WaitAsync(patience.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!timeout.IsCancellationRequested)
+        {
+            await run.WaitAsync(stopping.Token);
+            return;
+        }
+
+        // This may run before the link from the timer to the job's token does.
+        await either.CancelAsync();
+        // The failure shows at once. The lease and the next run wait until this one has really ended.
+        var overrun = new OverrunException(limit);
+        Record(job, overrun);
+        await run.WaitAsync(stopping.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        throw overrun;
     }
 
     // An error that lasts is logged once. Returns the number of failures in a row.
-    private int Record(Job job, string? error)
+    private int Record(Job job, Exception? failure)
     {
+        var message = failure?.Message.ReplaceLineEndings(" ");
+        var error = message?[..Math.Min(message.Length, MaxErrorLength)];
         var (last, now) = (statuses[job], time.Now());
         var status = statuses[job] = new(last.Name, now, error is null ? 0 : last.Failures + 1, error);
         var name = new KeyValuePair<string, object?>("job.name", status.Name);
         SiteMetrics.JobLastRun.Record(now.ToUnixTimeMilliseconds() / 1_000d, name);
         SiteMetrics.JobFailures.Record(status.Failures, name);
-        var level = job.Schedule.IsMonitor ? LogLevel.Debug : LogLevel.Warning;
-        if (error is not null && error != last.Error)
-            Log.Failed(logger, level, status.Name, error);
+        if (failure is not null && error != last.Error)
+            LogFailure(job, failure);
+        else if (failure is null && warned.TryRemove(job, out _))
+            Log.Recovered(logger, status.Name, last.Failures);
         return status.Failures;
     }
 
+    private void LogFailure(Job job, Exception failure)
+    {
+        if (job.Schedule.IsMonitor && OutageCause.IsOutage(failure, services))
+        {
+            Log.Failed(logger, LogLevel.Debug, job.Schedule.Name, failure);
+            return;
+        }
+        // The beginning and the end of a known outage are logged once for all jobs.
+        if (services.GetService<OutageLog>()?.Absorbs(LogLevel.Warning, failure.Message, failure) == true)
+            return;
+
+        warned[job] = true;
+        Log.Failed(logger, LogLevel.Warning, job.Schedule.Name, failure);
+    }
+
+    private sealed class OverrunException(TimeSpan limit) : TimeoutException($"A run took more than {limit}.");
+
     private static partial class Log
     {
-        [LoggerMessage(Message = "The job {Job} failed ({Reason}); trying again")]
-        public static partial void Failed(ILogger logger, LogLevel level, string job, string reason);
+        [LoggerMessage(Message = "The job {Job} failed; trying again")]
+        public static partial void Failed(ILogger logger, LogLevel level, string job, Exception exception);
 
-        [LoggerMessage(Level = LogLevel.Warning, Message = "The job {Job} could not finish at the stop: {Reason}")]
-        public static partial void NotReleased(ILogger logger, string job, string reason);
+        [LoggerMessage(Level = LogLevel.Information, Message = "The job {Job} works again after {Failures} failures")]
+        public static partial void Recovered(ILogger logger, string job, int failures);
+
+        [LoggerMessage(Level = LogLevel.Warning, Message = "The job {Job} could not finish at the stop")]
+        public static partial void NotReleased(ILogger logger, string job, Exception exception);
     }
 }

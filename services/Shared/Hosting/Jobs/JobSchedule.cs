@@ -8,7 +8,7 @@ public sealed record JobSchedule(string Name, TimeSpan Interval)
     /// <summary>Time from the start of the process to the first run.</summary>
     public TimeSpan FirstPause { get; init; }
 
-    /// <summary>Time after which a run counts as failed; null for none.</summary>
+    /// <summary>Time after which a run is cancelled and counts as failed; null for none.</summary>
     public TimeSpan? Timeout { get; init; }
 
     /// <summary>False if the settings switch the job off.</summary>
@@ -18,10 +18,13 @@ public sealed record JobSchedule(string Name, TimeSpan Interval)
     public bool IsPolling { get; init; }
 
     /// <summary>
-    /// Whether it only watches something that reports its outages itself. Its failures are logged at the level Debug,
+    /// Whether it only watches something that reports its outages itself. These are logged at the level Debug,
     /// and it counts as idle while it runs.
     /// </summary>
     public bool IsMonitor { get; init; }
+
+    /// <summary>Whether it sends requests also on an idle site. Like a monitor's, they start no trace.</summary>
+    public bool IsRoutine { get; init; }
 
     /// <summary>Whether it runs once more when the process stops, to write what it has collected.</summary>
     public bool RunsAtStop { get; init; }

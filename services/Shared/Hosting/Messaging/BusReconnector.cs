@@ -92,7 +92,7 @@ internal sealed partial class BusReconnector(
         }
         catch (Exception exception) when (!stopping.IsCancellationRequested)
         {
-            Log.Failed(logger, name, exception.Message);
+            Log.Failed(logger, name, exception);
         }
     }
 
@@ -112,9 +112,9 @@ internal sealed partial class BusReconnector(
 
         [LoggerMessage(
             Level = LogLevel.Error,
-            Message = "Could not restart the queue {Queue} ({Reason}). It is tried again; "
+            Message = "Could not restart the queue {Queue}. It is tried again; "
                 + "if this message repeats, restart this process"
         )]
-        public static partial void Failed(ILogger logger, string queue, string reason);
+        public static partial void Failed(ILogger logger, string queue, Exception exception);
     }
 }

@@ -49,6 +49,9 @@ public abstract partial class ExportSync<T>(
     /// <summary>The reason why the service's data is not complete yet, or null. For its readiness check.</summary>
     public string? NotReadyReason { get; private set; } = "waiting for Storage's export";
 
+    /// <summary>Whether the first attempt to read what has changed while the process was down has not ended.</summary>
+    public bool IsCatchingUp { get; private set; } = true;
+
     /// <summary>Whether the broker has long been away, and the last complete run began more than a time ago.</summary>
     public bool IsCutOff(TimeSpan maxLag) =>
         cutOff.IsExpired && time.GetElapsedTime(Volatile.Read(ref syncedAt)) > maxLag;
@@ -117,6 +120,7 @@ public abstract partial class ExportSync<T>(
     /// <inheritdoc />
     protected override async Task ExecuteAsync(CancellationToken stopping)
     {
+        using var untraced = Telemetry.SuppressTraces();
         bus.Restored += timer.Wake;
         bus.Restored += cutOff.OnBusRestored;
         bus.Lost += timer.Wake;
@@ -139,13 +143,14 @@ public abstract partial class ExportSync<T>(
                 }
                 catch (Exception exception) when (!stopping.IsCancellationRequested)
                 {
+                    IsCatchingUp = false;
                     // Data from an earlier run is served while Storage is away.
                     if (hasCheckpoint)
                         NotReadyReason = null;
                     if (Rebuild is { IsDone: false } unfinished)
                         Rebuild = unfinished with { Error = exception.Message };
                     if (++failures <= 2)
-                        Log.Failed(logger, exception.Message);
+                        Log.Failed(logger, exception);
                     await Task.Delay(
                         Backoff.GetPause(failures, TimeSpan.FromMilliseconds(250), TimeSpan.FromSeconds(10)),
                         time,
@@ -166,6 +171,7 @@ public abstract partial class ExportSync<T>(
     {
         var checkpoint = await GetCheckpointAsync(stopping);
         hasCheckpoint = checkpoint is not null;
+        IsCatchingUp &= hasCheckpoint;
         // Without a checkpoint the service does not answer from its data, so it is not ready, even if events have
         // brought the first articles.
         if (checkpoint is null && NotReadyReason is null)
@@ -175,6 +181,7 @@ public abstract partial class ExportSync<T>(
         if (checkpoint is { } since && (progress is null || NotReadyReason is not null))
         {
             await ReadChangesAsync(since, stopping);
+            IsCatchingUp = false;
             NotReadyReason = null;
         }
         if (progress is null)
@@ -287,9 +294,9 @@ public abstract partial class ExportSync<T>(
     {
         [LoggerMessage(
             Level = LogLevel.Warning,
-            Message = "Could not read Storage's export ({Reason}); retrying until it answers"
+            Message = "Could not read Storage's export; retrying until it answers"
         )]
-        public static partial void Failed(ILogger logger, string reason);
+        public static partial void Failed(ILogger logger, Exception exception);
 
         [LoggerMessage(Level = LogLevel.Information, Message = "Reading Storage's export: {Count} articles so far")]
         public static partial void Progress(ILogger logger, int count);

@@ -20,6 +20,7 @@ public sealed record OutageCause(Func<Exception, bool> Matches)
         {
             null => false,
             TimeoutException or OperationCanceledException or SocketException or HttpRequestException => true,
+            HttpIOException or ConnectionException => true,
             // A consumer has run out of time, as under overload.
             ConsumerCanceledException => true,
             AggregateException many => many.InnerExceptions.Any(IsNetworkOutage),

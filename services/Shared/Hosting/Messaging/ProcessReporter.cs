@@ -51,6 +51,7 @@ public sealed class ProcessReporter(
     /// <inheritdoc />
     protected override async Task ExecuteAsync(CancellationToken stopping)
     {
+        using var untraced = Telemetry.SuppressTraces();
         while (true)
         {
             var isReported = await ReportAsync(isStopping: false);

@@ -23,6 +23,7 @@ internal sealed class ProcessStateReporter(
     /// <inheritdoc />
     protected override async Task ExecuteAsync(CancellationToken stopping)
     {
+        using var untraced = Telemetry.SuppressTraces();
         using var timer = new PeriodicTimer(Tick, time);
         while (await timer.WaitForNextTickAsync(stopping))
             if (!connection.IsConnected)

@@ -37,7 +37,7 @@ internal sealed partial class SiteRecordReplica(
         }
         catch (Exception exception)
         {
-            Log.NotLoaded(log, exception.Message);
+            Log.NotLoaded(log, exception);
         }
         await base.StartAsync(cancellationToken);
     }
@@ -59,8 +59,8 @@ internal sealed partial class SiteRecordReplica(
     {
         [LoggerMessage(
             Level = LogLevel.Information,
-            Message = "Starting without the stored site records ({Reason}); they are read when the database answers"
+            Message = "Starting without the stored site records; they are read when the database answers"
         )]
-        public static partial void NotLoaded(ILogger logger, string reason);
+        public static partial void NotLoaded(ILogger logger, Exception exception);
     }
 }

@@ -69,7 +69,7 @@ public sealed partial class SiteRecordUpdater(
         }
         catch (Exception exception)
         {
-            Log.Untold(logger, batch.Count, exception.Message);
+            Log.Untold(logger, batch.Count, exception);
             batch.ForEach(untold.Enqueue);
         }
 
@@ -80,8 +80,8 @@ public sealed partial class SiteRecordUpdater(
     {
         [LoggerMessage(
             Level = LogLevel.Warning,
-            Message = "Could not act on {Count} changed site records ({Reason}); trying again at the next poll"
+            Message = "Could not act on {Count} changed site records; trying again at the next poll"
         )]
-        public static partial void Untold(ILogger logger, int count, string reason);
+        public static partial void Untold(ILogger logger, int count, Exception exception);
     }
 }

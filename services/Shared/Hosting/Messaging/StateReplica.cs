@@ -50,6 +50,7 @@ public abstract partial class StateReplica<T>(
     /// <inheritdoc />
     protected override async Task ExecuteAsync(CancellationToken stopping)
     {
+        using var untraced = Telemetry.SuppressTraces();
         bus.Restored += timer.Wake;
         bus.Lost += timer.Wake;
         try
@@ -80,7 +81,7 @@ public abstract partial class StateReplica<T>(
                 {
                     // The first failures are normal while all processes start at the same time.
                     if (++failures == 10)
-                        Log.Failed(logger, service, exception.Message);
+                        Log.Failed(logger, service, exception);
                 }
                 var pause =
                     failures > 0 ? Backoff.GetPause(failures, TimeSpan.FromMilliseconds(200), IntervalWhileCutOff)
@@ -101,8 +102,8 @@ public abstract partial class StateReplica<T>(
     {
         [LoggerMessage(
             Level = LogLevel.Warning,
-            Message = "Could not read the state of {Service} ({Reason}); retrying until it answers"
+            Message = "Could not read the state of {Service}; retrying until it answers"
         )]
-        public static partial void Failed(ILogger logger, string service, string reason);
+        public static partial void Failed(ILogger logger, string service, Exception exception);
     }
 }

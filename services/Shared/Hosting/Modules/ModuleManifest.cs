@@ -29,6 +29,9 @@ public sealed record ModuleManifest(string Name)
     /// <summary>Patterns of the paths that the gateway forwards. All others are unreachable from outside.</summary>
     public IReadOnlyList<string> PublicPaths { get; init; } = [];
 
+    /// <summary>The beginnings of the paths that go on with a secret, which traces leave out.</summary>
+    public IReadOnlyList<string> SecretPaths { get; init; } = [];
+
     /// <summary>The internal path of the service's backup parts; null if its data can be rebuilt.</summary>
     public string? BackupPath { get; init; } = $"/backup/{Name}";
 

@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Jobs;
+using Microsoft.Extensions.Logging;
 using MongoDB.Driver;
 
 namespace Broadsheet.Stores.Documents;
@@ -19,6 +20,7 @@ public static class Leasing
         string id,
         LeaseTerms<T> terms,
         TimeProvider time,
+        ILogger logger,
         CancellationToken stopping
     )
         where T : class, IDocument
@@ -30,18 +32,18 @@ public static class Leasing
             stopping
         );
         return stored is not null && terms.Read(stored).Holder == name
-            ? new(stored, records, terms, time, stopping)
+            ? new(stored, records, terms, time, logger, stopping)
             : null;
     }
 
     /// <summary>Keeps the leases of a service's exclusive jobs in its database.</summary>
-    internal static ExclusiveRun CreateExclusiveRun(IMongoDatabase database, TimeProvider time)
+    internal static ExclusiveRun CreateExclusiveRun(IMongoDatabase database, TimeProvider time, ILogger logger)
     {
         var leases = new MongoDocumentCollection<JobLease>(database, new("jobLeases") { IsBackedUp = false });
         return async (job, work, stopping) =>
         {
             await leases.UpsertAsync(job, known => known ?? new(job, null, DateTimeOffset.UnixEpoch), stopping);
-            await using var lease = await leases.TryLeaseAsync(job, JobTerms, time, stopping);
+            await using var lease = await leases.TryLeaseAsync(job, JobTerms, time, logger, stopping);
             if (lease is not null)
                 await work(lease.Token);
             return lease is not null;

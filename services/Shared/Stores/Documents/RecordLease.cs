@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Microsoft.Extensions.Logging;
 
 namespace Broadsheet.Stores.Documents;
 
@@ -6,7 +7,7 @@ namespace Broadsheet.Stores.Documents;
 /// The right of one process to work on a record. It is renewed until it is disposed. If the process dies, the lease
 /// ends and another process continues the work.
 /// </summary>
-public sealed class RecordLease<T> : IAsyncDisposable
+public sealed partial class RecordLease<T> : IAsyncDisposable
     where T : class, IDocument
 {
     private static readonly TimeSpan RenewalInterval = TimeSpan.FromSeconds(2);
@@ -14,6 +15,8 @@ public sealed class RecordLease<T> : IAsyncDisposable
     private readonly DocumentCollection<T> records;
     private readonly LeaseTerms<T> terms;
     private readonly TimeProvider time;
+    private readonly ILogger logger;
+    private readonly CancellationTokenSource expiry;
     private readonly CancellationTokenSource ending;
     private readonly Task renewal;
     private readonly string? name;
@@ -24,18 +27,21 @@ public sealed class RecordLease<T> : IAsyncDisposable
         DocumentCollection<T> records,
         LeaseTerms<T> terms,
         TimeProvider time,
+        ILogger logger,
         CancellationToken stopping
     )
     {
         (Record, name, this.records, this.terms, this.time) = (record, terms.Read(record).Holder, records, terms, time);
-        ending = CancellationTokenSource.CreateLinkedTokenSource(stopping);
+        this.logger = logger;
+        expiry = new(GetTimeLeft(record), time);
+        ending = CancellationTokenSource.CreateLinkedTokenSource(stopping, expiry.Token);
         renewal = RenewAsync();
     }
 
     /// <summary>The record as its holder last changed it.</summary>
     public T Record { get; private set; }
 
-    /// <summary>Ends when the work is cancelled, another process takes it, or this one stops.</summary>
+    /// <summary>Ends when the work is cancelled, the process stops, or the lease is about to expire.</summary>
     public CancellationToken Token => ending.Token;
 
     /// <exception cref="OperationCanceledException">The work was cancelled, or another process has it.</exception>
@@ -54,6 +60,7 @@ public sealed class RecordLease<T> : IAsyncDisposable
         );
         await release.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         ending.Dispose();
+        expiry.Dispose();
     }
 
     private bool IsOwn(T record) => terms.Read(record).Holder == name;
@@ -70,21 +77,47 @@ public sealed class RecordLease<T> : IAsyncDisposable
             Token
         );
         if (isOwn && stored is not null)
+        {
+            expiry.CancelAfter(GetTimeLeft(stored));
             return stored;
+        }
         await ending.CancelAsync();
         throw new OperationCanceledException(Token);
     }
 
+    // The last fifth lets the work end, and covers a difference between the clocks of two processes.
+    private TimeSpan GetTimeLeft(T stored)
+    {
+        var left = terms.Read(stored).End - terms.Duration / 5 - time.Now();
+        return left > TimeSpan.Zero ? left : TimeSpan.Zero;
+    }
+
     private async Task RenewAsync()
     {
+        Exception? failure = null;
         while (!ending.IsCancellationRequested)
-            // The holder meets and reports an outage of the database itself.
-            await RenewOnceAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        {
+            var attempt = RenewOnceAsync();
+            await attempt.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (!attempt.IsCanceled)
+                failure = attempt.Exception?.InnerException;
+        }
+        if (expiry.IsCancellationRequested)
+            Log.Lost(logger, records.Schema.Name, Record.Id, failure);
 
         async Task RenewOnceAsync()
         {
             await Task.Delay(RenewalInterval, time, Token);
             await WriteAsync(record => record);
         }
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(
+            Level = LogLevel.Warning,
+            Message = "Stopped the work on {Collection} {Id}, because its lease could not be renewed"
+        )]
+        public static partial void Lost(ILogger logger, string collection, string id, Exception? exception);
     }
 }

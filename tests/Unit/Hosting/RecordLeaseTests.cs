@@ -1,0 +1,74 @@
+using Broadsheet.Stores;
+using Broadsheet.Stores.Documents;
+using Microsoft.Extensions.Time.Testing;
+using Xunit;
+
+namespace Broadsheet.Tests.Unit.Hosting;
+
+/// <summary>Leases and idle jobs on a collection that may fail.</summary>
+public sealed class RecordLeaseTests : IDisposable
+{
+    private static readonly DocumentField<Work, DateTimeOffset> ByEnd = new(work => work.End);
+    private static readonly LeaseTerms<Work> Terms = new(
+        TimeSpan.FromSeconds(30),
+        work => (work.Holder, work.End),
+        (work, holder, end) => work with { Holder = holder, End = end }
+    );
+
+    private readonly FakeTimeProvider time = new();
+    private readonly LogRecorder log = new();
+    private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory();
+    private readonly SqliteDatabase sqlite;
+    private readonly SqliteDocumentCollection<Work> records;
+
+    public RecordLeaseTests()
+    {
+        sqlite = new(Path.Combine(folder.FullName, "test.db"), "");
+        records = new(sqlite, new("work", [ByEnd]));
+    }
+
+    [Fact]
+    public async Task Work_goes_on_while_its_lease_is_renewed_and_stops_before_an_unrenewed_one_expires()
+    {
+        await records.SetAsync(new("a", null, default), default);
+        await using var lease = await records.TryLeaseAsync("a", Terms, time, log, default);
+        for (var step = 0; step < 3; step++)
+        {
+            time.Advance(TimeSpan.FromSeconds(20));
+            await lease!.ChangeAsync(work => work);
+        }
+
+        sqlite.Dispose();
+        time.Advance(TimeSpan.FromSeconds(20));
+        Assert.False(lease!.Token.IsCancellationRequested);
+        time.Advance(TimeSpan.FromSeconds(9));
+
+        Assert.True(lease.Token.IsCancellationRequested);
+        await TestWait.UntilAsync(() => log.Lines.Any(line => line.Contains("its lease could not be renewed")));
+    }
+
+    [Fact]
+    public async Task An_idle_job_sees_its_own_writes_at_once_and_those_of_another_process_after_its_rest()
+    {
+        var watch = new DueWatch<Work>(records, until => new(ByEnd.AtMost(until)), time);
+        Assert.False(await watch.MayBeDueAsync(default));
+        await records.SetAsync(new("soon", null, time.GetUtcNow().AddSeconds(10)), default);
+        Assert.True(await watch.MayBeDueAsync(default));
+        await records.RemoveAsync("soon", default);
+        Assert.False(await watch.MayBeDueAsync(default));
+
+        await new SqliteDocumentCollection<Work>(sqlite, records.Schema).SetAsync(new("other", null, default), default);
+
+        Assert.False(await watch.MayBeDueAsync(default));
+        time.Advance(TimeSpan.FromSeconds(15));
+        Assert.True(await watch.MayBeDueAsync(default));
+    }
+
+    public void Dispose()
+    {
+        sqlite.Dispose();
+        folder.Delete(recursive: true);
+    }
+
+    private sealed record Work(string Id, string? Holder, DateTimeOffset End) : IDocument;
+}
