@@ -14,6 +14,9 @@ internal sealed class ProcessRegistry(TimeProvider time)
 
     private readonly Dictionary<(string, string), (ProcessStateReported State, long ReceivedAt)> reports = [];
 
+    /// <summary>The processes at Storage's last report. It outlasts an outage of Storage or of the broker.</summary>
+    public IReadOnlyList<ProcessStatus> LastWithStorage { get; private set; } = [];
+
     public void Record(ProcessStateReported state)
     {
         lock (reports)
@@ -23,6 +26,8 @@ internal sealed class ProcessRegistry(TimeProvider time)
             var key = (state.Service, state.Process);
             if (!reports.TryGetValue(key, out var known) || known.State.ReportedAt <= state.ReportedAt)
                 reports[key] = (state, time.GetTimestamp());
+            if (state is { Service: "storage", IsStopping: false })
+                LastWithStorage = List();
         }
     }
 

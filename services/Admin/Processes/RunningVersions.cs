@@ -1,5 +1,7 @@
+using Broadsheet.Clients;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Modules;
 
 namespace Broadsheet.Admin.Processes;
 
@@ -9,13 +11,17 @@ public sealed class RunningVersions(IServiceProvider services)
     /// <summary>
     /// Null if all processes have at least this version. Status 409: one is older. Status 503: not known.
     /// </summary>
-    public async Task<Problem?> RequireAsync(Version needed) =>
-        Check(
-            await services
-                .GetRequiredService<ProcessRegistry>()
-                .ListAsync(services.GetRequiredService<ProcessStateReader>()),
-            needed
-        );
+    public async Task<Problem?> RequireAsync(Version needed)
+    {
+        var registry = services.GetRequiredService<ProcessRegistry>();
+        var processes = await registry.ListAsync(services.GetRequiredService<ProcessStateReader>());
+        var problem = Check(processes, needed);
+        if (problem?.Status != StatusCodes.Status503ServiceUnavailable)
+            return problem;
+        if (registry.LastWithStorage.Count > 0)
+            return Check(registry.LastWithStorage, needed);
+        return await AskStorageAsync() >= needed ? null : problem;
+    }
 
     internal static Problem? Check(IReadOnlyList<ProcessStatus> processes, Version needed)
     {
@@ -35,5 +41,12 @@ public sealed class RunningVersions(IServiceProvider services)
 
         bool IsOlder(ProcessStatus process) =>
             !Version.TryParse(process.Version.Split('-')[0], out var version) || version < needed;
+    }
+
+    // For a process that has started during an outage of the broker. Null if Storage does not respond.
+    private async Task<Version?> AskStorageAsync()
+    {
+        var health = await services.GetRequiredService<ModuleClient>().ReadVersionAsync(ModuleManifest.Find("storage"));
+        return Version.TryParse(health?.Split('-')[0], out var version) ? version : null;
     }
 }

@@ -51,6 +51,7 @@ internal static class IntakeRegistration
             services.GetRequiredService<ReviewRetention>().RecordMetricsAsync(cancellation)
         );
         builder.Services.AddJob<ReceiptRetention>();
+        builder.Services.AddJob<DirectKills>();
         builder.Services.AddHostedService<SampleLoader>();
         builder.Services.AddHostedService<IntakeWarmUp>();
         builder.Services.AddSingleton<DroppedExports>().AddJob<DropFolderWatcher>();

@@ -4,6 +4,7 @@ using Broadsheet.Hosting.Metrics;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Fronts;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Redirects;
 using Broadsheet.Rendering.Syndication;
 using Broadsheet.Site;
@@ -27,6 +28,10 @@ internal static partial class PageRoutes
         // A mistake in one of the publication's files ends the start.
         PublicationProfile.For(options.Value);
         var pages = routes.MapGroup("").ExcludeFromDescription().AddEndpointFilter(ShowErrorPageAsync);
+        // Only a process of its own can have been down while articles were killed.
+        var broker = routes.ServiceProvider.GetRequiredService<IConfiguration>().GetConnectionString("RabbitMQ");
+        if (!string.IsNullOrEmpty(broker))
+            pages.AddEndpointFilter(RequireCurrentModelAsync);
         pages.MapMethods("/", Reading, (SitePages site, CancellationToken cancellation) =>
             site.GetHomeAsync(PublicationProfile.For(options.Value).First, cancellation)
         );
@@ -154,6 +159,17 @@ internal static partial class PageRoutes
                     : pages.PreviewAsync(pictures.Apply(article), cancellation)
             )
             : Results.Problem("Send the article of a response of POST /api/preview.", statusCode: 400);
+
+    private static ValueTask<object?> RequireCurrentModelAsync(
+        EndpointFilterInvocationContext invocation,
+        EndpointFilterDelegate next
+    )
+    {
+        var services = invocation.HttpContext.RequestServices;
+        return services.GetRequiredService<ReadModelSync>().IsCatchingUp
+            ? new(services.GetRequiredService<MessagePages>().Unavailable())
+            : next(invocation);
+    }
 
     private static async ValueTask<object?> ShowErrorPageAsync(
         EndpointFilterInvocationContext invocation,

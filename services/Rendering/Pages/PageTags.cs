@@ -45,13 +45,13 @@ internal static class PageTags
     /// Tag of all pages that show only a line with the article's headline. They stay valid while its text changes: a
     /// much read article stands on thousands of pages, and is corrected often.
     /// </summary>
-    public static string ForHeadline(Article article) => "headline:" + article.Id;
+    public static string ForHeadline(Article article) => ArticleTag.ForHeadline(article.Id);
 
     /// <summary>
     /// Tag of all pages that show a card with the article's headline, standfirst and picture, as related articles are
     /// shown. They too stay valid while its text changes.
     /// </summary>
-    public static string ForCard(Article article) => "card:" + article.Id;
+    public static string ForCard(Article article) => ArticleTag.ForCard(article.Id);
 
     /// <summary>Tag of the pages that show the posts of a live blog, or the time of the last one.</summary>
     public static string ForPosts(string articleId) => "posts:" + articleId;
@@ -98,9 +98,7 @@ internal static class PageTags
             [
                 .. stored
                     .Where(version => version.Article.Status == ArticleStatus.Withdrawn)
-                    .SelectMany(version =>
-                        new[] { ForArticle(version.Article), ForHeadline(version.Article), ForCard(version.Article) }
-                    )
+                    .SelectMany(version => ArticleTag.ListAll(version.Article.Id))
                     .Distinct(),
             ],
             Restricted = FindRestrictedTags(stored),

@@ -37,7 +37,10 @@ internal sealed class PodcastFeed(
             return messages.Unavailable();
         var articles = await model.ListArticlesAsync(List, 0, MaxEpisodes, bodies: false, cancellation);
         var content = XmlDocumentWriter.Write(xml => WriteChannel(xml, options.Value, articles));
-        return new(StatusCodes.Status200OK, "application/rss+xml; charset=utf-8", content) { Tags = [PageTags.Feed] };
+        return new(StatusCodes.Status200OK, "application/rss+xml; charset=utf-8", content)
+        {
+            Tags = [PageTags.Feed, ArticleTag.Any],
+        };
     }
 
     private void WriteChannel(XmlWriter xml, SiteOptions site, IReadOnlyList<Article> articles)

@@ -167,7 +167,7 @@ internal sealed partial class SitemapPages(
         number == 1 ? $"/sitemap-{name}.xml" : $"/sitemap-{name}-{number}.xml";
 
     private static PageResponse ToResponse(byte[] xml) =>
-        new(StatusCodes.Status200OK, "application/xml; charset=utf-8", xml) { Tags = [PageTags.Feed] };
+        new(StatusCodes.Status200OK, "application/xml; charset=utf-8", xml) { Tags = [PageTags.Feed, ArticleTag.Any] };
 
     [GeneratedRegex(
         "^(?:news|(?<month>[0-9]{4}-(?:0[1-9]|1[0-2])))(?:-(?<number>[1-9][0-9]{0,2}))?$",

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Backup;
@@ -54,6 +55,16 @@ public sealed class ModuleClient(IHttpClientFactory clients, ServiceForwarder fo
     /// <summary>The response of <c>/health/ready</c>, whatever its status. It throws if there is none.</summary>
     public Task<HttpResponseMessage> ReadReadinessAsync(ModuleManifest service, CancellationToken cancellation) =>
         CreateClient().GetAsync(GetUrl(service, Health.ReadyPath), cancellation);
+
+    /// <summary>The version of one process of a service; null if none responds.</summary>
+    public async Task<string?> ReadVersionAsync(ModuleManifest service)
+    {
+        var request = new ServiceRequest(HttpMethod.Get, GetUrl(service, Health.ReadyPath))
+        {
+            Timeout = TimeSpan.FromSeconds(5),
+        };
+        return (string?)(await SendAsync<JsonObject>(request, default)).Value?["version"];
+    }
 
     private string GetUrl(ModuleManifest service, string? path) =>
         configuration.GetServiceAddress(service.Service).GetLeftPart(UriPartial.Authority) + path;

@@ -23,7 +23,7 @@ internal sealed class ArticleAnnouncer(IArticleStore store, IBus bus)
     /// Announces a version unless it was announced before or is under embargo. The sweep announces it when the embargo
     /// ends.
     /// </summary>
-    public async Task AnnounceAsync(StoredArticle stored, CancellationToken cancellation)
+    public async Task AnnounceAsync(StoredArticle stored, CancellationToken cancellation, StoredArticle? before = null)
     {
         if (stored.Announced || stored is { WasPublic: false, Article.Status: ArticleStatus.Published })
             return;
@@ -34,6 +34,8 @@ internal sealed class ArticleAnnouncer(IArticleStore store, IBus bus)
             await store.MarkAnnouncedAsync(stored.Id, stored.Article.Version, cancellation);
             return;
         }
+        if (Takedown.CreateEvent(stored, before) is { } takedown)
+            await bus.PublishCancellableAsync(takedown, cancellation);
         if (stored.Article.Status == ArticleStatus.Withdrawn)
             await withdrawnBatcher.SubmitAsync(
                 new ArticleWithdrawn { Article = Paywall.Split(stored.ToPublic()), StoredAt = stored.StoredAt },

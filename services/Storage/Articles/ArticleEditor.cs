@@ -70,7 +70,7 @@ internal sealed partial class ArticleEditor(
             if (await SaveAsync(decision.Value, current, cancellation) is not { } saved)
                 continue;
             if (!saved.Announced)
-                await AnnounceAsync(saved, cancellation);
+                await AnnounceAsync(saved, current, cancellation);
             return new Transition(current!, saved);
         }
     }
@@ -127,18 +127,18 @@ internal sealed partial class ArticleEditor(
     }
 
     // The change is stored, so its sender must not be told of a failure. The sweep repeats the announcement.
-    private async Task AnnounceAsync(StoredArticle saved, CancellationToken cancellation)
+    private async Task AnnounceAsync(StoredArticle saved, StoredArticle? before, CancellationToken cancellation)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         timeout.CancelAfter(AnnounceTimeout);
         try
         {
-            await announcer.AnnounceAsync(saved, timeout.Token);
+            await announcer.AnnounceAsync(saved, timeout.Token, before);
             await bus.PublishCancellableAsync(saved.ToReceipt(), timeout.Token);
         }
         catch (Exception exception) when (!cancellation.IsCancellationRequested)
         {
-            Log.NotAnnounced(logger, saved.Id, exception.Message);
+            Log.NotAnnounced(logger, saved.Id, exception);
         }
     }
 
@@ -164,8 +164,8 @@ internal sealed partial class ArticleEditor(
 
         [LoggerMessage(
             Level = LogLevel.Warning,
-            Message = "Stored article {Id} but could not announce it ({Reason}); trying again"
+            Message = "Stored article {Id} but could not announce it; trying again"
         )]
-        public static partial void NotAnnounced(ILogger logger, string id, string reason);
+        public static partial void NotAnnounced(ILogger logger, string id, Exception exception);
     }
 }

@@ -134,7 +134,11 @@ internal static class DeskRoutes
     {
         if (await store.FindAsync(id, cancellation) is not { } current)
             return ArticleHistory.NotFound(id);
-        var executed = await orders.ExecuteAsync(current, new(order) { ExpectedVersion = version }, cancellation);
+        var executed = await orders.ExecuteAsync(
+            current,
+            new(order) { ExpectedVersion = version > 0 ? version : null },
+            cancellation
+        );
         return executed.Ok ? TypedResults.Ok(executed.Value) : ToResult(executed.Problem);
     }
 

@@ -39,9 +39,11 @@ internal sealed class StoreArticle(
             .Select(pair => (Received: pair.First, Stored: pair.Second.Result!))
             .ToList();
         await Task.WhenAll(
-            completed
-                .SelectMany(result => result.Stored.SplitArticles.Append(result.Stored.Article))
-                .Select(stored => announcer.AnnounceAsync(stored, cancellation))
+            completed.SelectMany(result =>
+                result
+                    .Stored.SplitArticles.Select(split => announcer.AnnounceAsync(split, cancellation))
+                    .Append(announcer.AnnounceAsync(result.Stored.Article, cancellation, result.Stored.Before))
+            )
         );
         await bus.PublishEventsAsync(
             [
@@ -116,7 +118,8 @@ internal sealed class StoreArticle(
                     .. await Task.WhenAll(
                         splitCopies.Select(splitArticle => storyLinker.LinkAsync(splitArticle, cancellation))
                     ),
-                ]
+                ],
+                current
             );
         }
     }
@@ -146,6 +149,7 @@ internal sealed class StoreArticle(
     private sealed record StoreResult(
         StoredArticle Article,
         CopyConflict? Conflict,
-        IReadOnlyList<StoredArticle> SplitArticles
+        IReadOnlyList<StoredArticle> SplitArticles,
+        StoredArticle? Before = null
     );
 }

@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Site;
@@ -94,5 +95,5 @@ internal sealed class TvPages(
         site.Value.AddressOf(path + (number == 1 ? "" : $"?page={number}"));
 
     private static PageResponse ToResponse(string mediaType, byte[] content) =>
-        new(StatusCodes.Status200OK, mediaType + "; charset=utf-8", content) { Tags = [PageTags.Feed] };
+        new(StatusCodes.Status200OK, mediaType + "; charset=utf-8", content) { Tags = [PageTags.Feed, ArticleTag.Any] };
 }

@@ -33,7 +33,7 @@ public sealed class StorageClient(IHttpClientFactory clients, ServiceForwarder f
     public Task<Result<ArticlePreview>> PreviewEditAsync(string id, ArticleEdit edit, CancellationToken cancellation) =>
         PostAsync<ArticlePreview>($"/articles/{Uri.EscapeDataString(id)}/preview", edit, cancellation);
 
-    /// <summary>Executes an order on a version. Status 412: the article has a newer one.</summary>
+    /// <summary>Executes an order on a version, or with 0 on any. Status 412: the article has a newer one.</summary>
     public Task<Result<ArticleStored>> OrderAsync(ArticleOrdered order, int version, CancellationToken cancellation) =>
         PostAsync<ArticleStored>(
             $"/articles/{Uri.EscapeDataString(order.ArticleId)}/orders?version={version}",

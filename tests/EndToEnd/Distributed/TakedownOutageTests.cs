@@ -1,0 +1,111 @@
+using Broadsheet.Tests.EndToEnd.Members;
+using Broadsheet.Tests.EndToEnd.Shapes;
+using Xunit;
+
+namespace Broadsheet.Tests.EndToEnd.Distributed;
+
+/// <summary>The table "Takedowns" of <c>docs/reference/outages.md</c>.</summary>
+[Trait("level", "all")]
+public sealed class TakedownOutageTests(TakedownOutageTests.Site site) : IClassFixture<TakedownOutageTests.Site>
+{
+    private static readonly string[] Lists =
+    [
+        "/",
+        "/latest",
+        "/news",
+        "/topics/trials",
+        "/authors/ada-berg",
+        "/feed.xml",
+        "/feed.atom",
+        "/feed.json",
+        "/news/feed.xml",
+        "/sitemap-news.xml",
+    ];
+
+    [Theory]
+    [InlineData("rendering", 503, 503, 503, 503)]
+    [InlineData("search", 451, 410, 200, 200)]
+    [InlineData("audience", 451, 410, 200, 200)]
+    [InlineData("rabbitmq", 451, 410, 200, 200)]
+    public async Task A_cached_article_is_killed_withdrawn_and_restricted_while_a_service_is_down(
+        string service,
+        int killedStatus,
+        int withdrawnStatus,
+        int restrictedStatus,
+        int listStatus
+    )
+    {
+        await MemberSite.AddOffersAsync(site);
+        await PublishAsync("Sport");
+        var (killed, killedPath) = await PublishAsync("News");
+        var (withdrawn, withdrawnPath) = await PublishAsync("News");
+        var (restricted, restrictedPath) = await PublishAsync("News");
+        string[] pages = [killedPath, withdrawnPath, restrictedPath, .. Lists];
+        string[] hidden = [killed.Marker, withdrawn.Marker, GetSecret(restricted)];
+        foreach (var path in pages.Append("/sport/feed.xml"))
+            await site.ExpectAsync($"{path} in the cache", async () => await ReadAsync(path) is (200, "hit", _));
+
+        await site[service].StopAsync();
+        try
+        {
+            Assert.Equal(202, (await killed.SendAsync("POST /kill", new { kind = "Legal" })).Status);
+            Assert.Equal(202, (await withdrawn.SendAsync("DELETE")).Status);
+            Assert.Equal(200, (await restricted.SendAsync("PATCH", new { restrictedTo = "paid" })).Status);
+            Assert.Equal(202, (await new TestStory(site).PostAsync(new { restrictedTo = "paid" })).Status);
+
+            int[] statuses = [killedStatus, withdrawnStatus, restrictedStatus, .. Lists.Select(_ => listStatus)];
+            foreach (var (path, status) in pages.Zip(statuses))
+                await site.ExpectAsync($"{status} and no hidden word at {path}", async () =>
+                {
+                    var page = await ReadAsync(path);
+                    return page.Status == status && !hidden.Any(page.Text.Contains);
+                });
+            Assert.Equal(200, (await ReadAsync("/sport/feed.xml")).Status);
+        }
+        finally
+        {
+            // A Rendering that starts still has the old versions.
+            var resuming = site.ResumeAsync(service);
+            await Poll.UntilAsync("the end of the outage", async () =>
+                (await ReadAsync(killedPath)).Status == 200 || resuming.IsCompleted
+            );
+            var wasShownAgain = !resuming.IsCompleted;
+            await resuming;
+            Assert.False(wasShownAgain);
+        }
+        Assert.Equal(451, (await ReadAsync(killedPath)).Status);
+    }
+
+    private static string GetSecret(TestStory story) => "secret" + story.Marker[1..9];
+
+    private async Task<(TestStory Story, string Path)> PublishAsync(string section)
+    {
+        var story = new TestStory(site);
+        await story.PostAsync(
+            new
+            {
+                section,
+                slug = "story",
+                topics = "Trials",
+                bylines = "Ada Berg",
+                body = $"<p>{GetSecret(story)}</p>",
+            }
+        );
+        return (story, await site.WaitForPathAsync(story.Id));
+    }
+
+    private async Task<(int Status, string? Cache, string Text)> ReadAsync(string path)
+    {
+        using var response = await site.Reader.GetAsync(path);
+        response.Headers.TryGetValues("X-Cache", out var cache);
+        return ((int)response.StatusCode, cache?.Single(), await response.Content.ReadAsStringAsync());
+    }
+
+    /// <summary>A site with Audience, whose broker may be stopped.</summary>
+    public sealed class Site : DistributedSite
+    {
+        public Site() => AudienceProcesses = 1;
+
+        protected override bool HasOwnServers => true;
+    }
+}
