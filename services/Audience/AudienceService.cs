@@ -13,6 +13,8 @@ using Broadsheet.Mail;
 using Broadsheet.Site.Newsletters;
 using Broadsheet.Stores;
 using Broadsheet.Stores.Documents;
+using Broadsheet.Stores.People;
+using Broadsheet.Stores.Sessions;
 
 namespace Broadsheet.Audience;
 
@@ -38,7 +40,10 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
             return null;
         });
         builder.AddWarning("audience hold", services => services.GetRequiredService<RestoreHold>().Warning);
+        builder.AddWarning("audience accounts", services => services.GetRequiredService<AccountMerger>().Warning);
+        builder.AddPersonEraser(Name);
         builder.AddMail();
+        builder.Services.AddSavedMail(Name, Reader.DeriveId);
         builder.AddRenderingClient();
         AddCollections(builder.Services);
         builder.Services.AddSingleton<ReaderStore>().AddSingleton<ReaderImporter>().AddSingleton<SignUpLimits>();
@@ -71,7 +76,9 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
 
     private static void AddCollections(IServiceCollection services)
     {
-        services.AddDocuments(Name, Reader.Schema, RestoreHold.RestoreAsync(Reader.Schema));
+        services.AddDocuments(Name, Reader.Schema, (provider, reader, cancellation) =>
+            provider.GetRequiredService<AccountMerger>().RestoreAsync(reader, cancellation)
+        );
         services.AddDocuments(Name, Device.Schema, RestoreHold.RestoreAsync(Device.Schema));
         services.AddDocuments(Name, Sending.Schema, (provider, sending, cancellation) =>
             provider.GetRequiredService<SendingStore>().RestoreAsync(sending, cancellation)
@@ -108,6 +115,8 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
             provider.GetRequiredService<Reconciler>().RestoreAsync(member, cancellation)
         );
         services.AddDocuments(Name, SignInRequest.Schema);
+        services.AddPersonalRecords(Name, Session.Schema, provider => provider.OpenDocuments(Name, Session.Schema));
+        services.AddJob<AccountMerger>();
         services.AddSingleton<MemberStore>().AddSingleton<ReaderSessions>().AddSingleton<GiftLinks>();
         services.AddSingleton<MemberDesk>().AddSingleton<MemberImporter>();
         services.AddScoped<Visitor>().AddScoped<CodeSignIn>().AddScoped<OwnAccount>().AddScoped<GiftForms>();

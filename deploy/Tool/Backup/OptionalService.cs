@@ -5,8 +5,10 @@ namespace Broadsheet.Tool.Backup;
 /// <param name="Data">Its data, for messages.</param>
 internal sealed record OptionalService(string Name, string Data)
 {
+    public static OptionalService Audience { get; } = new("Audience", "readers and sendings");
+
     public static IReadOnlyList<OptionalService> All { get; } =
-    [new("Newsroom", "people, drafts and the audit log"), new("Audience", "readers and sendings")];
+    [new("Newsroom", "people, drafts and the audit log"), Audience];
 
     /// <summary>Its name in a sentence.</summary>
     public string Noun => Name.ToLowerInvariant();

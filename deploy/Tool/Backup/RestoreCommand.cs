@@ -17,6 +17,7 @@ internal static class RestoreCommand
     private const string PublicationPart = "publication";
     private const string ReceiptsPart = "receipts";
     private const int RequestsAtOnce = 4;
+    private const int MaxRequestLines = 1_000;
     private const int MaxRequestBytes = 2 * 1024 * 1024;
     private static readonly TimeSpan VisibleLimit = TimeSpan.FromMinutes(30);
 
@@ -79,10 +80,16 @@ internal static class RestoreCommand
         var log = new RestoreLog(site);
         await log.BeginAsync(folder, manifest, articles, onSite, contents, cancellation);
         var knowsErasures = contents.Parts.Contains(BackupPartNames.Erased);
+        var erasedPeople = contents.Parts.Where(RestoredErasures.IsOfPeople).ToList();
         if (knowsErasures && parsed.GetValue(Generation) is not null)
-            await RestoredErasures.SendNewestAsync(site, folder, cancellation);
-        // In reverse order, so that acceptances come last: the site delivers them at once.
-        var parts = manifest.Parts.Where(part => part.Name != PublicationPart).Reverse().ToList();
+            await RestoredErasures.SendNewestAsync(site, folder, erasedPeople, cancellation);
+        // In reverse order, so that acceptances come last: the site delivers them at once. Readers come before the
+        // settings, which let them sign in and pay.
+        var parts = manifest
+            .Parts.Where(part => part.Name != PublicationPart)
+            .Reverse()
+            .OrderByDescending(part => OptionalService.Audience.Stores(part.Name))
+            .ToList();
         // Removals come first, so that a removed webhook hears of no restored article.
         foreach (var part in parts)
             await log.ApplyRemovalsAsync(part.Name, cancellation);
@@ -101,6 +108,7 @@ internal static class RestoreCommand
                     progress,
                     cancellation
                 );
+        await RestoredErasures.RepeatPeopleAsync(site, erasedPeople, progress, cancellation);
         if (knowsErasures)
             await RestoredErasures.RepeatAsync(site, progress, cancellation);
         foreach (var target in new[] { "pages", "search" })
@@ -211,8 +219,12 @@ internal static class RestoreCommand
     )
     {
         var done = 0L;
+        var maxLines = RestoredErasures.IsOfPeople(part.Name) ? RestoredErasures.PeopleAtOnce : MaxRequestLines;
         await Parallel.ForEachAsync(
-            ChunkAsync(folder.ReadLinesAsync(part, cancellation).Where((_, line) => !skippedLines.Contains(line))),
+            ChunkAsync(
+                folder.ReadLinesAsync(part, cancellation).Where((_, line) => !skippedLines.Contains(line)),
+                maxLines
+            ),
             new ParallelOptions { MaxDegreeOfParallelism = RequestsAtOnce, CancellationToken = cancellation },
             async (chunk, stopping) =>
             {
@@ -226,12 +238,15 @@ internal static class RestoreCommand
         );
     }
 
-    private static async IAsyncEnumerable<(byte[] Content, int Count)> ChunkAsync(IAsyncEnumerable<byte[]> lines)
+    private static async IAsyncEnumerable<(byte[] Content, int Count)> ChunkAsync(
+        IAsyncEnumerable<byte[]> lines,
+        int maxLines
+    )
     {
         var (content, count) = (new MemoryStream(), 0);
         await foreach (var line in lines)
         {
-            if (count > 0 && content.Length + line.Length > MaxRequestBytes)
+            if (count == maxLines || (count > 0 && content.Length + line.Length > MaxRequestBytes))
             {
                 yield return (content.ToArray(), count);
                 (content, count) = (new MemoryStream(), 0);

@@ -3,11 +3,21 @@ using Broadsheet.Contracts;
 
 namespace Broadsheet.Tool.Backup;
 
-/// <summary>Keeps a restore from bringing back a killed article that was erased after the backup was made.</summary>
+/// <summary>Keeps a restore from bringing back an article or a person that was erased after the backup.</summary>
 internal static class RestoredErasures
 {
+    /// <summary>Each takes several queries and writes, and the gateway waits 30 seconds for a response.</summary>
+    public const int PeopleAtOnce = 20;
+
+    public static bool IsOfPeople(string part) => part.EndsWith(BackupPartNames.ErasedPeople, StringComparison.Ordinal);
+
     /// <summary>Before an earlier generation is restored, gives the site the tombstones of the newest one.</summary>
-    public static async Task SendNewestAsync(SiteClient site, BackupFolder folder, CancellationToken cancellation)
+    public static async Task SendNewestAsync(
+        SiteClient site,
+        BackupFolder folder,
+        IReadOnlyList<string> peopleParts,
+        CancellationToken cancellation
+    )
     {
         BackupManifest newest;
         try
@@ -27,6 +37,11 @@ internal static class RestoredErasures
             using var content = new ByteArrayContent(line);
             await site.PostAsync($"/api/backup/{BackupPartNames.Erased}", content, cancellation);
         }
+        foreach (var part in peopleParts)
+        {
+            var lines = folder.ReadLinesAsync(BackupFolder.ListSegments([newest], part), damaged, cancellation);
+            await SendPeopleAsync(site, part, lines, new(), cancellation);
+        }
         if (damaged.Count > 0)
             await Console.Error.WriteLineAsync(
                 "Some later erasures are not applied: the newest generation is damaged."
@@ -44,6 +59,42 @@ internal static class RestoredErasures
         {
             await EraseCommand.EraseAsync(site, RecordId.Read(BackupPartNames.Erased, line), cancellation);
             progress.Show($"{Output.Count(index + 1, "erasure")} repeated");
+        }
+    }
+
+    /// <summary>Sends the site its own erasures of people, which makes it apply them to the restored records.</summary>
+    public static async Task RepeatPeopleAsync(
+        SiteClient site,
+        IReadOnlyList<string> parts,
+        ProgressLine progress,
+        CancellationToken cancellation
+    )
+    {
+        foreach (var part in parts)
+            await SendPeopleAsync(
+                site,
+                part,
+                BackupCommand.ReadLinesAsync(site, part, cancellation),
+                progress,
+                cancellation
+            );
+    }
+
+    private static async Task SendPeopleAsync(
+        SiteClient site,
+        string part,
+        IAsyncEnumerable<byte[]> lines,
+        ProgressLine progress,
+        CancellationToken cancellation
+    )
+    {
+        var count = 0;
+        foreach (var some in (await lines.ToListAsync(cancellation)).Chunk(PeopleAtOnce))
+        {
+            using var content = new ByteArrayContent([.. some.SelectMany(line => line.Append((byte)'\n'))]);
+            await site.PostAsync($"/api/backup/{part}", content, cancellation);
+            count += some.Length;
+            progress.Show($"{Output.Count(count, "erasure")} of people repeated");
         }
     }
 

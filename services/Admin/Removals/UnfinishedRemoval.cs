@@ -15,6 +15,7 @@ internal sealed record UnfinishedRemoval(string Id, bool IsPicture, string? By, 
     public static readonly DocumentSchema<UnfinishedRemoval> Schema = new("unfinished_removals")
     {
         Holds = HeldData.Person,
+        RetentionReason = "The name of whoever ordered a removal is needed until it is finished.",
         IsBackedUp = false,
     };
 }

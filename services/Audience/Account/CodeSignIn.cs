@@ -37,7 +37,6 @@ internal sealed partial class CodeSignIn(
     private const int CodeLength = 6;
     private const int MaxTries = 5;
 
-    private static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(30);
     private static readonly TimeSpan SendLimit = TimeSpan.FromSeconds(15);
 
     private HttpRequest Request => visitor.Context.Request;
@@ -63,7 +62,7 @@ internal sealed partial class CodeSignIn(
             Tokens.Hash(id + code),
             HashLink(token, browser),
             isMove ? visitor.Member!.Id : null,
-            time.Now() + Lifetime
+            time.Now() + SignInRequest.Lifetime
         );
         await requests.SetAsync(request, default);
         if (
@@ -75,7 +74,7 @@ internal sealed partial class CodeSignIn(
         visitor.Context.Response.Cookies.Append(
             Cookie,
             browser,
-            SessionStore.CreateCookieOptions(Request, "/", Lifetime)
+            SessionStore.CreateCookieOptions(Request, "/", SignInRequest.Lifetime)
         );
         return visitor.Redirect(AccountPaths.Code, "&id=" + id);
 

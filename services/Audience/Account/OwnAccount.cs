@@ -1,6 +1,7 @@
 using Broadsheet.Audience.Members;
 using Broadsheet.Audience.Payments;
 using Broadsheet.Audience.Readers;
+using Broadsheet.Hosting.People;
 using Broadsheet.Site;
 using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
@@ -63,7 +64,8 @@ internal sealed class OwnAccount(
     }
 
     public async Task<IResult> ExportAsync() =>
-        Results.Json(
+        await preferences.ExportAsync(
+            new(PersonKind.Reader, Reader.Id, Member.Id),
             new
             {
                 Member.Id,

@@ -1,8 +1,10 @@
+using System.Text.Json;
 using Broadsheet.Audience.Members;
 using Broadsheet.Audience.Payments;
 using Broadsheet.Audience.Readers;
 using Broadsheet.Audience.Sendings;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.People;
 using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;
 using Broadsheet.Stores.Documents;
@@ -16,6 +18,7 @@ internal sealed class Preferences(
     ReaderStore store,
     MemberStore members,
     ReaderEraser eraser,
+    PersonalData data,
     SendingStore sendings,
     AccountPages pages,
     IOptions<SiteOptions> site,
@@ -90,7 +93,21 @@ internal sealed class Preferences(
     }
 
     public Task<IResult> ExportAsync(string? token) =>
-        ForReaderAsync(token, async reader => Results.Json(await DescribeAsync(reader)));
+        ForReaderAsync(token, async reader =>
+            await ExportAsync(new(PersonKind.Reader, reader.Id, AccountId: ""), await DescribeAsync(reader))
+        );
+
+    /// <summary>Responds with a summary, and with what every module keeps of the reader as its field records.</summary>
+    public async Task<IResult> ExportAsync(DataSubject reader, object summary)
+    {
+        var records = await data.ExportAsync(reader, default);
+        if (!records.Ok)
+            return Results.Problem(records.Problem.Detail, statusCode: records.Problem.Status);
+
+        var json = JsonSerializer.SerializeToNode(summary, JsonDefaults.Options)!;
+        json["records"] = JsonSerializer.SerializeToNode(records.Value, JsonDefaults.Options);
+        return Results.Json(json);
+    }
 
     /// <summary>The reader's data about newsletters. It has nothing of the account.</summary>
     public async Task<object> DescribeAsync(Reader reader) =>

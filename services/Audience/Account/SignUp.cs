@@ -23,8 +23,6 @@ internal sealed class SignUp(
     TimeProvider time
 )
 {
-    private static readonly TimeSpan Lifetime = TimeSpan.FromDays(3);
-
     public async Task<IResult> ShowAsync(string? wanted, long? before)
     {
         var language = site.Value.GetEditionLanguage(wanted);
@@ -119,7 +117,16 @@ internal sealed class SignUp(
         var (id, now) = (Reader.DeriveId(email), time.Now());
         await confirmations.UpsertAsync(
             id,
-            known => new(id, email, language, chosen, known?.Token ?? Secrets.CreateToken(), now, now + Lifetime),
+            known =>
+                new(
+                    id,
+                    email,
+                    language,
+                    chosen,
+                    known?.Token ?? Secrets.CreateToken(),
+                    now,
+                    now + Confirmation.Lifetime
+                ),
             CancellationToken.None
         );
         mailer.Wake();

@@ -70,7 +70,7 @@ internal sealed class MemberDesk(
     }
 
     public async Task<Problem?> EraseAsync(string id) =>
-        await members.FindAsync(id) is { } member ? await eraser.EraseAsync(member.ReaderId!) : Unknown;
+        await members.FindAsync(id) is { } member ? await eraser.EraseAsync(member) : Unknown;
 
     private async Task<Result<MemberReport>> ReportAsync(Task<Member?> member) =>
         await members.ReportAsync(await member) is { } report ? report : Unknown;

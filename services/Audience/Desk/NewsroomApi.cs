@@ -1,3 +1,4 @@
+using Broadsheet.Audience.Members;
 using Broadsheet.Audience.Payments;
 using Broadsheet.Audience.Readers;
 using Broadsheet.Audience.Sendings;
@@ -22,11 +23,15 @@ internal static class NewsroomApi
         desk.MapGet("/sent/{id}", (string id, Statistics figures, CancellationToken cancellation) =>
             figures.CountSentAsync(id, cancellation)
         );
-        desk.MapDelete("/hold", async (RestoreHold hold, Reconciler reconciler, CancellationToken cancellation) =>
-        {
-            await reconciler.RequestRecoveryAsync(cancellation);
-            await hold.ReleaseAsync(cancellation);
-        });
+        desk.MapDelete(
+            "/hold",
+            async (RestoreHold hold, Reconciler reconciler, AccountMerger accounts, CancellationToken cancellation) =>
+            {
+                await reconciler.RequestRecoveryAsync(cancellation);
+                await hold.ReleaseAsync(cancellation);
+                accounts.Wake();
+            }
+        );
         desk.MapGet("/sendings", (bool isPush, DateTimeOffset? before, SendingDesk sendings) =>
             sendings.ListAsync(isPush, before)
         );

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.People;
 using Broadsheet.Site.Members;
 using Broadsheet.Stores.Documents;
 
@@ -10,12 +11,32 @@ namespace Broadsheet.Audience.Members;
 /// </summary>
 internal sealed record Member : ExtensibleRecord, IDocument
 {
+    public static readonly DocumentField<Member, string?> ByReaderId = new(member => member.ReaderId);
     public static readonly DocumentField<Member, string?> ByCustomerId = new(member => member.CustomerId);
     public static readonly DocumentField<Member, DateTimeOffset?> ByGiftsExpire = new(member => member.GiftsExpire);
 
-    public static readonly DocumentSchema<Member> Schema = new("members", [ByCustomerId], [ByGiftsExpire])
+    public static readonly DocumentSchema<Member> Schema = new("members", [ByCustomerId], [ByGiftsExpire], [ByReaderId])
     {
         Holds = HeldData.Person,
+        People =
+        [
+            new(
+                PersonKind.Reader,
+                person => new(Member.ById.Is(person.AccountId)),
+                // No later account has the same id.
+                _ => DateTimeOffset.MinValue,
+                member => new
+                {
+                    member.Id,
+                    member.Joined,
+                    member.CustomerId,
+                }
+            )
+            {
+                Matches = (member, _) => member.ReaderId is not null,
+                Anonymise = (member, time) => new() { Id = member.Id, Changed = time },
+            },
+        ],
         IsPermanent = true,
         Merge = (known, restored) =>
             known.ReaderId is not null && (restored.ReaderId is null || restored.Changed > known.Changed)

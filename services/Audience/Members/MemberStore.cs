@@ -28,6 +28,10 @@ internal sealed class MemberStore(
     public async Task<Member?> FindByCustomerAsync(string id) =>
         await members.ListAsync(new(Member.ByCustomerId.Is(id)), default) is [var found, ..] ? found : null;
 
+    /// <summary>The accounts that name an address, the oldest first. Only a restore can make it more than one.</summary>
+    public async Task<List<Member>> ListByReaderAsync(string readerId) =>
+        [.. (await members.ListAsync(new(Member.ByReaderId.Is(readerId)), default)).OrderBy(member => member.Joined)];
+
     public async Task<Reader?> FindReaderAsync(Member? member) =>
         member?.ReaderId is { } id && await readers.FindAsync(id, default) is { Email: not null } found ? found : null;
 
@@ -75,6 +79,8 @@ internal sealed class MemberStore(
         string? stale = null;
         while (true)
         {
+            // A restore brings the accounts before their addresses.
+            var restored = (await ListByReaderAsync(readerId)).FirstOrDefault();
             var reader = await readers.UpsertAsync(
                 readerId,
                 known =>
@@ -82,7 +88,7 @@ internal sealed class MemberStore(
                         ? known
                         : Reader.Revive(known, email, language, now) with
                         {
-                            MemberId = RandomNumberGenerator.GetHexString(24, lowercase: true),
+                            MemberId = restored?.Id ?? RandomNumberGenerator.GetHexString(24, lowercase: true),
                             Changed = now,
                         },
                 default

@@ -1,4 +1,6 @@
+using Broadsheet.Audience.Readers;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.People;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Audience.Members;
@@ -19,13 +21,26 @@ internal sealed record SignInRequest(
     DateTimeOffset Expires
 ) : ExtensibleRecord, IDocument
 {
-    public static readonly DocumentField<SignInRequest, string> ByEmail = new(request => request.Email);
+    public static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(30);
+
     public static readonly DocumentField<SignInRequest, DateTimeOffset> ByExpires = new(request => request.Expires);
-    public static readonly DocumentField<SignInRequest, string?> ByMemberId = new(request => request.MemberId);
 
     public static readonly DocumentSchema<SignInRequest> Schema = new("codes", [ByExpires])
     {
         Holds = HeldData.Person,
+        People =
+        [
+            new(
+                PersonKind.Reader,
+                _ => new() { IsScan = true },
+                request => request.Expires - Lifetime,
+                request => new { request.Email, request.Expires }
+            )
+            {
+                Matches = (request, person) =>
+                    request.MemberId == person.AccountId || Reader.DeriveId(request.Email) == person.Id,
+            },
+        ],
         IsBackedUp = false,
     };
 

@@ -21,6 +21,7 @@ internal sealed class Reconciler(
     MemberStore members,
     StripeApi stripe,
     StripeSync sync,
+    RestoreHold hold,
     IOptions<StripeOptions> options,
     IOptions<SiteOptions> site,
     TimeProvider time
@@ -44,6 +45,7 @@ internal sealed class Reconciler(
 
     public async Task RestoreAsync(Member restored, CancellationToken cancellation)
     {
+        await hold.BeginAsync(cancellation);
         var stored = await records.UpsertAsync(
             restored.Id,
             known => known is null ? restored : Member.Schema.Merge!(known, restored),

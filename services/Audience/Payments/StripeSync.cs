@@ -1,7 +1,9 @@
 using Broadsheet.Audience.Members;
 using Broadsheet.Audience.Readers;
+using Broadsheet.Audience.Sendings;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Jobs;
+using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Options;
 
@@ -14,6 +16,8 @@ internal sealed class StripeSync(
     MemberStore members,
     Billing billing,
     StripeApi stripe,
+    RestoreHold hold,
+    IOptions<SiteOptions> site,
     IOptions<StripeOptions> options,
     TimeProvider time
 )
@@ -38,6 +42,10 @@ internal sealed class StripeSync(
 
     public override async Task RunAsync(CancellationToken stopping)
     {
+        // A restore brings the members before the tiers, whose products say what a subscription is for.
+        if (!site.Value.HasAccounts() && !site.Value.HasDonations() && await hold.IsOnAsync(stopping))
+            return;
+
         while (await hints.ListAsync(SelectNext(time.Now()), stopping) is [var hint])
         {
             if (await FetchAsync(hint.Id, stopping) is { } problem)

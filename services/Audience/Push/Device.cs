@@ -26,6 +26,7 @@ internal sealed record Device(
     public static readonly DocumentSchema<Device> Schema = new("devices")
     {
         Holds = HeldData.Person,
+        RetentionReason = "A device belongs to no address or account. Its reader removes it in the browser.",
         Merge = (known, restored) => restored.Changed > known.Changed ? restored : known,
     };
 

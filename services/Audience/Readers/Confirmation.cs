@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.People;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Audience.Readers;
@@ -21,6 +22,8 @@ internal sealed record Confirmation(
     DateTimeOffset Expires
 ) : ExtensibleRecord, IDocument
 {
+    public static readonly TimeSpan Lifetime = TimeSpan.FromDays(3);
+
     public static readonly DocumentField<Confirmation, DateTimeOffset> ByDue = new(confirmation => confirmation.Due);
     public static readonly DocumentField<Confirmation, DateTimeOffset> ByExpires = new(confirmation =>
         confirmation.Expires
@@ -30,6 +33,20 @@ internal sealed record Confirmation(
     public static readonly DocumentSchema<Confirmation> Schema = new("confirmations", [ByToken], [ByDue], [ByExpires])
     {
         Holds = HeldData.Person,
+        People =
+        [
+            new(
+                PersonKind.Reader,
+                person => new(Confirmation.ById.Is(person.Id)),
+                confirmation => confirmation.Expires - Lifetime,
+                confirmation => new
+                {
+                    confirmation.Email,
+                    confirmation.Newsletters,
+                    confirmation.Expires,
+                }
+            ),
+        ],
         IsBackedUp = false,
     };
 }

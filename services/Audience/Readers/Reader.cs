@@ -1,6 +1,8 @@
 using Broadsheet.Clients.Audience;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.People;
 using Broadsheet.Stores.Documents;
+using Broadsheet.Stores.People;
 
 namespace Broadsheet.Audience.Readers;
 
@@ -23,12 +25,24 @@ internal sealed record Reader : ExtensibleRecord, IDocument
         reader.MemberId is null ? null : reader.Email
     );
 
-    public static readonly DocumentSchema<Reader> Schema = new("readers", [ByToken], [ByJoined, Reader.ById])
+    public static readonly DocumentSchema<Reader> Schema = new(
+        "readers",
+        [ByToken],
+        [ByJoined, Reader.ById],
+        [ByMemberId]
+    )
     {
         Lists = [ByNewsletter, ByMemberAddress],
         Holds = HeldData.Person,
+        // An older backup may have the account at an earlier address.
+        People =
+        [
+            CreateRule(person => Reader.ById.Is(person.Id)),
+            CreateRule(person => ByMemberId.Is(person.AccountId)),
+        ],
+        RetentionReason = "The hash of an address and its suppression stay, so that no import brings it back.",
         IsPermanent = true,
-        Merge = (known, restored) => restored.Changed > known.Changed ? restored : known,
+        Merge = ReaderMerge.Merge,
     };
 
     private const int MaxConsents = 200;
@@ -58,6 +72,9 @@ internal sealed record Reader : ExtensibleRecord, IDocument
 
     /// <summary>Whether the address was erased on request. One that has only opted out may still be a member.</summary>
     public bool IsErased { get; init; }
+
+    /// <summary>Time at which an earlier record of this address was erased; null if none was.</summary>
+    public DateTimeOffset? LastErased { get; init; }
 
     public IReadOnlyList<Consent> Consents { get; init; } = [];
 
@@ -89,6 +106,7 @@ internal sealed record Reader : ExtensibleRecord, IDocument
             : Create(email, language, now) with
             {
                 Suppression = known?.Suppression,
+                LastErased = known is { IsErased: true } ? known.Changed : null,
                 Consents = known is { IsErased: false } ? [new(known.Changed, ConsentOrigin.Import, [], null)] : [],
             };
 
@@ -120,5 +138,22 @@ internal sealed record Reader : ExtensibleRecord, IDocument
             Id = Id,
             Suppression = Suppression,
             Changed = now,
+        };
+
+    private static PersonRule<Reader> CreateRule(Func<DataSubject, DocumentCondition<Reader>> find) =>
+        new(
+            PersonKind.Reader,
+            person => new(find(person)),
+            reader => reader.Changed,
+            reader => new
+            {
+                reader.Email,
+                reader.Joined,
+                reader.Consents,
+            }
+        )
+        {
+            Matches = (reader, _) => !reader.IsErased,
+            Anonymise = (reader, time) => reader.Erase(time) with { IsErased = true },
         };
 }

@@ -40,7 +40,7 @@ internal sealed class RestoreHold(DocumentCollection<Marker> markers, TimeProvid
         isOn = false;
     }
 
-    private async Task BeginAsync(CancellationToken cancellation)
+    public async Task BeginAsync(CancellationToken cancellation)
     {
         if (!await IsOnAsync(cancellation))
             await markers.SetAsync(new(Id, "", time.Now()), cancellation);

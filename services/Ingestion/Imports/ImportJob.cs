@@ -15,6 +15,7 @@ internal sealed record ImportJob(string Id, ArchiveImport Status, ImportOrder Or
     public static readonly DocumentSchema<ImportJob> Schema = new("imports", [ByHasSpool])
     {
         Holds = HeldData.Person,
+        RetentionReason = "A report names the authors of an archive, who are bylines. It expires.",
         IsBackedUp = false,
     };
 

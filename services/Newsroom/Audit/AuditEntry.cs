@@ -7,7 +7,7 @@ namespace Broadsheet.Newsroom.Audit;
 /// <param name="Id">Sorts by time.</param>
 /// <param name="Time">Time of the act.</param>
 /// <param name="ActorId">Id of the person or key.</param>
-/// <param name="ActorName">Its name at that time.</param>
+/// <param name="ActorName">Its name at that time; empty once the person is erased.</param>
 /// <param name="Action">The kind of act, like <c>draft.published</c>. Its UI text has the prefix <c>audit.</c>.</param>
 /// <param name="Subject">Headline or name of the thing that was acted on.</param>
 /// <param name="Url">Path of that thing's page in the newsroom.</param>
@@ -28,6 +28,8 @@ public sealed record AuditEntry(
     internal static readonly DocumentSchema<AuditEntry> Schema = new("audit", [ByActorId, AuditEntry.ById], [ByUrl])
     {
         Holds = HeldData.Article | HeldData.Person,
+        People = AuditPrivacy.CreateRules(),
+        RetentionReason = "Acts keep their time and the hash that was their actor's id, so the log stays whole.",
         IsPermanent = true,
         IsJournaled = true,
         // An erasure on either site holds.

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.People;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Newsroom.Drafts;
@@ -32,6 +33,24 @@ public sealed record Draft : ExtensibleRecord, IDocument
     )
     {
         Holds = HeldData.Article | HeldData.Picture | HeldData.Person,
+        People =
+        [
+            new(
+                PersonKind.Staff,
+                person => new(ByOwnerId.Is(person.Id)),
+                draft => draft.Changed,
+                draft => new
+                {
+                    draft.Id,
+                    draft.Headline,
+                    draft.Changed,
+                }
+            )
+            {
+                Anonymise = (draft, _) => draft,
+            },
+        ],
+        RetentionReason = "The names on drafts and their comments are part of the editorial record.",
         IsJournaled = true,
     };
 

@@ -25,6 +25,7 @@ internal sealed record DraftPresence(
     public static readonly DocumentSchema<DraftPresence> Schema = new("presence", [ByDraftId], [BySeen])
     {
         Holds = HeldData.Person,
+        RetentionReason = "A name is deleted about an hour after its editor was closed.",
         IsBackedUp = false,
     };
 }

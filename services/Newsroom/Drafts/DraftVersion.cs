@@ -22,6 +22,7 @@ public sealed record DraftVersion(
     internal static readonly DocumentSchema<DraftVersion> Schema = new("draftVersions", [ByKept])
     {
         Holds = HeldData.Article | HeldData.Person,
+        RetentionReason = "The names of a text's authors are part of the editorial record.",
         IsJournaled = true,
     };
 

@@ -1,4 +1,5 @@
 using Broadsheet.Hosting;
+using Broadsheet.Mail;
 using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.People.Account;
 using Broadsheet.Newsroom.People.Links;
@@ -9,6 +10,7 @@ using Broadsheet.Newsroom.People.PasswordReset;
 using Broadsheet.Newsroom.People.Sessions;
 using Broadsheet.Newsroom.People.SignIn;
 using Broadsheet.Stores.Documents;
+using Broadsheet.Stores.People;
 using Broadsheet.Stores.Sessions;
 using Microsoft.AspNetCore.Identity;
 
@@ -21,7 +23,9 @@ internal static class PeopleRegistration
     {
         var services = builder.Services;
         builder.AddValidatedOptions<NewsroomOptions>("Newsroom");
-        services.AddDocuments(NewsroomService.Name, Person.Schema);
+        services.AddDocuments(NewsroomService.Name, Person.Schema, StaffData.RestoreAsync);
+        builder.AddPersonEraser(NewsroomService.Name);
+        services.AddSavedMail(NewsroomService.Name, Person.DeriveId);
         services.AddDocuments(NewsroomService.Name, Session.Schema);
         services.AddDocuments(NewsroomService.Name, OneTimeLink.Schema);
         services.AddDocuments(NewsroomService.Name, PasswordResetLink.Schema);
@@ -34,7 +38,11 @@ internal static class PeopleRegistration
         services.AddScoped<SignInThrottle>().AddScoped<SignInOutcomes>().AddScoped<SecondFactor>();
         services.AddScoped<JoinForm>().AddScoped<PasswordSignIn>().AddScoped<PasskeyCeremonies>();
         services.AddScoped<PasswordConfirmation>().AddScoped<AccountForms>().AddScoped<PasswordResetForms>();
-        services.AddScoped<RemovedKeys>().AddScoped<LinkIssuer>().AddScoped<PeopleAdministration>();
+        services
+            .AddScoped<RemovedKeys>()
+            .AddScoped<LinkIssuer>()
+            .AddScoped<PeopleAdministration>()
+            .AddScoped<StaffData>();
     }
 
     public static void MapPeople(this IEndpointRouteBuilder routes, IEndpointRouteBuilder pages)

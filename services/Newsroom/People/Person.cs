@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.People;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.People.Passkeys;
 using Broadsheet.Stores.Documents;
@@ -15,7 +16,25 @@ public sealed record Person : ExtensibleRecord, IDocument
     internal static readonly DocumentSchema<Person> Schema = new("people")
     {
         Holds = HeldData.Person,
-        IsPermanent = true,
+        People =
+        [
+            new(
+                PersonKind.Staff,
+                subject => new(Person.ById.Is(subject.Id)),
+                person => person.Invited ?? default,
+                person => new
+                {
+                    person.Email,
+                    person.Name,
+                    Role = $"{person.Role}",
+                    person.Sections,
+                    person.Language,
+                    person.DisabledAt,
+                    person.OidcSubject,
+                    Passkeys = person.Passkeys.Select(passkey => passkey.Name),
+                }
+            ),
+        ],
     };
 
     /// <summary>See <see cref="DeriveId"/>.</summary>
@@ -36,6 +55,9 @@ public sealed record Person : ExtensibleRecord, IDocument
 
     /// <summary>The language of the UI; null for that of the browser.</summary>
     public string? Language { get; set; }
+
+    /// <summary>Tells the account from an erased one with the same address; null if an earlier release made it.</summary>
+    public DateTimeOffset? Invited { get; init; }
 
     public bool IsDisabled { get; set; }
 
@@ -74,12 +96,16 @@ public sealed record Person : ExtensibleRecord, IDocument
     /// <summary>Whether the person has switched off the mail about their returned drafts.</summary>
     public bool IsReturnMailOff { get; set; }
 
-    internal string PageUrl => "/newsroom/people/" + Id;
+    internal string PageUrl => GetPageUrl(Id);
 
     internal bool IsAdministrator => Role == Role.Administrator && !IsDisabled;
 
     /// <summary>The id of an e-mail address. Both stores keep ids unique, also when a backup is restored.</summary>
     internal static string DeriveId(string email) => Tokens.Hash(email.Trim().ToUpperInvariant())[..24];
+
+    internal static string GetPageUrl(string id) => "/newsroom/people/" + id;
+
+    internal DataSubject ToSubject() => new(PersonKind.Staff, Id, Id);
 
     internal Actor ToActor() =>
         new(Id, Name, (Permissions)Role, Sections) { Language = Language, LiveBlogs = LiveBlogs };

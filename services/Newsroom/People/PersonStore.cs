@@ -32,7 +32,7 @@ internal sealed class PersonStore(DocumentCollection<Person> people)
     }
 
     public Task<IdentityResult> DeleteAsync(Person user, CancellationToken cancellation) =>
-        throw new NotSupportedException("People are disabled instead, because drafts and the audit log name them.");
+        throw new NotSupportedException("An erasure deletes a person, together with their other data.");
 
     public Task<Person?> FindByIdAsync(string userId, CancellationToken cancellation) =>
         people.FindAsync(userId, cancellation);

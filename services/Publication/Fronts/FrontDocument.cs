@@ -17,6 +17,7 @@ internal sealed record FrontDocument(string Id) : ExtensibleRecord, IDocument
     public static readonly DocumentSchema<FrontDocument> Schema = new("fronts")
     {
         Holds = HeldData.Article | HeldData.Picture | HeldData.Person,
+        RetentionReason = "The names of those who launched a front are part of the editorial record.",
     };
 
     public int Version { get; init; } = 1;

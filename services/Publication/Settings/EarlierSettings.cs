@@ -16,6 +16,7 @@ internal sealed record EarlierSettings(string Id, int Version, DateTimeOffset? C
     public static readonly DocumentSchema<EarlierSettings> Schema = new("settingsVersions")
     {
         Holds = HeldData.Person,
+        RetentionReason = "The names of those who changed settings are part of the editorial record.",
         IsPermanent = true,
     };
 

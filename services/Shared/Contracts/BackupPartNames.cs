@@ -11,4 +11,7 @@ public static class BackupPartNames
 
     /// <summary>The part with the records of killed pictures.</summary>
     public const string KilledPictures = "killed-pictures";
+
+    /// <summary>Ends the names of the parts whose restore erases people again.</summary>
+    public const string ErasedPeople = "erasedPeople";
 }

@@ -73,7 +73,11 @@ public static class Startup
     /// start.
     /// </summary>
     public static void AddStartCheck(this IHostApplicationBuilder builder, Action<IServiceProvider> check) =>
-        builder.Services.AddSingleton(new StartCheck(check));
+        builder.Services.AddStartCheck(check);
+
+    /// <inheritdoc cref="AddStartCheck(IHostApplicationBuilder, Action{IServiceProvider})"/>
+    public static void AddStartCheck(this IServiceCollection services, Action<IServiceProvider> check) =>
+        services.AddSingleton(new StartCheck(check));
 
     private static IEnumerable<StartFailureExplanation> Explanations(WebApplicationBuilder? builder) =>
         builder?.Services.Select(service => service.ImplementationInstance).OfType<StartFailureExplanation>() ?? [];

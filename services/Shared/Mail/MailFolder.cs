@@ -51,7 +51,12 @@ public sealed class MailFolder(DataFolder data)
     }
 
     private List<string> ListPaths() =>
-        data.GetFilePath(FolderName) is var folder && Directory.Exists(folder)
-            ? [.. Directory.EnumerateFiles(folder, "*.eml").OrderDescending(StringComparer.Ordinal)]
+        data.HasFolder(FolderName)
+            ?
+            [
+                .. Directory
+                    .EnumerateFiles(data.GetFilePath(FolderName), "*.eml")
+                    .OrderDescending(StringComparer.Ordinal),
+            ]
             : [];
 }

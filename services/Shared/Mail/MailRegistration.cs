@@ -1,4 +1,5 @@
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.People;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -16,4 +17,27 @@ public static class MailRegistration
         // A wrong relay or key ends the start, not the first sending.
         builder.AddStartCheck(services => services.GetRequiredService<Mailer>());
     }
+
+    /// <summary>Lets exports and erasures reach the mail that a site without a relay has saved.</summary>
+    /// <param name="services">The services of the process.</param>
+    /// <param name="service">The service that has the recipients.</param>
+    /// <param name="deriveId">Turns an address into its <see cref="DataSubject.Id"/>.</param>
+    public static void AddSavedMail(this IServiceCollection services, string service, Func<string, string> deriveId) =>
+        services.AddSingleton(provider =>
+        {
+            var folder = provider.GetRequiredService<MailFolder>();
+            return new PersonalDataPart(service, "savedMail", ExportAsync, EraseAsync);
+
+            Task<List<object>> ExportAsync(DataSubject person, CancellationToken _)
+            {
+                var own = folder.List().Where(mail => deriveId(mail.To) == person.Id);
+                return Task.FromResult<List<object>>([.. own.Select(mail => new { mail.Date, mail.Subject })]);
+            }
+
+            Task EraseAsync(PersonErasure erasure, CancellationToken _)
+            {
+                folder.Remove(mail => deriveId(mail.To) == erasure.Subject.Id && mail.Date <= erasure.Time);
+                return Task.CompletedTask;
+            }
+        });
 }

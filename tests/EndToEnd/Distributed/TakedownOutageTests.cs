@@ -45,7 +45,7 @@ public sealed class TakedownOutageTests(TakedownOutageTests.Site site) : IClassF
         foreach (var path in pages.Append("/sport/feed.xml"))
             await site.ExpectAsync($"{path} in the cache", async () => await ReadAsync(path) is (200, "hit", _));
 
-        await site[service].StopAsync();
+        await site[service].KillAsync();
         try
         {
             Assert.Equal(202, (await killed.SendAsync("POST /kill", new { kind = "Legal" })).Status);

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.People;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Newsroom.Mail.Outbox;
@@ -12,6 +13,7 @@ public sealed record StaffMail(string Id, StaffMailKind Kind, string PersonId, s
     : ExtensibleRecord,
         IDocument
 {
+    internal static readonly DocumentField<StaffMail, string> ByPersonId = new(mail => mail.PersonId);
     internal static readonly DocumentField<StaffMail, string?> ByClaim = new(mail => mail.Claim);
     internal static readonly DocumentField<StaffMail, DateTimeOffset> ByDue = new(mail => mail.Due);
 
@@ -19,6 +21,15 @@ public sealed record StaffMail(string Id, StaffMailKind Kind, string PersonId, s
     internal static readonly DocumentSchema<StaffMail> Schema = new("staffMail", [ByDue])
     {
         Holds = HeldData.Person,
+        People =
+        [
+            new(
+                PersonKind.Staff,
+                person => new(ByPersonId.Is(person.Id)) { IsScan = true },
+                mail => mail.Queued,
+                mail => new { Kind = $"{mail.Kind}", mail.Queued }
+            ),
+        ],
         IsBackedUp = false,
     };
 

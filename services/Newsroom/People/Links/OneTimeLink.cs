@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.People;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Newsroom.People.Links;
@@ -26,6 +27,15 @@ public sealed record OneTimeLink(
     internal static readonly DocumentSchema<OneTimeLink> Schema = new("links", [ByTokenHash], [ByExpires])
     {
         Holds = HeldData.Person,
+        People =
+        [
+            new(
+                PersonKind.Staff,
+                person => new(OneTimeLink.ById.Is(person.Id)),
+                link => link.Issued ?? default,
+                link => new { link.Email, link.Expires }
+            ),
+        ],
         IsBackedUp = false,
     };
 
@@ -46,5 +56,6 @@ public sealed record OneTimeLink(
             Role = Grant.Role,
             Sections = Grant.Sections,
             SectionsSince = Issued,
+            Invited = Issued,
         };
 }

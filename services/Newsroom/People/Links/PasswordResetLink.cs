@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.People;
 using Broadsheet.Stores.Documents;
 using Broadsheet.Stores.Sessions;
 
@@ -21,6 +22,15 @@ public sealed record PasswordResetLink(string Id, string TokenHash, string Stamp
     internal static readonly DocumentSchema<PasswordResetLink> Schema = new("passwordResets", [ByTokenHash])
     {
         Holds = HeldData.Person,
+        People =
+        [
+            new(
+                PersonKind.Staff,
+                person => new(PasswordResetLink.ById.Is(person.Id)),
+                link => link.Issued,
+                link => new { link.Issued }
+            ),
+        ],
         IsBackedUp = false,
     };
 

@@ -32,6 +32,10 @@ internal static class PeopleApi
         api.MapPost("/{id}/enable", async (string id, PeopleAdministration people) =>
             Summarize(await people.SetDisabledAsync(id, false))
         );
+        api.MapGet("/{id}/data", async (string id, StaffData data) => (await data.ExportAsync(id)).ToResult());
+        api.MapDelete("/{id}", async (string id, StaffData data) =>
+            (await data.EraseAsync(id))?.ToResult() ?? Results.NoContent()
+        );
         api.MapPost("/{id}/sign-out", async (string id, PeopleAdministration people) =>
             Summarize(await people.SignOutAsync(id, null))
         );

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
@@ -43,6 +44,22 @@ internal static class PeopleForms
             await FinishAsync(people, id, await people.SignOutAsync(id, form["id"]))
         );
         group.MapPost("/{id}/recovery-link", IssueRecoveryAsync);
+        group.MapPost("/{id}/export", ExportAsync);
+        group.MapPost("/{id}/erase", async (string id, StaffData data, PeopleAdministration people) =>
+            await data.EraseAsync(id) is { } problem
+                ? await FinishAsync(people, id, problem)
+                : Results.Redirect("/newsroom/people?done=erased")
+        );
+    }
+
+    private static async Task<IResult> ExportAsync(string id, StaffData data, PeopleAdministration people)
+    {
+        var records = await data.ExportAsync(id);
+        if (!records.Ok)
+            return await FinishAsync(people, id, records.Problem);
+
+        var json = JsonSerializer.SerializeToUtf8Bytes(records.Value, JsonDefaults.Options);
+        return Results.File(json, "application/json", "personal-data.json");
     }
 
     // The link is in the response and not behind a redirect, because only its hash is stored.

@@ -17,6 +17,7 @@ public sealed record AttemptCount(string Id, int Count, DateTimeOffset NotBefore
     internal static readonly DocumentSchema<AttemptCount> Schema = new("attempts", [ByExpires])
     {
         Holds = HeldData.Person,
+        RetentionReason = "The counters have only hashes, protect against guessing, and expire.",
         IsBackedUp = false,
     };
 }

@@ -49,6 +49,9 @@ public sealed class DataFolder : IDisposable
         return Path.Combine(root, name);
     }
 
+    /// <summary>Whether a subfolder exists. It neither creates nor locks the data folder.</summary>
+    public bool HasFolder(string name) => Directory.Exists(Path.Combine(root, name));
+
     /// <summary>Locks the folder without waiting. False if another process uses it.</summary>
     public bool TryLock()
     {

@@ -1,3 +1,4 @@
+using Broadsheet.Hosting.People;
 using Microsoft.Extensions.Configuration;
 
 namespace Broadsheet.Hosting.Modules;
@@ -30,4 +31,12 @@ public sealed class ModuleCatalog(
     /// <summary>The other services. The module that has a service's name speaks for all its modules.</summary>
     public IEnumerable<ModuleManifest> ListServicesExcept(string service) =>
         Modules.Where(module => module.Name == module.Service && module.Service != service);
+
+    /// <summary>The services that keep the data of a kind of people.</summary>
+    public IEnumerable<string> ListKeepers(PersonKind kind) =>
+        Modules
+            .Concat(hosted.Select(module => module.Manifest))
+            .Where(module => module.People.Contains(kind))
+            .Select(module => module.Service)
+            .Distinct();
 }

@@ -1,11 +1,13 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Messaging;
+using Broadsheet.Hosting.People;
 using MassTransit;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace Broadsheet.Hosting.Modules;
 
@@ -28,6 +30,10 @@ public static class ModuleHost
     public static void AddModule(this WebApplicationBuilder builder, SiteModule module)
     {
         builder.Services.AddSingleton(module);
+        builder.Services.TryAddSingleton<PersonalData>();
+        builder
+            .Services.AddHttpClient(nameof(PersonalData))
+            .ConfigurePrimaryHttpMessageHandler(() => new SocketsHttpHandler { UseProxy = false });
         module.Add(builder);
     }
 
@@ -46,6 +52,9 @@ public static class ModuleHost
     {
         module.Map(routes);
         var manifest = module.Manifest;
+        var hosted = routes.ServiceProvider.GetRequiredService<ModuleCatalog>().ListHosted(manifest.Service);
+        if (hosted.FirstOrDefault(one => one.Manifest.People.Count > 0) == module)
+            PersonalData.Map(routes, manifest.Service);
         // Admin calls the modules beside it directly.
         if (manifest.Name != manifest.Service || manifest.Service == ServiceOptions.IngestionName)
             return;

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.People;
 
 namespace Broadsheet.Hosting.Modules;
 
@@ -46,6 +47,9 @@ public sealed record ModuleManifest(string Name)
     /// it sends none.
     /// </summary>
     public string? SentCountPath { get; init; }
+
+    /// <summary>The kinds of people whose data the module exports and erases.</summary>
+    public IReadOnlyList<PersonKind> People { get; init; } = [];
 
     /// <summary>The manifest of one of the product's modules.</summary>
     public static ModuleManifest Find(string name) => BuiltIn.Single(module => module.Name == name);

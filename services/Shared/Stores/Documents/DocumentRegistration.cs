@@ -1,5 +1,6 @@
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Jobs;
+using Broadsheet.Stores.People;
 using Microsoft.Extensions.DependencyInjection;
 using MongoDB.Driver;
 
@@ -27,6 +28,7 @@ public static class DocumentRegistration
         where T : class, IDocument
     {
         services.AddSingleton(provider => provider.OpenDocuments(service, schema));
+        services.AddPersonalRecords(service, schema, provider => provider.GetRequiredService<DocumentCollection<T>>());
         // A query fills its index too, but should not have to wait for that after an upgrade.
         foreach (var index in schema.Lists)
             services.AddJob<DocumentCollection<T>>(

@@ -1,3 +1,5 @@
+using Broadsheet.Stores.People;
+
 namespace Broadsheet.Stores.Documents;
 
 /// <summary>Declares a collection once, for SQLite, MongoDB and backups.</summary>
@@ -14,6 +16,12 @@ public sealed record DocumentSchema<T>(string Name, params DocumentField<T>[][] 
 
     /// <summary>The data that its records hold. A test fails if a collection of the product does not say.</summary>
     public HeldData? Holds { get; init; }
+
+    /// <summary>The rules for exporting and erasing a person, if it holds <see cref="HeldData.Person"/>.</summary>
+    public IReadOnlyList<PersonRule<T>> People { get; init; } = [];
+
+    /// <summary>The personal data that an erasure leaves here, and why.</summary>
+    public string? RetentionReason { get; init; }
 
     /// <summary>Whether records are never removed, so that a backup with fewer of them shows a loss.</summary>
     public bool IsPermanent { get; init; }

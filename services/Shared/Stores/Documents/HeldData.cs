@@ -1,6 +1,6 @@
 namespace Broadsheet.Stores.Documents;
 
-/// <summary>The data in a collection that an erasure or a kill must reach, through its module's eraser.</summary>
+/// <summary>The data in a collection that an erasure or a kill must reach.</summary>
 [Flags]
 public enum HeldData
 {

@@ -12,6 +12,7 @@ public sealed record SiteRecordRow : ExtensibleRecord, IDocument
     public static readonly DocumentSchema<SiteRecordRow> Schema = new("siteRecords", [ByStamp], [ByKind, ByStamp])
     {
         Holds = HeldData.Article | HeldData.Picture | HeldData.Person,
+        RetentionReason = "Authors' pages are published content, which editors change or delete.",
         IsPermanent = true,
     };
 

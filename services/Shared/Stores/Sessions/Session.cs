@@ -28,6 +28,21 @@ public sealed record Session(
     public static readonly DocumentSchema<Session> Schema = new("sessions", [ByPersonId], [ByLastSeen])
     {
         Holds = HeldData.Person,
+        People =
+        [
+            new(
+                Kind: null,
+                person => new(ByPersonId.Is(person.AccountId)),
+                session => session.Started,
+                session => new
+                {
+                    session.Started,
+                    session.LastSeen,
+                    session.UserAgent,
+                    session.Address,
+                }
+            ),
+        ],
         IsBackedUp = false,
     };
 

@@ -64,6 +64,13 @@ public sealed class SessionStore(
     public Task EndAsync(string personId, string id) =>
         sessions.RemoveAsync(new DocumentQuery<Session>(BelongsTo(personId), Session.ById.Is(id)), default);
 
+    /// <summary>Hands the sessions of an account to the one that replaces it.</summary>
+    public async Task TransferAsync(string fromId, string toId)
+    {
+        foreach (var session in await ListAsync(fromId, default))
+            await sessions.ChangeAsync(session.Id, known => known with { PersonId = toId }, default);
+    }
+
     public Task EndAllAsync(string personId) => sessions.RemoveAsync(BelongsTo(personId), default);
 
     public Task RemoveIdleAsync(CancellationToken cancellation) =>
