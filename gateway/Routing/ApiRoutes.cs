@@ -18,7 +18,8 @@ namespace Broadsheet.Gateway.Routing;
 internal static class ApiRoutes
 {
     /// <summary>Patterns of the public addresses.</summary>
-    public static IEnumerable<string> PublicPaths => ModuleManifest.BuiltIn.SelectMany(module => module.PublicPaths);
+    public static IEnumerable<string> PublicPaths =>
+        ModuleManifest.BuiltIn.SelectMany(module => module.PublicPaths.Concat(module.ApiPaths));
 
     private const string RenditionPath = "/media/{id:regex(^[0-9a-f]{{32}}$)}/{name}";
 
@@ -88,6 +89,14 @@ internal static class ApiRoutes
     {
         var configured = modules
             .Modules.SelectMany(module => module.PublicPaths, (module, path) => (Path: path, module.Service))
+            .Concat(
+                modules
+                    .ListWithApi()
+                    .SelectMany(
+                        module => module.ApiPaths,
+                        (_, path) => (Path: path, Service: ServiceOptions.IngestionName)
+                    )
+            )
             .ToList();
         var routes = configured.Select(route => new RouteConfig
         {

@@ -2,7 +2,6 @@ using Broadsheet.Admin.Access;
 using Broadsheet.Admin.Backup;
 using Broadsheet.Admin.FailedMessages;
 using Broadsheet.Admin.Keys;
-using Broadsheet.Admin.Members;
 using Broadsheet.Admin.Ops;
 using Broadsheet.Admin.Processes;
 using Broadsheet.Admin.Removals;
@@ -32,7 +31,7 @@ public sealed class AdminModule() : SiteModule(ModuleManifest.Find("admin"))
     {
         builder.AddStorageClient();
         builder.AddModuleClient();
-        builder.AddAudienceClient();
+
         builder.Services.AddAdminStores(Manifest.Service);
         builder.Services.AddAdminBackup();
         builder.AddBackupSchedule();
@@ -91,7 +90,7 @@ public sealed class AdminModule() : SiteModule(ModuleManifest.Find("admin"))
         operators.MapStatus();
         operators.MapSamples();
         operators.MapErasure();
-        routes.MapMembers();
+        routes.MapModuleApis();
         routes
             .MapPost(PurgePoll.Path, (PurgePoll poll, PurgeQueue queue, CancellationToken cancellation) =>
                 queue.PollAsync(poll, cancellation)

@@ -1,4 +1,6 @@
+using Broadsheet.Api;
 using Broadsheet.Audience.Account;
+using Broadsheet.Audience.Api;
 using Broadsheet.Audience.Desk;
 using Broadsheet.Audience.Members;
 using Broadsheet.Audience.Payments;
@@ -33,6 +35,7 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
     {
         builder.AddValidatedOptions<AudienceOptions>("Audience");
         builder.AddDatabase(Name);
+        builder.AddApi();
         StoredSiteRecords.AddCopy(builder, Name, needsRedirects: false);
         builder.AddReadiness("audience store", async (services, cancellation) =>
         {
@@ -69,6 +72,7 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
         routes.MapDesk();
         routes.MapMemberPages();
         routes.MapMemberDesk();
+        routes.MapMembersApi();
     }
 
     public override ModuleEraser CreateEraser(IServiceProvider services) =>

@@ -1,3 +1,4 @@
+using Broadsheet.Api;
 using Broadsheet.Audience;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Modules;
@@ -17,5 +18,5 @@ return Startup.Run(
             .AddSite()
             .RequireServiceToken()
             .AddModules(new AudienceService()),
-    app => app.UseDefaults().UseServiceToken().MapModules()
+    app => app.UseDefaults().UseServiceToken().UseApi().MapModules()
 );

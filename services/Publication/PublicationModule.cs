@@ -86,6 +86,7 @@ public sealed class PublicationModule() : SiteModule(ModuleManifest.Find("public
         operators.MapSponsors();
         routes.MapMirrorsForServices();
         routes.MapSiteRecords();
+        routes.MapModuleSettings();
         routes.GetOpsPages().MapMirrorPages();
     }
 

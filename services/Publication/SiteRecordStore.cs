@@ -152,7 +152,7 @@ internal sealed partial class SiteRecordStore(
         DocumentCondition<SiteRecordRow> recent = SiteRecordRow.ByStamp.AtLeast(from);
         DocumentQuery<SiteRecordRow> query = withRedirects
             ? new(recent)
-            : new(recent, SiteRecordRow.ByKind.In(SiteRecordKinds.InMemory));
+            : new(recent, SiteRecordRow.ByKind.In(SiteRecords.KindsInMemory));
         var page = await rows.ListAsync(
             query with
             {

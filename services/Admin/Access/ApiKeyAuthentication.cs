@@ -15,7 +15,7 @@ internal sealed class ApiKeyAuthentication(
     IConfiguration configuration,
     IOptions<SiteOptions> site,
     SiteRecords records
-) : ScopeAuthentication(options)
+) : KeyAuthentication(options)
 {
     public const string Policy = ApiGroups.KeyPolicy;
 
@@ -49,27 +49,6 @@ internal sealed class ApiKeyAuthentication(
             ? new() { Hash = ApiKeyRecord.ComputeHash(key), MadeAt = DateTimeOffset.UnixEpoch }
             : null;
 
-    protected override Task HandleChallengeAsync(AuthenticationProperties properties)
-    {
-        if (refusal is not null)
-            return RejectAsync(refusal.Detail, refusal.Status);
-        Response.Headers.WWWAuthenticate = "Bearer";
-        return RejectAsync(
-            "Send a key of this site as the header \"Authorization: Bearer KEY\". The first one is in "
-                + "the file api-key of the data folder.",
-            StatusCodes.Status401Unauthorized
-        );
-    }
-
-    protected override Task HandleForbiddenAsync(AuthenticationProperties properties) =>
-        RejectAsync(
-            OnBehalfOf.Read(Request) is not null
-                ? $"This needs the scope {ScopePolicy.GetScope(Context)}, which the person or the key lacks."
-                : $"This key has no scope {ScopePolicy.GetScope(Context)}. "
-                    + "Use a key with it; POST /api/keys or /ops/keys creates one.",
-            StatusCodes.Status403Forbidden
-        );
-
-    private Task RejectAsync(string detail, int status) =>
-        Results.Problem(detail, statusCode: status).ExecuteAsync(Context);
+    protected override Task HandleChallengeAsync(AuthenticationProperties properties) =>
+        refusal is null ? base.HandleChallengeAsync(properties) : RejectAsync(refusal.Detail, refusal.Status);
 }

@@ -1,3 +1,4 @@
+using Broadsheet.Api;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Formats;
 using Broadsheet.Formats.Articles;
@@ -8,20 +9,15 @@ using Microsoft.OpenApi;
 namespace Broadsheet.Ingestion.Api;
 
 /// <summary>
-/// The description of the API: <c>GET /api/openapi.json</c>, OpenAPI 3.1. Addresses of Ingestion are described by their
-/// code. Those of the other services are in JSON files beside this one, so that both shapes give the same description.
+/// The description of the API: <c>GET /api/openapi.json</c>, OpenAPI 3.1. Endpoints in <see cref="ApiGroups"/> are
+/// described by their code, and the others in JSON files beside this one.
 /// </summary>
 internal static class ApiDescription
 {
     public static void AddApiDescription(this WebApplicationBuilder builder) =>
-        builder.Services.AddOpenApi("openapi", options =>
+        builder.Services.AddOpenApi(ApiRegistration.DocumentName, options =>
         {
-            // In one process, endpoints of the other services are mapped too.
-            options.ShouldInclude = endpoint =>
-                endpoint.RelativePath?.StartsWith("api/", StringComparison.Ordinal) == true
-                && !endpoint.RelativePath.StartsWith("api/search", StringComparison.Ordinal);
-            options.AddSchemaTransformer(new SchemaDescription());
-            options.AddOperationTransformer(new OperationDescription());
+            ApiRegistration.DescribeEndpoints(options);
             options.AddDocumentTransformer(
                 async (document, context, cancellation) =>
                 {
@@ -33,23 +29,13 @@ internal static class ApiDescription
                     // With a relative URL, clients use the host that served this description.
                     document.Servers = [new OpenApiServer { Url = "/" }];
                     var components = document.Components ??= new OpenApiComponents();
-                    (components.SecuritySchemes ??= new Dictionary<string, IOpenApiSecurityScheme>())["key"] =
-                        new OpenApiSecurityScheme
-                        {
-                            Type = SecuritySchemeType.Http,
-                            Scheme = "bearer",
-                            Description =
-                                "An API key of the site. The first one is in the file api-key of the data folder.",
-                        };
                     document.Security =
                     [
                         new OpenApiSecurityRequirement { [new OpenApiSecuritySchemeReference("key", document)] = [] },
                     ];
                     AddOtherService(document, "other-addresses.json");
                     AddOtherService(document, "drafts.json");
-                    foreach (var (path, item) in document.Paths)
-                    foreach (var (method, operation) in item.Operations!)
-                        operation.OperationId = OperationDescription.CreateId(method, path);
+                    ApiRegistration.CompleteDocument(document);
                     // An endpoint's metadata has only one type for each status.
                     GetSuccess(document, "/api/articles", HttpMethod.Post)[ArticleFile.LinesMediaType] = new()
                     {
@@ -72,22 +58,14 @@ internal static class ApiDescription
 
     public static void MapApiDescription(this IEndpointRouteBuilder routes)
     {
-        // Creating it takes about a second of processor time, and anybody may ask for it.
-        var json = new Lazy<Task<string>>(() => CreateJsonAsync(routes.ServiceProvider));
+        var description = ActivatorUtilities.CreateInstance<MergedDescription>(routes.ServiceProvider);
         routes
             .MapGet("/api/{documentName}.json", async (string documentName) =>
                 documentName.Equals("openapi", StringComparison.OrdinalIgnoreCase)
-                    ? Results.Text(await json.Value, "application/json;charset=utf-8")
+                    ? Results.Text(await description.ReadAsync(), "application/json;charset=utf-8")
                     : Results.NotFound()
             )
             .ExcludeFromDescription();
-    }
-
-    private static async Task<string> CreateJsonAsync(IServiceProvider services)
-    {
-        var provider = services.GetRequiredKeyedService<IOpenApiDocumentProvider>("openapi");
-        var document = await provider.GetOpenApiDocumentAsync();
-        return await document.SerializeAsJsonAsync(OpenApiSpecVersion.OpenApi3_1);
     }
 
     private static IDictionary<string, OpenApiMediaType> GetSuccess(

@@ -21,7 +21,11 @@ internal sealed partial class SiteChangeListener(
     {
         if (
             !changed.Any(record =>
-                record.Kind is SiteRecordKinds.Settings or SiteRecordKinds.Section or SiteRecordKinds.Author
+                record.Kind
+                    is SiteRecordKinds.Settings
+                        or SiteRecordKinds.ModuleSettings
+                        or SiteRecordKinds.Section
+                        or SiteRecordKinds.Author
             )
         )
             return Task.CompletedTask;

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace Broadsheet.Api;
 
 /// <summary>
-/// The route groups that the modules of Ingestion's program share. There is one of each, so that its filters cover
+/// The route groups that the modules of a process share. There is one of each, so that its filters cover
 /// the endpoints of all.
 /// </summary>
 public static class ApiGroups

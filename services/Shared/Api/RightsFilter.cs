@@ -43,7 +43,9 @@ public static class RightsFilter
             return null;
         if (rights.Reach != SectionReach.Article || context.GetRouteValue("id") is not string id)
             return NeedsAllSections;
-        var intake = context.RequestServices.GetRequiredService<IIntake>();
+        // Only Ingestion's program knows the sections of articles.
+        if (context.RequestServices.GetService<IIntake>() is not { } intake)
+            return NeedsAllSections;
         return await intake.CheckSectionAsync(id, sections, context.RequestAborted);
     }
 

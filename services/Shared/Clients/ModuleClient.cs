@@ -66,6 +66,18 @@ public sealed class ModuleClient(IHttpClientFactory clients, ServiceForwarder fo
         return (string?)(await SendAsync<JsonObject>(request, default)).Value?["version"];
     }
 
+    /// <summary>The OpenAPI document of a service's part of the API.</summary>
+    public Task<Result<JsonObject>> ReadDescriptionAsync(ModuleManifest service) =>
+        GetAsync<JsonObject>(GetUrl(service, ModuleHost.DescriptionPath), default);
+
+    /// <summary>The request that passes one of the API on to the same path of a service.</summary>
+    public ForwardedRequest CreateApiRequest(HttpRequest request, ModuleManifest service) =>
+        // Below the 30 s for which the gateway waits.
+        new(nameof(ModuleClient), GetUrl(service, request.Path + request.QueryString))
+        {
+            Timeout = TimeSpan.FromSeconds(25),
+        };
+
     private string GetUrl(ModuleManifest service, string? path) =>
         configuration.GetServiceAddress(service.Service).GetLeftPart(UriPartial.Authority) + path;
 }

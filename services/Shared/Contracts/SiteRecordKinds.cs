@@ -26,7 +26,6 @@ public static class SiteRecordKinds
     /// <summary>A redirect whose old URL is a regular expression.</summary>
     public const string RedirectPattern = "redirectPattern";
 
-    /// <summary>The kinds that every process keeps in memory.</summary>
-    public static IReadOnlyList<string> InMemory { get; } =
-    [Settings, Section, Topic, Author, Page, Front, Picture, ReusedSection, RedirectPattern, Sponsor];
+    /// <summary>The settings that a module has declared for itself.</summary>
+    public const string ModuleSettings = "moduleSettings";
 }

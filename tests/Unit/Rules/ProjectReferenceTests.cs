@@ -30,7 +30,7 @@ public sealed class ProjectReferenceTests
         ["services/Shared/Site"] = ("Contracts Hosting", ""),
         ["services/Shared/Stores"] = ("Contracts Hosting", "Microsoft.Data.Sqlite MongoDB.Driver"),
         ["services/Shared/Web"] = ("Contracts", ""),
-        ["services/Shared/Api"] = ("Contracts Formats Hosting Site Text Web", ""),
+        ["services/Shared/Api"] = ("Contracts Formats Hosting Site Text Web", "Microsoft.AspNetCore.OpenApi"),
         ["services/Shared/Clients"] = ("Contracts Hosting Site", "Yarp.ReverseProxy"),
         ["services/Shared/Fetching"] = ("Contracts Hosting Site Text", ""),
         ["services/Shared/Mail"] = ("Contracts Hosting Site", "MailKit"),
@@ -54,7 +54,7 @@ public sealed class ProjectReferenceTests
             "DnsClient Markdig Microsoft.AspNetCore.Authentication.OpenIdConnect QRCoder"
         ),
         ["services/Audience"] = (
-            "Clients Contracts Fetching Hosting Mail Site Stores Web",
+            "Api Clients Contracts Fetching Hosting Mail Site Stores Web",
             "Lib.Net.Http.WebPush Stripe.net"
         ),
         ["gateway"] = ("Contracts Hosting Site", "Yarp.ReverseProxy"),

@@ -50,7 +50,7 @@ public sealed partial class SiteRecordUpdater(
         isLoaded = true;
     }
 
-    private static bool IsInMemory(SiteRecord record) => SiteRecordKinds.InMemory.Contains(record.Kind);
+    private static bool IsInMemory(SiteRecord record) => SiteRecords.KindsInMemory.Contains(record.Kind);
 
     // Not cancelled with the request: a change that is stored must reach the caches.
     private async Task TellAsync(IEnumerable<SiteRecord> changed)

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Modules;
 
 namespace Broadsheet.Hosting.Messaging;
 
@@ -13,6 +14,10 @@ public sealed class SiteRecords(SiteRecordCopy? copy = null)
     private readonly Lock gate = new();
     private readonly ConcurrentDictionary<string, KindState> kinds = new(StringComparer.Ordinal);
     private long revision;
+
+    /// <summary>The kinds that every process keeps in memory.</summary>
+    public static IReadOnlyList<string> KindsInMemory { get; } =
+    [.. ModuleManifest.BuiltIn.SelectMany(module => module.RecordKinds)];
 
     /// <summary>Grows with every change of a record in memory.</summary>
     public long Revision => Volatile.Read(ref revision);
@@ -38,7 +43,7 @@ public sealed class SiteRecords(SiteRecordCopy? copy = null)
         List<SiteRecord> changed = [];
         lock (gate)
         {
-            foreach (var record in records.Where(record => SiteRecordKinds.InMemory.Contains(record.Kind)))
+            foreach (var record in records.Where(record => KindsInMemory.Contains(record.Kind)))
             {
                 var entries = kinds.GetValueOrDefault(record.Kind)?.Entries ?? ImmutableDictionary<string, Entry>.Empty;
                 if (entries.GetValueOrDefault(record.Key)?.Record.Stamp >= record.Stamp)

@@ -24,6 +24,14 @@ public sealed class ModuleCatalog(
             ),
     ];
 
+    /// <summary>The modules with <see cref="ModuleManifest.ApiPaths"/>, also optional ones that the site lacks.</summary>
+    public IEnumerable<ModuleManifest> ListWithApi() =>
+        Modules.UnionBy(ModuleManifest.BuiltIn, module => module.Name).Where(module => module.ApiPaths.Count > 0);
+
+    /// <summary>Those of them that another process hosts.</summary>
+    public IEnumerable<ModuleManifest> ListWithRemoteApi() =>
+        ListWithApi().Where(module => !ListHosted(module.Service).Any());
+
     /// <summary>The modules of a service that this process hosts, in the order of their registration.</summary>
     public IEnumerable<SiteModule> ListHosted(string service) =>
         hosted.Where(module => module.Manifest.Service == service);

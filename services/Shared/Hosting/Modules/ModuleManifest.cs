@@ -30,6 +30,14 @@ public sealed record ModuleManifest(string Name)
     /// <summary>Patterns of the paths that the gateway forwards. All others are unreachable from outside.</summary>
     public IReadOnlyList<string> PublicPaths { get; init; } = [];
 
+    /// <summary>
+    /// Patterns of the paths of a service's part of the API. Their requests pass through Admin, which checks the key.
+    /// </summary>
+    public IReadOnlyList<string> ApiPaths { get; init; } = [];
+
+    /// <summary>The kinds of its site records that every process keeps in memory.</summary>
+    public IReadOnlyList<string> RecordKinds { get; init; } = [];
+
     /// <summary>The beginnings of the paths that go on with a secret, which traces leave out.</summary>
     public IReadOnlyList<string> SecretPaths { get; init; } = [];
 

@@ -42,7 +42,7 @@ public sealed class StoredSiteRecords(DocumentCollection<SiteRecordRow> rows) : 
 
     public override async Task<IReadOnlyList<SiteRecord>> LoadAsync(CancellationToken cancellation)
     {
-        DocumentQuery<SiteRecordRow> query = new(SiteRecordRow.ByKind.In(SiteRecordKinds.InMemory))
+        DocumentQuery<SiteRecordRow> query = new(SiteRecordRow.ByKind.In(SiteRecords.KindsInMemory))
         {
             OrderBy = SiteRecordRow.ByKind,
         };

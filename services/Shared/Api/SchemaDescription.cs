@@ -1,7 +1,7 @@
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.OpenApi;
 
-namespace Broadsheet.Ingestion.Api;
+namespace Broadsheet.Api;
 
 /// <summary>Makes the generated schemas match the JSON that is really sent.</summary>
 internal sealed class SchemaDescription : IOpenApiSchemaTransformer

@@ -1,10 +1,8 @@
-using Broadsheet.Api;
-using Broadsheet.Stores;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.AspNetCore.Routing.Patterns;
 using Microsoft.OpenApi;
 
-namespace Broadsheet.Ingestion.Api;
+namespace Broadsheet.Api;
 
 /// <summary>Adds to an operation what the framework cannot see: scope, unbound parameters and other errors.</summary>
 internal sealed class OperationDescription : IOpenApiOperationTransformer

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
-namespace Broadsheet.Admin.Members;
+namespace Broadsheet.Audience.Api;
 
 /// <summary>The terms of a grant.</summary>
 /// <param name="End">Time at which it ends; by default never.</param>

@@ -1,0 +1,76 @@
+using Broadsheet.Api;
+using Broadsheet.Audience.Desk;
+using Broadsheet.Audience.Members;
+using Broadsheet.Contracts;
+using Broadsheet.Site.Members;
+using Broadsheet.Web;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Broadsheet.Audience.Api;
+
+/// <summary>Lets other systems give access, such as one for print subscriptions.</summary>
+internal static class MembersApi
+{
+    public static void MapMembersApi(this IEndpointRouteBuilder routes)
+    {
+        var api = routes
+            .GetApi(SectionReach.Site)
+            .RequireScope(KeyScope.Members)
+            .ProducesProblem(404)
+            .ProducesProblem(503);
+        api.MapPost("/members", (HttpRequest request, MemberDesk desk) =>
+                HandleAsync(request, (MemberAddress body) => desk.AddAsync(body.Email ?? ""))
+            )
+            .Accepts<MemberAddress>("application/json")
+            .WithSummary("Find or create the account of an e-mail address; sends no mail")
+            .ProducesProblem(400);
+        api.MapPost("/members/search", (HttpRequest request, MemberStore members) =>
+                HandleAsync(request, async (MemberAddress body) =>
+                    Result.Success(await members.SearchAsync(body.Email ?? ""))
+                )
+            )
+            .Accepts<MemberAddress>("application/json")
+            .WithSummary("List the newest 50 members whose e-mail address contains a text")
+            .ProducesProblem(400);
+        api.MapGet("/members/{id}", async (string id, MemberDesk desk) => Respond(await desk.FindAsync(id)))
+            .WithSummary("Read a member with the current grants and subscriptions");
+        api.MapDelete("/members/{id}", EraseAsync)
+            .Audit("members.erased")
+            .WithSummary("Cancel a member's subscriptions at Stripe, and erase the member")
+            .ProducesProblem(409)
+            .ProducesProblem(502);
+        api.MapPut("/members/{id}/grants/{tier}", (string id, string tier, HttpRequest request, MemberDesk desk) =>
+                HandleAsync(request, async (GrantTerms body) =>
+                    body.Unknown is { Count: > 0 }
+                        ? new Problem("A grant has only the field end. Nothing was changed.")
+                        : await desk.GrantAsync(id, new(tier, body.End, GrantOrigin.Api))
+                )
+            )
+            .Accepts<GrantTerms>("application/json")
+            .Audit("members.granted")
+            .WithSummary("Give a member a tier, or change the end of that grant")
+            .ProducesProblem(400);
+        api.MapDelete("/members/{id}/grants/{tier}", async (string id, string tier, MemberDesk desk) =>
+                Respond(await desk.RevokeAsync(id, tier, GrantOrigin.Api))
+            )
+            .Audit("members.revoked")
+            .WithSummary("Revoke a grant that the API has given");
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> EraseAsync(string id, MemberDesk desk) =>
+        await desk.EraseAsync(id) is { } problem ? problem.ToHttpResult() : TypedResults.NoContent();
+
+    private static async Task<Results<Ok<T>, ProblemHttpResult>> HandleAsync<TBody, T>(
+        HttpRequest request,
+        Func<TBody, Task<Result<T>>> handle
+    )
+        where TBody : class
+        where T : class
+    {
+        var body = await RequestBody.ReadJsonAsync<TBody>(request);
+        return body.Ok ? Respond(await handle(body.Value)) : body.Problem.ToHttpResult();
+    }
+
+    private static Results<Ok<T>, ProblemHttpResult> Respond<T>(Result<T> result)
+        where T : class => result.Ok ? TypedResults.Ok(result.Value) : result.Problem.ToHttpResult();
+}

@@ -1,0 +1,160 @@
+using System.ComponentModel.DataAnnotations;
+using System.Net;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
+using Broadsheet.Contracts;
+using Broadsheet.Hosting.Modules;
+using Broadsheet.Text;
+using Microsoft.AspNetCore.Mvc;
+
+namespace Broadsheet.Api;
+
+/// <summary>The endpoints of <see cref="ModuleSettings{T}"/>. The module validates, and Publication stores.</summary>
+public static class ModuleSettingsApi
+{
+    /// <summary>The internal path below which Publication reads and writes the records, by their names.</summary>
+    public const string StorePath = "/modules/settings/";
+
+    private static readonly JsonSerializerOptions Strict = new(JsonDefaults.Options)
+    {
+        UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
+        RespectNullableAnnotations = true,
+        PropertyNameCaseInsensitive = false,
+        AllowDuplicateProperties = false,
+        TypeInfoResolver = new DefaultJsonTypeInfoResolver(),
+    };
+
+    public static void MapSettings<T>(this IEndpointRouteBuilder routes, ModuleSettings<T> settings)
+        where T : class, new()
+    {
+        var api = routes.GetOperatorApi().ProducesProblem(503);
+        var path = $"/{settings.Name}/settings";
+        api.MapGet(path, async (HttpRequest request) =>
+                Respond<T>(request, await SendAsync(request, HttpMethod.Get, settings.Name))
+            )
+            .WithSummary($"Read the settings of {settings.Name}")
+            .Produces<T>();
+        api.MapPatch(path, async (HttpRequest request) => Respond<T>(request, await ChangeAsync(request, settings)))
+            .Audit("settings.changed")
+            .Accepts<T>("application/json", "application/merge-patch+json")
+            .WithSummary($"Change settings of {settings.Name}; each field replaces its setting, and null resets it")
+            .WithMetadata(ApiParameter.IfMatch)
+            .Produces<T>()
+            .ProducesProblem(400);
+    }
+
+    private static async Task<Result<SiteRecord>> ChangeAsync<T>(HttpRequest request, ModuleSettings<T> settings)
+        where T : class, new()
+    {
+        var patch = await RequestBody.ReadJsonAsync<Dictionary<string, JsonElement>>(request);
+        if (!patch.Ok)
+            return patch.Problem;
+        if (EntityVersion.Parse(request.Headers.IfMatch) is not { } expected)
+            return new Problem("If-Match: send the ETag of the settings as it was, for example \"5\".");
+
+        while (true)
+        {
+            var current = await SendAsync(request, HttpMethod.Get, settings.Name);
+            if (!current.Ok)
+                return current;
+            if (expected != 0 && expected != GetVersion(current.Value))
+                return new Problem(
+                    "Somebody else has changed the settings. Read them again.",
+                    StatusCodes.Status412PreconditionFailed
+                );
+
+            var values = Apply<T>(current.Value, patch.Value);
+            if (!values.Ok)
+                return values.Problem;
+
+            var saved = await SendAsync(
+                request,
+                HttpMethod.Put,
+                $"{settings.Name}?version={current.Value.Version}",
+                values.Value
+            );
+            if (saved.Problem?.Status != StatusCodes.Status412PreconditionFailed)
+                return saved;
+        }
+    }
+
+    // It changes the JSON, so the settings of a newer release stay.
+    private static Result<JsonObject> Apply<T>(SiteRecord current, Dictionary<string, JsonElement> patch)
+    {
+        var known = Strict.GetTypeInfo(typeof(T)).Properties.ToDictionary(property => property.Name);
+        var values = current.Read<JsonObject>() ?? [];
+        foreach (var (name, value) in patch)
+        {
+            if (!known.TryGetValue(name, out var property))
+                return new Problem(
+                    $"{PlainText.Truncate(name, 40)}: there is no such setting. Use {string.Join(", ", known.Keys)}."
+                );
+
+            values.Remove(name);
+            if (value.ValueKind == JsonValueKind.Null)
+                continue;
+            try
+            {
+                values[name] = JsonSerializer.SerializeToNode(value.Deserialize(property.PropertyType, Strict), Strict);
+            }
+            catch (JsonException)
+            {
+                return new Problem($"{name}: the value cannot be read. /api/openapi.json shows its form.");
+            }
+        }
+
+        object settings = values.Deserialize<T>(JsonDefaults.Options)!;
+        var faults = new List<ValidationResult>();
+        return Validator.TryValidateObject(settings, new(settings), faults, validateAllProperties: true)
+            ? values
+            : new Problem(faults[0].ErrorMessage!);
+    }
+
+    // Version 1 is the state without a record, as for the site's settings.
+    private static int GetVersion(SiteRecord record) => record.Version + 1;
+
+    private static IResult Respond<T>(HttpRequest request, Result<SiteRecord> record)
+        where T : class, new()
+    {
+        if (!record.Ok)
+            return record.Problem.ToHttpResult();
+
+        request.HttpContext.Response.Headers.ETag = EntityVersion.ToTag(GetVersion(record.Value));
+        return TypedResults.Ok(record.Value.Read<T>() ?? new());
+    }
+
+    private static async Task<Result<SiteRecord>> SendAsync(
+        HttpRequest request,
+        HttpMethod method,
+        string target,
+        JsonObject? values = null
+    )
+    {
+        var client = request
+            .HttpContext.RequestServices.GetRequiredService<IHttpClientFactory>()
+            .CreateClient(nameof(ModuleSettingsApi));
+        using var message = new HttpRequestMessage(method, StorePath + target)
+        {
+            Content = values is null ? null : JsonContent.Create(values),
+        };
+        try
+        {
+            using var response = await client.SendAsync(message, request.HttpContext.RequestAborted);
+            if (response.StatusCode is HttpStatusCode.PreconditionFailed or HttpStatusCode.RequestEntityTooLarge)
+                return new Problem(
+                    (await response.Content.ReadFromJsonAsync<ProblemDetails>())!.Detail!,
+                    (int)response.StatusCode
+                );
+            return (await response.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<SiteRecord>())!;
+        }
+        catch (HttpRequestException)
+        {
+            return new Problem(
+                "The store of the settings is not responding. Repeat the request in a few seconds.",
+                StatusCodes.Status503ServiceUnavailable
+            );
+        }
+    }
+}
