@@ -15,6 +15,7 @@ using Broadsheet.Hosting;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
+using Broadsheet.Hosting.Outside;
 using Broadsheet.Site;
 using Broadsheet.Site.Sponsors;
 using MassTransit;
@@ -170,9 +171,21 @@ public static class GatewayService
                 client.Timeout = TimeSpan.FromSeconds(4);
             })
             .RemoveAllLoggers();
-        builder.AddWarning(CdnPurger.ServiceName, services => services.GetRequiredService<CdnPurger>().Warning);
+
         if (!string.IsNullOrEmpty(builder.Configuration["Cdn:PurgeAddress"]))
+        {
             builder.AddProcessReport(CdnPurger.ServiceName, _ => TimeSpan.Zero);
+            builder.AddOutsideService(
+                new(
+                    CdnPurger.ServiceName,
+                    services => services.GetRequiredService<CdnPurger>().Warning,
+                    "Check Cdn__PurgeAddress and its token. The gateways' logs have the CDN's response."
+                )
+                {
+                    IsProblemPublic = true,
+                }
+            );
+        }
         builder.Services.AddJob<CdnPurger>();
     }
 

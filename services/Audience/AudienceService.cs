@@ -10,6 +10,7 @@ using Broadsheet.Audience.Sendings;
 using Broadsheet.Clients;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Jobs;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Mail;
 using Broadsheet.Site.Newsletters;
@@ -58,6 +59,7 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
         AddJobs(builder.Services);
         AddMembers(builder.Services);
         AddPayments(builder);
+        builder.AddOutsideChecks();
     }
 
     public override void Use(IApplicationBuilder app) =>
@@ -130,6 +132,7 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
     {
         builder.AddValidatedOptions<StripeOptions>("Stripe");
         var services = builder.Services;
+        services.AddSingleton(new OutageCause(exception => exception is Stripe.StripeException));
         services.AddDocuments(Name, Donation.Schema);
         services.AddDocuments(Name, StripeHint.Schema);
         services.AddSingleton<StripeApi>().AddSingleton<Billing>().AddSingleton<ReaderEraser>();

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Broadsheet.Contracts;
 
 namespace Broadsheet.Tool.Diagnosis;
 
@@ -31,15 +32,22 @@ internal static class ProcessTroubleFinder
     {
         var status = facts.Status;
         IEnumerable<ServiceState?> states = [facts.Gateway, .. status?.Services ?? [], .. status?.Processes ?? []];
+        var outside = (status?.Processes ?? [])
+            .SelectMany(process => process.OutsideServices)
+            .ToLookup(one => one.Name);
         foreach (var state in states.OfType<ServiceState>())
-        foreach (var (cause, trouble) in ListSymptoms(state, status?.Version))
+        foreach (var (cause, trouble) in ListSymptoms(state, status?.Version, outside))
             // The process that answered as the site is also in the list under its own name.
             yield return (cause, state.Name == "all-in-one" ? facts.Gateway?.Name ?? state.Name : state.Name, trouble);
         if (status is { BusConnected: false, Processes: [] })
             yield return (Broker, "ingestion", CreateBrokerTrouble("ingestion"));
     }
 
-    private static IEnumerable<(string Cause, Trouble Trouble)> ListSymptoms(ServiceState state, string? siteVersion)
+    private static IEnumerable<(string Cause, Trouble Trouble)> ListSymptoms(
+        ServiceState state,
+        string? siteVersion,
+        ILookup<string, OutsideServiceStatus> outside
+    )
     {
         var name = state.Process is null ? state.Name : $"{state.Name} ({state.Process})";
         if (state.Status == "unreachable")
@@ -65,11 +73,16 @@ internal static class ProcessTroubleFinder
             if (part != "index" || !state.Warnings.ContainsKey("opensearch"))
                 yield return DescribeMissing(name, part, TroubleFinder.AsClause(reason));
         foreach (var (part, reason) in state.Warnings.Where(warning => warning.Key != Broker))
+        {
+            // The reports of processes have the details that a health endpoint keeps from the public.
+            var declared = outside[part].MaxBy(one => one.Problem is not null);
+            var problem = declared?.Problem ?? reason;
             // Processes that share a disk or a queue measure it at different times.
             yield return (
-                string.Concat(reason.Where(letter => !char.IsDigit(letter))),
-                new($"{TroubleFinder.TrimEnd(reason)} ({name}).", GetWarningRemedy(name, part))
+                string.Concat(problem.Where(letter => !char.IsDigit(letter))),
+                new($"{TroubleFinder.TrimEnd(problem)} ({name}).", declared?.Remedy ?? GetWarningRemedy(name, part))
             );
+        }
         if (Math.Abs(state.ClockDifference) is > TroubleFinder.MaxClockDifference and var seconds)
             yield return (
                 "clock",
@@ -118,13 +131,9 @@ internal static class ProcessTroubleFinder
         part switch
         {
             "disk" => "Make room or enlarge the disk. When it is full, the site accepts no articles.",
-            "cdn" => "Check Cdn__PurgeAddress and its token. The gateways' logs have the CDN's response.",
+
             "removals" => "Check that Storage and its bucket answer. Until then, the bucket may still have the files.",
             "queue" => $"Look at the log of {name}. If it has no errors, start another process of it.",
-            "opensearch" => "Check ConnectionStrings__OpenSearch, the nodes and their disks. "
-                + $"The log of {name} has the details. Pages are served meanwhile, and the index catches up.",
-            "media" => "Check ConnectionStrings__S3, the bucket and its server. "
-                + $"The log of {name} has the details. Afterwards, run broadsheet media move.",
             "ingestion shards" or "storage shards" or "rendering shards" =>
                 "Name the routers (mongos) in ConnectionStrings__MongoDB, with a user who may shard. "
                     + $"The log of {name} has MongoDB's answer. The site works meanwhile.",

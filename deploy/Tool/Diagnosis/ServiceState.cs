@@ -35,4 +35,7 @@ internal sealed record ServiceState
 
     /// <summary>The last run of each of its jobs.</summary>
     public IReadOnlyList<JobStatus> Jobs { get; init; } = [];
+
+    /// <summary>The outside services that it uses.</summary>
+    public IReadOnlyList<OutsideServiceStatus> OutsideServices { get; init; } = [];
 }

@@ -24,6 +24,15 @@ internal static class SplitSiteFinder
                         + $"and ingestion uses {status.Database}.",
                     "Give every service the same ConnectionStrings__MongoDB."
                 );
+        var mailers = status
+            .Processes.Where(process => process.Status != "silent" && process.Backends.ContainsKey("mail"))
+            .ToLookup(process => process.Backends["mail"] == "files", process => process.Name);
+        if (mailers.Count > 1)
+            yield return new(
+                $"The site is split: {mailers[true].First()} saves mail as files, which reaches nobody, "
+                    + $"and {mailers[false].First()} has a relay.",
+                "Give Newsroom and Audience the same ConnectionStrings__Smtp."
+            );
         foreach (var optional in OptionalService.All)
             if (
                 status.Processes.Any(process => process.Name == optional.Noun && process.Status != "silent")

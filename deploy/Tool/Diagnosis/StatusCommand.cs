@@ -76,6 +76,9 @@ internal static class StatusCommand
             $"{DescribeCount(status.Sources)}, {status.FailingSources.Count} failing, "
                 + $"{status.PausedSources.Count} paused after failures"
         );
+        var outside = status.Processes.SelectMany(process => process.OutsideServices);
+        foreach (var same in outside.GroupBy(service => service.Name, service => service.Problem))
+            yield return Format("outside", $"{same.Key}: {same.Max() ?? "no known problem"}");
         if (status.Backup is { } backup)
             yield return Format("backup", backup.Describe());
         yield return Format("version", status.Version);

@@ -411,3 +411,48 @@ tests:
     alert_rule_test:
       - alertname: CdnPurgeFailing
         eval_time: 6m
+  - name: "OutsideServiceFailing fires: one process has a wrong relay password and a wrong Stripe key"
+    interval: 1m
+    input_series:
+      - { series: 'broadsheet_outside_service_up{instance="a",name="mail-relay"}', values: '0x6' }
+      - { series: 'broadsheet_outside_service_up{instance="b",name="mail-relay"}', values: '1x6' }
+      - { series: 'broadsheet_outside_service_up{instance="a",name="stripe"}', values: '0x6' }
+    alert_rule_test:
+      - alertname: OutsideServiceFailing
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: { severity: ticket, name: mail-relay }
+            exp_annotations:
+              runbook: docs/runbooks/machines.md#outsideservicefailing
+              summary: 'The outside service mail-relay is failing: broadsheet doctor has the remedy'
+          - exp_labels: { severity: ticket, name: stripe }
+            exp_annotations:
+              runbook: docs/runbooks/machines.md#outsideservicefailing
+              summary: 'The outside service stripe is failing: broadsheet doctor has the remedy'
+  - name: "OutsideServiceFailing stays quiet: a short outage, and one with an alert of its own"
+    interval: 1m
+    input_series:
+      - { series: 'broadsheet_outside_service_up{instance="a",name="stripe"}', values: '1 1 1 0 0 0 0' }
+      - { series: 'broadsheet_outside_service_up{instance="a",name="cdn"}', values: '0x6' }
+    alert_rule_test:
+      - alertname: OutsideServiceFailing
+        eval_time: 6m
+  - name: "JobFailing fires: a job fails every minute"
+    interval: 1m
+    input_series:
+      - { series: 'broadsheet_job_failures{instance="a",job_name="digests"}', values: '0+1x21' }
+    alert_rule_test:
+      - alertname: JobFailing
+        eval_time: 21m
+        exp_alerts:
+          - exp_labels: { severity: ticket, job_name: digests }
+            exp_annotations:
+              runbook: docs/runbooks/machines.md#jobfailing
+              summary: 'The job digests keeps failing'
+  - name: "JobFailing stays quiet: the job recovers"
+    interval: 1m
+    input_series:
+      - { series: 'broadsheet_job_failures{instance="a",job_name="digests"}', values: '0+1x15 0x6' }
+    alert_rule_test:
+      - alertname: JobFailing
+        eval_time: 21m

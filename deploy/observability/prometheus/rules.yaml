@@ -215,6 +215,21 @@ groups:
         annotations:
           summary: "The CDN is not purged: it may serve outdated or killed pages"
           runbook: docs/runbooks/machines.md#cdnpurgefailing
+      - alert: OutsideServiceFailing
+        # The three above have alerts of their own.
+        expr: min by (name) (broadsheet_outside_service_up{name!~"cdn|media|opensearch"}) == 0
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "The outside service {{ $labels.name }} is failing: broadsheet doctor has the remedy"
+          runbook: docs/runbooks/machines.md#outsideservicefailing
+      - alert: JobFailing
+        expr: max by (job_name) (broadsheet_job_failures) >= 5
+        for: 15m
+        labels: { severity: ticket }
+        annotations:
+          summary: "The job {{ $labels.job_name }} keeps failing"
+          runbook: docs/runbooks/machines.md#jobfailing
       - alert: DiskNearlyFull
         expr: min by (instance, folder) (broadsheet_disk_free_bytes / broadsheet_disk_size_bytes) < 0.1
         for: 1m

@@ -74,5 +74,6 @@ internal sealed class ProcessRegistry(TimeProvider time)
         )
         {
             Jobs = state.Jobs ?? [],
+            OutsideServices = isSilent ? [] : state.OutsideServices ?? [],
         };
 }

@@ -47,7 +47,9 @@ internal sealed class MailPreviews(
         {
             Html = message.Value.Html,
         };
-        return await mailer.SendAsync(test, limit.Token) is { Outcome: not MailOutcome.Accepted } failed
+        return
+            await mailer.SendAsync(test, limit.Token)
+                is { Outcome: not (MailOutcome.Accepted or MailOutcome.Saved) } failed
             ? new Problem($"The relay has not confirmed the test: {failed.Reason}", StatusCodes.Status409Conflict)
             : message;
     }

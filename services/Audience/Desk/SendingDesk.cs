@@ -15,6 +15,7 @@ internal sealed class SendingDesk(
     DocumentCollection<Sending> sendings,
     DocumentCollection<Recipient> recipients,
     SendingStore store,
+    MailChannel channel,
     Dispatcher<MailChannel> mail,
     Dispatcher<PushChannel> push,
     IOptions<SiteOptions> site,
@@ -46,6 +47,10 @@ internal sealed class SendingDesk(
         }.Activate(order.Due > time.Now() ? order.Due.Value.ToUniversalTime() : time.Now());
         if (order.Embargo?.ToUniversalTime() is { } embargo && embargo > sending.Due)
             sending = sending with { Due = embargo, Moved = embargo };
+        var earlier = await store.FindAsync(sending.Id, default);
+        if (earlier is not null && HasSavedMail(earlier))
+            return await SendSavedAsync(earlier, sending.Due);
+
         Sending? ordered = null;
         await sendings.UpsertAsync(sending.Id, known => (ordered = Renew(known, sending)) ?? known, default);
         mail.Wake();
@@ -92,6 +97,8 @@ internal sealed class SendingDesk(
     {
         if (await store.FindAsync(id, default) is not { } sending)
             return new Problem("There is no such sending.", StatusCodes.Status404NotFound);
+        if (action == SendingAction.SendSaved && HasSavedMail(sending))
+            return await SendSavedAsync(sending, time.Now());
         if (action == SendingAction.RepeatUnknown && Apply(sending, action) is not null)
             await RequeueUnknownAsync(id);
         Sending? changed = null;
@@ -110,6 +117,29 @@ internal sealed class SendingDesk(
             { State: SendingState.Cancelled, Counts: null } => known.Activate(order.Due),
             _ => null,
         };
+
+    private static bool HasSavedMail(Sending sending) =>
+        sending is { State: SendingState.Done, IsPurged: false, Counts.Saved: > 0 };
+
+    // The sending goes through the readers again, and skips those who still have a record.
+    private async Task<Result<SendingReport>> SendSavedAsync(Sending sending, DateTimeOffset due)
+    {
+        if (channel.IsSaving)
+            return new Problem(
+                "This mail was saved as files already. To send it, give Audience a relay with ConnectionStrings__Smtp.",
+                StatusCodes.Status409Conflict
+            );
+
+        await recipients.RemoveAsync(Recipient.SelectSaved(sending.Id), default);
+        var stored = await sendings.ChangeAsync(
+            sending.Id,
+            known =>
+                HasSavedMail(known) ? known.Activate(due) with { Due = due, Cursor = "", IsListed = false } : known,
+            default
+        );
+        mail.Wake();
+        return await store.ReportAsync(stored!, default);
+    }
 
     private void Wake()
     {

@@ -1,5 +1,7 @@
+using System.Net;
 using Broadsheet.Audience.Readers;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Outside;
 using Broadsheet.Site;
 using Broadsheet.Site.Members;
 using Microsoft.Extensions.Options;
@@ -13,7 +15,8 @@ internal sealed partial class StripeApi(
     IOptions<StripeOptions> options,
     IOptions<SiteOptions> site,
     TimeProvider time,
-    ILogger<StripeApi> logger
+    ILogger<StripeApi> logger,
+    [FromKeyedServices(OutsideChecks.Stripe)] OutsideMonitor? monitor = null
 ) : IDisposable
 {
     private const int PageSize = 100;
@@ -53,18 +56,20 @@ internal sealed partial class StripeApi(
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, stopping);
         try
         {
-            return await work(limit.Token);
+            var result = await work(limit.Token);
+            if (result.Ok)
+                monitor?.ReportSuccess();
+            return result;
         }
         catch (Exception exception)
             when (exception is StripeException or HttpRequestException or OperationCanceledException
                 && !stopping.IsCancellationRequested
             )
         {
-            // Stripe's own message may quote an address.
             var error = (exception as StripeException)?.StripeError;
-            var reason = exception is StripeException failure
-                ? $"{(int)failure.HttpStatusCode} {error?.Code ?? error?.Type} {error?.Param}".Trim()
-                : "no response";
+            var reason = Describe(exception);
+            if (FindFault(exception) is { } fault)
+                monitor?.ReportFailure(fault);
             Log.Failed(logger, reason);
             return new Problem(
                 $"A request to Stripe failed ({reason}). Try again, or look at the logs in Stripe's dashboard.",
@@ -72,6 +77,21 @@ internal sealed partial class StripeApi(
                     ? StatusCodes.Status400BadRequest
                     : StatusCodes.Status502BadGateway
             );
+        }
+    }
+
+    /// <summary>Reads one subscription. Returns the problem, or null.</summary>
+    public async Task<string?> ProbeAsync(CancellationToken stopping)
+    {
+        try
+        {
+            await V1.Subscriptions.ListAsync(new() { Limit = 1 }, cancellationToken: stopping);
+            return null;
+        }
+        catch (Exception exception)
+            when (exception is StripeException or HttpRequestException or OperationCanceledException)
+        {
+            return FindFault(exception);
         }
     }
 
@@ -204,6 +224,21 @@ internal sealed partial class StripeApi(
             .OfType<Donation>();
 
     public void Dispose() => http.Dispose();
+
+    // Stripe's own message may quote an address, or a part of the key.
+    private static string Describe(Exception exception) =>
+        exception is StripeException { StripeError: var error } failure
+            ? $"{(int)failure.HttpStatusCode} {error?.Code ?? error?.Type} {error?.Param}".Trim()
+            : "no response";
+
+    // Null if Stripe objects only to this one request.
+    private static string? FindFault(Exception exception) =>
+        (int?)(exception as StripeException)?.HttpStatusCode switch
+        {
+            401 or 403 => $"Stripe rejects the API key ({Describe(exception)}).",
+            400 or 402 or 409 => null,
+            _ => $"Requests to Stripe fail ({Describe(exception)}).",
+        };
 
     private static async Task<T?> OrNullAsync<T>(Task<T> request)
         where T : class

@@ -9,12 +9,16 @@ namespace Broadsheet.Audience.Payments;
 /// <param name="Due">Time of the next attempt.</param>
 internal sealed record StripeHint(string Id, string Nonce, DateTimeOffset Due) : ExtensibleRecord, IDocument
 {
+    public static readonly DocumentField<StripeHint, bool> ByHasFailed = new(hint => hint.HasFailed);
     public static readonly DocumentField<StripeHint, DateTimeOffset> ByDue = new(hint => hint.Due);
     public static readonly DocumentField<StripeHint, string> ByNonce = new(hint => hint.Nonce);
 
-    public static readonly DocumentSchema<StripeHint> Schema = new("hints", [ByDue])
+    public static readonly DocumentSchema<StripeHint> Schema = new("hints", [ByDue], [ByHasFailed])
     {
         Holds = HeldData.None,
         IsBackedUp = false,
     };
+
+    /// <summary>Whether an attempt has failed.</summary>
+    public bool HasFailed { get; init; }
 }

@@ -51,7 +51,11 @@ internal sealed class StripeSync(
             if (await FetchAsync(hint.Id, stopping) is { } problem)
             {
                 // It goes to the end of the queue, so that it holds up no other.
-                await hints.ChangeAsync(hint.Id, known => known with { Due = time.Now() + RetryPause }, stopping);
+                await hints.ChangeAsync(
+                    hint.Id,
+                    known => known with { Due = time.Now() + RetryPause, HasFailed = true },
+                    stopping
+                );
                 throw new HttpRequestException(problem.Detail);
             }
             await hints.RemoveAsync(

@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Broadsheet.Audience.Members;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Outside;
 using Broadsheet.Web;
 using Microsoft.Extensions.Options;
 using Stripe;
@@ -16,7 +17,8 @@ internal sealed class StripeWebhook(
     StripeApi stripe,
     StripeSync sync,
     IOptions<StripeOptions> options,
-    TimeProvider time
+    TimeProvider time,
+    [FromKeyedServices(OutsideChecks.StripeEvents)] OutsideMonitor? monitor = null
 )
 {
     private const int MaxBytes = 1_000_000;
@@ -30,11 +32,19 @@ internal sealed class StripeWebhook(
         if (!body.Ok)
             return Results.Problem(body.Problem.Detail, statusCode: body.Problem.Status);
         var json = Encoding.UTF8.GetString(body.Value);
-        if (!IsSigned(json, request.Headers["Stripe-Signature"].ToString()))
+        var signature = request.Headers["Stripe-Signature"].ToString();
+        if (!IsSigned(json, signature))
+        {
+            // Crawlers send no signature at all.
+            if (signature.Length > 0)
+                monitor?.ReportFailure("The last event for /_account/stripe had a wrong or old signature.");
             return Results.Problem(
                 "The signature is wrong or old. Check Stripe__WebhookSecret and the server's clock.",
                 statusCode: 400
             );
+        }
+
+        monitor?.ReportSuccess();
         if (ReadIds(json) is not { } ids)
             return Results.Problem("Send snapshot events, which have data.object.", statusCode: 400);
         foreach (var id in ids.OfType<string>().Where(id => StripeIds.IsCustomer(id) || StripeIds.IsPayment(id)))

@@ -143,7 +143,8 @@ internal sealed partial class Dispatcher<TChannel>(
             var letter = source.ToLetters([articleId]);
             reached.UnionWith(
                 rows.Where(row =>
-                        Recipient.Reached.Contains(row.State) && row.Stories.Contains(letter, StringComparison.Ordinal)
+                        (Recipient.Reached.Contains(row.State) || (channel.IsSaving && row.IsSaved == true))
+                        && row.Stories.Contains(letter, StringComparison.Ordinal)
                     )
                     .Select(row => row.GetReaderId())
             );

@@ -5,6 +5,9 @@ internal interface IChannel
 {
     bool IsPush { get; }
 
+    /// <summary>Whether messages are written to files instead of being sent.</summary>
+    bool IsSaving => false;
+
     /// <summary>The number of messages that are on their way at once.</summary>
     int Concurrency { get; }
 

@@ -37,6 +37,8 @@ internal sealed class MailChannel(
 
     public bool IsPush => false;
 
+    public bool IsSaving => mailer.Relay is null;
+
     public int Concurrency => options.Value.Connections;
 
     // Random, so that no article can have it in its text.

@@ -15,6 +15,7 @@ internal sealed record Recipient(string Id, string SendingId, RecipientState Sta
     : ExtensibleRecord,
         IDocument
 {
+    public static readonly DocumentField<Recipient, bool?> ByIsSaved = new(recipient => recipient.IsSaved);
     public static readonly DocumentField<Recipient, string> BySendingId = new(recipient => recipient.SendingId);
     public static readonly DocumentField<Recipient, RecipientState> ByState = new(recipient => recipient.State);
     public static readonly DocumentField<Recipient, string> ByStories = new(recipient => recipient.Stories);
@@ -47,6 +48,15 @@ internal sealed record Recipient(string Id, string SendingId, RecipientState Sta
     /// <summary>Time at which the relay last rejected it.</summary>
     public DateTimeOffset? Rejected { get; init; }
 
+    /// <summary>
+    /// True if it was only written to a file. Its state is then <see cref="RecipientState.Refused"/>, because release
+    /// 0.4 could not read a further one.
+    /// </summary>
+    public bool? IsSaved { get; init; }
+
+    public static DocumentQuery<Recipient> SelectSaved(string sendingId) =>
+        Select(sendingId, RecipientState.Refused, ByIsSaved.Is(true));
+
     public static string CreateId(string sendingId, string readerId) => $"{sendingId}.{readerId}";
 
     public static DocumentQuery<Recipient> Select(string sendingId, params DocumentCondition<Recipient>[] conditions) =>
@@ -65,6 +75,7 @@ internal sealed record Recipient(string Id, string SendingId, RecipientState Sta
         outcome switch
         {
             MailOutcome.Accepted => this with { State = RecipientState.Accepted, Time = now },
+            MailOutcome.Saved => this with { State = RecipientState.Refused, Time = now, IsSaved = true },
             MailOutcome.Unknown => this with { State = RecipientState.Unknown, Time = now },
             MailOutcome.Unreachable => this with { State = RecipientState.Waiting, Time = now },
             MailOutcome.Rejected => this with { State = RecipientState.Waiting, Time = now, Rejected = now },

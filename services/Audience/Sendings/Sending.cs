@@ -8,6 +8,7 @@ namespace Broadsheet.Audience.Sendings;
 /// <summary>One message to many readers. Its id follows from what it sends, so nothing is ordered twice.</summary>
 internal sealed record Sending : ExtensibleRecord, IDocument
 {
+    public static readonly DocumentField<Sending, SendingObstacle?> ByObstacle = new(sending => sending.Obstacle);
     public static readonly DocumentField<Sending, DateTimeOffset> ByDue = new(sending => sending.Due);
     public static readonly DocumentField<Sending, bool> ByIsBegun = new(sending => sending.IsBegun);
     public static readonly DocumentField<Sending, bool> ByIsPurged = new(sending => sending.IsPurged);

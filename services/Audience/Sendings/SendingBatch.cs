@@ -139,7 +139,7 @@ internal sealed class SendingBatch(
     private void Judge(MailResult result)
     {
         var isFailure = result.Outcome is MailOutcome.Deferred or MailOutcome.Unknown or MailOutcome.Refused;
-        HasProgress |= result.Outcome == MailOutcome.Accepted;
+        HasProgress |= result.Outcome is MailOutcome.Accepted or MailOutcome.Saved;
         if (result.Outcome == MailOutcome.Accepted)
             Interlocked.Exchange(ref failuresInRow, 0);
         if (result.Outcome == MailOutcome.Rejected)

@@ -81,12 +81,16 @@ internal sealed class SendingStore(
             RecipientState.Claimed,
             isFinished ? [] : [Recipient.ByTime.LessThan(time.Now() - ClaimLifetime)]
         );
+        var saved = await recipients.CountAsync(Recipient.SelectSaved(id), cancellation);
         return new(
             await CountInAsync(RecipientState.Accepted),
             await CountInAsync(RecipientState.Waiting),
-            await CountInAsync(RecipientState.Refused),
+            await CountInAsync(RecipientState.Refused) - saved,
             await CountInAsync(RecipientState.Unknown) + await recipients.CountAsync(abandoned, cancellation)
-        );
+        )
+        {
+            Saved = saved,
+        };
 
         Task<long> CountInAsync(RecipientState state) =>
             recipients.CountAsync(Recipient.Select(id, state), cancellation);

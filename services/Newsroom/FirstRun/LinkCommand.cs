@@ -3,6 +3,7 @@ using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.People;
 using Broadsheet.Newsroom.People.Management;
 using Broadsheet.Site;
+using Broadsheet.Stores;
 
 namespace Broadsheet.Newsroom.FirstRun;
 
@@ -40,6 +41,10 @@ internal static class LinkCommand
                 return await FailAsync(link.Problem.Detail);
             Console.WriteLine(link.Value.Url);
             return 0;
+        }
+        catch (Exception exception) when (StoreRegistration.DescribeRejection(exception) is { } rejection)
+        {
+            return await FailAsync(rejection);
         }
         catch (Exception exception) when (exception is StartException or TimeoutException or IOException)
         {

@@ -62,7 +62,7 @@ internal sealed class SendingForms(
                 Chosen = typed?.GetText("newsletter") ?? context.Request.Query["newsletter"].ToString(),
                 Time = typed?.GetText("time"),
                 Error = problem?.Detail,
-                Done = typed is not null && problem is null ? "tested" : null,
+                Done = typed is not null && problem is null ? await DescribeTestAsync() : null,
             },
             problem?.Status ?? StatusCodes.Status200OK
         );
@@ -136,4 +136,7 @@ internal sealed class SendingForms(
         state != ArticleStates.Published ? "withdrawn"
         : article.Notes.MaxBy(note => note.Time) is { } latest ? $"{latest.Kind} {latest.Text}"
         : null;
+
+    private async Task<string> DescribeTestAsync() =>
+        (await audience.ReadOverviewAsync(hasCharts: false)).Value?.HasRelay == false ? "testSaved" : "tested";
 }

@@ -14,10 +14,19 @@ internal static class SiteHealth
     /// <summary>One verdict for each part of the system.</summary>
     public static IEnumerable<Check> Judge(SiteStatus site, UiText text)
     {
+        var outside = site
+            .Processes.SelectMany(process => process.OutsideServices)
+            .Where(one => one.Problem is not null)
+            .DistinctBy(one => one.Name)
+            .ToList();
         var troubled = site
             .Services.Select(service => (service.Name, service.Status, service.Missing, service.Warnings))
             .Concat(site.Processes.Select(process => (process.Name, process.Status, process.Missing, process.Warnings)))
             .Where(part => part.Status != "healthy" || part.Warnings.Count > 0)
+            // Outside services have a line of their own.
+            .Where(part =>
+                part.Status != "degraded" || part.Warnings.Keys.Except(outside.Select(one => one.Name)).Any()
+            )
             .Select(part =>
                 string.Join(
                     " ",
@@ -27,6 +36,13 @@ internal static class SiteHealth
             .Distinct()
             .ToList();
         yield return new("overview.services", null, troubled is [] ? "good" : "bad", troubled);
+        if (outside is not [])
+            yield return new(
+                "overview.outside",
+                null,
+                "bad",
+                [.. outside.Select(one => $"{one.Problem} {one.Remedy}")]
+            );
         yield return JudgeDelivery(site, text);
         List<string> failing = [.. site.FailingSources, .. site.PausedSources];
         yield return new(

@@ -32,6 +32,9 @@ public sealed record ProcessStateReported
     /// <summary>The last run of each of its jobs; null from earlier releases.</summary>
     public IReadOnlyList<JobStatus>? Jobs { get; init; }
 
+    /// <summary>The outside services that it uses; null from earlier releases.</summary>
+    public IReadOnlyList<OutsideServiceStatus>? OutsideServices { get; init; }
+
     /// <summary>Whether this is the last report, because the process stops.</summary>
     public bool IsStopping { get; init; }
 }

@@ -26,4 +26,7 @@ public sealed record ProcessStatus(
 {
     /// <summary>The last run of each of its jobs.</summary>
     public IReadOnlyList<JobStatus> Jobs { get; init; } = [];
+
+    /// <summary>The outside services that it uses.</summary>
+    public IReadOnlyList<OutsideServiceStatus> OutsideServices { get; init; } = [];
 }

@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
+using Broadsheet.Hosting.Outside;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Broadsheet.Hosting;
@@ -30,6 +31,10 @@ public sealed class ProcessStateReader(string program, IServiceProvider services
             Warnings = warnings,
             Rebuilds = ListRebuilds(),
             Jobs = services.GetRequiredService<JobRunner>().ListStatuses(),
+            OutsideServices =
+            [
+                .. services.GetServices<OutsideService>().Select(outside => outside.ReadStatus(services)),
+            ],
             Backends = backends.Count > 0 ? backends : null,
         };
     }

@@ -27,14 +27,30 @@ public sealed class MailConnection : IAsyncDisposable
         using var message = mailer.Compose(mail);
         if (message is null)
             return new(MailOutcome.BadAddress, "This is no e-mail address.");
+        var result = await AttemptAsync(async () =>
+        {
+            if (relay is not null)
+                return await TransferAsync(message, relay, cancellation);
+            await folder.WriteAsync(message);
+            return new(MailOutcome.Saved);
+        });
+        mailer.Report(result);
+        return result;
+    }
+
+    internal Task<MailResult> ProbeAsync(CancellationToken cancellation) =>
+        AttemptAsync(async () =>
+        {
+            client = await ConnectAsync(relay!, cancellation);
+            return new(MailOutcome.Accepted);
+        });
+
+    private async Task<MailResult> AttemptAsync(Func<Task<MailResult>> attempt)
+    {
         client?.IsTransferring = false;
         try
         {
-            if (relay is null)
-                await folder.WriteAsync(message);
-            else
-                return await TransferAsync(message, relay, cancellation);
-            return new(MailOutcome.Accepted);
+            return await attempt();
         }
         catch (SmtpCommandException reply)
         {

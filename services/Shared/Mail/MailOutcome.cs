@@ -3,7 +3,7 @@ namespace Broadsheet.Mail;
 /// <summary>The fate of one attempt to send a message.</summary>
 public enum MailOutcome
 {
-    /// <summary>The relay has taken the message, or it was written to a file.</summary>
+    /// <summary>The relay has taken the message.</summary>
     Accepted,
 
     /// <summary>The address does not exist.</summary>
@@ -25,4 +25,7 @@ public enum MailOutcome
     /// The connection broke while the message was on its way. Another attempt might deliver it twice.
     /// </summary>
     Unknown,
+
+    /// <summary>The site has no relay, so the message was written to a file and reaches nobody.</summary>
+    Saved,
 }

@@ -1,5 +1,7 @@
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Outside;
 using Broadsheet.Hosting.People;
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -8,6 +10,9 @@ namespace Broadsheet.Mail;
 /// <summary>Registers the <see cref="Mailer"/>. Modules of one process may each ask for it.</summary>
 public static class MailRegistration
 {
+    /// <summary>The name of the relay as an outside service.</summary>
+    public const string RelayName = "mail-relay";
+
     public static void AddMail(this IHostApplicationBuilder builder)
     {
         if (!builder.Properties.TryAdd(typeof(MailRegistration), true))
@@ -16,6 +21,18 @@ public static class MailRegistration
         builder.Services.AddSingleton<MailFolder>().AddSingleton<Mailer>();
         // A wrong relay or key ends the start, not the first sending.
         builder.AddStartCheck(services => services.GetRequiredService<Mailer>());
+        builder.Services.AddSingleton(services => new Backend(
+            "mail",
+            services.GetRequiredService<Mailer>().Relay ?? "files"
+        ));
+        if (!string.IsNullOrWhiteSpace(builder.Configuration.GetConnectionString("Smtp")))
+            builder.AddOutsideService(
+                RelayName,
+                "Check the host, user name and password in ConnectionStrings__Smtp, and the account at the provider. "
+                    + "Until then, no sign-in code or newsletter leaves.",
+                TimeSpan.FromMinutes(5),
+                (services, stopping) => services.GetRequiredService<Mailer>().ProbeAsync(stopping)
+            );
     }
 
     /// <summary>Lets exports and erasures reach the mail that a site without a relay has saved.</summary>

@@ -1,6 +1,8 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Outside;
 using Broadsheet.Site;
 using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using MimeKit;
 using MimeKit.Utils;
@@ -13,7 +15,8 @@ public sealed class Mailer(
     IOptions<MailOptions> options,
     IOptions<SiteOptions> site,
     MailFolder folder,
-    TimeProvider time
+    TimeProvider time,
+    [FromKeyedServices(MailRegistration.RelayName)] OutsideMonitor? monitor = null
 )
 {
     private readonly SmtpRelay? relay = SmtpRelay.Parse(configuration.GetConnectionString("Smtp"));
@@ -41,6 +44,21 @@ public sealed class Mailer(
     {
         await using var connection = CreateConnection();
         return await connection.SendAsync(mail, cancellation);
+    }
+
+    /// <summary>Connects and signs in to the relay. Returns the problem, or null.</summary>
+    internal async Task<string?> ProbeAsync(CancellationToken cancellation)
+    {
+        await using var connection = CreateConnection();
+        return DescribeFault(await connection.ProbeAsync(cancellation));
+    }
+
+    internal void Report(MailResult result)
+    {
+        if (result.Outcome == MailOutcome.Accepted)
+            monitor?.ReportSuccess();
+        else if (DescribeFault(result) is { } problem)
+            monitor?.ReportFailure(problem);
     }
 
     /// <summary>The signed message; null if its recipient is no address.</summary>
@@ -73,6 +91,15 @@ public sealed class Mailer(
         Dkim?.Sign(message, domain);
         return message;
     }
+
+    // The other outcomes are about one message or one recipient.
+    private string? DescribeFault(MailResult result) =>
+        result.Outcome switch
+        {
+            MailOutcome.Rejected => $"The mail relay {Relay} rejects this site ({result.Reason}).",
+            MailOutcome.Unreachable => $"The mail relay {Relay} takes no mail ({result.Reason}).",
+            _ => null,
+        };
 
     private static string ToAscii(Uri url) =>
         new UriBuilder(url) { Host = url.IdnHost }

@@ -41,6 +41,10 @@ public static class StoreRegistration
         }
     }
 
+    /// <summary>The sentence for a command whose password the database has rejected; null for other failures.</summary>
+    public static string? DescribeRejection(Exception exception) =>
+        StoreFailure.FromException(exception) == StoreFailure.Refused ? StoreFailure.Refused.Detail : null;
+
     /// <summary>Names the collections of a service that <see cref="DatabaseOptions.Shard"/> shards.</summary>
     public static void AddSharding(this IHostApplicationBuilder builder, string service, params string[] collections)
     {

@@ -1,6 +1,7 @@
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
+using Broadsheet.Hosting.Outside;
 using Broadsheet.S3;
 using Broadsheet.Site;
 using Broadsheet.Storage.Articles;
@@ -46,7 +47,17 @@ internal static class MediaRegistration
             (monitor, stopping) => monitor.CheckAsync(stopping)
         );
         services.AddSingleton<IExceptionHandler>(provider => provider.GetRequiredService<MediaStoreMonitor>());
-        builder.AddWarning("media", provider => provider.GetRequiredService<MediaStoreMonitor>().Problem);
+        builder.AddOutsideService(
+            new(
+                "media",
+                provider => provider.GetRequiredService<MediaStoreMonitor>().Problem,
+                "Check ConnectionStrings__S3, the bucket and its server. The log of storage has the details. "
+                    + "Afterwards, run broadsheet media move."
+            )
+            {
+                IsProblemPublic = true,
+            }
+        );
         var localName = builder.Configuration.GetMongoConnection() is null ? "files" : "GridFS";
         services.AddSingleton(new Backend("media", settings?.Location ?? localName));
 

@@ -101,7 +101,7 @@ internal sealed partial class StaffMailJob(
                 new DocumentQuery<StaffMail>(StaffMail.ById.Is(mail.Id), StaffMail.ByClaim.Is(mail.Claim)),
                 default
             );
-        if (result is null or { Outcome: MailOutcome.Accepted })
+        if (result is null or { Outcome: MailOutcome.Accepted or MailOutcome.Saved })
             return;
         await failures.SetAsync(new(now, mail.Kind, result, IsFinal: !isRetried), default);
         if (!isRetried)

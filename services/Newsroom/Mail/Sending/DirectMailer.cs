@@ -21,7 +21,7 @@ internal sealed class DirectMailer(Mailer mailer, StaffMailComposer composer, Ti
         var result = await mailer.SendAsync(mail, limit.Token);
         var status = result.Outcome switch
         {
-            MailOutcome.Accepted when mailer.Relay is null => MailAttemptStatus.Saved,
+            MailOutcome.Saved => MailAttemptStatus.Saved,
             MailOutcome.Accepted => MailAttemptStatus.Sent,
             MailOutcome.Unknown => MailAttemptStatus.Unknown,
             _ => MailAttemptStatus.Failed,

@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Messaging;
+using Broadsheet.Hosting.Outside;
 using Broadsheet.Search.Indexing;
 using MassTransit;
 
@@ -35,7 +36,17 @@ internal static class OpenSearchRegistration
         builder.AddStartCheck(services => services.GetRequiredService<OpenSearchClient>());
         builder.AddExportSync<OpenSearchExportSync, ArticlePublished>("index");
         // Only a warning: another process would fare no better, and an all-in-one site still serves its pages.
-        builder.AddWarning("opensearch", services => services.GetRequiredService<OpenSearchExportSync>().Warning);
+        builder.AddOutsideService(
+            new(
+                "opensearch",
+                services => services.GetRequiredService<OpenSearchExportSync>().Warning,
+                "Check ConnectionStrings__OpenSearch, the nodes and their disks. The log of search has the details. "
+                    + "Pages are served meanwhile, and the index catches up."
+            )
+            {
+                IsProblemPublic = true,
+            }
+        );
     }
 
     /// <summary>Adds the consumers. All processes share the queues of articles and posts.</summary>

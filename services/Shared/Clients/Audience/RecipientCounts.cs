@@ -7,4 +7,8 @@ namespace Broadsheet.Clients.Audience;
 /// <param name="Waiting">They will be tried again.</param>
 /// <param name="Refused">They will never arrive.</param>
 /// <param name="Unknown">A connection or a process broke off while they were on their way.</param>
-public sealed record RecipientCounts(long Accepted, long Waiting, long Refused, long Unknown) : ExtensibleRecord;
+public sealed record RecipientCounts(long Accepted, long Waiting, long Refused, long Unknown) : ExtensibleRecord
+{
+    /// <summary>They were only written to files, because Audience had no relay.</summary>
+    public long Saved { get; init; }
+}

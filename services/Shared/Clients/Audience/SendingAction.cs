@@ -9,4 +9,7 @@ public enum SendingAction
 
     /// <summary>Sends the messages whose outcome is unknown again. Some readers may then get two.</summary>
     RepeatUnknown,
+
+    /// <summary>Sends the mails that were only saved, now that there is a relay.</summary>
+    SendSaved,
 }

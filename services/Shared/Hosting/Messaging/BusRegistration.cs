@@ -1,7 +1,9 @@
+using System.Diagnostics;
 using System.Text.Json;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Metrics;
 using MassTransit;
+using MassTransit.Logging;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
@@ -126,7 +128,15 @@ public static class BusRegistration
     /// dying connection may never end.
     /// </summary>
     public static Task PublishCancellableAsync<T>(this IPublishEndpoint bus, T message, CancellationToken cancellation)
-        where T : class => bus.Publish(message, cancellation).WaitAsync(cancellation);
+        where T : class
+    {
+        if (Activity.Current is not { Recorded: false, Id: { } trace } || !Telemetry.Source.HasListeners())
+            return bus.Publish(message, cancellation).WaitAsync(cancellation);
+
+        // MassTransit passes on only a trace that is sampled, so each consumer would begin one of its own.
+        return bus.Publish(message, context => context.Headers.Set(DiagnosticHeaders.ActivityId, trace), cancellation)
+            .WaitAsync(cancellation);
+    }
 
     // The name of a consumer may contain the prefix too, as record-process-state does.
     internal static bool BelongsToOneProcess(string queue) =>

@@ -66,6 +66,10 @@ public static class SiteMetrics
     public static Gauge<long> JobFailures { get; } =
         Meter.CreateGauge<long>("broadsheet.job.failures", "{run}", "Runs of a job that have failed in a row.");
 
+    /// <summary>1 unless an outside service is known to fail, by its name.</summary>
+    public static Gauge<long> OutsideServiceUp { get; } =
+        Meter.CreateGauge<long>("broadsheet.outside_service.up", null, "1 while an outside service works.");
+
     /// <summary>
     /// Age of the oldest article in the states <c>waiting</c> and <c>unannounced</c>; 0 if there is none.
     /// </summary>

@@ -1,0 +1,62 @@
+using Broadsheet.Audience.Payments;
+using Broadsheet.Audience.Sendings;
+using Broadsheet.Clients.Audience;
+using Broadsheet.Hosting.Outside;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Audience;
+
+/// <summary>Declares how Audience tells that Stripe works, and that the relay takes its sendings.</summary>
+internal static class OutsideChecks
+{
+    public const string Stripe = "stripe";
+    public const string StripeEvents = "stripe-events";
+
+    private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
+
+    public static void AddOutsideChecks(this WebApplicationBuilder builder)
+    {
+        if (!string.IsNullOrWhiteSpace(builder.Configuration.GetConnectionString("Smtp")))
+            builder.AddOutsideService(
+                "mail-sendings",
+                "See the relay's response at /newsroom/newsletters, remove its cause, and resume or cancel there.",
+                Minute,
+                FindStuckSendingsAsync
+            );
+        if (string.IsNullOrEmpty(builder.Configuration["Stripe:SecretKey"]))
+            return;
+
+        // Stripe allows an account few reads a month beside those that its payments earn.
+        builder.AddOutsideService(
+            Stripe,
+            "Check Stripe__SecretKey and its permissions, and the logs in Stripe's dashboard. "
+                + "Until then, nobody can pay or cancel.",
+            TimeSpan.FromHours(1),
+            (services, stopping) => services.GetRequiredService<StripeApi>().ProbeAsync(stopping)
+        );
+        builder.AddOutsideService(
+            StripeEvents,
+            "Check Stripe__WebhookSecret, the server's clock, and the webhook's deliveries in Stripe's dashboard. "
+                + "Until then, payments and cancellations count late.",
+            Minute,
+            FindUnreadEventsAsync
+        );
+    }
+
+    private static async Task<string?> FindStuckSendingsAsync(IServiceProvider services, CancellationToken stopping)
+    {
+        var stuck = new DocumentQuery<Sending>(
+            Sending.ByState.In([SendingState.Active, SendingState.Paused]),
+            Sending.ByObstacle.In([SendingObstacle.RelayDown, SendingObstacle.RelayRejects, SendingObstacle.Overdue])
+        );
+        var count = await services.GetRequiredService<DocumentCollection<Sending>>().CountAsync(stuck, stopping);
+        return count == 0 ? null : $"Newsletter sendings that are stuck: {count}.";
+    }
+
+    private static async Task<string?> FindUnreadEventsAsync(IServiceProvider services, CancellationToken stopping)
+    {
+        var failed = new DocumentQuery<StripeHint>(StripeHint.ByHasFailed.Is(true));
+        var count = await services.GetRequiredService<DocumentCollection<StripeHint>>().CountAsync(failed, stopping);
+        return count == 0 ? null : $"Customers and payments whose changes cannot be read from Stripe: {count}.";
+    }
+}
