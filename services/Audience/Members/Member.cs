@@ -15,8 +15,12 @@ internal sealed record Member : ExtensibleRecord, IDocument
     public static readonly DocumentField<Member, string?> ByCustomerId = new(member => member.CustomerId);
     public static readonly DocumentField<Member, DateTimeOffset?> ByGiftsExpire = new(member => member.GiftsExpire);
 
-    public static readonly DocumentSchema<Member> Schema = new("members", [ByCustomerId], [ByGiftsExpire], [ByReaderId])
+    public static readonly DocumentSchema<Member> Schema = new("members", [ByCustomerId], [ByGiftsExpire])
     {
+        AddedIndexes =
+        [
+            [ByReaderId],
+        ],
         Holds = HeldData.Person,
         People =
         [

@@ -13,8 +13,12 @@ internal sealed record StripeHint(string Id, string Nonce, DateTimeOffset Due) :
     public static readonly DocumentField<StripeHint, DateTimeOffset> ByDue = new(hint => hint.Due);
     public static readonly DocumentField<StripeHint, string> ByNonce = new(hint => hint.Nonce);
 
-    public static readonly DocumentSchema<StripeHint> Schema = new("hints", [ByDue], [ByHasFailed])
+    public static readonly DocumentSchema<StripeHint> Schema = new("hints", [ByDue])
     {
+        AddedIndexes =
+        [
+            [ByHasFailed],
+        ],
         Holds = HeldData.None,
         IsBackedUp = false,
     };

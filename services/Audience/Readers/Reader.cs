@@ -25,13 +25,12 @@ internal sealed record Reader : ExtensibleRecord, IDocument
         reader.MemberId is null ? null : reader.Email
     );
 
-    public static readonly DocumentSchema<Reader> Schema = new(
-        "readers",
-        [ByToken],
-        [ByJoined, Reader.ById],
-        [ByMemberId]
-    )
+    public static readonly DocumentSchema<Reader> Schema = new("readers", [ByToken], [ByJoined, Reader.ById])
     {
+        AddedIndexes =
+        [
+            [ByMemberId],
+        ],
         Lists = [ByNewsletter, ByMemberAddress],
         Holds = HeldData.Person,
         // An older backup may have the account at an earlier address.

@@ -25,8 +25,12 @@ public sealed record AuditEntry(
     internal static readonly DocumentField<AuditEntry, string> ByActorId = new(entry => entry.ActorId);
     internal static readonly DocumentField<AuditEntry, string?> ByUrl = new(entry => entry.Url);
 
-    internal static readonly DocumentSchema<AuditEntry> Schema = new("audit", [ByActorId, AuditEntry.ById], [ByUrl])
+    internal static readonly DocumentSchema<AuditEntry> Schema = new("audit", [ByActorId, AuditEntry.ById])
     {
+        AddedIndexes =
+        [
+            [ByUrl],
+        ],
         Holds = HeldData.Article | HeldData.Person,
         People = AuditPrivacy.CreateRules(),
         RetentionReason = "Acts keep their time and the hash that was their actor's id, so the log stays whole.",

@@ -170,12 +170,11 @@ public sealed partial class SqliteDatabase : IDisposable
         }
     }
 
-    /// <summary>The names of a table's columns; none if there is no such table.</summary>
-    internal List<string> ListColumns(string table)
+    internal bool HasTable(string name)
     {
         // A reader's connection would parse the whole schema again after each new table.
         lock (writeLock)
-            return writer.Query(row => row.GetString(0), "SELECT name FROM pragma_table_info($name)", ("$name", table));
+            return writer.Query(_ => true, "SELECT 1 FROM sqlite_schema WHERE name = $name", ("$name", name)).Count > 0;
     }
 
     /// <summary>

@@ -166,7 +166,17 @@ public abstract class DocumentUpgradeTests
     private DocumentCollection<OldNote> OpenOlder() => Open(new DocumentSchema<OldNote>("notes"));
 
     private DocumentCollection<NewNote> OpenNewer() =>
-        Open(new DocumentSchema<NewNote>("notes", [ByDue, NewNote.ById], [ByDay]) { Lists = [ByTag, ByWord] });
+        Open(
+            new DocumentSchema<NewNote>("notes")
+            {
+                AddedIndexes =
+                [
+                    [ByDue, NewNote.ById],
+                    [ByDay],
+                ],
+                Lists = [ByTag, ByWord],
+            }
+        );
 
     private async Task<string> ListAsync(DocumentCollection<NewNote> notes, DocumentQuery<NewNote> query) =>
         string.Join(' ', (await notes.ListAsync(query, none)).Select(note => note.Id));

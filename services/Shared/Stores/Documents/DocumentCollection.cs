@@ -13,7 +13,7 @@ public abstract class DocumentCollection<T>(DocumentSchema<T> schema)
 
     private static readonly DocumentField<T, string> Id = DocumentFields.GetId<T>();
 
-    private readonly HashSet<string> indexed = [Id.Name, .. schema.Indexes.Select(index => index[0].Name)];
+    private readonly HashSet<string> indexed = [Id.Name, .. schema.AllIndexes.Select(index => index[0].Name)];
     private long writes;
 
     public DocumentSchema<T> Schema => schema;

@@ -5,12 +5,15 @@ namespace Broadsheet.Stores.Documents;
 /// <summary>Declares a collection once, for SQLite, MongoDB and backups.</summary>
 /// <param name="Name">Name of the table, of the MongoDB collection and of the backup part.</param>
 /// <param name="Indexes">
-/// The fields of each index. A new one goes last, and fills itself from the stored records. End an index with the id if
-/// a long list is read from it in descending order.
+/// The fields of each index that it had from the start. End an index with the id if a long list is read from it in
+/// descending order.
 /// </param>
 public sealed record DocumentSchema<T>(string Name, params DocumentField<T>[][] Indexes)
     where T : class, IDocument
 {
+    /// <summary>Later indexes, the newest last. They fill themselves from the stored records.</summary>
+    public DocumentField<T>[][] AddedIndexes { get; init; } = [];
+
     /// <summary>The indexes of lists and words. They fill themselves too.</summary>
     public IReadOnlyList<ListIndex<T>> Lists { get; init; } = [];
 
@@ -39,4 +42,6 @@ public sealed record DocumentSchema<T>(string Name, params DocumentField<T>[][] 
     /// removes the records that the original site has removed.
     /// </summary>
     public Func<T, T, T>? Merge { get; init; }
+
+    internal IEnumerable<DocumentField<T>[]> AllIndexes => Indexes.Concat(AddedIndexes);
 }

@@ -25,7 +25,7 @@ public sealed class MongoDocumentCollection<T> : DocumentCollection<T>
         documents = database.GetCollection<BsonDocument>(schema.Name);
         Journal = schema.IsJournaled ? new MongoWriteJournal(database, (schema.Name, schema.Name)) : null;
         var lists = schema.Lists.Select(index => new BsonDocument(MongoQuery.ToListField(index.Name), 1));
-        foreach (var keys in schema.Indexes.Select(MongoQuery.ToKeys).Concat(lists))
+        foreach (var keys in schema.AllIndexes.Select(MongoQuery.ToKeys).Concat(lists))
             documents.WithIndexes(new CreateIndexModel<BsonDocument>(keys));
     }
 

@@ -19,7 +19,7 @@ internal sealed class SqliteListIndex<T>
         this.index = index;
         this.records = records;
         table = GetTable(records, index.Name);
-        if (sqlite.ListColumns(table).Count > 0)
+        if (sqlite.HasTable(table))
             return;
 
         sqlite.Define(

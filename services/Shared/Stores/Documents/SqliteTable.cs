@@ -7,8 +7,8 @@ using Microsoft.Data.Sqlite;
 namespace Broadsheet.Stores.Documents;
 
 /// <summary>
-/// The table of a collection, and the SQL for its fields. A field that was indexed when the table was created has a
-/// column. Later indexes read the JSON, so SQLite fills them, and an earlier release can still write the table.
+/// The table of a collection, and the SQL for its fields. A field that was indexed from the start has a
+/// column. Added indexes read the JSON, so SQLite fills them, and an earlier release can still write the table.
 /// </summary>
 internal sealed class SqliteTable<T>
     where T : class, IDocument
@@ -21,21 +21,19 @@ internal sealed class SqliteTable<T>
     {
         name = schema.Name;
         var fields = schema.Indexes.SelectMany(index => index).Select(field => field.Name);
-        var indexed = fields.Prepend(nameof(IDocument.Id)).Distinct().Select(GetProperty).ToList();
-        var definitions = indexed.Select(property => $"[{ToColumn(property.Name)}] {ToColumnType(property)}");
+        columns = [.. fields.Prepend(nameof(IDocument.Id)).Distinct().Select(GetProperty)];
+        var definitions = columns.Select(property => $"[{ToColumn(property.Name)}] {ToColumnType(property)}");
         sqlite.Define(
             $"CREATE TABLE IF NOT EXISTS {name} ({string.Join(", ", definitions)}, json TEXT NOT NULL, "
                 + "PRIMARY KEY (id)) STRICT, WITHOUT ROWID"
         );
 
-        var existing = sqlite.ListColumns(name);
-        columns = [.. indexed.Where(property => existing.Contains(ToColumn(property.Name)))];
         var names = string.Join(", ", columns.Select(column => ToSql(column.Name)));
         var parameters = string.Join(", ", columns.Select(column => "$" + column.Name));
         replace = $"REPLACE INTO {name} ({names}, json) VALUES ({parameters}, $json)";
 
         // An index is named after its first field, and numbered if another one begins there too.
-        foreach (var (at, index) in schema.Indexes.GroupBy(index => index[0].Name).SelectMany(same => same.Index()))
+        foreach (var (at, index) in schema.AllIndexes.GroupBy(index => index[0].Name).SelectMany(same => same.Index()))
             sqlite.Define(
                 $"CREATE INDEX IF NOT EXISTS {name}_{ToColumn(index[0].Name)}{at:#} "
                     + $"ON {name} ({string.Join(", ", index.Select(field => ToSql(field.Name)))})"
