@@ -51,6 +51,8 @@ internal static class ApiRoutes
                     .AddResponseTransform(SuppressBodyOfHeadAsync);
                 if (transforms.Route.ClusterId == ServiceOptions.NewsroomName)
                     transforms.AddResponseTransform(NewsroomRoutes.ProtectResponseAsync);
+                if (transforms.Route.ClusterId == ServiceOptions.AudienceName)
+                    transforms.AddResponseTransform(PageEndpoint.RedirectMissingPageAsync);
             })
             .ConfigureHttpClient(
                 (_, client) =>

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Net;
 using Broadsheet.Gateway.Cache;
 using Broadsheet.Gateway.Hosts;
 using Broadsheet.Gateway.Limits;
@@ -7,6 +8,7 @@ using Broadsheet.Gateway.Reads;
 using Broadsheet.Gateway.Responses;
 using Broadsheet.Site;
 using Microsoft.Extensions.Options;
+using Yarp.ReverseProxy.Transforms;
 
 namespace Broadsheet.Gateway.Routing;
 
@@ -114,6 +116,25 @@ internal sealed class PageEndpoint(
         PageMetrics.CountResponse(result.State, context.Response.StatusCode, start);
     }
 
+    /// <summary>Replaces a service's response that it has no such page by a stored redirect, if there is one.</summary>
+    public static async ValueTask RedirectMissingPageAsync(ResponseTransformContext transform)
+    {
+        var context = transform.HttpContext;
+        var isRead = HttpMethods.IsGet(context.Request.Method) || HttpMethods.IsHead(context.Request.Method);
+        if (
+            !isRead
+            || transform.ProxyResponse?.StatusCode is not (HttpStatusCode.NotFound or HttpStatusCode.MethodNotAllowed)
+        )
+            return;
+
+        var pages = context.RequestServices.GetRequiredService<PageEndpoint>();
+        transform.SuppressResponseBody |= await pages.FollowFormerUrlAsync(
+            context,
+            withPath: true,
+            isReplacement: true
+        );
+    }
+
     private static bool HasNoPage(CacheResult result) => result.Page is { Status: 301 or 302 or 404 or 410 };
 
     private static bool LeadsOn(CacheResult result) => result.Page is { Status: 301 or 302 or 410 or 451 };
@@ -135,7 +156,11 @@ internal sealed class PageEndpoint(
 
     // Answers if Rendering knows the URL with its query. No such response is cached, so queries cannot fill the cache.
     // A path that is never forwarded, such as /articles/old-slug, is looked up here too.
-    private async Task<bool> FollowFormerUrlAsync(HttpContext context, bool withPath = false)
+    private async Task<bool> FollowFormerUrlAsync(
+        HttpContext context,
+        bool withPath = false,
+        bool isReplacement = false
+    )
     {
         var request = context.Request;
         if (
@@ -146,6 +171,8 @@ internal sealed class PageEndpoint(
             return false;
         if (!limits.Allows(context, RateLimitKind.ColdPage))
         {
+            if (isReplacement)
+                return false;
             await GatewayResponses.WriteTooManyRequestsPageAsync(context, site.Value);
             return true;
         }
@@ -155,6 +182,8 @@ internal sealed class PageEndpoint(
         );
         if (!LeadsOn(result) && !(result.Page?.Status == StatusCodes.Status404NotFound && request.Path == "/"))
             return false;
+        if (isReplacement)
+            context.Response.Clear();
         await SendPageAsync(context, result.Page!, result);
         return true;
     }

@@ -12,6 +12,7 @@ namespace Broadsheet.Ingestion;
 internal sealed class IngestionEraser(
     DocumentCollection<ReviewItem> reviews,
     DocumentCollection<ChangeLog.Entry> changes,
+    DocumentCollection<LatePictures> latePictures,
     IAcceptanceStore acceptances,
     ISourceStore sources
 ) : ModuleEraser
@@ -31,6 +32,7 @@ internal sealed class IngestionEraser(
         var (ids, media) = erasure;
         await reviews.RemoveAsync(ReviewItem.ById.In(ids), cancellation);
         await changes.RemoveAsync(ChangeLog.Entry.ById.In(ids), cancellation);
+        await latePictures.RemoveAsync(LatePictures.ByArticleId.In(ids), cancellation);
         await DeleteFromSourcesAsync(ids, cancellation);
 
         var used = new HashSet<string>();

@@ -27,6 +27,7 @@ public sealed class PublicationModule() : SiteModule(ModuleManifest.Find("public
 {
     public override void Add(WebApplicationBuilder builder)
     {
+        builder.AddAudienceClient();
         var services = builder.Services;
         builder.AddStorageClient();
         builder.AddRenderingClient();

@@ -35,7 +35,7 @@ internal static class WebhooksApi
         WebhookService webhooks
     )
     {
-        var settings = await RequestBody.ReadJsonAsync<WebhookSettings>(request);
+        var settings = await RequestBody.ReadJsonAsync<WebhookSettings>(request, isContent: false);
         var added = settings.Ok
             ? await webhooks.AddAsync(settings.Value, request.HttpContext.RequestAborted)
             : settings.Problem;
@@ -69,7 +69,7 @@ internal static class WebhooksApi
         WebhookService webhooks
     )
     {
-        var replay = await RequestBody.ReadJsonAsync<ReplayRequest>(request);
+        var replay = await RequestBody.ReadJsonAsync<ReplayRequest>(request, isContent: false);
         var report = replay.Ok
             ? await webhooks.ReplayAsync(id, replay.Value, request.HttpContext.RequestAborted)
             : replay.Problem;

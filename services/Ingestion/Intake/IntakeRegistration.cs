@@ -12,6 +12,7 @@ using Broadsheet.Ingestion.Intake.Files;
 using Broadsheet.Ingestion.Intake.LivePosts;
 using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Site;
+using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace Broadsheet.Ingestion.Intake;
@@ -52,6 +53,8 @@ internal static class IntakeRegistration
         );
         builder.Services.AddJob<ReceiptRetention>();
         builder.Services.AddJob<DirectKills>();
+        builder.Services.AddDocuments(ServiceOptions.IngestionName, LatePictures.Schema);
+        builder.Services.AddJob<LatePictureSender>();
         builder.Services.AddHostedService<SampleLoader>();
         builder.Services.AddHostedService<IntakeWarmUp>();
         builder.Services.AddSingleton<DroppedExports>().AddJob<DropFolderWatcher>();

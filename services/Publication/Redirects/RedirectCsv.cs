@@ -39,6 +39,7 @@ internal static class RedirectCsv
             parser.ReadLine();
         }
         var (rows, unknown, header) = (new List<RedirectRequest>(), new List<string>(), (string?[]?)null);
+        var isReadByPosition = false;
         try
         {
             while (rows.Count <= RedirectFile.MaxRules && parser.ReadFields() is { } fields)
@@ -53,14 +54,18 @@ internal static class RedirectCsv
                             .Take(MaxNamed)
                             .Select(name => PlainText.Truncate(name, MaxName))
                     );
-                    if (!header.Contains("from") || !header.Contains("to"))
-                        return new Problem(
-                            (
-                                unknown is []
-                                    ? "The header lacks a column."
-                                    : $"The header has unknown columns: {string.Join(", ", unknown)}."
-                            ) + " Call the old URL from, and the new one to. Nothing was imported."
-                        );
+                    isReadByPosition = !header.Contains("from") || !header.Contains("to");
+                    if (isReadByPosition)
+                    {
+                        header = OwnColumns;
+                        unknown =
+                        [
+                            .. fields
+                                .Skip(OwnColumns.Length)
+                                .Take(MaxNamed)
+                                .Select(name => PlainText.Truncate(name, MaxName)),
+                        ];
+                    }
                 }
                 else
                     rows.Add(
@@ -73,7 +78,7 @@ internal static class RedirectCsv
                 $"Line {exception.LineNumber} has a stray or missing quotation mark. Nothing was imported."
             );
         }
-        return new RedirectFile(rows, unknown);
+        return new RedirectFile(rows, unknown) { IsReadByPosition = isReadByPosition };
     }
 
     private static bool IsUrl(string field) => FormerUrl.ToKey(field) is not null || RedirectPattern.IsPattern(field);

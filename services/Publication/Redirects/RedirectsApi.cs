@@ -128,6 +128,7 @@ internal static class RedirectsApi
                 await importer.ReplaceAsync(rules.Value.Rules, request.HttpContext.RequestAborted) with
                 {
                     IgnoredColumns = rules.Value.IgnoredColumns,
+                    IsReadByPosition = rules.Value.IsReadByPosition,
                 }
             )
             : rules.Problem.ToHttpResult();

@@ -1,11 +1,19 @@
+using Broadsheet.Clients.Audience;
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Site;
+using Broadsheet.Site.Newsletters;
 
 namespace Broadsheet.Publication.Redirects;
 
 /// <summary>Asks Rendering what the site shows. Each answer is null while Rendering is down.</summary>
-internal sealed class RenderingProbe(RenderingServiceClient rendering, TimeProvider time)
+internal sealed class RenderingProbe(
+    RenderingServiceClient rendering,
+    AudienceClient audience,
+    IConfiguration configuration,
+    TimeProvider time
+)
 {
     public static readonly Problem Unanswered = new(
         "The URLs cannot be checked, because Rendering is not responding. Try again in a few seconds.",
@@ -43,11 +51,19 @@ internal sealed class RenderingProbe(RenderingServiceClient rendering, TimeProvi
         }
         return shadows;
 
-        // The gateway looks such a query up before it serves the page at the path.
-        async Task<bool?> IsShadowedAsync(string key) =>
-            RedirectPattern.IsPattern(key) || FormerUrl.NamesPage(string.Join('&', FormerUrl.Split(key).Parameters))
+        async Task<bool?> IsShadowedAsync(string key)
+        {
+            if (RedirectPattern.IsPattern(key))
+                return false;
+
+            var (path, parameters) = FormerUrl.Split(key);
+            if (configuration.HasAudience() && new PathString(path).StartsWithSegments(AccountPaths.Root))
+                return await audience.HasPageAsync(key, cancellation);
+            // The gateway looks such a query up before it serves the page at the path.
+            return FormerUrl.NamesPage(string.Join('&', parameters))
                 ? false
                 : (await FindStateAsync(key, cancellation))?.IsLive;
+        }
     }
 
     /// <inheritdoc cref="RenderingServiceClient.ListTakenAsync"/>

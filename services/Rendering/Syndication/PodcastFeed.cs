@@ -108,7 +108,8 @@ internal sealed class PodcastFeed(
         xml.WriteEndElement();
         xml.WriteText("pubDate", article.FirstPublished.ToRfc822());
         xml.WriteDescription(article.Standfirst ?? article.Headline);
-        xml.WriteEmptyElement("enclosure", null, ("url", address), ("length", audio.Size ?? 0), ("type", type));
+        var size = audio.Size > 0 ? audio.Size : audio.FoundSize;
+        xml.WriteEmptyElement("enclosure", null, ("url", address), ("length", size ?? 0), ("type", type));
         if (audio.Duration is { } seconds)
             xml.WriteText("duration", XmlConvert.ToString((int)Math.Ceiling(seconds)), Itunes);
         xml.WriteEndElement();

@@ -19,9 +19,9 @@ public static class RequestBody
 
     /// <summary>
     /// Reads the body as JSON. The response names unknown fields. One that asks to hide something is rejected where
-    /// the request would publish it.
+    /// the request would publish it. Without <paramref name="isContent"/>, the body has nothing for readers.
     /// </summary>
-    public static async Task<Result<T>> ReadJsonAsync<T>(HttpRequest request)
+    public static async Task<Result<T>> ReadJsonAsync<T>(HttpRequest request, bool isContent = true)
         where T : class
     {
         var bytes = await ReadBytesAsync(request);
@@ -30,7 +30,8 @@ public static class RequestBody
         if (!parsed.Ok || JsonInput.Parse<Dictionary<string, JsonElement>>(bytes.Value).Value is not { } fields)
             return parsed;
         var hiding = UnknownFields.Note<T>(request.HttpContext, fields).FirstOrDefault(HidingField.Matches).Key;
-        return hiding is not null && EndpointRights.Find(request.HttpContext).Effect == EndpointEffect.Public
+        return
+            isContent && hiding is not null && EndpointRights.Find(request.HttpContext).Effect == EndpointEffect.Public
             ? new Problem(
                 $"{hiding}: this endpoint has no such field, so nothing would be hidden. Nothing was changed. "
                     + "/api/openapi.json lists its fields."

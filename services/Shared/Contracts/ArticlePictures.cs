@@ -3,6 +3,13 @@ namespace Broadsheet.Contracts;
 /// <summary>Lists the media of an article, and takes pictures out of it.</summary>
 public static class ArticlePictures
 {
+    /// <summary>Counts the pictures, captions and audio sizes that the site has fetched for an article.</summary>
+    public static int CountFetched(Article article) =>
+        article.Pictures.Count(picture => picture.MediaId is not null)
+        + article.Videos.Count(video => video.Still is not null)
+        + VideoCaptions.FindFetched(article.Videos).Count
+        + AudioSizes.ListFound(article).Count;
+
     /// <summary>Ids of the article's pictures, stills, uploaded recordings and documents.</summary>
     public static IEnumerable<string> ListMediaIds(Article article) =>
         article

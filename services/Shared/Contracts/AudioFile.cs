@@ -20,4 +20,7 @@ public sealed record AudioFile : ExtensibleRecord
 
     /// <summary>Size in bytes, which RSS requires for an enclosure.</summary>
     public long? Size { get; init; }
+
+    /// <summary>Size in bytes as its server has told it, if the source has stated none.</summary>
+    public long? FoundSize { get; init; }
 }

@@ -35,4 +35,7 @@ public sealed record FetchProfile(string Name, int MaxBytes, string? Accept)
             maxBytes,
             "image/jpeg, image/png, image/webp;q=0.9, image/avif;q=0.9, image/gif;q=0.8, */*;q=0.1"
         );
+
+    /// <summary>Whether only the headers are wanted. It is still a GET, because signed URLs reject HEAD.</summary>
+    public bool SkipsBody { get; init; }
 }

@@ -31,4 +31,7 @@ public sealed record FetchResponse(
 
     /// <summary>All headers of the response except those of its content.</summary>
     public HttpResponseHeaders? Headers { get; init; }
+
+    /// <summary>The stated length of a body that was skipped, in bytes.</summary>
+    public long? Length { get; init; }
 }

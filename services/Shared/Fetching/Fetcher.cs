@@ -166,6 +166,11 @@ public sealed class Fetcher(IHttpClientFactory clients, FetchOptions options, Ti
             // A proxy that changes a document on its way says 203 (RFC 9110 section 15.3.4).
             if (response.StatusCode is not (HttpStatusCode.OK or HttpStatusCode.NonAuthoritativeInformation))
                 return DescribeRefusal(response, address, profile);
+            if (profile.SkipsBody)
+                return CreateResponse(response, address, [], isIncomplete: false) with
+                {
+                    Length = response.Content.Headers.ContentLength,
+                };
             if (await ReadContentAsync(response, profile, cancellation) is not var (content, isIncomplete))
                 return DescribeExcess(address, profile);
             if (PageRedirect.Find(response, content, address) is not { } target)

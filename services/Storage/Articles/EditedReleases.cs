@@ -78,7 +78,7 @@ internal static class EditedReleases
 
     private static StoredArticle AddPictures(StoredArticle current, Article received) =>
         LocalPictures.CarryOver(current.Article, received) is var illustrated
-        && LocalPictures.Count(illustrated) > LocalPictures.Count(current.Article)
+        && ArticlePictures.CountFetched(illustrated) > ArticlePictures.CountFetched(current.Article)
             ? current with
             {
                 Article = illustrated,

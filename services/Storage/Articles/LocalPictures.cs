@@ -22,7 +22,8 @@ internal static class LocalPictures
             .DistinctBy(video => video.Poster)
             .ToDictionary(video => video.Poster!, video => video.Still);
         var localCaptions = VideoCaptions.FindFetched(current.Videos);
-        if (localPictures.Count == 0 && localStills.Count == 0 && localCaptions.Count == 0)
+        var sizes = AudioSizes.ListFound(current);
+        if (localPictures.Count == 0 && sizes.Count == 0 && localStills.Count == 0 && localCaptions.Count == 0)
             return received;
         var receivedAddresses = received.Pictures.Select(picture => picture.Address).ToHashSet();
         var picturesInBody = localPictures.Values.Where(picture =>
@@ -30,6 +31,7 @@ internal static class LocalPictures
         );
         return received with
         {
+            Audio = AudioSizes.Add(received, sizes),
             Pictures =
             [
                 .. received.Pictures.Select(picture =>
@@ -62,12 +64,6 @@ internal static class LocalPictures
         };
     }
 
-    /// <summary>Number of local copies that the article has.</summary>
-    public static int Count(Article article) =>
-        article.Pictures.Count(picture => picture.MediaId is not null)
-        + article.Videos.Count(video => video.Still is not null)
-        + VideoCaptions.FindFetched(article.Videos).Count;
-
     /// <summary>The article without the data that our local copies add, for comparisons.</summary>
     public static Article RemoveFrom(Article article) =>
         article with
@@ -91,5 +87,6 @@ internal static class LocalPictures
                     ),
             ],
             Videos = [.. article.Videos.Select(video => VideoCaptions.RemoveFetched(video) with { Still = null })],
+            Audio = [.. article.Audio.Select(file => file with { FoundSize = null })],
         };
 }

@@ -76,7 +76,7 @@ internal static class CopyProposals
         var illustrated = LocalPictures.CarryOver(current.Article, received.Article);
         return
             current.Article is { Status: ArticleStatus.Published, Kill: null }
-            && LocalPictures.Count(illustrated) > LocalPictures.Count(current.Article)
+            && ArticlePictures.CountFetched(illustrated) > ArticlePictures.CountFetched(current.Article)
             ? updated with
             {
                 Article = illustrated,

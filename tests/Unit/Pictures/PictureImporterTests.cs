@@ -40,6 +40,7 @@ public sealed class PictureImporterTests : IDisposable
             importer,
             new MediaClient(network),
             new CaptionImporter(new Fetcher(network, new FetchOptions(), time)),
+            new AudioSizeFinder(new Fetcher(network, new FetchOptions(), time)),
             site,
             Options.Create(new PictureOptions()),
             time

@@ -22,7 +22,7 @@ internal sealed partial class Outbox(
     IAcceptanceStore store,
     IFailedAcceptances failedAcceptances,
     PictureAttacher pictures,
-    ChangeLog changes,
+    LatePictureSender latePictures,
     IBus bus,
     BusConnectionMonitor watch,
     TimeProvider time,
@@ -57,9 +57,6 @@ internal sealed partial class Outbox(
     private readonly ConcurrentDictionary<Guid, bool> overflowIds = new();
     private readonly AcceptanceSender sender = new(store, bus, time, logger);
     private readonly JobTimer timer = new(time);
-
-    // Articles that were sent without some pictures, and wait for them.
-    private int lateCount;
 
     /// <summary>Notes that Storage has confirmed acceptances, so that others can be sent.</summary>
     public void MarkAnswered(IEnumerable<Guid> receipts) => sender.MarkAnswered(receipts);
@@ -131,8 +128,7 @@ internal sealed partial class Outbox(
         return true;
     }
 
-    public bool IsIdle =>
-        timer.IsWaiting && queuedIds.IsEmpty && overflowIds.IsEmpty && Volatile.Read(ref lateCount) == 0;
+    public bool IsIdle => timer.IsWaiting && queuedIds.IsEmpty && overflowIds.IsEmpty;
 
     public void PollNow() => timer.Wake();
 
@@ -209,92 +205,17 @@ internal sealed partial class Outbox(
             // Storage is probably restarting. The sweep tries again, so that the article does not lose its pictures.
             if (illustrated.ShouldRetry && MayStillWait(acceptance))
                 return;
-            await RecordMissingAsync(acceptance, illustrated, stopping);
+            await latePictures.RecordMissingAsync(acceptance.Fingerprint, illustrated, stopping);
+            var late = illustrated.PendingPictures is null
+                ? null
+                : await latePictures.RecordAsync(acceptance, illustrated.Article, stopping);
             await sender.SendAsync(acceptance with { Article = illustrated.Article }, stopping);
-            if (illustrated.PendingPictures is { } late)
-                _ = ResendWithLatePicturesAsync(acceptance, illustrated.Article, late, stopping);
+            if (late is not null)
+                _ = latePictures.FollowAsync(late, illustrated.PendingPictures!, stopping);
         }
         finally
         {
             queuedIds.TryRemove(acceptance.Id, out _);
-        }
-    }
-
-    // If pictures arrive late, the article is sent again with them, unless it has changed meanwhile. This is not
-    // repeated after a restart: the article then stays without these pictures.
-    private async Task ResendWithLatePicturesAsync(
-        Acceptance acceptance,
-        Article sent,
-        Task late,
-        CancellationToken stopping
-    )
-    {
-        Interlocked.Increment(ref lateCount);
-        try
-        {
-            await late.WaitAsync(stopping);
-            var illustrated = await pictures.AttachPicturesAsync(acceptance.Article!, stopping);
-            for (
-                ;
-                illustrated.ShouldRetry && MayStillWait(acceptance);
-                illustrated = await pictures.AttachPicturesAsync(acceptance.Article!, stopping)
-            )
-                await Task.Delay(SweepInterval, time, stopping);
-            await RecordMissingAsync(acceptance, illustrated, stopping);
-            var complete = illustrated.Article;
-            if (
-                Copies(complete) > Copies(sent)
-                && (await store.FindAsync(acceptance.ArticleId, stopping))?.Fingerprint == acceptance.Fingerprint
-            )
-                await AcceptAsync(
-                    [
-                        new PendingArticle(
-                            acceptance.Article!,
-                            acceptance.Fingerprint,
-                            acceptance.Rank,
-                            // This version must not undo a change that the desk has made meanwhile.
-                            acceptance.Origin
-                                is { } origin
-                                ? origin with
-                                {
-                                    IsDesk = false,
-                                }
-                                : null
-                        ),
-                    ],
-                    stopping
-                );
-        }
-        catch (Exception exception) when (!stopping.IsCancellationRequested)
-        {
-            Log.NotFollowedUp(logger, acceptance.ArticleId, exception);
-        }
-        catch (OperationCanceledException) { }
-        finally
-        {
-            Interlocked.Decrement(ref lateCount);
-        }
-
-        static int Copies(Article article) =>
-            article.Pictures.Count(picture => picture.MediaId is not null)
-            + article.Videos.Count(video => video.Still is not null)
-            + VideoCaptions.FindFetched(article.Videos).Count;
-    }
-
-    // The receipts say why a picture is missing. They describe the newest copy, and never hold up the article.
-    private async Task RecordMissingAsync(Acceptance acceptance, PictureAttachResult result, CancellationToken stopping)
-    {
-        try
-        {
-            if (
-                result.Changes.Count > 0
-                && (await store.FindAsync(acceptance.ArticleId, stopping))?.Fingerprint == acceptance.Fingerprint
-            )
-                await changes.AddAsync(acceptance.ArticleId, acceptance.Fingerprint, result.Changes, stopping);
-        }
-        catch (Exception exception) when (!stopping.IsCancellationRequested)
-        {
-            Log.NotRecorded(logger, acceptance.ArticleId, exception);
         }
     }
 
@@ -366,14 +287,5 @@ internal sealed partial class Outbox(
             Message = "Could not read the accepted articles that wait for Storage; trying again"
         )]
         public static partial void SweepFailed(ILogger logger, Exception exception);
-
-        [LoggerMessage(
-            Level = LogLevel.Warning,
-            Message = "Could not add late pictures to article {Id}; send the article again to add them"
-        )]
-        public static partial void NotFollowedUp(ILogger logger, string id, Exception exception);
-
-        [LoggerMessage(Level = LogLevel.Warning, Message = "Could not record missing pictures of {Id}")]
-        public static partial void NotRecorded(ILogger logger, string id, Exception exception);
     }
 }

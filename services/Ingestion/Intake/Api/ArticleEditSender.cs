@@ -138,7 +138,7 @@ internal sealed class ArticleEditSender(
         // Pictures that are sent again unchanged get another chance to arrive.
         if (
             next.Body == current.Body
-            && edit.Fields?.Any(field => field is "pictures" or "videos" or "sharePicture") != true
+            && edit.Fields?.Any(field => field is "pictures" or "videos" or "audio" or "sharePicture") != true
         )
             return await storage.EditAsync(current.Id, edit, cancellation);
         try

@@ -100,6 +100,9 @@ internal static class ArticlePatch
         List<string>? changes = null
     )
     {
+        if (sent.ToDraft().Doubts is [var doubt, ..])
+            return new Problem($"{doubt} Give it like 2030-01-31T09:00:00Z.");
+
         // A coming date is an embargo, as in POST. An article that was read and sent back only repeats the date that
         // its embargo gave it.
         var isDateAsRead = (sent.FirstPublished, sent.Updated) == (current.FirstPublished, current.Updated);

@@ -70,7 +70,7 @@ internal static class SourcesApi
         SourceService sources
     )
     {
-        var settings = await RequestBody.ReadJsonAsync<SourceSettings>(request);
+        var settings = await RequestBody.ReadJsonAsync<SourceSettings>(request, isContent: false);
         var added = settings.Ok
             ? await sources.AddAsync(settings.Value, request.HttpContext.RequestAborted)
             : settings.Problem;
@@ -84,7 +84,7 @@ internal static class SourcesApi
         Discovery discovery
     )
     {
-        var settings = await RequestBody.ReadJsonAsync<SourceSettings>(request);
+        var settings = await RequestBody.ReadJsonAsync<SourceSettings>(request, isContent: false);
         return Answer(
             settings.Ok
                 ? await discovery.FindAsync(
@@ -102,7 +102,7 @@ internal static class SourcesApi
         SourceService sources
     )
     {
-        var settings = await RequestBody.ReadJsonAsync<SourceSettings>(request);
+        var settings = await RequestBody.ReadJsonAsync<SourceSettings>(request, isContent: false);
         return Answer(
             settings.Ok
                 ? await sources.ChangeAsync(id, settings.Value, request.HttpContext.RequestAborted)

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Net;
 using Broadsheet.Contracts;
 using Broadsheet.Site.Newsletters;
 
@@ -91,4 +92,21 @@ public sealed class AudienceClient(IHttpClientFactory clients, ServiceForwarder 
     }
 
     private static string GetReaderPath(string id) => $"{Root}/readers/{Uri.EscapeDataString(id)}";
+
+    /// <summary>Whether readers get a page at a path; null if Audience does not respond.</summary>
+    public async Task<bool?> HasPageAsync(string path, CancellationToken cancellation)
+    {
+        var request = new ServiceRequest(HttpMethod.Get, path) { Timeout = TimeSpan.FromSeconds(5) };
+        bool? hasPage = null;
+        await SendAsync(
+            request,
+            response =>
+            {
+                hasPage = response.StatusCode is not (HttpStatusCode.NotFound or HttpStatusCode.MethodNotAllowed);
+                return Task.FromResult(Result.Success(path));
+            },
+            cancellation
+        );
+        return hasPage;
+    }
 }

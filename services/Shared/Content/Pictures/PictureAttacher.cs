@@ -12,6 +12,7 @@ public sealed partial class PictureAttacher(
     PictureImporter desk,
     MediaClient library,
     CaptionImporter captions,
+    AudioSizeFinder audio,
     IOptions<SiteOptions> site,
     IOptions<PictureOptions> options,
     TimeProvider time,
@@ -28,10 +29,14 @@ public sealed partial class PictureAttacher(
 
     private readonly record struct PictureRequest(string Key, string? Address, FocalPoint? Focus);
 
-    /// <summary>Whether an article has pictures or captions to import. Others need not wait.</summary>
+    /// <summary>Whether an article has pictures, captions or audio sizes to fetch. Others need not wait.</summary>
     public static bool NeedsPictures(Article article) =>
         article.Status == ArticleStatus.Published
-        && (ListRequests(article).Any() || CaptionImporter.ListAddresses(article).Any());
+        && (
+            ListRequests(article).Any()
+            || CaptionImporter.ListAddresses(article).Any()
+            || AudioSizeFinder.ListAddresses(article).Any()
+        );
 
     /// <summary>
     /// Waits for the pictures, the renditions of the lead picture and the captions of videos, but not longer than the
@@ -54,7 +59,8 @@ public sealed partial class PictureAttacher(
                     : desk.ImportAsync(address, wish.Focus, article.Source)
             );
         var texts = CaptionImporter.ListAddresses(article).ToDictionary(address => address, captions.ImportAsync);
-        var all = Task.WhenAll([.. tasks.Values, .. texts.Values]);
+        var sizes = AudioSizeFinder.ListAddresses(article).ToDictionary(address => address, audio.FindAsync);
+        var all = Task.WhenAll([.. tasks.Values, .. texts.Values, .. sizes.Values]);
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         var lead =
             tasks.Count > 0 && time.GetUtcNow() - article.FirstPublished < MaxAgeOfNews
@@ -73,8 +79,12 @@ public sealed partial class PictureAttacher(
         var fetched = texts
             .Where(text => text.Value is { IsCompletedSuccessfully: true, Result: not null })
             .ToDictionary(text => text.Key, text => text.Value.Result!);
+        var found = sizes
+            .Where(size => size.Value is { IsCompletedSuccessfully: true, Result: > 0 })
+            .ToDictionary(size => size.Key, size => size.Value.Result!.Value);
         var captioned = article with
         {
+            Audio = AudioSizes.Add(article, found),
             Videos = [.. article.Videos.Select(video => VideoCaptions.AddTexts(video, fetched))],
         };
         var illustrated = WithMedia(WithoutKilled(captioned, killed), media);

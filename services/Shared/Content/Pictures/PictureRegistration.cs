@@ -10,6 +10,7 @@ public static class PictureRegistration
         builder
             .Services.AddSingleton<PictureImporter>()
             .AddSingleton<CaptionImporter>()
+            .AddSingleton<AudioSizeFinder>()
             .AddSingleton<PictureAttacher>();
     }
 }

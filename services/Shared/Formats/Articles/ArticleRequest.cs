@@ -181,7 +181,9 @@ public sealed record ArticleRequest
     public static Result<ArticleRequest> ParseStrictly(byte[] json, string? timeZone) =>
         SourcePlace
             .Assume(SourcePlace.FindByTimeZone(timeZone) ?? SourcePlace.Utc, () =>
-                JsonInput.Parse<ArticleRequest>(json, SourcePlace.Current?.Zone)
+                JsonInput
+                    .Parse<ArticleRequest>(json, SourcePlace.Current?.Zone)
+                    .Then<ArticleRequest>(sent => ReleaseTimeFields.Apply(sent))
             )
             .Then<ArticleRequest>(sent =>
                 sent.Unknown?.FirstOrDefault(HidingField.Matches).Key is { } name
@@ -213,6 +215,7 @@ public sealed record ArticleRequest
             FirstPublished = FirstPublished,
             Updated = Updated,
             Embargo = Embargo,
+            Doubts = [.. ReleaseTimeFields.List(this).Select(field => $"The time in {field.Key} cannot be read.")],
             IsScheduledByDate = true,
             IsVerbatim = true,
             Urgency = Urgency,
