@@ -10,7 +10,6 @@ using Broadsheet.Audience.Sendings;
 using Broadsheet.Clients;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Jobs;
-using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Mail;
 using Broadsheet.Site.Newsletters;

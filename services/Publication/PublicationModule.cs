@@ -2,6 +2,7 @@ using Broadsheet.Api;
 using Broadsheet.Clients;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Modules;

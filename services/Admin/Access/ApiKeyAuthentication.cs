@@ -14,7 +14,8 @@ internal sealed class ApiKeyAuthentication(
     ApiKeyVerifier keys,
     IConfiguration configuration,
     IOptions<SiteOptions> site,
-    SiteRecords records
+    SiteRecords records,
+    OutageSignal? outage = null
 ) : KeyAuthentication(options)
 {
     public const string Policy = ApiGroups.KeyPolicy;
@@ -26,7 +27,12 @@ internal sealed class ApiKeyAuthentication(
         var person = OnBehalfOf.Read(Request);
         var newsroom = person is null ? null : FindNewsroomKey(Request, configuration);
         if ((newsroom ?? await keys.FindAsync(Request.Headers.Authorization, Context.RequestAborted)) is not { } key)
+        {
+            // A site that has never reached its database has no key yet, so asking for one would mislead.
+            if (outage?.GetReason() is { } reason)
+                refusal = new(reason, StatusCodes.Status503ServiceUnavailable);
             return AuthenticateResult.NoResult();
+        }
         var taxonomy = site.Value.GetTaxonomy();
         key = key with { Sections = ReusedSection.FollowLimit(key.Sections, key.MadeAt, site.Value, records) };
         person = person is null ? null : person with { Sections = taxonomy.FollowRenames(person.Sections) };

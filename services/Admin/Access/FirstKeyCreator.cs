@@ -1,6 +1,7 @@
 using System.Text;
 using Broadsheet.Api;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Hosting;
@@ -18,38 +19,40 @@ internal sealed partial class FirstKeyCreator(
     DataFolder data,
     IConfiguration configuration,
     TimeProvider time,
-    ILogger<FirstKeyCreator> logger
+    ILogger<FirstKeyCreator> logger,
+    OutageSignal? outage = null
 ) : BackgroundService
 {
+    private readonly TaskCompletionSource firstAttempt = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
     public override async Task StartAsync(CancellationToken cancellation)
     {
         if (keys.HasConfiguredKey)
             return;
-        try
-        {
-            await CreateKeyAsync(cancellation);
-        }
-        catch (Exception exception) when (!cancellation.IsCancellationRequested)
-        {
-            Log.NoStore(logger, exception);
-            await base.StartAsync(cancellation);
-        }
+
+        await base.StartAsync(cancellation);
+        // During an outage the process starts without the key, so that doctor can ask it for the cause.
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellation, outage?.GetToken() ?? default);
+        await firstAttempt.Task.WaitAsync(either.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     protected override async Task ExecuteAsync(CancellationToken stopping)
     {
         while (true)
         {
-            await Task.Delay(TimeSpan.FromSeconds(2), time, stopping);
             try
             {
                 await CreateKeyAsync(stopping);
+                firstAttempt.TrySetResult();
                 return;
             }
-            catch (Exception) when (!stopping.IsCancellationRequested)
+            catch (Exception exception) when (!stopping.IsCancellationRequested)
             {
-                // Logged once above. The readiness check reports the missing store.
+                // Logged once. The readiness check goes on reporting the missing store.
+                if (firstAttempt.TrySetResult())
+                    Log.NoStore(logger, exception);
             }
+            await Task.Delay(TimeSpan.FromSeconds(2), time, stopping);
         }
     }
 

@@ -4,6 +4,7 @@ using System.Text;
 using Broadsheet.Api;
 using Broadsheet.Clients;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Modules;
 
 namespace Broadsheet.Admin.Access;

@@ -1,7 +1,6 @@
 using Broadsheet.Clients;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
-using Broadsheet.Hosting.Modules;
 
 namespace Broadsheet.Admin.Processes;
 

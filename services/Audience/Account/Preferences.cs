@@ -4,6 +4,7 @@ using Broadsheet.Audience.Payments;
 using Broadsheet.Audience.Readers;
 using Broadsheet.Audience.Sendings;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Hosting.People;
 using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;

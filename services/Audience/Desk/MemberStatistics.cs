@@ -2,7 +2,6 @@ using Broadsheet.Audience.Members;
 using Broadsheet.Audience.Payments;
 using Broadsheet.Audience.Sendings;
 using Broadsheet.Clients.Audience;
-using Broadsheet.Contracts;
 using Broadsheet.Site.Members;
 using Broadsheet.Stores.Documents;
 

@@ -1,4 +1,3 @@
-using Broadsheet.Audience.Members;
 using Broadsheet.Audience.Payments;
 using Broadsheet.Audience.Readers;
 using Broadsheet.Audience.Sendings;

@@ -2,7 +2,6 @@ using System.Security.Cryptography;
 using Broadsheet.Audience.Readers;
 using Broadsheet.Clients.Audience;
 using Broadsheet.Contracts;
-using Broadsheet.Hosting.Backup;
 using Broadsheet.Site.Members;
 using Broadsheet.Stores.Documents;
 
@@ -28,7 +27,9 @@ internal sealed class MemberStore(
     public async Task<Member?> FindByCustomerAsync(string id) =>
         await members.ListAsync(new(Member.ByCustomerId.Is(id)), default) is [var found, ..] ? found : null;
 
-    /// <summary>The accounts that name an address, the oldest first. Only a restore can make it more than one.</summary>
+    /// <summary>
+    /// The accounts that name an address, the oldest first. Only a restore can make it more than one.
+    /// </summary>
     public async Task<List<Member>> ListByReaderAsync(string readerId) =>
         [.. (await members.ListAsync(new(Member.ByReaderId.Is(readerId)), default)).OrderBy(member => member.Joined)];
 

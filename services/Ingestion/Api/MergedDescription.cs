@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Broadsheet.Api;
 using Broadsheet.Clients;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Concurrency;
 using Broadsheet.Hosting.Modules;
 

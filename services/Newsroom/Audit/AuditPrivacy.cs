@@ -1,5 +1,4 @@
 using Broadsheet.Hosting.People;
-using Broadsheet.Newsroom.Library;
 using Broadsheet.Newsroom.People;
 using Broadsheet.Stores.Documents;
 using Broadsheet.Stores.People;

@@ -27,6 +27,10 @@ internal static class LinkCommand
         try
         {
             var builder = ProcessDefaults.CreateBuilder([]).AddDefaults("newsroom").AddSite();
+            var rejection = await StoreRegistration.FindRejectionAsync(builder.Configuration);
+            if (rejection is not null)
+                return await FailAsync(rejection);
+
             new NewsroomService().Add(builder);
             await using var app = builder.Build();
             await using var scope = app.Services.CreateAsyncScope();
@@ -41,10 +45,6 @@ internal static class LinkCommand
                 return await FailAsync(link.Problem.Detail);
             Console.WriteLine(link.Value.Url);
             return 0;
-        }
-        catch (Exception exception) when (StoreRegistration.DescribeRejection(exception) is { } rejection)
-        {
-            return await FailAsync(rejection);
         }
         catch (Exception exception) when (exception is StartException or TimeoutException or IOException)
         {

@@ -23,7 +23,10 @@ internal static class PeopleRegistration
     {
         var services = builder.Services;
         builder.AddValidatedOptions<NewsroomOptions>("Newsroom");
-        services.AddDocuments(NewsroomService.Name, Person.Schema, StaffData.RestoreAsync);
+        // A later backup lacks only erased people. It has their erasures, which spare a new account at the address.
+        services.AddDocuments(NewsroomService.Name, Person.Schema, StaffData.RestoreAsync, remove: (_, _, _) =>
+            Task.CompletedTask
+        );
         builder.AddPersonEraser(NewsroomService.Name);
         services.AddSavedMail(NewsroomService.Name, Person.DeriveId);
         services.AddDocuments(NewsroomService.Name, Session.Schema);

@@ -56,7 +56,9 @@ public sealed record Person : ExtensibleRecord, IDocument
     /// <summary>The language of the UI; null for that of the browser.</summary>
     public string? Language { get; set; }
 
-    /// <summary>Tells the account from an erased one with the same address; null if an earlier release made it.</summary>
+    /// <summary>
+    /// Tells the account from an erased one with the same address; null if an earlier release made it.
+    /// </summary>
     public DateTimeOffset? Invited { get; init; }
 
     public bool IsDisabled { get; set; }

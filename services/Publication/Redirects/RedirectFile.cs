@@ -15,7 +15,9 @@ internal sealed record RedirectFile(IReadOnlyList<RedirectRequest> Rules, IReadO
     public const string SwitchedOff =
         "The rule is switched off in the file, so it was not imported. One that this site has already stays.";
 
-    /// <summary>Whether the header of a CSV file was not understood, so that the order from, to, status applied.</summary>
+    /// <summary>
+    /// Whether the header of a CSV file was not understood, so that the order from, to, status applied.
+    /// </summary>
     public bool IsReadByPosition { get; init; }
 
     /// <summary>Whether the value of a rule's field <c>enabled</c> switches it off.</summary>

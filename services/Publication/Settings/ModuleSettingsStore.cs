@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Broadsheet.Api;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Modules;
 
 namespace Broadsheet.Publication.Settings;
 
@@ -11,7 +12,7 @@ internal static class ModuleSettingsStore
 
     public static void MapModuleSettings(this IEndpointRouteBuilder routes)
     {
-        var group = routes.MapGroup(ModuleSettingsApi.StorePath).ExcludeFromDescription();
+        var group = routes.MapGroup(ModuleSettingsClient.Path).ExcludeFromDescription();
         group.MapGet("{name}", async (string name, SiteRecordStore store, CancellationToken cancellation) =>
             await store.FindAsync(Kind, name, cancellation) ?? new SiteRecord { Kind = Kind, Key = name }
         );

@@ -17,9 +17,7 @@ public static class ApiRegistration
         if (!builder.Properties.TryAdd(typeof(ApiRegistration), true))
             return;
 
-        builder.Services.AddHttpClient(nameof(ModuleSettingsApi), client =>
-            client.ConfigureForService(builder.Configuration, ServiceOptions.IngestionName)
-        );
+        builder.Services.AddSingleton<ModuleSettingsClient>();
         var modules = builder.Services.Select(service => service.ImplementationInstance).OfType<SiteModule>();
         if (modules.Any(module => module.Manifest.Service == ServiceOptions.IngestionName))
             return;
@@ -83,7 +81,9 @@ public static class ApiRegistration
             operation.OperationId = OperationDescription.CreateId(method, path);
     }
 
-    /// <summary>The description of this process's endpoints. Creating it takes up to a second of processor time.</summary>
+    /// <summary>
+    /// The description of this process's endpoints. Creating it takes up to a second of processor time.
+    /// </summary>
     public static async Task<string> CreateDescriptionAsync(IServiceProvider services)
     {
         var provider = services.GetRequiredKeyedService<IOpenApiDocumentProvider>(DocumentName);

@@ -3,7 +3,9 @@ using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Api;
 
-/// <summary>Accepts the <see cref="ForwardedCaller"/> of a request that has passed the check of the service token.</summary>
+/// <summary>
+/// Accepts the <see cref="ForwardedCaller"/> of a request that has passed the check of the service token.
+/// </summary>
 internal sealed class ForwardedKeyAuthentication(IOptionsMonitor<AuthenticationSchemeOptions> options)
     : KeyAuthentication(options)
 {

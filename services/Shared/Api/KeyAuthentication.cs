@@ -3,7 +3,9 @@ using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Api;
 
-/// <summary>The responses to a client without a valid key or without the scope, which are the same in all services.</summary>
+/// <summary>
+/// The responses to a client without a valid key or without the scope, which are the same in all services.
+/// </summary>
 public abstract class KeyAuthentication(IOptionsMonitor<AuthenticationSchemeOptions> options)
     : ScopeAuthentication(options)
 {

@@ -1,5 +1,4 @@
 using System.ComponentModel.DataAnnotations;
-using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
@@ -7,16 +6,12 @@ using System.Text.Json.Serialization.Metadata;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Text;
-using Microsoft.AspNetCore.Mvc;
 
 namespace Broadsheet.Api;
 
 /// <summary>The endpoints of <see cref="ModuleSettings{T}"/>. The module validates, and Publication stores.</summary>
 public static class ModuleSettingsApi
 {
-    /// <summary>The internal path below which Publication reads and writes the records, by their names.</summary>
-    public const string StorePath = "/modules/settings/";
-
     private static readonly JsonSerializerOptions Strict = new(JsonDefaults.Options)
     {
         UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
@@ -31,12 +26,14 @@ public static class ModuleSettingsApi
     {
         var api = routes.GetOperatorApi().ProducesProblem(503);
         var path = $"/{settings.Name}/settings";
-        api.MapGet(path, async (HttpRequest request) =>
-                Respond<T>(request, await SendAsync(request, HttpMethod.Get, settings.Name))
+        api.MapGet(path, async (HttpRequest request, ModuleSettingsClient store) =>
+                Respond<T>(request, await store.ReadAsync(settings.Name, request.HttpContext.RequestAborted))
             )
             .WithSummary($"Read the settings of {settings.Name}")
             .Produces<T>();
-        api.MapPatch(path, async (HttpRequest request) => Respond<T>(request, await ChangeAsync(request, settings)))
+        api.MapPatch(path, async (HttpRequest request, ModuleSettingsClient store) =>
+                Respond<T>(request, await ChangeAsync(request, store, settings))
+            )
             .Audit("settings.changed")
             .Accepts<T>("application/json", "application/merge-patch+json")
             .WithSummary($"Change settings of {settings.Name}; each field replaces its setting, and null resets it")
@@ -45,7 +42,11 @@ public static class ModuleSettingsApi
             .ProducesProblem(400);
     }
 
-    private static async Task<Result<SiteRecord>> ChangeAsync<T>(HttpRequest request, ModuleSettings<T> settings)
+    private static async Task<Result<SiteRecord>> ChangeAsync<T>(
+        HttpRequest request,
+        ModuleSettingsClient store,
+        ModuleSettings<T> settings
+    )
         where T : class, new()
     {
         var patch = await RequestBody.ReadJsonAsync<Dictionary<string, JsonElement>>(request);
@@ -54,9 +55,10 @@ public static class ModuleSettingsApi
         if (EntityVersion.Parse(request.Headers.IfMatch) is not { } expected)
             return new Problem("If-Match: send the ETag of the settings as it was, for example \"5\".");
 
+        var cancellation = request.HttpContext.RequestAborted;
         while (true)
         {
-            var current = await SendAsync(request, HttpMethod.Get, settings.Name);
+            var current = await store.ReadAsync(settings.Name, cancellation);
             if (!current.Ok)
                 return current;
             if (expected != 0 && expected != GetVersion(current.Value))
@@ -69,12 +71,7 @@ public static class ModuleSettingsApi
             if (!values.Ok)
                 return values.Problem;
 
-            var saved = await SendAsync(
-                request,
-                HttpMethod.Put,
-                $"{settings.Name}?version={current.Value.Version}",
-                values.Value
-            );
+            var saved = await store.SaveAsync(settings.Name, current.Value.Version, values.Value, cancellation);
             if (saved.Problem?.Status != StatusCodes.Status412PreconditionFailed)
                 return saved;
         }
@@ -123,38 +120,5 @@ public static class ModuleSettingsApi
 
         request.HttpContext.Response.Headers.ETag = EntityVersion.ToTag(GetVersion(record.Value));
         return TypedResults.Ok(record.Value.Read<T>() ?? new());
-    }
-
-    private static async Task<Result<SiteRecord>> SendAsync(
-        HttpRequest request,
-        HttpMethod method,
-        string target,
-        JsonObject? values = null
-    )
-    {
-        var client = request
-            .HttpContext.RequestServices.GetRequiredService<IHttpClientFactory>()
-            .CreateClient(nameof(ModuleSettingsApi));
-        using var message = new HttpRequestMessage(method, StorePath + target)
-        {
-            Content = values is null ? null : JsonContent.Create(values),
-        };
-        try
-        {
-            using var response = await client.SendAsync(message, request.HttpContext.RequestAborted);
-            if (response.StatusCode is HttpStatusCode.PreconditionFailed or HttpStatusCode.RequestEntityTooLarge)
-                return new Problem(
-                    (await response.Content.ReadFromJsonAsync<ProblemDetails>())!.Detail!,
-                    (int)response.StatusCode
-                );
-            return (await response.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<SiteRecord>())!;
-        }
-        catch (HttpRequestException)
-        {
-            return new Problem(
-                "The store of the settings is not responding. Repeat the request in a few seconds.",
-                StatusCodes.Status503ServiceUnavailable
-            );
-        }
     }
 }

@@ -7,7 +7,9 @@ namespace Broadsheet.Contracts;
 /// </summary>
 public static class ArticleTag
 {
-    /// <summary>The tag of the files that list too many articles to name each: sitemaps, the podcast and TV feeds.</summary>
+    /// <summary>
+    /// The tag of the files that list too many articles to name each: sitemaps, the podcast and TV feeds.
+    /// </summary>
     public const string Any = "any-article";
 
     private const string Prefix = "article:";

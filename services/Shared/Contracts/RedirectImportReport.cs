@@ -24,6 +24,8 @@ public sealed record RedirectImportReport
     /// <summary>Old URLs at which a live page answers. Only the first 200 rules of a file are checked.</summary>
     public IReadOnlyList<string> Shadowed { get; init; } = [];
 
-    /// <summary>Whether the header of a CSV file was not understood, so that the order from, to, status applied.</summary>
+    /// <summary>
+    /// Whether the header of a CSV file was not understood, so that the order from, to, status applied.
+    /// </summary>
     public bool IsReadByPosition { get; init; }
 }

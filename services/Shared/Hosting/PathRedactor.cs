@@ -17,7 +17,9 @@ internal sealed class PathRedactor(ModuleCatalog modules) : BaseProcessor<Activi
         .. ModuleManifest.BuiltIn.Union(modules.Modules).SelectMany(module => module.SecretPaths),
     ];
 
-    /// <summary>The path of a webhook, of a hub's subscriber or of a private feed is often its only credential.</summary>
+    /// <summary>
+    /// The path of a webhook, of a hub's subscriber or of a private feed is often its only credential.
+    /// </summary>
     public static void RedactOutsideUrl(Activity span, HttpRequestMessage request)
     {
         if (request.RequestUri is { } url && !request.Headers.Contains(ServiceToken.HeaderName))

@@ -1,14 +1,15 @@
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Jobs;
-using Broadsheet.Hosting.Messaging;
 using Broadsheet.Stores.Documents;
 using Microsoft.AspNetCore.Diagnostics;
 using Microsoft.AspNetCore.Hosting;
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using MongoDB.Bson;
 using MongoDB.Driver;
 
 namespace Broadsheet.Stores;
@@ -41,9 +42,24 @@ public static class StoreRegistration
         }
     }
 
-    /// <summary>The sentence for a command whose password the database has rejected; null for other failures.</summary>
-    public static string? DescribeRejection(Exception exception) =>
-        StoreFailure.FromException(exception) == StoreFailure.Refused ? StoreFailure.Refused.Detail : null;
+    /// <summary>
+    /// Tries MongoDB for a command, and returns a sentence if it rejects the password. A query would not tell, because
+    /// the driver repeats it and then reports only that its connections are paused.
+    /// </summary>
+    public static async Task<string?> FindRejectionAsync(IConfiguration configuration)
+    {
+        if (configuration.GetMongoConnection() is not { } connection)
+            return null;
+        try
+        {
+            await MongoDatabase.Open(connection, "monitor").RunCommandAsync<BsonDocument>(new BsonDocument("ping", 1));
+            return null;
+        }
+        catch (MongoAuthenticationException)
+        {
+            return StoreFailure.Refused.Detail;
+        }
+    }
 
     /// <summary>Names the collections of a service that <see cref="DatabaseOptions.Shard"/> shards.</summary>
     public static void AddSharding(this IHostApplicationBuilder builder, string service, params string[] collections)

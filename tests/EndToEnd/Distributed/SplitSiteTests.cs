@@ -1,3 +1,4 @@
+using Broadsheet.Tests.EndToEnd.Mail;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Xunit;
 
@@ -24,5 +25,27 @@ public sealed class SplitSiteTests
         Assert.Equal(1, exitCode);
         Assert.Contains("search uses the bus memory", output);
         Assert.Contains("newsroom uses the database sqlite", output);
+    }
+
+    [Fact]
+    public async Task Doctor_and_the_mail_page_name_an_Audience_without_the_relay()
+    {
+        using var relay = new ScriptedRelay();
+        await using var site = new DistributedSite
+        {
+            NewsroomProcesses = 1,
+            AudienceProcesses = 1,
+            HostedServices = ["storage", "rendering", "search"],
+            Settings = { ["ConnectionStrings__Smtp"] = relay.Connection },
+        };
+        await site.InitializeAsync();
+        using var desk = await NewsroomClient.CreateAsync(site, "administrator");
+        Assert.DoesNotContain("Only one of", await desk.GetPageAsync("/newsroom/mail"));
+
+        await site["audience"].StopAsync();
+        await site.AddInstance("audience", "ConnectionStrings__Smtp", "").StartAsync();
+
+        await Doctor.AssertSaysAsync(site, "audience saves mail as files", "the same ConnectionStrings__Smtp");
+        Assert.Contains("Only one of", await desk.GetPageAsync("/newsroom/mail"));
     }
 }

@@ -23,6 +23,12 @@ internal static class Collections
     public static Dictionary<string, HeldData?> All { get; } =
         Schemas.ToDictionary(schema => (string)Read(schema, "Name")!, schema => (HeldData?)Read(schema, "Holds"));
 
+    /// <summary>The reasons for keeping personal data after an erasure, by collection.</summary>
+    public static Dictionary<string, string> Reasons { get; } =
+        Schemas
+            .Where(schema => Read(schema, "RetentionReason") is not null)
+            .ToDictionary(schema => (string)Read(schema, "Name")!, schema => (string)Read(schema, "RetentionReason")!);
+
     /// <summary>The collections of a site on SQLite in which a record has a word.</summary>
     public static List<string> FindWord(string dataFolder, string word)
     {

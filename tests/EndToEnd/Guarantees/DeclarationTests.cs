@@ -2,6 +2,8 @@ using System.Text.Json.Serialization.Metadata;
 using System.Text.RegularExpressions;
 using Broadsheet.Api;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.People;
+using Broadsheet.Stores.Documents;
 using Broadsheet.Tests.EndToEnd.Hosted;
 using Broadsheet.Tests.EndToEnd.Library;
 using Broadsheet.Tests.EndToEnd.Shapes;
@@ -103,6 +105,17 @@ public sealed class DeclarationTests(OneProcessSite site) : IClassFixture<OnePro
         Assert.Empty(
             Collections.All.Where(collection => collection.Value is null).Select(collection => collection.Key)
         );
+    }
+
+    [Fact]
+    public void Every_collection_with_personal_data_has_a_rule_or_a_documented_reason()
+    {
+        var manual = File.ReadAllText(Path.Combine(TestEnvironment.Root, "docs/reference/personal-data.md"));
+        var erasable = ((HostedProgram)site.Server).Services.GetServices<PersonalDataPart>().Select(part => part.Name);
+        var personal = Collections.All.Where(one => one.Value!.Value.HasFlag(HeldData.Person)).Select(one => one.Key);
+
+        Assert.Empty(personal.Except(erasable).Except(Collections.Reasons.Keys));
+        Assert.All(Collections.Reasons, kept => Assert.Contains($"| `{kept.Key}` | {kept.Value} |", manual));
     }
 
     [Fact]

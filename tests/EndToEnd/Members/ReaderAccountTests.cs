@@ -183,7 +183,7 @@ public sealed class ReaderAccountTests(MemberSite site) : MemberTestBase(site)
         Assert.Equal(200, await PostAsync(reader, Me + "/erase"));
         Assert.Equal("", await phone.ReadLevelsAsync());
         Assert.Empty(Collections.FindWord(Site.Data, reader.Email));
-        Assert.Equal(["audit", "members"], Collections.FindWord(Site.Data, id).Order());
+        Assert.Equal(["audit", "erasedPeople", "members"], Collections.FindWord(Site.Data, id).Order());
         Assert.Equal(Free, await (await SignInAsync(reader.Email)).ReadLevelsAsync());
     }
 

@@ -1,10 +1,16 @@
 using System.Net.Http.Json;
 using Broadsheet.AllInOne;
+using Broadsheet.Api;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Modules;
+using Broadsheet.Hosting.People;
+using Broadsheet.Site;
+using Broadsheet.Stores.Documents;
 using Broadsheet.Tests.EndToEnd.Hosted;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Microsoft.Extensions.DependencyInjection;
 using Xunit;
+using static Broadsheet.Tests.EndToEnd.Guarantees.ApiCall;
 
 namespace Broadsheet.Tests.EndToEnd.Modules;
 
@@ -29,6 +35,100 @@ public sealed class ModuleContractTests
         await using HostedDistributedSite origin = new() { AddedService = added },
             copy = new() { AddedService = added };
         await AssertContractAsync(origin, copy, origin.Folder);
+
+        // An erasure waits for a service that is down.
+        var member = await AddMemberNoteAsync(origin);
+        var data = origin.GetProgram("Audience").Services.GetRequiredService<PersonalData>();
+        var subject = new DataSubject(PersonKind.Reader, "", member);
+        Assert.Equal("Dear editor", $"{(await data.ExportAsync(subject, default)).Value!["notes-notes"].Single()}");
+        await origin.GetProgram("notes").StopAsync();
+        Assert.Equal(503, (await data.ExportAsync(subject, default)).Problem!.Status);
+        Assert.Equal(503, (await SendAsync(origin, "GET /api/notes/letter")).Status);
+        Assert.Equal(204, (await SendAsync(origin, $"DELETE /api/members/{member}")).Status);
+        await Doctor.AssertSaysAsync(origin, "A person's erasure waits", "audience");
+        await origin.GetProgram("notes").StartAsync();
+        origin.SkipTime(TimeSpan.FromMinutes(1));
+        await Poll.UntilAsync("the end of the erasure", async () =>
+            (await SendAsync(origin, "GET /api/notes/letter")).Text == "none"
+        );
+    }
+
+    [Fact]
+    public void A_collection_with_personal_data_needs_a_rule_or_a_reason()
+    {
+        var undeclared = NotesModule.Schema with { People = [] };
+
+        var refusal = Assert.Throws<StartException>(() => new ServiceCollection().AddDocuments("notes", undeclared));
+
+        Assert.Contains("notes holds personal data", refusal.Message);
+        new ServiceCollection().AddDocuments("notes", undeclared with { RetentionReason = "The law says so." });
+    }
+
+    private static async Task AssertApiAsync(TestSite site, string note)
+    {
+        var body = new { text = "checked", colour = "red" };
+        var forged =
+            "Broadsheet-Caller: "
+            + Uri.EscapeDataString("""{"key":{"hash":"0123456789ab","madeAt":"2026-01-01T00:00:00Z"}}""");
+        Assert.Equal(401, (await SendAsync(site, "PUT " + note, body, "Authorization: Bearer wrong", forged)).Status);
+        object[] limits =
+        [
+            new { scopes = "read".Split() },
+            new { sections = "Sport".Split() },
+            new { policy = "review-all" },
+        ];
+        foreach (var limit in limits)
+            Assert.Equal(
+                403,
+                (await SendAsync(site, "PUT " + note, body, await CreateKeyAsync(site, limit), forged)).Status
+            );
+
+        var written = await SendAsync(
+            site,
+            "PUT " + note,
+            body,
+            await CreateKeyAsync(site, new { label = "چاپ" }),
+            "On-Behalf-Of: Ann"
+        );
+
+        Assert.Equal("چاپ for Ann", written["by"]);
+        Assert.Contains("Ignored-Fields: colour", written.Headers);
+        Assert.Equal(404, (await SendAsync(site, "GET /api/notes/no/such")).Status);
+        var description = await SendAsync(site, "GET /api/openapi.json");
+        Assert.Equal("write", description["paths./api/notes/{id}.put.security.0.key.0"]);
+        Assert.Equal("getMembersById", description["paths./api/members/{id}.get.operationId"]);
+        Assert.NotNull(description["components.schemas.NoteSettings"]);
+        if (site is OneProcessSite)
+            await site.ExpectAsync("the act in the log", async () =>
+                (await SendAsync(site, "GET /api/audit")).Text.Contains("notes.written")
+            );
+    }
+
+    private static async Task AssertSettingsAsync(TestSite site)
+    {
+        const string Patch = "PATCH /api/notes/settings";
+        foreach (var wrong in new object[] { new { paper = 501 }, new { paper = "much" }, new { pepper = 1 } })
+            Assert.Equal(400, (await SendAsync(site, Patch, wrong)).Status);
+        Assert.Equal(
+            200,
+            (await SendAsync(site, Patch, new { paper = 0, title = "Margins" }, "If-Match: \"1\"")).Status
+        );
+        Assert.Equal(412, (await SendAsync(site, Patch, new { paper = 1 }, "If-Match: \"1\"")).Status);
+        await Doctor.AssertSaysAsync(site, "The printer is empty", "Add paper.");
+
+        var reset = await SendAsync(site, Patch, new { paper = (int?)null });
+
+        Assert.Equal(("100", "Margins"), (reset["paper"], reset["title"]));
+    }
+
+    private static async Task<string> AddMemberNoteAsync(TestSite site)
+    {
+        await SendAsync(site, "PATCH /api/site/settings", new { accounts = true });
+        var memberId = await site.ExpectValueAsync("an account", async () =>
+            (await SendAsync(site, "POST /api/members", new { email = "ada@notes.example" }))["id"]
+        );
+        await SendAsync(site, "PUT /api/notes/letter", new { text = "Dear editor", memberId });
+        return memberId;
     }
 
     private static int RunNotesService(string[] arguments) =>
@@ -37,11 +137,12 @@ public sealed class ModuleContractTests
                 ProcessDefaults
                     .CreateBuilder(arguments)
                     .AddDefaults("notes")
+                    .AddSite()
                     .RequireServiceToken()
                     .AddModules(new NotesModule("notes")),
             app =>
             {
-                app.UseDefaults().UseServiceToken();
+                app.UseDefaults().UseServiceToken().UseApi();
                 app.MapModules();
             }
         );
@@ -62,23 +163,32 @@ public sealed class ModuleContractTests
         );
         await origin.WaitForPathAsync(id);
         var note = $"/api/notes/{id}";
-        using var written = await origin.Reader.PostAsync(note + "?text=checked", null);
-        Assert.Equal("checked", await origin.GetTextAsync(note));
+        await AssertApiAsync(origin, note);
+        await AssertSettingsAsync(origin);
+        var member = await AddMemberNoteAsync(origin);
+        Assert.Equal("checked", await origin.Operator.GetStringAsync(note));
         await origin.AdvanceAsync(TimeSpan.FromMinutes(1));
         Assert.Contains("note-expiry: ran at", (await CommandLine.RunAsync(origin, "status")).Output);
 
         var folder = Path.Combine(workFolder, "backup");
         await RunAsync(origin, "backup", folder);
-        Assert.Equal("none", await copy.GetTextAsync(note));
+        Assert.Equal("none", await copy.Operator.GetStringAsync(note));
         await RunAsync(copy, "restore", folder);
-        Assert.Equal("checked", await copy.GetTextAsync(note));
+        Assert.Equal("checked", await copy.Operator.GetStringAsync(note));
+
+        Assert.Equal("Margins", (await SendAsync(copy, "GET /api/notes/settings"))["title"]);
+
+        await SendAsync(copy, $"DELETE /api/members/{member}");
+        Assert.Equal("none", await copy.Operator.GetStringAsync("/api/notes/letter"));
+        await RunAsync(copy, "restore", folder, "--continue");
+        Assert.Equal("none", await copy.Operator.GetStringAsync("/api/notes/letter"));
 
         using var killed = await origin.Operator.PostAsJsonAsync($"/api/articles/{id}/kill", new { reason = "Wrong" });
         killed.EnsureSuccessStatusCode();
         await origin.SettleAsync();
         using var erased = await origin.Operator.PostAsync($"/api/articles/{id}/erase", null);
         erased.EnsureSuccessStatusCode();
-        Assert.Equal("none", await origin.GetTextAsync(note));
+        Assert.Equal("none", await origin.Operator.GetStringAsync(note));
     }
 
     private static async Task RunAsync(TestSite site, params string[] arguments)

@@ -1,4 +1,4 @@
-using Broadsheet.Hosting.Modules;
+using Broadsheet.Hosting;
 using Broadsheet.Tests.EndToEnd.Hosted;
 using Broadsheet.Tests.Unit;
 using Xunit;
@@ -26,7 +26,9 @@ public sealed class HostedDistributedSite : TestSite
     /// <summary>Holds the logs and data folders.</summary>
     public string Folder { get; } = TestEnvironment.CreateFolder("distributed");
 
-    /// <summary>A module of a test that runs as a further service, and the <c>Main</c> of its program.</summary>
+    /// <summary>
+    /// A test's module and the <c>Main</c> of its program. It runs as a service, and so does Audience.
+    /// </summary>
     internal (ModuleManifest Manifest, Func<string[], int> Main)? AddedService { get; init; }
 
     /// <inheritdoc />
@@ -41,6 +43,8 @@ public sealed class HostedDistributedSite : TestSite
 
     /// <summary>Address of a service for the other services.</summary>
     public Uri GetInternalAddress(string service) => new($"http://127.0.0.1:{ports[service]}");
+
+    internal HostedProgram GetProgram(string name) => programs.Single(program => program.Name == name);
 
     /// <summary>The data folder of a service.</summary>
     public string GetDataFolder(string service) => Path.Combine(Folder, service.ToLowerInvariant() + "-data");
@@ -62,7 +66,8 @@ public sealed class HostedDistributedSite : TestSite
             return;
         RequireServers();
         if (AddedService is { } added)
-            ports[added.Manifest.Service] = LoopbackPorts.Reserve();
+            foreach (var name in new[] { added.Manifest.Service, "Audience" })
+                ports[name] = LoopbackPorts.Reserve();
         var settings = CreateSettings(Folder);
         settings["ConnectionStrings__MongoDB"] = database = SharedServers.CreateMongoConnection();
         settings["ConnectionStrings__RabbitMQ"] = SharedServers.TakeBrokerConnection();

@@ -256,6 +256,7 @@ public abstract class WithdrawnPictureTests : IAsyncLifetime
                 .GetRequiredService<ITestHarness>()
                 .Published.Select<PagesChanged>(new CancellationToken(true))
                 .SelectMany(published => published.Context.Message.Tags)
+                .Where(PictureTag.Matches)
                 .Select(tag => tag["media:".Length])
                 .Order()
         );

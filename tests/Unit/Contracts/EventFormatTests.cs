@@ -89,6 +89,7 @@ public sealed class EventFormatTests
                 Title = "The whole speech",
                 Duration = 61.5,
                 Size = 1_200_345,
+                FoundSize = 1_200_346,
             },
         ],
         Topics = ["mayors"],
@@ -336,6 +337,7 @@ public sealed class EventFormatTests
                 Backends = new Dictionary<string, string> { ["media"] = "files" },
                 Jobs = [new JobStatus("imports", Noon, 2, "Connection refused")],
                 Warnings = new Dictionary<string, string> { ["disk"] = "The disk is nearly full." },
+                OutsideServices = [new("stripe", "Stripe rejects the API key.", "Check the key.")],
                 Rebuilds =
                 [
                     new RebuildProgress(

@@ -1,4 +1,4 @@
-using Broadsheet.Hosting.Messaging;
+using Broadsheet.Hosting;
 using MassTransit;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;

@@ -23,8 +23,10 @@ public sealed class ApiDescriptionTests
     public async Task Every_public_address_of_the_API_is_described()
     {
         var paths = (await ReadDescriptionAsync())["paths"]!.AsObject().Select(path => path.Key).ToList();
+        // This fixture has no Audience. ModuleContractTests shows that other services add their descriptions.
         var missing = ApiRoutes
-            .PublicPaths.Select(path => path.Split("/{")[0])
+            .PublicPaths.Except(Broadsheet.Hosting.ModuleManifest.Find("audience").ApiPaths)
+            .Select(path => path.Split("/{")[0])
             .Where(prefix =>
                 !UndescribedPrefixes.Contains(prefix) && !prefix.StartsWith("/api/openapi", StringComparison.Ordinal)
             )

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Text;
-using Broadsheet.Hosting;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.WebSub;
 using Broadsheet.Stores.Documents;
@@ -309,6 +308,8 @@ public sealed class UnauthenticatedRequestTests : IAsyncLifetime
             {
                 ("POST", Broadsheet.Contracts.PurgePoll.Path),
                 ("GET", Broadsheet.Contracts.SiteRecordPage.Path),
+                ("GET", Broadsheet.Hosting.Modules.ModuleSettingsClient.Path + "aaaaaaaaaaaa"),
+                ("PUT", Broadsheet.Hosting.Modules.ModuleSettingsClient.Path + "aaaaaaaaaaaa"),
             }
         )
         {

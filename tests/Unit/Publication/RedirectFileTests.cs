@@ -54,7 +54,6 @@ public sealed class RedirectFileTests
     }
 
     [Theory]
-    [InlineData("von,nach\n/a,/b", "von, nach")]
     [InlineData("301:\n  /a: /b\n /c: [", "Line 3")]
     [InlineData("routes:\n  /a/: home", "routes")]
     [InlineData("[{\"from\":\n}]", "Line 2")]

@@ -66,7 +66,9 @@ internal sealed partial class LatePictureSender(
         running.TryRemove(late.Id, out _);
     }
 
-    /// <summary>Tells the receipts of the newest copy why pictures are missing. It never holds up the article.</summary>
+    /// <summary>
+    /// Tells the receipts of the newest copy why pictures are missing. It never holds up the article.
+    /// </summary>
     public Task RecordMissingAsync(string? fingerprint, PictureAttachResult result, CancellationToken stopping) =>
         GuardAsync(
             result.Article.Id,

@@ -1,5 +1,4 @@
 using Broadsheet.Contracts;
-using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Stores;

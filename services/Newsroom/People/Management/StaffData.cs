@@ -1,5 +1,5 @@
 using Broadsheet.Contracts;
-using Broadsheet.Hosting.People;
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Logging;
-using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Metrics;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;

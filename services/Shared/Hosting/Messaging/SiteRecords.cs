@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Broadsheet.Contracts;
-using Broadsheet.Hosting.Modules;
 
 namespace Broadsheet.Hosting.Messaging;
 

@@ -68,7 +68,7 @@ public static class SiteMetrics
 
     /// <summary>1 unless an outside service is known to fail, by its name.</summary>
     public static Gauge<long> OutsideServiceUp { get; } =
-        Meter.CreateGauge<long>("broadsheet.outside_service.up", null, "1 while an outside service works.");
+        Meter.CreateGauge<long>("broadsheet.outside_service.up", "{service}", "1 while an outside service works.");
 
     /// <summary>
     /// Age of the oldest article in the states <c>waiting</c> and <c>unannounced</c>; 0 if there is none.

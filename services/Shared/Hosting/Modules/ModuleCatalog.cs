@@ -24,7 +24,9 @@ public sealed class ModuleCatalog(
             ),
     ];
 
-    /// <summary>The modules with <see cref="ModuleManifest.ApiPaths"/>, also optional ones that the site lacks.</summary>
+    /// <summary>
+    /// The modules with <see cref="ModuleManifest.ApiPaths"/>, also optional ones that the site lacks.
+    /// </summary>
     public IEnumerable<ModuleManifest> ListWithApi() =>
         Modules.UnionBy(ModuleManifest.BuiltIn, module => module.Name).Where(module => module.ApiPaths.Count > 0);
 

@@ -1,7 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Messaging;
-using Broadsheet.Hosting.People;
 using MassTransit;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;

@@ -7,7 +7,9 @@ namespace Broadsheet.Hosting.Outside;
 /// newsroom's overview, the health endpoint, and the metric behind the alert <c>OutsideServiceFailing</c>.
 /// </summary>
 /// <param name="Name">Its name in all of these, such as <c>mail-relay</c>.</param>
-/// <param name="GetProblem">Returns at once what is known to be wrong, or null. See <see cref="OutsideMonitor"/>.</param>
+/// <param name="GetProblem">
+/// Returns at once what is known to be wrong, or null. See <see cref="OutsideMonitor"/>.
+/// </param>
 /// <param name="Remedy">The steps that an operator takes when it fails.</param>
 public sealed record OutsideService(string Name, Func<IServiceProvider, string?> GetProblem, string Remedy)
 {

@@ -14,7 +14,9 @@ public static class DocumentFields
     extension<T>(T)
         where T : class, IDocument
     {
+#pragma warning disable CA1000 // The rule takes the extension block for a generic type that callers must name.
         public static DocumentField<T, string> ById => GetId<T>();
+#pragma warning restore CA1000
     }
 
     private static class IdField<T>

@@ -1,5 +1,4 @@
 using Broadsheet.Contracts;
-using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Messaging;
 using Microsoft.Extensions.DependencyInjection;

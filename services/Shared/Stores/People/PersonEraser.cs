@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Jobs;
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Hosting.People;
 using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.DependencyInjection;

@@ -2,7 +2,7 @@ using System.Net.Sockets;
 using MassTransit;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Broadsheet.Hosting.Messaging;
+namespace Broadsheet.Hosting;
 
 /// <summary>
 /// Tells failures that pass by themselves from those that repeat. Libraries register one for the exceptions that only

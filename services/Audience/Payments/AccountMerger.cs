@@ -1,10 +1,11 @@
+using Broadsheet.Audience.Members;
 using Broadsheet.Audience.Readers;
 using Broadsheet.Audience.Sendings;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Stores.Documents;
 
-namespace Broadsheet.Audience.Members;
+namespace Broadsheet.Audience.Payments;
 
 /// <summary>
 /// Gives an address its oldest account back, with all that newer ones have gained. A reader gets a second account by

@@ -2,7 +2,7 @@ using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.People;
 
-namespace Broadsheet.Hosting.Modules;
+namespace Broadsheet.Hosting;
 
 /// <summary>
 /// The facts about a module that other processes need: the file <c>module.json</c> in its folder. Unless it says

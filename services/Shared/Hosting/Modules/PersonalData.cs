@@ -1,12 +1,12 @@
 using System.Net.Http.Json;
 using Broadsheet.Contracts;
-using Broadsheet.Hosting.Modules;
+using Broadsheet.Hosting.People;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Configuration;
 
-namespace Broadsheet.Hosting.People;
+namespace Broadsheet.Hosting.Modules;
 
 /// <summary>Exports and erases a person's data in every service whose modules say that they keep some.</summary>
 public sealed class PersonalData(
