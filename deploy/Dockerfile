@@ -10,7 +10,7 @@ ARG DOTNET_RUNTIME_IMAGE=mcr.microsoft.com/dotnet/aspnet:10.0-noble-chiseled-ext
 FROM --platform=$BUILDPLATFORM $DOTNET_SDK_IMAGE AS build
 # No default: it would replace the value that the builder sets for the platform.
 ARG TARGETARCH
-ARG VERSION=0.4.0
+ARG VERSION=0.5.0
 ARG COMMIT=
 WORKDIR /source
 COPY . .
@@ -24,7 +24,7 @@ RUN --mount=type=cache,target=/root/.nuget/packages \
     && find /app -name '*.pdb' -delete && mkdir /data /backups && cp LICENSE /app/
 
 FROM $DOTNET_RUNTIME_IMAGE
-ARG VERSION=0.4.0
+ARG VERSION=0.5.0
 ARG COMMIT=
 LABEL org.opencontainers.image.title="Broadsheet" \
       org.opencontainers.image.description="A news platform: its services and their gateway" \

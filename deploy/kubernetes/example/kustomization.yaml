@@ -7,7 +7,7 @@ resources:
 images:
   - name: broadsheet
     newName: registry.example/broadsheet
-    newTag: 0.4.0
+    newTag: 0.5.0
 configMapGenerator:
   - name: settings
     behavior: merge

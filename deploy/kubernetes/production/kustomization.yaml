@@ -14,7 +14,7 @@ resources:
   - ingress.yaml
 images:
   - name: broadsheet
-    newTag: 0.4.0
+    newTag: 0.5.0
 configMapGenerator:
   # ../hosts reads each of these keys. The site ignores empty ones.
   - name: settings

@@ -15,7 +15,7 @@ configMapGenerator:
     literals: ["memory.conf=vm_memory_high_watermark.absolute = 614MiB\n"]
 images:
   - name: broadsheet
-    newTag: 0.4.0
+    newTag: 0.5.0
 replacements:
   - source: { kind: ServiceNames, fieldPath: databaseClients }
     targets:
