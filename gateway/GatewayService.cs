@@ -93,6 +93,8 @@ public static class GatewayService
     {
         AddCacheClient(builder, "rendering", ContentKind.Page);
         AddCacheClient(builder, "storage", ContentKind.Picture);
+        builder.AddServiceClient("storage");
+        builder.Services.AddJob<TakedownPoller>();
         builder.Services.AddSingleton(services => services.GetRequiredKeyedService<RenderingClient>(ContentKind.Page));
         builder.Services.AddSingleton<PictureCache>();
         builder.Services.AddSingleton<PageCache>();

@@ -20,7 +20,12 @@ internal sealed class LivePostUpdater(IReadModel model, IBus bus, IOptions<SiteO
     /// Stores posts and publishes the change. Open pages are told only if it <paramref name="isNews"/>, and not when
     /// the model is rebuilt.
     /// </summary>
-    public async Task UpdateAsync(IReadOnlyList<LivePost> posts, bool isNews, CancellationToken cancellation)
+    public async Task UpdateAsync(
+        IReadOnlyList<LivePost> posts,
+        bool isNews,
+        CancellationToken cancellation,
+        Func<Task, Task>? waitForEvents = null
+    )
     {
         if (posts.Count == 0)
             return;
@@ -36,7 +41,7 @@ internal sealed class LivePostUpdater(IReadModel model, IBus bus, IOptions<SiteO
         // The event of a post may come after the erasure of its article.
         foreach (var erased in articles.Values.Where(article => article.IsErased()))
             await model.DeletePostsAsync(erased.Id, cancellation);
-        await bus.PublishCancellableAsync(
+        var publishing = bus.PublishCancellableAsync(
             new PagesChanged
             {
                 Tags = GetTags(posts),
@@ -56,6 +61,7 @@ internal sealed class LivePostUpdater(IReadModel model, IBus bus, IOptions<SiteO
             },
             cancellation
         );
+        await (waitForEvents?.Invoke(publishing) ?? publishing);
     }
 
     private static IReadOnlyList<string> GetTags(IEnumerable<LivePost> posts) =>

@@ -12,6 +12,7 @@ internal sealed class ReadModelSync : ExportSync<ArticlePublished>
     private readonly ReadModelUpdater updater;
     private readonly LivePostUpdater postUpdater;
     private readonly IReadModel model;
+    private readonly BusConnectionMonitor connection;
     private readonly bool hasBroker;
 
     // Number of times that the model was emptied: in total, before this read began, and before the last complete read
@@ -33,6 +34,7 @@ internal sealed class ReadModelSync : ExportSync<ArticlePublished>
         : base(clients, connection, time, logger)
     {
         (this.updater, this.postUpdater, this.model) = (updater, postUpdater, model);
+        this.connection = connection;
         hasBroker = configuration.GetConnectionString("RabbitMQ") is { Length: > 0 };
         model.Emptied += () =>
         {
@@ -57,17 +59,19 @@ internal sealed class ReadModelSync : ExportSync<ArticlePublished>
         CancellationToken cancellation
     )
     {
+        List<LivePost> posts = [.. batch.SelectMany(published => published.Posts ?? [])];
+        if (hasBroker && !rebuilding)
+        {
+            // While the broker is down, takedowns arrive only this way, so the next run must not wait for it.
+            await updater.UpdateMissingAsync(batch, cancellation, connection.WaitWhileConnectedAsync);
+            await postUpdater.UpdateAsync(posts, isNews: true, cancellation, connection.WaitWhileConnectedAsync);
+            return;
+        }
+
         // After a crash, a broker delivers unfinished events again. Without one they are lost, so this run repeats the
         // notifications of articles that are stored already.
-        if (hasBroker && !rebuilding)
-            await updater.UpdateMissingAsync(batch, cancellation);
-        else
-            await updater.UpdateBatchAsync(batch, receipts: !rebuilding, cancellation);
-        await postUpdater.UpdateAsync(
-            [.. batch.SelectMany(published => published.Posts ?? [])],
-            isNews: !rebuilding,
-            cancellation
-        );
+        await updater.UpdateBatchAsync(batch, receipts: !rebuilding, cancellation);
+        await postUpdater.UpdateAsync(posts, isNews: !rebuilding, cancellation);
     }
 
     protected override Task<string?> GetProgressAsync(CancellationToken cancellation) =>

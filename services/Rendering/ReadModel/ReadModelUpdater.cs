@@ -51,7 +51,11 @@ internal sealed partial class ReadModelUpdater
     /// Stores the versions that the model does not have yet, for example because an event was lost. The others cost one
     /// query and change no page.
     /// </summary>
-    public async Task UpdateMissingAsync(IReadOnlyList<ArticlePublished> versions, CancellationToken cancellation)
+    public async Task UpdateMissingAsync(
+        IReadOnlyList<ArticlePublished> versions,
+        CancellationToken cancellation,
+        Func<Task, Task>? waitForEvents = null
+    )
     {
         var known = (
             await model.FindAsync([.. versions.Select(version => version.Article.Id).Distinct()], cancellation)
@@ -63,7 +67,8 @@ internal sealed partial class ReadModelUpdater
                 ),
             ],
             receipts: true,
-            cancellation
+            cancellation,
+            waitForEvents
         );
     }
 
@@ -75,7 +80,8 @@ internal sealed partial class ReadModelUpdater
     public async Task UpdateBatchAsync(
         IReadOnlyList<ArticlePublished> versions,
         bool receipts,
-        CancellationToken cancellation
+        CancellationToken cancellation,
+        Func<Task, Task>? waitForEvents = null
     )
     {
         var complete = versions
@@ -116,7 +122,8 @@ internal sealed partial class ReadModelUpdater
             },
             cancellation
         );
-        await Task.WhenAll(pages, SendReceiptsAsync(receipts ? stored : [], now, cancellation));
+        var publishing = Task.WhenAll(pages, SendReceiptsAsync(receipts ? stored : [], now, cancellation));
+        await (waitForEvents?.Invoke(publishing) ?? publishing);
         foreach (var version in complete)
             SiteMetrics.RecordNewest("pages", version.StoredAt);
     }

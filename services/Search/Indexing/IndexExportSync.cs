@@ -18,6 +18,7 @@ internal abstract partial class IndexExportSync(
     ILogger logger
 ) : ExportSync<ArticlePublished>(clients, connectionMonitor, time, logger)
 {
+    private readonly BusConnectionMonitor connectionMonitor = connectionMonitor;
     private readonly TimeProvider time = time;
     private readonly ILogger logger = logger;
 
@@ -82,8 +83,13 @@ internal abstract partial class IndexExportSync(
         var added = written.Where(write => write.IsNew || ConfirmsAll).Select(write => write.Article).ToList();
         await engine.WaitUntilVisibleAsync(cancellation);
         SiteMetrics.RecordNewest("index", batch.Max(published => published.StoredAt));
-        if (rebuilding)
-            return;
+        // While the broker is down, takedowns arrive only this way, so the next run must not wait for it.
+        if (!rebuilding)
+            await connectionMonitor.WaitWhileConnectedAsync(SendReceiptsAsync(added, cancellation));
+    }
+
+    private async Task SendReceiptsAsync(List<Article> added, CancellationToken cancellation)
+    {
         await bus.PublishEventsAsync(
             [
                 .. added.Select(article => new ArticleIndexed

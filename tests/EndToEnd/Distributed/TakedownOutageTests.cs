@@ -27,8 +27,9 @@ public sealed class TakedownOutageTests(TakedownOutageTests.Site site) : IClassF
     [InlineData("search", 451, 410, 200, 200)]
     [InlineData("audience", 451, 410, 200, 200)]
     [InlineData("rabbitmq", 451, 410, 200, 200)]
+    [InlineData("rabbitmq rendering", 503, 503, 503, 503)]
     public async Task A_cached_article_is_killed_withdrawn_and_restricted_while_a_service_is_down(
-        string service,
+        string services,
         int killedStatus,
         int withdrawnStatus,
         int restrictedStatus,
@@ -45,10 +46,13 @@ public sealed class TakedownOutageTests(TakedownOutageTests.Site site) : IClassF
         foreach (var path in pages.Append("/sport/feed.xml"))
             await site.ExpectAsync($"{path} in the cache", async () => await ReadAsync(path) is (200, "hit", _));
 
-        await site[service].KillAsync();
+        foreach (var service in services.Split())
+            await site[service].KillAsync();
         try
         {
             Assert.Equal(202, (await killed.SendAsync("POST /kill", new { kind = "Legal" })).Status);
+            // The others follow only now, because a process may get stuck after the first change of an outage.
+            await site.ExpectAsync("the kill", async () => (await ReadAsync(killedPath)).Status == killedStatus);
             Assert.Equal(202, (await withdrawn.SendAsync("DELETE")).Status);
             Assert.Equal(200, (await restricted.SendAsync("PATCH", new { restrictedTo = "paid" })).Status);
             Assert.Equal(202, (await new TestStory(site).PostAsync(new { restrictedTo = "paid" })).Status);
@@ -61,11 +65,15 @@ public sealed class TakedownOutageTests(TakedownOutageTests.Site site) : IClassF
                     return page.Status == status && !hidden.Any(page.Text.Contains);
                 });
             Assert.Equal(200, (await ReadAsync("/sport/feed.xml")).Status);
+            if (services != "search")
+                await site.ExpectAsync("a search without the withdrawn article", async () =>
+                    !(await site.GetTextAsync($"/api/search?q={withdrawn.Marker}")).Contains(withdrawn.Id)
+                );
         }
         finally
         {
             // A Rendering that starts still has the old versions.
-            var resuming = site.ResumeAsync(service);
+            var resuming = site.ResumeAsync(services.Split());
             await Poll.UntilAsync("the end of the outage", async () =>
                 (await ReadAsync(killedPath)).Status == 200 || resuming.IsCompleted
             );

@@ -58,6 +58,22 @@ public sealed partial class BusConnectionMonitor(ILogger<BusConnectionMonitor> l
     /// </summary>
     public event Action? Lost;
 
+    /// <summary>
+    /// Waits for events to be published, but not through an outage. They then leave once the broker is back.
+    /// </summary>
+    public async Task WaitWhileConnectedAsync(Task publishing)
+    {
+        var lost = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        Lost += OnLost;
+        if (IsConnected)
+            await Task.WhenAny(publishing, lost.Task);
+        Lost -= OnLost;
+        if (publishing.IsCompleted)
+            await publishing;
+
+        void OnLost() => lost.TrySetResult();
+    }
+
     Task IReceiveEndpointObserver.Ready(ReceiveEndpointReady ready) => UpdateQueueAsync(ready, true);
 
     Task IReceiveEndpointObserver.Faulted(ReceiveEndpointFaulted faulted) => UpdateQueueAsync(faulted, false);

@@ -1,0 +1,53 @@
+using System.Globalization;
+using Broadsheet.Contracts;
+using Broadsheet.Hosting.Jobs;
+using Broadsheet.Hosting.Messaging;
+
+namespace Broadsheet.Gateway.Cache;
+
+/// <summary>
+/// Asks Storage for takedowns while the broker is down. Without it, their pages would be served stale if Rendering
+/// failed too.
+/// </summary>
+internal sealed class TakedownPoller(
+    PageCache cache,
+    IHttpClientFactory clients,
+    BusConnectionMonitor bus,
+    TimeProvider time
+) : Job(new("takedown-polls", Interval) { FirstPause = Interval, IsMonitor = true })
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
+
+    // Covers different clocks, and the time until a lost connection is noticed.
+    private static readonly TimeSpan Overlap = TimeSpan.FromMinutes(2);
+
+    private DateTimeOffset informedAt = time.Now();
+
+    public override async Task RunAsync(CancellationToken stopping)
+    {
+        var startedAt = time.Now();
+        if (!bus.IsConnected)
+            await EvictAsync(informedAt - Overlap, stopping);
+        informedAt = startedAt;
+    }
+
+    private async Task EvictAsync(DateTimeOffset since, CancellationToken stopping)
+    {
+        var query = QueryString.Create("since", since.ToString("O", CultureInfo.InvariantCulture));
+        using var export = await ExportReader.OpenAsync(clients, query, stopping);
+        await foreach (var (lines, _) in export.ReadBatchesAsync<ArticlePublished>(stopping))
+        {
+            var tags = lines.SelectMany(line => ListHiddenTags(line.Article)).ToHashSet();
+            if (tags.Count > 0)
+                cache.Evict(tags, tags);
+        }
+    }
+
+    private static string[] ListHiddenTags(Article article) =>
+        article switch
+        {
+            { Status: ArticleStatus.Withdrawn } => [.. ArticleTag.ListAll(article.Id), ArticleTag.Any],
+            { RestrictedTo: not null, Version: > 1 } => [ArticleTag.FromId(article.Id), ArticleTag.Any],
+            _ => [],
+        };
+}
