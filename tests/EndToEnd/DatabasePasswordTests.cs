@@ -23,9 +23,12 @@ public sealed class DatabasePasswordTests
         }.ToString(),
     };
 
-    [Fact]
-    public async Task The_commands_for_a_site_that_has_never_reached_its_database_say_why()
+    [Theory]
+    [InlineData("")]
+    [InlineData("a-configured-key-0123456789abcdef")]
+    public async Task The_commands_for_a_site_that_has_never_reached_its_database_say_why(string key)
     {
+        settings["Ingestion__ApiKey"] = key;
         await using var server = ServerProcess.CreateProgram(
             "deploy/AllInOne",
             LoopbackPorts.Reserve(),

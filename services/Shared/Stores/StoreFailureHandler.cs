@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Http;
 namespace Broadsheet.Stores;
 
 /// <summary>Answers requests that failed because of a store with 503 or 507 instead of 500.</summary>
-internal sealed class StoreFailureHandler(DiskSpaceMonitor disk) : IExceptionHandler
+internal sealed class StoreFailureHandler(DiskSpaceMonitor disk, MongoMonitor? monitor = null) : IExceptionHandler
 {
     /// <inheritdoc />
     public async ValueTask<bool> TryHandleAsync(
@@ -18,6 +18,8 @@ internal sealed class StoreFailureHandler(DiskSpaceMonitor disk) : IExceptionHan
             return false;
         if (failure.IsFull && exception is not DiskFullException)
             disk.ReportFullDisk(exception.Message);
+        if (failure == StoreFailure.Unavailable && monitor?.IsRefusing == true)
+            failure = StoreFailure.Refused;
         await failure.WriteAsync(context);
         return true;
     }

@@ -8,7 +8,7 @@ namespace Broadsheet.Stores;
 /// Ends requests that wait for a database that is away, and answers them with 503. The driver alone would let them wait
 /// for ten seconds or more. Requests that do not need the database are answered as usual.
 /// </summary>
-internal sealed class StoreOutageFilter(MongoMonitor monitor) : IStartupFilter
+internal sealed class StoreOutageFilter(MongoMonitor monitor) : IStartupFilter, IProblemDetailsWriter
 {
     // Far more than any request takes that does not need the database.
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
@@ -20,6 +20,12 @@ internal sealed class StoreOutageFilter(MongoMonitor monitor) : IStartupFilter
             app.Use(HandleRequestAsync);
             next(app);
         };
+
+    /// <summary>Claims the error of a request that it has cancelled, so that the response has only its own.</summary>
+    public bool CanWrite(ProblemDetailsContext context) =>
+        monitor.IsAway && context.HttpContext.RequestAborted.IsCancellationRequested;
+
+    public ValueTask WriteAsync(ProblemDetailsContext context) => ValueTask.CompletedTask;
 
     private async Task HandleRequestAsync(HttpContext context, RequestDelegate next)
     {
@@ -58,6 +64,9 @@ internal sealed class StoreOutageFilter(MongoMonitor monitor) : IStartupFilter
             context.Abort();
             return;
         }
+        // An error page that was written after the cancellation is not flushed yet, and cannot be taken back.
+        if (context.Response.BodyWriter is { CanGetUnflushedBytes: true, UnflushedBytes: > 0 })
+            return;
         context.Response.Clear();
         await (monitor.IsRefusing ? StoreFailure.Refused : StoreFailure.Unavailable).WriteAsync(context);
     }

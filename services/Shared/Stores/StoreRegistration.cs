@@ -4,6 +4,7 @@ using Broadsheet.Hosting.Jobs;
 using Broadsheet.Stores.Documents;
 using Microsoft.AspNetCore.Diagnostics;
 using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -115,7 +116,11 @@ public static class StoreRegistration
                 : inMongo(provider.GetRequiredKeyedService<IMongoDatabase>(service))
         );
 
-    private static void AddMongoMonitor(IServiceCollection services, string connection) =>
+    private static void AddMongoMonitor(IServiceCollection services, string connection)
+    {
+        // The first writer that claims an error gets it.
+        services.Insert(0, ServiceDescriptor.Singleton<IProblemDetailsWriter, StoreOutageFilter>());
+
         services
             .AddSingleton(provider =>
                 ActivatorUtilities.CreateInstance<MongoMonitor>(provider, MongoDatabase.Open(connection, "monitor"))
@@ -126,4 +131,5 @@ public static class StoreRegistration
                 () => provider.GetRequiredService<MongoMonitor>().IsRefusing ? StoreFailure.Refused.Detail : null
             ))
             .AddSingleton<IStartupFilter, StoreOutageFilter>();
+    }
 }
