@@ -48,24 +48,15 @@ internal static class RedirectCsv
                 else if (header is null && rows.Count == 0 && !fields.Any(IsUrl))
                 {
                     header = Array.ConvertAll(fields, FindColumn);
+                    isReadByPosition = !header.Contains("from") || !header.Contains("to");
+                    if (isReadByPosition)
+                        header = FillByPosition(header);
                     unknown.AddRange(
                         fields
-                            .Where(name => name.Length > 0 && FindColumn(name) is null)
+                            .Where((name, at) => name.Length > 0 && header[at] is null)
                             .Take(MaxNamed)
                             .Select(name => PlainText.Truncate(name, MaxName))
                     );
-                    isReadByPosition = !header.Contains("from") || !header.Contains("to");
-                    if (isReadByPosition)
-                    {
-                        header = OwnColumns;
-                        unknown =
-                        [
-                            .. fields
-                                .Skip(OwnColumns.Length)
-                                .Take(MaxNamed)
-                                .Select(name => PlainText.Truncate(name, MaxName)),
-                        ];
-                    }
                 }
                 else
                     rows.Add(
@@ -79,6 +70,17 @@ internal static class RedirectCsv
             );
         }
         return new RedirectFile(rows, unknown) { IsReadByPosition = isReadByPosition };
+    }
+
+    // Columns with a known name keep their meaning. The first three, if unknown, are those that are still missing.
+    private static string?[] FillByPosition(string?[] header)
+    {
+        var missing = new Queue<string>(OwnColumns.Except(header.OfType<string>()));
+        var filled = new string?[Math.Max(header.Length, OwnColumns.Length)];
+        header.CopyTo(filled, 0);
+        for (var at = 0; at < OwnColumns.Length && missing.Count > 0; at++)
+            filled[at] ??= missing.Dequeue();
+        return filled;
     }
 
     private static bool IsUrl(string field) => FormerUrl.ToKey(field) is not null || RedirectPattern.IsPattern(field);
