@@ -34,7 +34,7 @@ public sealed class MailConnection : IAsyncDisposable
             await folder.WriteAsync(message);
             return new(MailOutcome.Saved);
         });
-        mailer.Report(result);
+        mailer.Report(result, mail.To);
         return result;
     }
 

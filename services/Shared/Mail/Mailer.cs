@@ -19,6 +19,10 @@ public sealed class Mailer(
     [FromKeyedServices(MailRegistration.RelayName)] OutsideMonitor? monitor = null
 )
 {
+    // A relay defers one recipient for a fault of that address, and all of them when a quota is used up.
+    private const int DeferralsOfAQuota = 2;
+
+    private readonly HashSet<string> deferredRecipients = [];
     private readonly SmtpRelay? relay = SmtpRelay.Parse(configuration.GetConnectionString("Smtp"));
 
     /// <summary>Host and port of the relay; null if mail is written to files.</summary>
@@ -53,10 +57,13 @@ public sealed class Mailer(
         return DescribeFault(await connection.ProbeAsync(cancellation));
     }
 
-    internal void Report(MailResult result)
+    internal void Report(MailResult result, string recipient)
     {
+        var deferred = CountDeferred(result.Outcome, recipient);
         if (result.Outcome == MailOutcome.Accepted)
             monitor?.ReportSuccess();
+        else if (deferred >= DeferralsOfAQuota)
+            monitor?.ReportFailure(DescribeFault(result with { Outcome = MailOutcome.Unreachable })!);
         else if (DescribeFault(result) is { } problem)
             monitor?.ReportFailure(problem);
     }
@@ -108,4 +115,17 @@ public sealed class Mailer(
 
     private static string ToLine(string text) =>
         string.Concat(text.ReplaceLineEndings(" ").Select(sign => char.IsControl(sign) ? ' ' : sign));
+
+    // The number of different recipients who were deferred in a row.
+    private int CountDeferred(MailOutcome outcome, string recipient)
+    {
+        lock (deferredRecipients)
+        {
+            if (outcome != MailOutcome.Deferred)
+                deferredRecipients.Clear();
+            else if (deferredRecipients.Count < DeferralsOfAQuota)
+                deferredRecipients.Add(recipient);
+            return deferredRecipients.Count;
+        }
+    }
 }

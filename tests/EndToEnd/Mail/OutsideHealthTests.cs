@@ -90,4 +90,21 @@ public sealed class OutsideHealthTests
         Assert.Equal(409, await letter.OrderAsync(story));
         Assert.Equal(3, relay.Messages.Count);
     }
+
+    [Fact]
+    public async Task A_relay_that_defers_everybody_is_failing_but_one_that_defers_one_address_is_not()
+    {
+        await using var site = new MemberSite();
+        await site.InitializeAsync();
+        await MemberSite.AddOffersAsync(site);
+        using var reader = new TestMember(site, site.Relay);
+        site.Relay.Answer("RCPT", "451 4.7.1 Daily sending quota exceeded");
+
+        await reader.Browser.SendFormAsync("/_account/sign-in", ("email", "ada@example.org"));
+        await reader.Browser.SendFormAsync("/_account/sign-in", ("email", "ada@example.org"));
+        Assert.DoesNotContain("quota", (await CommandLine.RunAsync(site, "doctor")).Output);
+
+        await reader.Browser.SendFormAsync("/_account/sign-in", ("email", "ben@example.org"));
+        await Doctor.AssertSaysAsync(site, "quota exceeded", "the account at the provider");
+    }
 }
