@@ -46,7 +46,7 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
         builder.AddWarning("audience accounts", services => services.GetRequiredService<AccountMerger>().Warning);
         builder.AddPersonEraser(Name);
         builder.AddMail();
-        builder.Services.AddSavedMail(Name, Reader.DeriveId);
+        builder.Services.AddSavedMail(Name);
         builder.AddRenderingClient();
         AddCollections(builder.Services);
         builder.Services.AddSingleton<ReaderStore>().AddSingleton<ReaderImporter>().AddSingleton<SignUpLimits>();

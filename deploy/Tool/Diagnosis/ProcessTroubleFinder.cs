@@ -133,6 +133,7 @@ internal static class ProcessTroubleFinder
             "disk" => "Make room or enlarge the disk. When it is full, the site accepts no articles.",
 
             "removals" => "Check that Storage and its bucket answer. Until then, the bucket may still have the files.",
+            "audience hold" => "Stop the original site first, so that readers get nothing twice.",
             "queue" => $"Look at the log of {name}. If it has no errors, start another process of it.",
             "ingestion shards" or "storage shards" or "rendering shards" =>
                 "Name the routers (mongos) in ConnectionStrings__MongoDB, with a user who may shard. "

@@ -40,7 +40,8 @@ internal sealed class MemberDesk(
             : new Problem("email: give an e-mail address like ada@example.org.");
     }
 
-    public Task<Result<MemberReport>> FindAsync(string id) => ReportAsync(members.FindAsync(id));
+    public async Task<Result<MemberReport>> FindAsync(string id) =>
+        await ReportAsync(members.FindAsync(await members.ResolveIdAsync(id)));
 
     public async Task<Result<MemberReport>> GrantAsync(string id, TierGrant grant)
     {
@@ -51,6 +52,7 @@ internal sealed class MemberDesk(
             );
         if (grant.End <= time.Now())
             return new Problem("end: give a time in the future, or revoke the grant.");
+        id = await members.ResolveIdAsync(id);
         return await ReportAsync(
             members.ChangeAsync(id, known => known.Grant(grant with { End = grant.End?.ToUniversalTime() }))
         );
@@ -58,6 +60,7 @@ internal sealed class MemberDesk(
 
     public async Task<Result<MemberReport>> RevokeAsync(string id, string tier, GrantOrigin origin)
     {
+        id = await members.ResolveIdAsync(id);
         if (
             await members.FindAsync(id) is { } member
             && member.Revoke(tier, origin).Grants.Count == member.Grants.Count
@@ -69,8 +72,11 @@ internal sealed class MemberDesk(
         return await ReportAsync(members.ChangeAsync(id, known => known.Revoke(tier, origin)));
     }
 
-    public async Task<Problem?> EraseAsync(string id) =>
-        await members.FindAsync(id) is { } member ? await eraser.EraseAsync(member) : Unknown;
+    public async Task<Problem?> EraseAsync(string id)
+    {
+        var member = await members.FindAsync(await members.ResolveIdAsync(id));
+        return member is null ? Unknown : await eraser.EraseAsync(member);
+    }
 
     private async Task<Result<MemberReport>> ReportAsync(Task<Member?> member) =>
         await members.ReportAsync(await member) is { } report ? report : Unknown;

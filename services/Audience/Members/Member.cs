@@ -53,6 +53,9 @@ internal sealed record Member : ExtensibleRecord, IDocument
     /// <summary>Id of the reader with its address; null once it is erased.</summary>
     public string? ReaderId { get; init; }
 
+    /// <summary>Id of the account that has replaced it after a restore; null if none has.</summary>
+    public string? MergedInto { get; init; }
+
     /// <summary>The grants that do not follow from <see cref="Subscriptions"/>.</summary>
     public IReadOnlyList<TierGrant> Grants { get; init; } = [];
 

@@ -2,6 +2,8 @@ using System.Security.Cryptography;
 using Broadsheet.Audience.Readers;
 using Broadsheet.Clients.Audience;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Modules;
+using Broadsheet.Hosting.People;
 using Broadsheet.Site.Members;
 using Broadsheet.Stores.Documents;
 
@@ -14,7 +16,7 @@ namespace Broadsheet.Audience.Members;
 internal sealed class MemberStore(
     DocumentCollection<Member> members,
     DocumentCollection<Reader> readers,
-    ReaderStore addresses,
+    PersonalData personalData,
     TimeProvider time
 )
 {
@@ -23,6 +25,9 @@ internal sealed class MemberStore(
 
     public async Task<Member?> FindAsync(Reader? reader) =>
         await FindAsync(reader?.MemberId) is { } found && found.ReaderId == reader!.Id ? found : null;
+
+    /// <summary>Follows a merge, because another system may have stored the id of the newer account.</summary>
+    public async Task<string> ResolveIdAsync(string id) => (await members.FindAsync(id, default))?.MergedInto ?? id;
 
     public async Task<Member?> FindByCustomerAsync(string id) =>
         await members.ListAsync(new(Member.ByCustomerId.Is(id)), default) is [var found, ..] ? found : null;
@@ -143,7 +148,9 @@ internal sealed class MemberStore(
                 HasNewAddress = known.CustomerId is not null,
             }
         );
-        await addresses.EraseAsync(from.Id);
+        // Not recorded, or a restore would repeat it on a backup in which the account still has that address.
+        var former = new DataSubject(PersonKind.Reader, from.Id, AccountId: "");
+        await personalData.TryEraseAsync(new(former, time.Now(), IsRepeated: false), default);
         return true;
 
         Reader Join(Reader? known)

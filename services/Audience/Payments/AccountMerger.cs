@@ -97,9 +97,14 @@ internal sealed partial class AccountMerger(
             await sessions.Store.TransferAsync(other.Id, oldest.Id);
             // With subscriptions of two customers, a person must decide which to cancel.
             if (merged is not null && (other.Subscriptions is [] || merged.CustomerId == other.CustomerId))
-                await members.ChangeAsync(other.Id, known =>
-                    known.Changed == other.Changed ? new() { Id = known.Id, Changed = known.Changed } : known
-                );
+                await members.ChangeAsync(other.Id, known => known.Changed == other.Changed
+                        ? new()
+                        {
+                            Id = known.Id,
+                            Changed = known.Changed,
+                            MergedInto = oldest.Id,
+                        }
+                        : known);
         }
     }
 

@@ -82,7 +82,7 @@ internal sealed record Reader : ExtensibleRecord, IDocument
     public required DateTimeOffset Changed { get; init; }
 
     /// <summary>The id of an address. Both stores keep ids unique, also when a backup is restored.</summary>
-    public static string DeriveId(string email) => Secrets.Hash(email.ToLowerInvariant());
+    public static string DeriveId(string email) => DataSubject.DeriveId(PersonKind.Reader, email);
 
     /// <summary>Selects the subscribers of a newsletter, or of any for null.</summary>
     public static DocumentQuery<Reader> SelectSubscribers(string? newsletter) =>

@@ -1,17 +1,11 @@
 using Broadsheet.Clients.Audience;
 using Broadsheet.Contracts;
-using Broadsheet.Mail;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Audience.Readers;
 
 /// <summary>Finds, suppresses and erases readers.</summary>
-internal sealed class ReaderStore(
-    DocumentCollection<Reader> readers,
-    DocumentCollection<Confirmation> confirmations,
-    MailFolder files,
-    TimeProvider time
-)
+internal sealed class ReaderStore(DocumentCollection<Reader> readers, TimeProvider time)
 {
     private static readonly DocumentCondition<Reader> HasAddress = Reader.ByEmail.IsNot(null);
 
@@ -52,18 +46,5 @@ internal sealed class ReaderStore(
                 ),
             cancellation
         );
-    }
-
-    /// <summary>Deletes an address and its choices. False if there is no such reader.</summary>
-    public async Task<bool> EraseAsync(string id)
-    {
-        await confirmations.RemoveAsync(id, CancellationToken.None);
-        files.Remove(mail => Reader.DeriveId(mail.To) == id);
-        return await readers.ChangeAsync(
-            id,
-            reader => reader.Erase(time.Now()) with { IsErased = true },
-            CancellationToken.None
-        )
-            is not null;
     }
 }

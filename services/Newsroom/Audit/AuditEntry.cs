@@ -33,7 +33,7 @@ public sealed record AuditEntry(
         ],
         Holds = HeldData.Article | HeldData.Person,
         People = AuditPrivacy.CreateRules(),
-        RetentionReason = "Acts keep their time and the hash that was their actor's id, so the log stays whole.",
+        RetentionReason = "Acts stay without their actor, so that the log is whole.",
         IsPermanent = true,
         IsJournaled = true,
         // An erasure on either site holds.

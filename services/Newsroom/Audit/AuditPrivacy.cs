@@ -43,6 +43,8 @@ internal static class AuditPrivacy
     private static AuditEntry RemoveActor(AuditEntry entry) =>
         entry with
         {
+            // The id is a hash of the address, which anybody could test and a new account would inherit.
+            ActorId = "erased",
             ActorName = "",
             Subject = entry.Action.Split('.')[0] is "signIn" or "account" ? null : entry.Subject,
         };

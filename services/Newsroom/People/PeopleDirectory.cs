@@ -24,7 +24,9 @@ internal sealed class PeopleDirectory(
 
     /// <summary>A person who has been enabled ever since a time; null for any other.</summary>
     public async Task<Actor?> FindAsync(string id, DateTimeOffset since, CancellationToken cancellation) =>
-        await people.FindAsync(id, cancellation) is { IsDisabled: false } person && !(person.DisabledAt >= since)
+        await people.FindAsync(id, cancellation) is { IsDisabled: false } person
+        && !(person.DisabledAt >= since)
+        && !(person.Invited > since)
             ? CreateActor(person)
             : null;
 

@@ -28,7 +28,7 @@ internal static class PeopleRegistration
             Task.CompletedTask
         );
         builder.AddPersonEraser(NewsroomService.Name);
-        services.AddSavedMail(NewsroomService.Name, Person.DeriveId);
+        services.AddSavedMail(NewsroomService.Name);
         services.AddDocuments(NewsroomService.Name, Session.Schema);
         services.AddDocuments(NewsroomService.Name, OneTimeLink.Schema);
         services.AddDocuments(NewsroomService.Name, PasswordResetLink.Schema);

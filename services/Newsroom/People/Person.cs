@@ -4,7 +4,6 @@ using Broadsheet.Hosting.People;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.People.Passkeys;
 using Broadsheet.Stores.Documents;
-using Broadsheet.Stores.Sessions;
 
 namespace Broadsheet.Newsroom.People;
 
@@ -103,7 +102,7 @@ public sealed record Person : ExtensibleRecord, IDocument
     internal bool IsAdministrator => Role == Role.Administrator && !IsDisabled;
 
     /// <summary>The id of an e-mail address. Both stores keep ids unique, also when a backup is restored.</summary>
-    internal static string DeriveId(string email) => Tokens.Hash(email.Trim().ToUpperInvariant())[..24];
+    internal static string DeriveId(string email) => DataSubject.DeriveId(PersonKind.Staff, email);
 
     internal static string GetPageUrl(string id) => "/newsroom/people/" + id;
 

@@ -36,10 +36,7 @@ public static class MailRegistration
     }
 
     /// <summary>Lets exports and erasures reach the mail that a site without a relay has saved.</summary>
-    /// <param name="services">The services of the process.</param>
-    /// <param name="service">The service that has the recipients.</param>
-    /// <param name="deriveId">Turns an address into its <see cref="DataSubject.Id"/>.</param>
-    public static void AddSavedMail(this IServiceCollection services, string service, Func<string, string> deriveId) =>
+    public static void AddSavedMail(this IServiceCollection services, string service) =>
         services.AddSingleton(provider =>
         {
             var folder = provider.GetRequiredService<MailFolder>();
@@ -47,13 +44,13 @@ public static class MailRegistration
 
             Task<List<object>> ExportAsync(DataSubject person, CancellationToken _)
             {
-                var own = folder.List().Where(mail => deriveId(mail.To) == person.Id);
+                var own = folder.List().Where(mail => person.HasAddress(mail.To));
                 return Task.FromResult<List<object>>([.. own.Select(mail => new { mail.Date, mail.Subject })]);
             }
 
             Task EraseAsync(PersonErasure erasure, CancellationToken _)
             {
-                folder.Remove(mail => deriveId(mail.To) == erasure.Subject.Id && mail.Date <= erasure.Time);
+                folder.Remove(mail => erasure.Subject.HasAddress(mail.To) && mail.Date <= erasure.Time);
                 return Task.CompletedTask;
             }
         });

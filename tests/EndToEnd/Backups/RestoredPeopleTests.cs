@@ -28,12 +28,14 @@ public sealed class RestoredPeopleTests
         using var early = new TestMember(copy, copy.Relay, member.Email);
         await early.SignInAsync();
         await early.GrantAsync(MemberSite.Tier, copy.Now.AddDays(1));
+        var earlyId = (await early.ReadAsync())["id"];
 
         for (var run = 0; run < 2; run++)
         {
             await RunAsync(copy, "restore", folder, "--continue");
 
             var after = await early.ReadAsync();
+            Assert.Equal(before["id"], (await SendAsync(copy, $"GET /api/members/{earlyId}"))["id"]);
             Assert.Equal((before["id"], before["stripeCustomer"]), (after["id"], after["stripeCustomer"]));
             Assert.Equal(
                 ("Stripe", "Api", null),

@@ -1,4 +1,6 @@
+using Broadsheet.Tests.EndToEnd.Guarantees;
 using Broadsheet.Tests.EndToEnd.Mail;
+using Broadsheet.Tests.EndToEnd.Newsletters;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Xunit;
 
@@ -47,5 +49,14 @@ public sealed class SplitSiteTests
 
         await Doctor.AssertSaysAsync(site, "audience saves mail as files", "the same ConnectionStrings__Smtp");
         Assert.Contains("Only one of", await desk.GetPageAsync("/newsroom/mail"));
+
+        // A test mail to staff is then in Audience's folder, where their erasure must find it.
+        using var letter = await TestNewsletter.CreateAsync(site);
+        var story = await letter.PublishAsync();
+        await site.ExpectAsync("a test mail", async () => await letter.OrderAsync(story, ("test", "true")) == 200);
+        Assert.Single(Directory.GetFiles(site.Folder, "*.eml", SearchOption.AllDirectories));
+        await ApiCall.SendAsync(site, $"POST /api/people/{letter.Desk.Id}/disable");
+        await ApiCall.SendAsync(site, $"DELETE /api/people/{letter.Desk.Id}");
+        Assert.Empty(Directory.GetFiles(site.Folder, "*.eml", SearchOption.AllDirectories));
     }
 }

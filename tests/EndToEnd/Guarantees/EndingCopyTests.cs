@@ -53,6 +53,19 @@ public sealed class EndingCopyTests(OneProcessSite site) : IClassFixture<OneProc
             await SendAsync(site, $"POST /api/people/{writer.Id}/{change}");
             Assert.Equal(404, await GetStatusAsync(site, link));
         }
+
+        // A new account at the address has the same id.
+        await SendAsync(site, $"POST /api/people/{writer.Id}/disable");
+        await SendAsync(site, $"DELETE /api/people/{writer.Id}");
+        using var successor = new NewsroomClient(site.Address);
+        var token = (await NewsroomClient.InviteAsync(site, writer.Email, "writer")).Split('=')[^1];
+        await successor.SubmitAsync(
+            "/newsroom/join",
+            ("token", token),
+            ("name", "Successor"),
+            ("password", NewsroomClient.Password)
+        );
+        Assert.Equal(404, await GetStatusAsync(site, link));
     }
 
     [Fact]

@@ -48,11 +48,26 @@ public sealed class PersonErasureTests(MemberSite site) : MemberTestBase(site), 
         var named = Collections.FindWord(Site.Data, staff.Name);
         Assert.Subset(Collections.Reasons.Keys.ToHashSet(), named.ToHashSet());
         Assert.DoesNotContain("audit", named);
-        var acts = await letter.Desk.GetPageAsync($"/newsroom/audit?actor={staff.Id}");
+        Assert.DoesNotContain("audit", Collections.FindWord(Site.Data, staff.Id));
+        var acts = await letter.Desk.GetPageAsync("/newsroom/audit?actor=erased");
         Assert.Contains("Erased person", acts);
         Assert.DoesNotContain(">127.0.0.1<", acts);
         Assert.Contains(">127.0.0.1<", await letter.Desk.GetPageAsync($"/newsroom/audit?actor={letter.Desk.Id}"));
         Assert.Contains("audit", Collections.FindWord(Site.Data, letter.Desk.Email));
+    }
+
+    [Fact]
+    public async Task A_former_address_is_left_in_no_unused_code()
+    {
+        var reader = await SignInAsync();
+        var moved = CreateReader();
+        await reader.RequestCodeAsync();
+
+        var form = await reader.Browser.SubmitAsync(Me + "/address", ("email", moved.Email));
+        await reader.Browser.SubmitAsync(form, ("code", moved.Code));
+
+        Assert.Empty(Collections.FindWord(Site.Data, reader.Email));
+        Assert.Contains(moved.Email, await reader.Browser.GetPageAsync(Me));
     }
 
     private async Task<TestMember> UseAsReaderAsync(string email, TestNewsletter letter)

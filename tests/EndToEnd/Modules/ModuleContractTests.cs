@@ -38,7 +38,7 @@ public sealed class ModuleContractTests
 
         // An erasure waits for a service that is down.
         var member = await AddMemberNoteAsync(origin);
-        var data = origin.GetProgram("Audience").Services.GetRequiredService<PersonalData>();
+        var data = origin.GetProgram("audience").Services.GetRequiredService<PersonalData>();
         var subject = new DataSubject(PersonKind.Reader, "", member);
         Assert.Equal("Dear editor", $"{(await data.ExportAsync(subject, default)).Value!["notes-notes"].Single()}");
         await origin.GetProgram("notes").StopAsync();
