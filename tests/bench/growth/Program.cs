@@ -16,6 +16,9 @@ switch (args)
     case ["cancel-rebuild", var store]:
         await StoreJobs.CancelRebuildAsync(store, isMongo);
         return 0;
+    case ["count-operations", var store] when isMongo:
+        Console.WriteLine(await StoreJobs.CountOperationsAsync(store));
+        return 0;
     default:
         Console.WriteLine(
             """
@@ -24,6 +27,7 @@ switch (args)
               seed STORE DAYS          copies all articles of a stopped site to earlier days, until it has DAYS days
               expire-receipts STORE    runs two steps of the receipts' clean-up; prints the second's CPU time in ms
               cancel-rebuild STORE     makes a stopped site forget its unfinished rebuild of the pages
+              count-operations URL     prints the number of operations that a MongoDB server has had
             """
         );
         return args is ["-h" or "--help"] ? 0 : 2;

@@ -33,6 +33,14 @@ internal static class StoreJobs
         }
     }
 
+    public static async Task<long> CountOperationsAsync(string url)
+    {
+        using var client = new MongoClient(url);
+        var command = new BsonDocument("serverStatus", 1);
+        var status = await client.GetDatabase("admin").RunCommandAsync<BsonDocument>(command);
+        return status["opcounters"].AsBsonDocument.Values.Where(count => count.IsNumeric).Sum(count => count.ToInt64());
+    }
+
     public static async Task CancelRebuildAsync(string place, bool isMongo)
     {
         if (isMongo)

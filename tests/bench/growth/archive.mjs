@@ -65,7 +65,7 @@ export async function shutDown(process_) {
 }
 
 // A server for each site, so that its CPU time belongs to that site.
-async function startMongo(own) {
+export async function startMongo(own) {
   const cache = process.env.BROADSHEET_TEST_CACHE ?? '/var/tmp/broadsheet-tests';
   const program = join(process.env.BROADSHEET_TEST_BACKING ?? join(cache, 'backing'), 'bin/mongod');
   if (!existsSync(program))
@@ -80,8 +80,9 @@ async function startMongo(own) {
   return { process: process_, url: `mongodb://127.0.0.1:${port}/?directConnection=true` };
 }
 
-export async function startSite(own, mongo, program) {
+export async function startSite(own, mongo, program, moreSettings = {}) {
   const settings = {
+    ...moreSettings,
     // The site expires no receipts itself, so that the benchmark has some left.
     'Ingestion:ReceiptRetention': '3650.00:00:00',
     // For the first count of a list on a busy machine.

@@ -10,13 +10,13 @@
 //
 // --data keeps the archives, about 10 GB, for the next run. --only is a regular expression for names of operations.
 // --program is another build of Broadsheet.AllInOne.dll.
-import { readFileSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { folder, median, options, pause, root, table, until, uptime } from '../edge/servers.mjs';
 import { rest } from '../edge/platform.mjs';
 import { api, articlesPerDay, patienceSeconds, seed, shutDown, startSite } from './archive.mjs';
 import { changeLists, reads } from './lists.mjs';
 import { jobs } from './jobs.mjs';
+import { measure } from './measure.mjs';
 
 const settings = options(import.meta.url, {
   small: 100_000,
@@ -39,37 +39,6 @@ if (
 }
 const data = resolve(settings.data || folder('growth'));
 const isChosen = operation => new RegExp(settings.only).test(operation.name);
-
-// Nanoseconds by thread. The clock ticks of a process are too coarse for one request.
-function readThreads(site) {
-  const threads = new Map();
-  for (const { pid } of Object.values(site.processes))
-    for (const thread of readdirSync(`/proc/${pid}/task`))
-      try {
-        threads.set(thread, parseInt(readFileSync(`/proc/${pid}/task/${thread}/schedstat`, 'utf8')));
-      } catch {
-        // The thread has just ended.
-      }
-  return threads;
-}
-
-// Milliseconds of CPU that ended child processes have used.
-function readCommands() {
-  const fields = readFileSync('/proc/self/stat', 'utf8').split(') ')[1].split(' ');
-  return (Number(fields[13]) + Number(fields[14])) * 10;
-}
-
-async function measure(site, operation) {
-  const input = await operation.prepare?.(site);
-  const [threads, commands, began] = [readThreads(site), readCommands(), performance.now()];
-  const result = await operation.run(site, input);
-  const wall = performance.now() - began;
-  if (operation.settleMilliseconds) await pause(operation.settleMilliseconds);
-  const used = [...readThreads(site)].reduce((sum, [thread, time]) => sum + time - (threads.get(thread) ?? 0), 0);
-  const cpu = used / 1e6 + (result?.commandMilliseconds ?? readCommands() - commands);
-  await operation.finish?.(site, input);
-  return { cpu, wall, isCached: result?.isCached };
-}
 
 // The first rounds are not counted: the processes compile code, and Rendering counts each list once.
 async function compare(sites, operations, { rounds, warmUp, before }) {

@@ -7,7 +7,7 @@ import { KEY, rest } from '../edge/platform.mjs';
 import { api, changeStores, patienceSeconds, postArticle, runProgram, shutDown, startSite } from './archive.mjs';
 
 // A PNG of random pixels, because a killed picture is rejected from then on.
-function createPicture(size = 64) {
+export function createPicture(size = 64) {
   const number = value => Buffer.from(value.toString(16).padStart(8, '0'), 'hex');
   const chunk = (name, data) => {
     const body = Buffer.concat([Buffer.from(name), data]);

@@ -12,7 +12,8 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { folder, options, pause, resident, root, start, table, until, uptime } from '../edge/servers.mjs';
-import { KEY, article, launch, percentile, publish, ready } from '../edge/platform.mjs';
+import { article, launch, percentile, publish, ready } from '../edge/platform.mjs';
+import { post, signIn } from '../newsroom/session.mjs';
 
 const { small, large } = options(import.meta.url, { small: 10_000, large: 100_000 });
 const connections = 4,
@@ -50,22 +51,6 @@ async function measureReader(url, during) {
   const [times] = await once(worker, 'message');
   await worker.terminate();
   return percentile(times, 0.99);
-}
-
-async function post(site, path, body, headers) {
-  const init = { method: 'POST', body, redirect: 'manual', headers: { Origin: site.site, ...headers } };
-  const response = await fetch(site.site + path, init);
-  if (response.status >= 400) throw new Error(`${path}: ${response.status}`);
-  return response;
-}
-
-async function signIn(site) {
-  const headers = { Authorization: 'Bearer ' + KEY };
-  const { url } = await (await post(site, '/api/people/first-link', undefined, headers)).json();
-  const token = new URL(url).searchParams.get('token');
-  const form = { token, email: 'desk@paper.example', name: 'Desk', password: 'a password of the benchmark' };
-  const cookies = (await post(site, '/newsroom/join', new URLSearchParams(form))).headers.getSetCookie();
-  return { Cookie: cookies.map(cookie => cookie.split(';')[0]).join('; ') };
 }
 
 async function importReaders(site, count, cookie) {

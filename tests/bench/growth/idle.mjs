@@ -1,0 +1,82 @@
+#!/usr/bin/env node
+// What an idle distributed site costs, and how late its embargoes end.
+//
+//   tests/bench/run idle [--seconds 120] [--embargoes 7] [--baseline FOLDER] [--no-build]
+//
+// Each of the seven programs runs once, with RabbitMQ and MongoDB. After a minute, MongoDB's operations are counted,
+// the drivers' heartbeats included. Then articles are sent with embargoes, and a reader asks for each until it is
+// there. FOLDER has the programs of another build, whose site runs at the same time on servers of its own. Exits with 1
+// if this build makes more than a third of its operations.
+import { join } from 'node:path';
+import { freePort, median, options, pause, resident, root, table, until, uptime } from '../edge/servers.mjs';
+import { article, ask, backing, launch, pathOf, post, ready } from '../edge/platform.mjs';
+import { changeStores } from './archive.mjs';
+
+const { seconds, embargoes, baseline } = options(import.meta.url, { seconds: 120, embargoes: 7, baseline: '' });
+const services = ['Ingestion', 'Storage', 'Search', 'Rendering', 'Newsroom', 'Audience'];
+
+async function open(name, programs) {
+  const { rabbitmq, mongodb } = await backing('rabbitmq', 'mongodb');
+  const ports = { Gateway: await freePort() };
+  const settings = {
+    'ConnectionStrings:RabbitMQ': rabbitmq.address,
+    'ConnectionStrings:MongoDB': mongodb.address,
+    'Site:Address': `http://127.0.0.1:${ports.Gateway}`,
+    'Services:Token': 'service-token-of-the-benches-0123456789',
+  };
+  for (const service of services) {
+    ports[service] = await freePort();
+    settings[`Services:${service}`] = `http://127.0.0.1:${ports[service]}`;
+  }
+  const servers = [];
+  for (const [program, port] of Object.entries(ports)) {
+    const command = ['dotnet', join(programs, `Broadsheet.${program}.dll`)];
+    servers.push(await launch(program, settings, { port, command }));
+  }
+  for (const server of servers) await ready(server);
+  const [gateway] = servers;
+  await pathOf(gateway, await post(gateway, article(0)));
+  console.error(`${name} is ready`);
+  return { name, gateway, servers, mongo: { url: mongodb.address } };
+}
+
+async function countOperationsPerMinute(site) {
+  const before = Number(await changeStores(site, 'count-operations'));
+  const began = performance.now();
+  await pause(seconds * 1_000);
+  const after = Number(await changeStores(site, 'count-operations'));
+  return ((after - before) * 60_000) / (performance.now() - began);
+}
+
+// The embargoes end at uneven times, so that none keeps step with a timer of the site.
+async function measureDelay({ gateway }, at) {
+  const end = Date.now() + 3_000 + at * 4_370;
+  const id = await post(gateway, { ...article(at + 1), embargo: new Date(end).toISOString() });
+  await pause(end - Date.now());
+  await until('the end of an embargo', async () => (await ask(gateway, `/articles/${id}`)).status === 302, 60, 10);
+  return Date.now() - end;
+}
+
+async function measure(site) {
+  await pause(60_000);
+  const operations = await countOperationsPerMinute(site);
+  const memory = site.servers.reduce((sum, server) => sum + resident(server.process), 0);
+  const delays = await Promise.all(Array.from({ length: embargoes }, (_, at) => measureDelay(site, at)));
+  return { name: site.name, operations, memory, delays };
+}
+
+const sites = [await open('this build', join(root, 'deploy/AllInOne/bin/Release/net10.0'))];
+if (baseline) sites.push(await open('baseline', baseline));
+const results = await Promise.all(sites.map(measure));
+table([
+  ['', 'operations a minute', 'resident MiB', 'embargo late by ms, median', 'most'],
+  ...results.map(({ name, operations, memory, delays }) => [
+    name,
+    operations,
+    memory,
+    median(delays),
+    Math.max(...delays),
+  ]),
+]);
+console.log(`Load average: ${uptime()}`);
+process.exit(baseline && results[0].operations > results[1].operations / 3 ? 1 : 0);
