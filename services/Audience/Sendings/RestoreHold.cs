@@ -43,7 +43,7 @@ internal sealed class RestoreHold(DocumentCollection<Marker> markers, TimeProvid
     public async Task BeginAsync(CancellationToken cancellation)
     {
         if (!await IsOnAsync(cancellation))
-            await markers.SetAsync(new(Id, "", time.Now()), cancellation);
+            await markers.UpsertAsync(Id, known => known ?? new(Id, "", time.Now()), cancellation);
         isOn = true;
     }
 }
