@@ -91,9 +91,12 @@ public sealed partial class FirstStartTests(ITestOutputHelper output)
         await Poll.UntilAsync("a thousand articles", async () => await CountArticlesAsync(client) == samples + 1_001);
         output.WriteLine($"{ResidentMegabytes(server.Id)} MB resident with {samples + 1_001} articles, just posted");
         // This checks the forced collections of MemoryTrimmer at its default, not what the runtime would keep.
-        await Poll.UntilAsync("memory trimmed to under 275 MB", () =>
-            Task.FromResult(ResidentMegabytes(server.Id) < 275)
+        // Code is left out, since it grows with each feature and no collection frees it.
+        output.WriteLine($"{ResidentMegabytes(server.Id, "RssAnon")} MB of that is data");
+        await Poll.UntilAsync("data trimmed to under 105 MB", () =>
+            Task.FromResult(ResidentMegabytes(server.Id, "RssAnon") < 105)
         );
+        output.WriteLine($"{ResidentMegabytes(server.Id, "RssAnon")} MB of data a moment later");
         output.WriteLine(
             $"{ResidentMegabytes(server.Id)} MB a moment later, {ResidentMegabytes(server.Id, "VmHWM")} MB at the highest since the start"
         );
@@ -210,6 +213,8 @@ public sealed partial class FirstStartTests(ITestOutputHelper output)
             {
                 ["Data"] = Path.Combine(folder, "data"),
                 ["Site__Address"] = $"http://127.0.0.1:{port}",
+                // The default of the runtime, with which the kernel counts compiled code apart from data.
+                ["DOTNET_EnableWriteXorExecute"] = "1",
             }
         );
 
