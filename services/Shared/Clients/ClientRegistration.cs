@@ -19,6 +19,9 @@ public static class ClientRegistration
         builder.AddForwarder();
     }
 
+    public static void AddTimelineClient(this IHostApplicationBuilder builder) =>
+        builder.AddClient<TimelineClient>("storage", TimeSpan.FromSeconds(5));
+
     public static void AddSearchClient(this IHostApplicationBuilder builder)
     {
         builder.AddClient<SearchClient>("search", TimeSpan.FromSeconds(3));

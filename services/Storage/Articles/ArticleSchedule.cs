@@ -157,7 +157,10 @@ internal static class ArticleSchedule
             plan.From.Notes.Any(note.IsSameAs) ? note : note with { Time = plan.Time }
         );
         return ArticleEdits.ApplyChange(
-            RemovePlan(current, plan),
+            RemovePlan(current, plan) with
+            {
+                AppliedPlans = [.. current.AppliedPlans?.TakeLast(MaxPlans) ?? [], plan.Id],
+            },
             plan with
             {
                 To = plan.To with { Notes = [.. notes] },

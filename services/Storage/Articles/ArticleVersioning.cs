@@ -40,7 +40,8 @@ internal static class ArticleVersioning
                 : null,
         };
         next = next with { Article = article, Revision = (current?.Revision ?? 0) + 1 };
-        return MarkPublication(current, current is null ? next : ChooseVersion(current, next, now), now);
+        next = MarkPublication(current, current is null ? next : ChooseVersion(current, next, now), now);
+        return ArticleTimelines.Record(current, next, now);
     }
 
     private static StoredArticle ChooseVersion(StoredArticle current, StoredArticle next, DateTimeOffset now)

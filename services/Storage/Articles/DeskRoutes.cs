@@ -49,6 +49,7 @@ internal static class DeskRoutes
         routes.MapPost("/articles/{id:length(16)}/withdrawal", WithdrawalRepeat.AnnounceAsync);
         routes.MapGet("/articles/list", ArticleListing.ListAsync);
         routes.MapPost("/articles/previews", PreviewAsync);
+        routes.MapPost(ArticleTimeline.Path, ArticleTimelines.ListAsync);
     }
 
     /// <summary>The article for the desk.</summary>

@@ -73,6 +73,18 @@ internal sealed record StoredArticle
     /// <summary>The first version that readers got; 0 if none. Null if an earlier release stored the article.</summary>
     public int? FirstPublicVersion { get; init; }
 
+    /// <summary>See <see cref="ArticleTimeline.Released"/>.</summary>
+    public DateTimeOffset? Released { get; init; }
+
+    /// <summary>See <see cref="ArticleTimeline.BreakingSince"/>.</summary>
+    public DateTimeOffset? BreakingSince { get; init; }
+
+    /// <summary>See <see cref="ArticleTimeline.StoppedVersion"/>.</summary>
+    public int? StoppedVersion { get; init; }
+
+    /// <summary>See <see cref="ArticleTimeline.AppliedPlans"/>.</summary>
+    public IReadOnlyList<string>? AppliedPlans { get; init; }
+
     /// <summary>The version with the last edit, if later ones only pinned, linked or fetched pictures.</summary>
     public int? ContentVersion { get; init; }
 

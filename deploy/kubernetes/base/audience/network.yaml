@@ -16,7 +16,7 @@ spec:
     - to:
         - podSelector:
             matchExpressions:
-              - { key: app.kubernetes.io/name, operator: In, values: [ingestion, rendering] }
+              - { key: app.kubernetes.io/name, operator: In, values: [ingestion, rendering, storage] }
       ports:
         - { port: http, protocol: TCP }
     # Push services, Stripe and the mail relay: the internet, but no private networks.

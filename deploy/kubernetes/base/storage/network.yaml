@@ -16,6 +16,6 @@ spec:
     - from:
         - podSelector:
             matchExpressions:
-              - { key: app.kubernetes.io/name, operator: In, values: [gateway, rendering, search, ingestion] }
+              - { key: app.kubernetes.io/name, operator: In, values: [gateway, rendering, search, ingestion, audience] }
       ports:
         - { port: http, protocol: TCP }

@@ -1,0 +1,44 @@
+using Broadsheet.Contracts;
+using Microsoft.AspNetCore.Mvc;
+
+namespace Broadsheet.Storage.Articles;
+
+/// <summary>Records and reports the moments that mail and notifications follow.</summary>
+internal static class ArticleTimelines
+{
+    public static StoredArticle Record(StoredArticle? current, StoredArticle next, DateTimeOffset now)
+    {
+        var isNews = next.IsPublic && !next.Article.IsAsImported();
+        var isReleased = isNews && current?.WasPublic != true;
+        var isMarked = isNews && next.Article.Urgency == 1 && (isReleased || current?.Article.Urgency != 1);
+        var isStopped = IsStopped(next) && current is not null && !IsStopped(current);
+        return next with
+        {
+            Released = isReleased ? now : current?.Released,
+            BreakingSince = isMarked ? now : current?.BreakingSince,
+            StoppedVersion = isStopped ? next.Article.Version : current?.StoppedVersion,
+            AppliedPlans = next.AppliedPlans ?? current?.AppliedPlans,
+        };
+    }
+
+    public static async Task<List<ArticleTimeline>> ListAsync(
+        [FromBody] string[] ids,
+        IArticleStore store,
+        TimeProvider time,
+        CancellationToken cancellation
+    ) => [.. (await store.FindAllAsync(ids, cancellation)).Select(stored => Describe(stored, time.Now()))];
+
+    public static ArticleTimeline Describe(StoredArticle stored, DateTimeOffset now) =>
+        new(stored.Id, DeskRoutes.GetStateName(stored, now), stored.Article.Version)
+        {
+            Embargo = stored.Article.Embargo,
+            Released = stored.Released,
+            BreakingSince = stored.BreakingSince,
+            StoppedVersion = stored.StoppedVersion ?? 0,
+            Plans = stored.Plans.ToDictionary(plan => plan.Id, plan => plan.Time),
+            AppliedPlans = stored.AppliedPlans ?? [],
+        };
+
+    private static bool IsStopped(StoredArticle stored) =>
+        stored is { Article.Status: ArticleStatus.Withdrawn, IsRecalled: false };
+}
