@@ -61,6 +61,9 @@ x-environment: &environment
   Newsroom__Oidc__ClientSecret: ""
   ConnectionStrings__Smtp: ""
   Mail__DkimKey: ""
+  ConnectionStrings__NewsletterSmtp: ""
+  Audience__WebhookPassword: ""
+  Audience__MailgunSigningKey: ""
   Stripe__SecretKey: ""
   Stripe__WebhookSecret: ""
 
@@ -175,6 +178,9 @@ services:
       <<: [*mail, *environment, *without-keys]
       Stripe__SecretKey: ${Stripe__SecretKey:-}
       Stripe__WebhookSecret: ${Stripe__WebhookSecret:-}
+      ConnectionStrings__NewsletterSmtp: ${ConnectionStrings__NewsletterSmtp:-}
+      Audience__WebhookPassword: ${Audience__WebhookPassword:-}
+      Audience__MailgunSigningKey: ${Audience__MailgunSigningKey:-}
 
   gateway:
     <<: *service

@@ -53,7 +53,8 @@ internal static class NewsroomRoutes
         return ValueTask.CompletedTask;
     }
 
-    private static bool IsMail(PathString path) => path == NewsroomRequests.Prefix + "/newsletters/preview";
+    private static bool IsMail(PathString path) =>
+        path.StartsWithSegments(NewsroomRequests.Prefix + "/newsletters/preview");
 
     // A mail has only inline styles. In exchange it can run no script and send no form.
     private static string BuildMailPolicy(HttpContext context)

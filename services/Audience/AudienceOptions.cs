@@ -14,6 +14,25 @@ public sealed class AudienceOptions
     [Range(0, 100_000)]
     public int MailsPerSecond { get; set; }
 
+    /// <summary>The most mails in any minute that the relay allows; 0 for no limit.</summary>
+    [Range(0, 10_000_000)]
+    public int MailsPerMinute { get; set; }
+
+    /// <summary>The most mails in any 24 hours that the relay allows; 0 for no limit.</summary>
+    [Range(0, 100_000_000)]
+    public int MailsPerDay { get; set; }
+
+    /// <summary>The percentage of both limits that newsletters leave to sign-in codes and other single mails.</summary>
+    [Range(0, 90)]
+    public int ReservedPercent { get; set; } = 10;
+
+    /// <summary>The password in the URL to which Amazon SES or Postmark sends bounces and complaints.</summary>
+    [RegularExpression(".{16,}", ErrorMessage = "use at least 16 characters")]
+    public string? WebhookPassword { get; set; }
+
+    /// <summary>The key with which Mailgun signs its webhooks.</summary>
+    public string? MailgunSigningKey { get; set; }
+
     /// <summary>
     /// The most confirmation mails that the sign-up form causes in an hour. Likewise for sign-in codes.
     /// </summary>

@@ -2,6 +2,8 @@ using Broadsheet.Api;
 using Broadsheet.Audience.Account;
 using Broadsheet.Audience.Api;
 using Broadsheet.Audience.Desk;
+using Broadsheet.Audience.Feedback;
+using Broadsheet.Audience.Lists;
 using Broadsheet.Audience.Members;
 using Broadsheet.Audience.Payments;
 using Broadsheet.Audience.Push;
@@ -48,13 +50,16 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
         builder.AddMail();
         builder.Services.AddSavedMail(Name);
         builder.AddRenderingClient();
+        builder.AddTimelineClient();
         AddCollections(builder.Services);
         builder.Services.AddSingleton<ReaderStore>().AddSingleton<ReaderImporter>().AddSingleton<SignUpLimits>();
         builder.Services.AddSingleton<AccountPages>().AddSingleton<SignUp>().AddSingleton<Preferences>();
-        builder.Services.AddSingleton<DeliveryReports>().AddSingleton<PushSignUp>().AddSingleton<VapidKeys>();
+        builder.Services.AddSingleton<PushSignUp>().AddSingleton<VapidKeys>();
         builder.Services.AddSingleton<SendingStore>().AddSingleton<RestoreHold>().AddSingleton<DigestPlanner>();
         builder.Services.AddSingleton<MailChannel>().AddSingleton<PushChannel>().AddSingleton<PushPlanner>();
-        builder.Services.AddSingleton<SendingDesk>().AddSingleton<MailPreviews>();
+        builder.Services.AddSingleton<SendingDesk>().AddSingleton<MailPreviews>().AddSingleton<CorrectionDesk>();
+        builder.Services.AddSingleton<MailAllowance>().AddSingleton<BounceRecorder>().AddSingleton<FailureDesk>();
+        builder.Services.AddSingleton<ReportRoutes>().AddSingleton<ReportRecorder>().AddSingleton<SubscriberDesk>();
         AddJobs(builder.Services);
         AddMembers(builder.Services);
         AddPayments(builder);
@@ -74,12 +79,14 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
         routes.MapMemberPages();
         routes.MapMemberDesk();
         routes.MapMembersApi();
+        routes.MapSubscribersApi();
+        ReportRoutes.Map(routes);
     }
 
     public override ModuleEraser CreateEraser(IServiceProvider services) =>
         new MailFileEraser(services.GetRequiredService<MailFolder>());
 
-    private static void AddCollections(IServiceCollection services)
+    internal static void AddCollections(IServiceCollection services)
     {
         services.AddDocuments(Name, Reader.Schema, (provider, reader, cancellation) =>
             provider.GetRequiredService<AccountMerger>().RestoreAsync(reader, cancellation)
@@ -93,11 +100,13 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
         services.AddDocuments(Name, Confirmation.Schema);
         services.AddDocuments(Name, LimitCount.Schema);
         services.AddDocuments(Name, Marker.Schema);
+        services.AddDocuments(Name, MailUsage.Schema);
     }
 
     private static void AddJobs(IServiceCollection services)
     {
         services.AddJob<ConfirmationMailer>();
+        services.AddJob<ScheduleFollower>();
         services.AddJob<Statistics>();
         services.AddJob<MemberStatistics>();
         services.AddJob<Dispatcher<MailChannel>>();

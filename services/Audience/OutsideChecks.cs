@@ -19,7 +19,7 @@ internal static class OutsideChecks
         if (!string.IsNullOrWhiteSpace(builder.Configuration.GetConnectionString("Smtp")))
             builder.AddOutsideService(
                 "mail-sendings",
-                "See the relay's response at /newsroom/newsletters, remove its cause, and resume or cancel there.",
+                "See the relay's response at /newsroom/newsletters and remove its cause. Resume paused sendings there.",
                 Minute,
                 FindStuckSendingsAsync
             );

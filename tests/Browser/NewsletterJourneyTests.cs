@@ -78,6 +78,9 @@ public sealed class NewsletterJourneyTests : IAsyncLifetime
         await desk.CheckAsync("article-mail");
         await ClickLinkAsync(desk.Page, "Send by mail");
         await desk.CheckAsync("send");
+        await desk.Page.GotoAsync(TestNewsletter.Url);
+        await ClickLinkAsync(desk.Page, "Results");
+        await desk.CheckAsync("sending-results");
 
         await page.GotoAsync(TestNewsletter.FindLink(mail, "unsubscribe"));
         await CheckAsync(page, "unsubscribe", javaScript);
@@ -102,6 +105,9 @@ public sealed class NewsletterJourneyTests : IAsyncLifetime
             );
         await PressAsync(desk.Page, "Check the file");
         await desk.CheckAsync("reader-import");
+        await desk.Page.GetByLabel("true rows").SelectOptionAsync("Blocked");
+        await PressAsync(desk.Page, "Check again");
+        await Expect(desk.Page.Locator("main .notice")).ToContainTextAsync("blocked: 1");
         await PressAsync(desk.Page, "Import");
         await Expect(desk.Page.Locator("main .notice")).ToContainTextAsync("has done this");
         await desk.Page.GotoAsync(TestNewsletter.Url + "/readers");

@@ -78,17 +78,17 @@ internal sealed partial class ApiKeyService(
             return new Problem("sections: name each section, like Sport or News / Local. Leave sections out for all.");
         if (paths is not null)
         {
-            scopes ??= [.. KeyScope.All.Except([KeyScope.Operate, KeyScope.Members])];
+            scopes ??= [.. KeyScope.All.Except(KeyScope.SiteWide)];
             if (scopes.Contains(KeyScope.Operate))
                 return new Problem("scopes: operate reaches the whole site. Leave out either operate or sections.");
-            if (scopes.Contains(KeyScope.Members))
-                return new Problem("scopes: members belong to no section. Leave out either members or sections.");
+            if (scopes.Intersect(KeyScope.SiteWide).FirstOrDefault() is { } wide)
+                return new Problem($"scopes: {wide} belong to no section. Leave out either {wide} or sections.");
         }
         if (policy.FindProblem() is { } unknown)
             return unknown;
         if (policy.Policy == SourcePolicy.ReviewAll)
         {
-            scopes ??= [.. KeyScope.All.Except([KeyScope.Operate, KeyScope.Members])];
+            scopes ??= [.. KeyScope.All.Except(KeyScope.SiteWide)];
             if (scopes.Contains(KeyScope.Operate))
                 return new Problem(
                     "scopes: a key with operate can create a key whose articles are not reviewed. "

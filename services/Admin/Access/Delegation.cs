@@ -35,10 +35,8 @@ internal static class Delegation
             if ((sections = string.Join(' ', shared)).Length == 0)
                 return new Problem($"{OnBehalfOf.SectionsHeader}: the person and the key share no section.", 403);
         }
-        // Operating and managing members reach the whole site, whatever the sections say.
         var scopes = wanted.Where(scope =>
-            KeyScope.Includes(key.Scopes, scope)
-            && (sections is null || scope is not (KeyScope.Operate or KeyScope.Members))
+            KeyScope.Includes(key.Scopes, scope) && (sections is null || !KeyScope.SiteWide.Contains(scope))
         );
         return key with
         {

@@ -1,4 +1,3 @@
-using Broadsheet.Audience.Push;
 using Broadsheet.Site.Newsletters;
 using Broadsheet.Web;
 
@@ -41,9 +40,6 @@ internal static class AccountRoutes
         open.MapPost(AccountPaths.Erase, (string? token, Preferences own) => own.EraseAsync(token));
         open.MapPost(AccountPaths.Push, (HttpRequest request, PushSignUp push) =>
             ReadFormAsync(request, form => push.SaveAsync(form, request.HttpContext))
-        );
-        open.MapPost(AccountPaths.Reports, (HttpRequest request, DeliveryReports reports) =>
-            reports.ReadAsync(request)
         );
     }
 

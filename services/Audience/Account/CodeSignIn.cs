@@ -2,7 +2,9 @@ using System.Security.Cryptography;
 using Broadsheet.Audience.Members;
 using Broadsheet.Audience.Payments;
 using Broadsheet.Audience.Readers;
+using Broadsheet.Audience.Sendings;
 using Broadsheet.Clients.Audience;
+using Broadsheet.Clients.Rendering;
 using Broadsheet.Contracts;
 using Broadsheet.Mail;
 using Broadsheet.Site;
@@ -29,6 +31,8 @@ internal sealed partial class CodeSignIn(
     StripeSync sync,
     AccountPages pages,
     Mailer mailer,
+    MailAllowance allowance,
+    RenderingServiceClient rendering,
     IOptions<SiteOptions> site,
     TimeProvider time,
     ILogger<CodeSignIn> logger
@@ -70,7 +74,11 @@ internal sealed partial class CodeSignIn(
             && await MayMailAsync(email)
             && !await TrySendAsync(request, code, token)
         )
+        {
+            await requests.RemoveAsync(id, default);
+            await limits.RefundCodeAsync(email);
             return await RejectAsync(AccountNotice.TryLater);
+        }
         visitor.Context.Response.Cookies.Append(
             Cookie,
             browser,
@@ -157,11 +165,11 @@ internal sealed partial class CodeSignIn(
         return claimed;
     }
 
-    // One bounce or spam report must not lock out a member who needs to sign in to cancel.
+    // A bounce locks nobody out, and a spam report must not lock out a member who needs to sign in to cancel.
     private async Task<bool> MayMailAsync(string email)
     {
         var reader = await readers.FindAsync(Reader.DeriveId(email), default);
-        return reader?.Suppression is null
+        return reader?.Suppression is null or Suppression.Bounce
             || (reader.Suppression != Suppression.Blocked && (await members.FindAsync(reader))?.IsSupporter() == true);
     }
 
@@ -170,14 +178,23 @@ internal sealed partial class CodeSignIn(
     {
         var language = visitor.Visit.Language;
         var url = site.Value.AddressOf($"{visitor.Visit.GetUrl(AccountPaths.Code)}&id={request.Id}&token={token}");
-        var subject =
-            $"{site.Value.Name}: {pages.GetText(language, request.MemberId is null ? "signIn" : "changeAddress")}";
+        var name = site.Value.EditionFor(language)?.Name ?? site.Value.Name;
+        var purpose = pages.GetText(language, request.MemberId is null ? "signIn" : "changeAddress");
+        var order = new MessageOrder(MessageKind.Code, language, [], [], "") { Content = new(purpose, code, url, []) };
+        var mail = new OutgoingMail(
+            request.Email,
+            $"{name}: {purpose}",
+            $"{code}\n\n{pages.GetText(language, "codeMail")}\n\n<{url}>\n"
+        )
+        {
+            // Without Rendering, the text part is enough.
+            Html = (await rendering.RenderMessageAsync(order, default)).Value?.Html,
+            Identity = site.Value.GetMailIdentity(language),
+        };
         using var limit = new CancellationTokenSource(SendLimit, time);
-        var result = await mailer.SendAsync(
-            new(request.Email, subject, $"{code}\n\n{pages.GetText(language, "codeMail")}\n\n<{url}>\n"),
-            limit.Token
-        );
-        if (result.Outcome is not (MailOutcome.Deferred or MailOutcome.Unreachable or MailOutcome.Rejected))
+        var result = await mailer.SendAsync(mail, limit.Token);
+        await allowance.CountAsync(result);
+        if (result.MayHaveLeft())
             return true;
         Log.NotSent(logger, result.Outcome);
         return false;

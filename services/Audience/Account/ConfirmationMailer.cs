@@ -1,11 +1,14 @@
 using Broadsheet.Audience.Readers;
 using Broadsheet.Audience.Sendings;
+using Broadsheet.Clients.Audience;
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Mail;
+using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;
 using Broadsheet.Stores.Documents;
+using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Audience.Account;
 
@@ -16,6 +19,8 @@ internal sealed class ConfirmationMailer(
     DocumentCollection<Marker> markers,
     RenderingServiceClient rendering,
     Mailer mailer,
+    MailAllowance allowance,
+    IOptions<SiteOptions> site,
     TimeProvider time
 ) : Job(new("confirmations", TimeSpan.FromSeconds(30)) { IsPolling = true })
 {
@@ -23,6 +28,7 @@ internal sealed class ConfirmationMailer(
     public const string FailureId = "confirmation failure";
 
     private static readonly TimeSpan RetryPause = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(30);
 
     public override async Task RunAsync(CancellationToken stopping)
     {
@@ -47,25 +53,50 @@ internal sealed class ConfirmationMailer(
         );
         var rendered = await rendering.RenderMessageAsync(order, stopping);
         var message = rendered.Value ?? throw new HttpRequestException(rendered.Problem!.Detail);
-        var isSuppressed = (await readers.FindAsync(waiting.Id, stopping))?.Suppression is not null;
-        var claimed = waiting with { Due = waiting.Expires };
-        var stored = await confirmations.ChangeAsync(
+        // A confirmation is how a reader shows that a bounced address works again.
+        var isSuppressed = (await readers.FindAsync(waiting.Id, stopping))?.Suppression > Suppression.Bounce;
+        Confirmation? claimed = null;
+        await confirmations.ChangeAsync(
             waiting.Id,
-            now => now.Due == waiting.Due ? claimed : now,
+            known =>
+            {
+                claimed = known.Due == waiting.Due ? known with { Due = known.Expires } : null;
+                return claimed ?? known;
+            },
             stopping
         );
-        if (!ReferenceEquals(stored, claimed) || isSuppressed)
+        if (claimed is null || isSuppressed)
             return;
         var result = await connection.SendAsync(
-            new(waiting.Email, message.Subject, message.Text) { Html = message.Html },
+            new(waiting.Email, message.Subject, message.Text)
+            {
+                Html = message.Html,
+                Identity = site.Value.GetMailIdentity(
+                    waiting.Language,
+                    waiting.Newsletters is [var only] ? only : null
+                ),
+            },
             stopping
         );
-        if (result.Outcome is not (MailOutcome.Deferred or MailOutcome.Unreachable or MailOutcome.Rejected))
+        await allowance.CountAsync(result);
+        if (result.MayHaveLeft())
         {
             await markers.RemoveAsync(FailureId, CancellationToken.None);
             return;
         }
-        await confirmations.ChangeAsync(waiting.Id, now => now with { Due = time.Now() + RetryPause }, default);
+        // The marker is gone if another confirmation has left since the last attempt, so the relay works.
+        if (
+            result.Outcome == MailOutcome.BadAddress
+            && waiting.Failures > 0
+            && await markers.FindAsync(FailureId, default) is null
+        )
+            return;
+        var due = time.Now() + Backoff.GetPause(waiting.Failures + 1, RetryPause, LongestPause);
+        await confirmations.ChangeAsync(
+            waiting.Id,
+            known => known with { Due = due, Failures = waiting.Failures + 1 },
+            default
+        );
         await markers.SetAsync(new(FailureId, result.Reason ?? "", time.Now()), CancellationToken.None);
     }
 }

@@ -30,15 +30,15 @@ internal sealed class Preferences(
         Results.Redirect(AccountPaths.WithToken(AccountPaths.Manage, reader.Token) + "&saved");
 
     // A suppressed address cannot choose anything, so its page must not say that a choice is saved.
-    public Task<IResult> ShowAsync(string? token, bool isSaved) => ForReaderAsync(token, reader => pages.ShowAsync(
-                CreateView(AccountStep.Manage, reader) with
-                {
-                    Notice =
-                        reader.Suppression is not null ? AccountNotice.Unsubscribed
-                        : isSaved ? AccountNotice.ChoicesSaved
-                        : null,
-                }
-            ));
+    public async Task<IResult> ShowAsync(string? token, bool isSaved)
+    {
+        if (await store.FindByTokenAsync(token, default) is not { } reader)
+            return await AskToUnsubscribeAsync(token, null);
+        AccountNotice? notice = isSaved ? AccountNotice.ChoicesSaved : null;
+        if (reader.Suppression is not null)
+            notice = AccountNotice.Unsubscribed;
+        return await pages.ShowAsync(CreateView(AccountStep.Manage, reader) with { Notice = notice });
+    }
 
     public Task<IResult> SaveAsync(string? token, IFormCollection form) => ForReaderAsync(token, async reader =>
         {
@@ -46,51 +46,65 @@ internal sealed class Preferences(
             return RedirectToSaved(reader);
         });
 
-    public Task<IResult> AskToUnsubscribeAsync(string? token, string? newsletter) =>
-        ForReaderAsync(token, reader =>
-            pages.ShowAsync(
-                CreateView(AccountStep.Unsubscribe, reader) with
-                {
-                    Newsletters = newsletter is null ? [] : [newsletter],
-                }
-            )
-        );
+    public async Task<IResult> AskToUnsubscribeAsync(string? token, string? newsletter)
+    {
+        if (await FindLeavingAsync(token) is not { } reader)
+            return await pages.ShowExpiredAsync();
+        var view = new AccountView(AccountStep.Unsubscribe, site.Value.GetEditionLanguage(reader.Language))
+        {
+            Token = token,
+            Email = token == reader.Token ? reader.Email : null,
+            Newsletters = newsletter is null ? [] : [newsletter],
+        };
+        return await pages.ShowAsync(view);
+    }
 
     /// <summary>Ends one newsletter, or all. RFC 8058 allows no redirect here.</summary>
-    public Task<IResult> UnsubscribeAsync(string? token, string? newsletter) => ForReaderAsync(token, async reader =>
+    public async Task<IResult> UnsubscribeAsync(string? token, string? newsletter)
+    {
+        if (await FindLeavingAsync(token) is not { } reader)
+            return await pages.ShowExpiredAsync();
+        var now = time.Now();
+        var no = Choice.No(newsletter ?? Choice.All, ConsentOrigin.Link, now);
+        // Made-up ids would let the record grow without end.
+        if (
+            newsletter is null
+            || site.Value.FindNewsletter(newsletter) is not null
+            || reader.ListWanted().Contains(newsletter)
+        )
+            await readers.ChangeAsync(reader.Id, known => known.Choose([no], now), CancellationToken.None);
+        var view = new AccountView(
+            AccountStep.Message,
+            site.Value.GetEditionLanguage(reader.Language),
+            AccountNotice.Unsubscribed
+        )
         {
-            await readers.ChangeAsync(
-                reader.Id,
-                known =>
-                    known.Choose(
-                        known.ListNewsletters().Where(id => newsletter is not null && id != newsletter),
-                        ConsentOrigin.Link,
-                        time.Now()
-                    ),
-                CancellationToken.None
-            );
-            return await pages.ShowAsync(
-                CreateView(AccountStep.Message, reader) with
-                {
-                    Notice = AccountNotice.Unsubscribed,
-                }
-            );
-        });
+            Token = token == reader.Token ? token : null,
+        };
+        return await pages.ShowAsync(view);
+    }
 
     public async Task ChooseAsync(Reader reader, IFormCollection form, ConsentOrigin origin)
     {
-        var (now, offered) = (time.Now(), site.Value.Newsletters.Select(newsletter => newsletter.Id).ToList());
-        var sections = ChosenSections.Read(form);
+        var now = time.Now();
+        var ticked = site
+            .Value.Newsletters.Select(newsletter => newsletter.Id)
+            .Where(id => form["newsletter"].Contains(id))
+            .ToList();
         await readers.ChangeAsync(
             reader.Id,
-            known =>
-                (known with { Sections = known.Email is null ? [] : sections, Changed = now }).Choose(
-                    offered.Where(id => form["newsletter"].Contains(id)),
-                    origin,
-                    now
-                ),
+            known => known.Email is null ? known : Apply(known),
             CancellationToken.None
         );
+
+        // A box that stays as it was is no new choice.
+        Reader Apply(Reader known)
+        {
+            var joined = ticked.Except(known.ListWanted()).Select(id => Choice.Yes(id, origin, now));
+            var left = ticked is [] ? [Choice.All] : known.ListWanted().Except(ticked);
+            var changed = known.Choose([.. joined, .. left.Select(id => Choice.No(id, origin, now))], now);
+            return changed with { Sections = ChosenSections.Read(form), Changed = now };
+        }
     }
 
     public Task<IResult> ExportAsync(string? token) =>
@@ -121,7 +135,8 @@ internal sealed class Preferences(
             reader.Suppression,
             reader.Joined,
             reader.Consents,
-            Mails = (await sendings.ListRecipientsAsync(reader.Id)).Select(mail => new
+            Choices = reader.ListChoices(),
+            Mails = (await sendings.ListRecipientsAsync(reader)).Select(mail => new
             {
                 Sending = mail.SendingId,
                 mail.State,
@@ -155,4 +170,8 @@ internal sealed class Preferences(
         await store.FindByTokenAsync(token, default) is { } reader
             ? await handle(reader)
             : await pages.ShowExpiredAsync();
+
+    // An earlier address may have a new owner, so its links can unsubscribe but show nothing.
+    private async Task<Reader?> FindLeavingAsync(string? token) =>
+        await store.FindByTokenAsync(token, default) ?? await store.FindByFormerTokenAsync(token);
 }

@@ -36,6 +36,19 @@ internal sealed class PushSignUp(
             ChosenSections.Read(form),
             time.Now()
         );
+        // The browser has replaced its subscription. Its worker may not know the reader's choices.
+        var previous = form["previous"] is [{ Length: > 0 } replaced]
+            ? await devices.FindAsync(Secrets.Hash(replaced), default)
+            : null;
+        if (previous is not null)
+            device = previous with
+            {
+                Id = device.Id,
+                Endpoint = endpoint,
+                PublicKey = device.PublicKey,
+                Secret = device.Secret,
+                Changed = device.Changed,
+            };
         if (device is { WantsBreaking: false, Sections: [] })
         {
             await devices.RemoveAsync(device.Id, CancellationToken.None);
@@ -52,9 +65,11 @@ internal sealed class PushSignUp(
             return Results.Problem("Too many requests from your address. Try again in an hour.", statusCode: 429);
         await devices.UpsertAsync(
             device.Id,
-            known => device with { Day = known?.Day ?? 0, Count = known?.Count ?? 0 },
+            known => device with { Day = known?.Day ?? device.Day, Count = known?.Count ?? device.Count },
             CancellationToken.None
         );
+        if (previous is not null && previous.Id != device.Id)
+            await devices.RemoveAsync(previous.Id, CancellationToken.None);
         return Results.NoContent();
     }
 

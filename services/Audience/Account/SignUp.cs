@@ -64,12 +64,8 @@ internal sealed class SignUp(
             );
         if (!await limits.AllowsClientAsync("mail", context.Connection.RemoteIpAddress))
             return await pages.ShowAsync(tooMany, StatusCodes.Status429TooManyRequests);
-        if (form[AccountPaths.TrapField].ToString() == "" && await limits.AllowsAddressAsync(email))
-        {
-            if (!await limits.AllowsSiteAsync())
-                return await pages.ShowAsync(tooMany, StatusCodes.Status429TooManyRequests);
-            await QueueAsync(email, language, chosen);
-        }
+        if (form[AccountPaths.TrapField].ToString() == "" && !await TryQueueAsync(email, language, chosen))
+            return await pages.ShowAsync(tooMany, StatusCodes.Status429TooManyRequests);
         return await pages.ShowAsync(new(AccountStep.Message, language, AccountNotice.CheckMail));
     }
 
@@ -91,17 +87,17 @@ internal sealed class SignUp(
             return await pages.ShowExpiredAsync();
         var names = string.Join(", ", found.Newsletters.Select(id => site.Value.FindNewsletter(id)?.Name ?? id));
         var (wording, now) = ($"{names}: {pages.GetText(found.Language, "subscribeConsent")}", time.Now());
+        var choices = found.Newsletters.Select(id => Choice.Yes(id, ConsentOrigin.Confirmation, now)).ToList();
         var reader = await readers.UpsertAsync(
             found.Id,
             known =>
                 Reader
                     .Revive(known, found.Email, found.Language, now)
-                    .Choose(
-                        [.. known?.ListNewsletters() ?? [], .. found.Newsletters],
-                        ConsentOrigin.Confirmation,
-                        now,
-                        wording
-                    ),
+                    .UndoBounce(now)
+                    .Choose(choices, now, wording) with
+                {
+                    Allowed = now,
+                },
             CancellationToken.None
         );
         await confirmations.RemoveAsync(found.Id, CancellationToken.None);
@@ -111,10 +107,17 @@ internal sealed class SignUp(
     private Task<IResult> ShowMissingAsync(string language) =>
         pages.ShowAsync(new(AccountStep.Message, language, AccountNotice.MissingText), StatusCodes.Status404NotFound);
 
-    // A repeated request keeps the link, so that the first mail still works.
-    private async Task QueueAsync(string email, string language, List<string> chosen)
+    // A repeated request adds to the waiting one and keeps its link. False if the site has sent too many.
+    private async Task<bool> TryQueueAsync(string email, string language, List<string> chosen)
     {
-        var (id, now) = (Reader.DeriveId(email), time.Now());
+        var id = Reader.DeriveId(email);
+        var now = time.Now();
+        var waiting = await confirmations.ChangeAsync(id, known => known with { Newsletters = Add(known) }, default);
+        var isRepeated = !await limits.AllowsAddressAsync(email) && waiting is not null;
+        if (isRepeated || !await limits.AllowsMailboxAsync(email))
+            return true;
+        if (!await limits.AllowsSiteAsync())
+            return false;
         await confirmations.UpsertAsync(
             id,
             known =>
@@ -122,7 +125,7 @@ internal sealed class SignUp(
                     id,
                     email,
                     language,
-                    chosen,
+                    Add(known),
                     known?.Token ?? Secrets.CreateToken(),
                     now,
                     now + Confirmation.Lifetime
@@ -130,6 +133,9 @@ internal sealed class SignUp(
             CancellationToken.None
         );
         mailer.Wake();
+        return true;
+
+        List<string> Add(Confirmation? known) => known?.Expires > now ? [.. known.Newsletters.Union(chosen)] : chosen;
     }
 
     private async Task<Confirmation?> FindAsync(string? token) =>

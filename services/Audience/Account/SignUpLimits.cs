@@ -36,10 +36,12 @@ internal sealed class SignUpLimits(
         return await TryCountAsync($"{purpose} {network}", most ?? options.Value.SignUpsPerClient, Hour);
     }
 
+    public Task<bool> AllowsAddressAsync(string email) =>
+        TryCountAsync("minute " + email.ToLowerInvariant(), 1, TimeSpan.FromMinutes(1));
+
     /// <summary>Counts a mail to a mailbox. Addresses that differ after a plus sign share one.</summary>
-    public async Task<bool> AllowsAddressAsync(string email) =>
-        await TryCountAsync("minute " + email.ToLowerInvariant(), 1, TimeSpan.FromMinutes(1))
-        && await TryCountAsync("day " + GetMailbox(email), MailsPerDay, TimeSpan.FromDays(1));
+    public Task<bool> AllowsMailboxAsync(string email) =>
+        TryCountAsync("day " + GetMailbox(email), MailsPerDay, TimeSpan.FromDays(1));
 
     public Task<bool> AllowsSiteAsync() => TryCountAsync("site", options.Value.SignUpsPerHour, Hour);
 
@@ -48,6 +50,17 @@ internal sealed class SignUpLimits(
         && await TryCountAsync("code hour " + GetMailbox(email), CodesPerHour, Hour)
         && await TryCountAsync("code day " + GetMailbox(email), CodesPerDay, TimeSpan.FromDays(1))
         && await TryCountAsync("code site", options.Value.SignUpsPerHour, Hour);
+
+    /// <summary>Takes back the count of a code that has certainly not left. The client's own limit stays.</summary>
+    public async Task RefundCodeAsync(string email)
+    {
+        foreach (var name in new[] { "code hour " + GetMailbox(email), "code day " + GetMailbox(email), "code site" })
+            await counts.ChangeAsync(
+                Secrets.Hash(name),
+                known => known with { Count = Math.Max(known.Count - 1, 0) },
+                default
+            );
+    }
 
     public async Task<bool> AllowsCheckoutAsync(IPAddress? client) =>
         await AllowsClientAsync("checkout", client, options.Value.CheckoutsPerClient)

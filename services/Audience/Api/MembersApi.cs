@@ -5,6 +5,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Site.Members;
 using Broadsheet.Web;
 using Microsoft.AspNetCore.Http.HttpResults;
+using static Broadsheet.Audience.Api.ApiResponse;
 
 namespace Broadsheet.Audience.Api;
 
@@ -59,18 +60,4 @@ internal static class MembersApi
 
     private static async Task<Results<NoContent, ProblemHttpResult>> EraseAsync(string id, MemberDesk desk) =>
         await desk.EraseAsync(id) is { } problem ? problem.ToHttpResult() : TypedResults.NoContent();
-
-    private static async Task<Results<Ok<T>, ProblemHttpResult>> HandleAsync<TBody, T>(
-        HttpRequest request,
-        Func<TBody, Task<Result<T>>> handle
-    )
-        where TBody : class
-        where T : class
-    {
-        var body = await RequestBody.ReadJsonAsync<TBody>(request);
-        return body.Ok ? Respond(await handle(body.Value)) : body.Problem.ToHttpResult();
-    }
-
-    private static Results<Ok<T>, ProblemHttpResult> Respond<T>(Result<T> result)
-        where T : class => result.Ok ? TypedResults.Ok(result.Value) : result.Problem.ToHttpResult();
 }

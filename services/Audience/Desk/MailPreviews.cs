@@ -14,6 +14,7 @@ internal sealed class MailPreviews(
     DigestPlanner digests,
     RenderingServiceClient rendering,
     Mailer mailer,
+    MailAllowance allowance,
     IOptions<SiteOptions> site,
     TimeProvider time
 )
@@ -37,7 +38,11 @@ internal sealed class MailPreviews(
                 [newsletter.Id],
                 [.. stories.Value.Select(story => story.Id)],
                 Token: "test"
-            ),
+            )
+            {
+                Draft = order.Draft,
+                Levels = order.IsForMember ? AccessLevels.ForTiers(site.Value.Tiers.Select(tier => tier.Id)) : [],
+            },
             default
         );
         if (!message.Ok || order.TestTo is not { } address)
@@ -46,11 +51,13 @@ internal sealed class MailPreviews(
         var test = new OutgoingMail(address, "[Test] " + message.Value.Subject, message.Value.Text)
         {
             Html = message.Value.Html,
+            Identity = site.Value.GetMailIdentity(site.Value.GetEditionLanguage(newsletter.Language), newsletter.Id),
         };
-        return
-            await mailer.SendAsync(test, limit.Token)
-                is { Outcome: not (MailOutcome.Accepted or MailOutcome.Saved) } failed
-            ? new Problem($"The relay has not confirmed the test: {failed.Reason}", StatusCodes.Status409Conflict)
+        await using var connection = mailer.CreateConnection(isBulk: true);
+        var result = await connection.SendAsync(test, limit.Token);
+        await allowance.CountAsync(result);
+        return result.Outcome is not (MailOutcome.Accepted or MailOutcome.Saved)
+            ? new Problem($"The relay has not confirmed the test: {result.Reason}", StatusCodes.Status409Conflict)
             : message;
     }
 }

@@ -1,3 +1,4 @@
+using Broadsheet.Audience.Lists;
 using Broadsheet.Audience.Members;
 using Broadsheet.Audience.Payments;
 using Broadsheet.Audience.Readers;
@@ -18,7 +19,6 @@ namespace Broadsheet.Audience.Desk;
 internal sealed class MemberImporter(
     DocumentCollection<Reader> readers,
     DocumentCollection<Member> records,
-    ReaderStore addresses,
     ReaderImporter lists,
     MemberStore members,
     StripeApi stripe,
@@ -42,7 +42,14 @@ internal sealed class MemberImporter(
             return obstacle;
         var bounced = order.Bounced is []
             ? default
-            : ReaderCsv.Read(TextFile.Decode(order.Bounced, site.Value.Language));
+            : ReaderCsv
+                .Read(TextFile.Decode(order.Bounced, site.Value.Language))
+                .Then<ListReader>(csv => new ListReader(
+                    csv,
+                    new() { FileStatus = RowStatus.Bounced },
+                    Choice.All,
+                    time.Now()
+                ));
         if ((bounced.Problem?.Detail ?? (bounced.Value?.Rejected is [var first, ..] ? first : null)) is { } fault)
             return new Problem($"The list of bounced addresses cannot be read. {fault}");
         var (added, skipped, remaining) = (new List<GhostMember>(), 0, list.Members.Count);
@@ -52,11 +59,16 @@ internal sealed class MemberImporter(
             var fresh = await SelectNewAsync(batch, list.Rejected);
             if (!order.IsDryRun)
             {
-                // Also for those who were imported before, since this list may have been forgotten then.
-                await Task.WhenAll(
-                    batch.Where(row => bounced.Value?.Entries.ContainsKey(row.Email) == true).Select(SuppressAsync)
+                var entries = batch.Select(row =>
+                    CreateEntry(row, order.Newsletter, fresh.Contains(row), bounced.Value)
                 );
-                await Task.WhenAll(fresh.Select(row => AddAsync(row, site.Value.FindNewsletter(order.Newsletter))));
+                await lists.ApplyAsync(
+                    [.. entries],
+                    site.Value.FindNewsletter(order.Newsletter)?.Language,
+                    isDryRun: false,
+                    default
+                );
+                await Task.WhenAll(fresh.Select(AddAsync));
             }
             added.AddRange(fresh);
             skipped += batch.Length - fresh.Count - (list.Rejected.Count - rejectedBefore);
@@ -136,22 +148,16 @@ internal sealed class MemberImporter(
     private static bool KeepsCustomer(Member? member) =>
         member is { CustomerId: not null } and ({ IsImported: true } or { Subscriptions: [_, ..] });
 
-    private async Task SuppressAsync(GhostMember row)
+    // Opt-outs and bounces count also for those who were imported before, and if the site has no newsletter yet.
+    private ReaderEntry CreateEntry(GhostMember row, string? newsletter, bool isNew, ListReader? bounced)
     {
-        var blank = Reader.Create(row.Email, site.Value.Language, time.Now()).Erase(time.Now());
-        if ((await readers.UpsertAsync(blank.Id, known => known ?? blank, default))!.Suppression is null)
-            await addresses.SuppressAsync(blank.Id, Suppression.Bounce, default);
+        var choice = new Choice(newsletter ?? Choice.All, row.WantsMail, ConsentOrigin.Import, null, time.Now());
+        var counts = !row.WantsMail || (isNew && newsletter is not null);
+        return new(row.Email, counts ? [choice] : [], bounced?.Entries.GetValueOrDefault(row.Email)?.Suppression);
     }
 
-    private async Task AddAsync(GhostMember row, NewsletterOptions? newsletter)
+    private async Task AddAsync(GhostMember row)
     {
-        // An opt-out is kept also if the site has no newsletter yet.
-        if (newsletter is not null || !row.WantsMail)
-            await readers.UpsertAsync(
-                Reader.DeriveId(row.Email),
-                known => lists.Decide(known, row.Email, row.WantsMail, newsletter ?? new()),
-                default
-            );
         var member = await members.EnsureAsync(row.Email, site.Value.Language);
         // The file lacks the end of a gift, so it gets the longest period that a tier is sold for.
         DateTimeOffset? end = row.IsGift ? time.Now().AddYears(1) : null;

@@ -1,3 +1,4 @@
+using Broadsheet.Audience.Lists;
 using Broadsheet.Audience.Payments;
 using Broadsheet.Audience.Readers;
 using Broadsheet.Audience.Sendings;
@@ -11,8 +12,6 @@ namespace Broadsheet.Audience.Desk;
 /// <summary>The endpoints behind <see cref="AudienceClient"/>. Only the site's own services reach them.</summary>
 internal static class NewsroomApi
 {
-    private const int ExportPage = 1000;
-
     public static void MapDesk(this IEndpointRouteBuilder routes)
     {
         var desk = routes.MapGroup(AudienceClient.Root).ExcludeFromDescription();
@@ -40,11 +39,22 @@ internal static class NewsroomApi
         desk.MapPost("/sendings/{id}/{action}", (string id, SendingAction action, SendingDesk sendings) =>
             RespondAsync(sendings.ActAsync(id, action))
         );
+        desk.MapGet("/sendings/{id}", (string id, string? after, FailureDesk failures) =>
+            RespondAsync(failures.ReadAsync(id, after))
+        );
+        desk.MapGet("/waiting/{id}", async (string id, SendingDesk sendings) =>
+            (await sendings.ListWaitingAsync(id)).Select(sending => sending.Newsletter)
+        );
+        desk.MapPut(
+            "/waiting/{id}/{plan}/{successor?}",
+            (string id, string plan, string? successor, SendingDesk sendings) =>
+                sendings.ReplacePlanAsync(id, plan, successor)
+        );
         desk.MapPost("/previews", (SendingOrder order, MailPreviews previews) =>
             RespondAsync(previews.CreateAsync(order))
         );
-        desk.MapPost("/corrections", (CorrectionOrder order, SendingDesk sendings) =>
-            RespondAsync(sendings.CorrectAsync(order))
+        desk.MapPost("/corrections", (CorrectionOrder order, CorrectionDesk corrections) =>
+            RespondAsync(corrections.CorrectAsync(order))
         );
         MapReaders(desk.MapGroup("/readers"));
     }
@@ -55,7 +65,7 @@ internal static class NewsroomApi
             (await store.SearchAsync(text, cancellation)).Select(reader => new ListedReader(
                 reader.Id,
                 reader.Email!,
-                reader.ListNewsletters(),
+                reader.ListWanted(),
                 reader.Joined,
                 reader.Suppression,
                 reader.MemberId
@@ -68,7 +78,11 @@ internal static class NewsroomApi
             Confirm(await store.SuppressAsync(id, null, default) is not null)
         );
         readers.MapDelete("/{id}", async (string id, ReaderEraser eraser) => Respond(await eraser.EraseAsync(id)));
-        readers.MapGet("/csv", ExportAsync);
+        readers.MapGet("/csv", ReaderCsv.Export);
+        readers.MapPost("/import", (ReaderImportOrder order, ReaderImporter importer, CancellationToken cancellation) =>
+            RespondAsync(importer.ImportAsync(order, cancellation))
+        );
+        // The newsroom of release 0.4 sends the bare file.
         readers.MapPost("/csv", (string newsletter, bool isDryRun, HttpRequest request, ReaderImporter importer) =>
             RespondAsync(ImportAsync(newsletter, isDryRun, request, importer))
         );
@@ -83,24 +97,11 @@ internal static class NewsroomApi
     {
         var file = await LimitedBody.ReadAsync(request, ReaderImportReport.MaxBytes, "Split the file.");
         return file.Ok
-            ? await importer.ImportAsync(file.Value, newsletter, isDryRun, request.HttpContext.RequestAborted)
+            ? await importer.ImportAsync(
+                new(file.Value, newsletter, isDryRun, new()),
+                request.HttpContext.RequestAborted
+            )
             : file.Problem;
-    }
-
-    private static async Task ExportAsync(HttpResponse response, ReaderStore store, CancellationToken cancellation)
-    {
-        response.ContentType = "text/csv; charset=utf-8";
-        response.Headers.ContentDisposition = "attachment; filename=readers.csv";
-        await response.WriteAsync(ReaderCsv.Header, cancellation);
-        for (
-            var after = "";
-            await store.ListAsync(after, ExportPage, cancellation) is [.., var last] page;
-            after = last.Id
-        )
-            await response.WriteAsync(
-                string.Concat(page.Where(reader => reader.Email is not null).Select(ReaderCsv.WriteRow)),
-                cancellation
-            );
     }
 
     private static IResult Confirm(bool isFound) =>

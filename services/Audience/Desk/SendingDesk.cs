@@ -1,5 +1,4 @@
 using Broadsheet.Audience.Push;
-using Broadsheet.Audience.Readers;
 using Broadsheet.Audience.Sendings;
 using Broadsheet.Clients.Audience;
 using Broadsheet.Contracts;
@@ -16,6 +15,9 @@ internal sealed class SendingDesk(
     DocumentCollection<Recipient> recipients,
     SendingStore store,
     MailChannel channel,
+    ScheduleFollower follower,
+    FailureDesk failures,
+    BounceRecorder bounces,
     Dispatcher<MailChannel> mail,
     Dispatcher<PushChannel> push,
     IOptions<SiteOptions> site,
@@ -27,6 +29,7 @@ internal sealed class SendingDesk(
 
     public async Task<SendingReport[]> ListAsync(bool isPush, DateTimeOffset? before)
     {
+        await follower.RunAsync(default);
         var earlier = Sending.ByDue.LessThan(before ?? DateTimeOffset.MaxValue);
         var found = await store.ListAsync(isPush, AudienceClient.PageSize, default, earlier);
         return await Task.WhenAll(found.Select(sending => store.ReportAsync(sending, default)));
@@ -44,6 +47,8 @@ internal sealed class SendingDesk(
             Newsletter = newsletter.Id,
             Language = site.Value.GetEditionLanguage(newsletter.Language),
             Articles = articleId,
+            PlanId = order.PlanId,
+            IsImmediate = order.PlanId is null && !(order.Due > time.Now() || order.Embargo > time.Now()),
         }.Activate(order.Due > time.Now() ? order.Due.Value.ToUniversalTime() : time.Now());
         if (order.Embargo?.ToUniversalTime() is { } embargo && embargo > sending.Due)
             sending = sending with { Due = embargo, Moved = embargo };
@@ -53,44 +58,37 @@ internal sealed class SendingDesk(
 
         Sending? ordered = null;
         await sendings.UpsertAsync(sending.Id, known => (ordered = Renew(known, sending)) ?? known, default);
+        if (ordered is null)
+            return new Problem("This newsletter has had this article already.", StatusCodes.Status409Conflict);
+        if (!ordered.IsImmediate)
+            await follower.TryFollowAsync([ordered], default);
         mail.Wake();
-        return ordered is not null
-            ? await store.ReportAsync(ordered, default)
-            : new Problem("This newsletter has had this article already.", StatusCodes.Status409Conflict);
+        return await store.ReportAsync(ordered, default);
     }
 
-    public async Task<Result<List<SendingReport>>> CorrectAsync(CorrectionOrder order)
+    public async Task<List<Sending>> ListWaitingAsync(string articleId)
     {
-        var sources = (await store.ListWithStoryAsync(order.ArticleId, default)).FindAll(source => !source.IsPurged);
-        var reports = new List<SendingReport>();
-        foreach (var isPush in sources.Select(source => source.IsPush).Distinct())
-        {
-            var correction = new Sending
-            {
-                Id = $"correction-{order.ArticleId}-{Secrets.Hash($"{order.Key} {isPush}")[..8]}",
-                Kind = MessageKind.Correction,
-                IsPush = isPush,
-                Language = site.Value.GetEditionLanguage(order.Language),
-                Articles = order.ArticleId,
-                FirstSent = sources.Where(source => source.IsPush == isPush).Min(source => source.Due),
-            }.Activate(time.Now());
-            if (
-                ReferenceEquals(
-                    correction,
-                    await sendings.UpsertAsync(correction.Id, known => known ?? correction, default)
-                )
-            )
-                reports.Add(await store.ReportAsync(correction, default));
-        }
-        Wake();
-        if (reports.Count > 0)
-            return reports;
-        return new Problem(
-            sources.Count > 0
-                ? "This correction has been sent already."
-                : $"Nobody has got this article in the last {Recipient.Lifetime.Days} days.",
-            StatusCodes.Status409Conflict
-        );
+        await follower.TryFollowAsync(await store.ListAboutAsync(articleId, default), default);
+        return [.. (await store.ListAboutAsync(articleId, default)).Where(MailSchedule.IsWaiting)];
+    }
+
+    public async Task ReplacePlanAsync(string articleId, string plan, string? successor)
+    {
+        foreach (var sending in await ListWaitingAsync(articleId))
+            await sendings.ChangeAsync(sending.Id, Replace, default);
+        mail.Wake();
+
+        // The dispatcher moves it to the time of the successor.
+        Sending Replace(Sending known) =>
+            known.PlanId == plan
+                ? known with
+                {
+                    PlanId = successor,
+                    Due = time.Now(),
+                    NotBefore = time.Now(),
+                    Moved = time.Now(),
+                }
+                : known;
     }
 
     public async Task<Result<SendingReport>> ActAsync(string id, SendingAction action)
@@ -99,8 +97,20 @@ internal sealed class SendingDesk(
             return new Problem("There is no such sending.", StatusCodes.Status404NotFound);
         if (action == SendingAction.SendSaved && HasSavedMail(sending))
             return await SendSavedAsync(sending, time.Now());
-        if (action == SendingAction.RepeatUnknown && Apply(sending, action) is not null)
-            await RequeueUnknownAsync(id);
+        if (action == SendingAction.UndoSuppressions)
+        {
+            await bounces.UndoAsync(id);
+            return await store.ReportAsync(sending, default);
+        }
+        if (Apply(sending, action) is not null)
+        {
+            var requeued = await failures.RequeueAsync(id, action);
+            if (action == SendingAction.RetryRefused && requeued == 0)
+                return new Problem(
+                    "No refused mail can be tried again. Suppressed readers must be allowed again first.",
+                    StatusCodes.Status409Conflict
+                );
+        }
         Sending? changed = null;
         await sendings.ChangeAsync(id, known => (changed = Apply(known, action)) ?? known, default);
         Wake();
@@ -155,12 +165,14 @@ internal sealed class SendingDesk(
                 State = SendingState.Paused,
                 Obstacle = null,
                 Reason = null,
+                Notice = null,
             },
             (SendingAction.Cancel, SendingState.Active or SendingState.Paused) => sending with
             {
                 State = SendingState.Cancelled,
                 Obstacle = null,
                 Reason = null,
+                Notice = null,
                 Moved = time.Now(),
             },
             (SendingAction.Resume, SendingState.Paused) when sending.Due > time.Now() => sending.Activate(
@@ -170,19 +182,10 @@ internal sealed class SendingDesk(
                 NotBefore = sending.NotBefore,
             },
             (SendingAction.Resume, SendingState.Paused) => sending.Activate(time.Now()),
-            (SendingAction.RepeatUnknown, SendingState.Done) when sending is { IsPurged: false, IsPush: false } =>
+            (SendingAction.Resume or SendingAction.RetryRefused, SendingState.Active) when sending.IsBegun =>
                 sending.Activate(time.Now()),
+            (SendingAction.RepeatUnknown or SendingAction.RetryRefused, SendingState.Done)
+                when sending is { IsPurged: false, IsPush: false } => sending.Activate(time.Now()),
             _ => null,
         };
-
-    private async Task RequeueUnknownAsync(string id)
-    {
-        foreach (var state in new[] { RecipientState.Claimed, RecipientState.Unknown })
-        foreach (var row in await recipients.ListAsync(Recipient.Select(id, state), default))
-            await recipients.ChangeAsync(
-                row.Id,
-                now => now == row ? now with { State = RecipientState.Waiting, Time = time.Now() } : now,
-                default
-            );
-    }
 }

@@ -1,4 +1,5 @@
 using Broadsheet.Audience.Account;
+using Broadsheet.Audience.Feedback;
 using Broadsheet.Audience.Push;
 using Broadsheet.Audience.Readers;
 using Broadsheet.Audience.Sendings;
@@ -37,11 +38,15 @@ internal sealed class Statistics(
             newsletter => newsletter.Id,
             newsletter => totals.Subscribers.GetValueOrDefault(newsletter.Id)
         );
+        var confirmation = await markers.FindAsync(SesReports.ConfirmationId, cancellation);
         return new(subscribers, totals.Devices, mailer.Relay is not null)
         {
             IsOnHold = await hold.IsOnAsync(cancellation),
             ConfirmationFailure = (await markers.FindAsync(ConfirmationMailer.FailureId, cancellation))?.Value,
             Joined = hasCharts ? totals.Joined : [],
+            Left = hasCharts ? totals.Left : [],
+            WebhookConfirmationUrl =
+                confirmation?.Time > time.Now() - SesReports.ConfirmationLifetime ? confirmation.Value : null,
             Sent = hasCharts ? await CountByDayAsync(CountAcceptedAsync) : [],
         };
 
@@ -92,7 +97,10 @@ internal sealed class Statistics(
         var deviceCount = await devices.CountAsync(new() { IsScan = true }, cancellation);
         var joined = await CountByDayAsync(CountJoinedAsync);
         var readerCount = await readers.CountAsync(new() { IsScan = true }, cancellation);
-        return (new(subscribers, deviceCount, joined), readerCount + deviceCount);
+        var left = await CountByDayAsync(
+            (from, to) => readers.CountAsync(new(Reader.ByLeft.AtLeast(from), Reader.ByLeft.LessThan(to)), cancellation)
+        );
+        return (new(subscribers, deviceCount, joined) { Left = left }, readerCount + deviceCount);
 
         Task<long> CountJoinedAsync(DateTimeOffset from, DateTimeOffset to) =>
             readers.CountAsync(

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Broadsheet.Audience.Readers;
+using Broadsheet.Audience.Lists;
 using Broadsheet.Contracts;
 using Broadsheet.Site.Members;
 

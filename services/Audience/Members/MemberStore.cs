@@ -153,17 +153,10 @@ internal sealed class MemberStore(
         await personalData.TryEraseAsync(new(former, time.Now(), IsRepeated: false), default);
         return true;
 
-        Reader Join(Reader? known)
-        {
-            var reader = Reader.Revive(known, email, from.Language, now) with
+        Reader Join(Reader? known) =>
+            Reader.Revive(known, email, from.Language, now).Inherit(from, now) with
             {
                 MemberId = member.Id,
-                Sections = from.Sections,
-                Consents = [.. from.Consents, .. known?.Consents ?? []],
-                Joined = from.Joined,
-                Changed = now,
             };
-            return reader.Choose([.. reader.ListNewsletters(), .. from.ListNewsletters()], ConsentOrigin.Account, now);
-        }
     }
 }

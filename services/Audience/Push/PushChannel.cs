@@ -32,6 +32,7 @@ internal sealed class PushChannel(
 
     private readonly HttpClient http = CreateClient(options.Value);
     private Lazy<Task<VapidAuthentication>>? authentication;
+    private VapidTokenCache? tokens;
 
     public bool IsPush => true;
 
@@ -45,7 +46,7 @@ internal sealed class PushChannel(
     public Task<long> CountAsync(Sending sending, CancellationToken cancellation) =>
         devices.CountAsync(new() { IsScan = true }, cancellation);
 
-    public async Task<(List<string> Ids, string? Last)> ListAsync(
+    public async Task<(List<SendingCandidate> Candidates, string? Last)> ListAsync(
         Sending sending,
         int limit,
         CancellationToken cancellation
@@ -54,14 +55,14 @@ internal sealed class PushChannel(
         DocumentQuery<Device> next = new(Device.ById.GreaterThan(sending.Cursor)) { Limit = limit };
         var page = await devices.ListAsync(next, cancellation);
         return (
-            [.. page.Where(device => Wants(device, sending)).Select(device => device.Id)],
+            [.. page.Where(device => Wants(device, sending)).Select(device => new SendingCandidate(device.Id))],
             page is [.., var last] ? last.Id : null
         );
     }
 
-    public async Task<Addressee?> FindAsync(Sending sending, string id, CancellationToken cancellation)
+    public async Task<Addressee?> FindAsync(Sending sending, SendingCandidate candidate, CancellationToken cancellation)
     {
-        if (await devices.FindAsync(id, cancellation) is not { } device || !Wants(device, sending))
+        if (await devices.FindAsync(candidate.Id, cancellation) is not { } device || !Wants(device, sending))
             return null;
         var signer = await LazyInitializer.EnsureInitialized(ref authentication, () => new(AuthenticateAsync)).Value;
         return new(sending.ListArticleIds()[..1], (message, limit) =>
@@ -110,8 +111,15 @@ internal sealed class PushChannel(
     private async Task<VapidAuthentication> AuthenticateAsync()
     {
         var key = await keys.GetAsync();
+        // A restore replaces the key.
+        if (tokens?.PublicKey != key.PublicKey)
+            tokens = new(key.PublicKey);
         // RFC 8292 allows only https and mailto here.
-        return new(key.PublicKey, key.PrivateKey) { Subject = "https://" + new Uri(site.Value.Address).IdnHost };
+        return new(key.PublicKey, key.PrivateKey)
+        {
+            Subject = "https://" + new Uri(site.Value.Address).IdnHost,
+            TokenCache = tokens,
+        };
     }
 
     // Half of the daily limit is kept for breaking news, if the device wants it.
@@ -134,7 +142,8 @@ internal sealed class PushChannel(
         CancellationToken limit
     )
     {
-        var outcome = await DeliverAsync(device, CreateMessage(sending, message), signer, limit);
+        var result = await DeliverAsync(device, CreateMessage(sending, message), signer, limit);
+        var outcome = result.Outcome;
         var today = Today;
         if (outcome == MailOutcome.BadAddress)
             await devices.RemoveAsync(device.Id, CancellationToken.None);
@@ -144,7 +153,7 @@ internal sealed class PushChannel(
                 now => now with { Day = today, Count = now.CountOn(today) + 1 },
                 default
             );
-        return new(outcome);
+        return result;
     }
 
     // The article's id as topic replaces a message that still waits, and as tag one that is shown.
@@ -167,7 +176,7 @@ internal sealed class PushChannel(
         };
     }
 
-    private async Task<MailOutcome> DeliverAsync(
+    private async Task<MailResult> DeliverAsync(
         Device device,
         PushMessage message,
         VapidAuthentication signer,
@@ -181,12 +190,12 @@ internal sealed class PushChannel(
         {
             var client = new PushServiceClient(http) { AutoRetryAfter = false };
             await client.RequestPushMessageDeliveryAsync(subscription, message, signer, limit);
-            return MailOutcome.Accepted;
+            return new(MailOutcome.Accepted);
         }
         catch (Exception failure)
             when (failure is PushServiceClientException or HttpRequestException or OperationCanceledException)
         {
-            return failure switch
+            var outcome = failure switch
             {
                 PushServiceClientException { StatusCode: HttpStatusCode.NotFound or HttpStatusCode.Gone } =>
                     MailOutcome.BadAddress,
@@ -204,6 +213,8 @@ internal sealed class PushChannel(
                 } => MailOutcome.Deferred,
                 _ => MailOutcome.Unknown,
             };
+            var status = (failure as PushServiceClientException)?.StatusCode;
+            return new(outcome, status is null ? null : $"{new Uri(device.Endpoint).Host}: {(int)status} {status}");
         }
     }
 }

@@ -1,6 +1,7 @@
 using Broadsheet.Audience.Sendings;
 using Broadsheet.Clients.Audience;
 using Broadsheet.Clients.Rendering;
+using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;
@@ -19,6 +20,7 @@ internal sealed class PushPlanner(
     RestoreHold hold,
     Dispatcher<PushChannel> dispatcher,
     RenderingServiceClient rendering,
+    TimelineClient timelines,
     IOptions<SiteOptions> site,
     TimeProvider time
 )
@@ -33,9 +35,28 @@ internal sealed class PushPlanner(
         var (now, isOnHold) = (time.Now(), await hold.IsOnAsync(stopping));
         foreach (var language in site.Value.Editions.Select(edition => edition.Language).Prepend(site.Value.Language))
         {
-            var found = await rendering.ListNewStoriesAsync(new(language, now - Window, now.AddMinutes(1)), stopping);
-            foreach (var story in found.Value ?? throw new HttpRequestException(found.Problem!.Detail))
+            var found = await rendering.ListNewStoriesAsync(
+                new(language, now - Window, now.AddMinutes(1)) { IncludesBreaking = true },
+                stopping
+            );
+            var stories = found.Value ?? throw new HttpRequestException(found.Problem!.Detail);
+            foreach (var story in stories.Where(story => story.Published >= now - Window))
                 await PlanAsync(story, language, isOnHold, stopping);
+            // An older story is news from the moment at which it is marked as breaking.
+            var older = stories
+                .Where(story => story.Published < now - Window && story.Published > now - DigestSchedule.MaxDelay)
+                .ToDictionary(story => story.Id);
+            var marked = (await timelines.ListAsync(older.Keys, stopping)).Value ?? [];
+            foreach (var article in marked.Where(article => article.BreakingSince >= now - Window))
+                await PlanAsync(
+                    older[article.Id] with
+                    {
+                        Published = article.BreakingSince!.Value,
+                    },
+                    language,
+                    isOnHold,
+                    stopping
+                );
         }
     }
 

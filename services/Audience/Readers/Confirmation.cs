@@ -49,4 +49,7 @@ internal sealed record Confirmation(
         ],
         IsBackedUp = false,
     };
+
+    /// <summary>The attempts at which its mail did not leave.</summary>
+    public int Failures { get; init; }
 }

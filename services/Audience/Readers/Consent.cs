@@ -12,4 +12,16 @@ internal sealed record Consent(
     ConsentOrigin Origin,
     IReadOnlyList<string> Newsletters,
     string? Wording
-) : ExtensibleRecord;
+) : ExtensibleRecord
+{
+    /// <summary>The cause, if it is one that release 0.4 could not read as <see cref="Origin"/>.</summary>
+    public ConsentOrigin? ExactOrigin { get; init; }
+
+    public static Consent Create(DateTimeOffset time, ConsentOrigin origin, string[] newsletters, string? wording) =>
+        origin switch
+        {
+            ConsentOrigin.Api => new(time, ConsentOrigin.Import, newsletters, wording) { ExactOrigin = origin },
+            ConsentOrigin.Provider => new(time, ConsentOrigin.Link, newsletters, wording) { ExactOrigin = origin },
+            _ => new(time, origin, newsletters, wording),
+        };
+}

@@ -16,4 +16,9 @@ internal enum ConsentOrigin
 
     /// <summary>The reader has used the account page.</summary>
     Account,
+
+    Api,
+
+    /// <summary>The reader has complained, or has used the mail provider's own link.</summary>
+    Provider,
 }

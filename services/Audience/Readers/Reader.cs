@@ -18,6 +18,12 @@ internal sealed record Reader : ExtensibleRecord, IDocument
     public static readonly DocumentField<Reader, string> ByNewsletters = new(reader => reader.Newsletters);
     public static readonly DocumentField<Reader, string> ByToken = new(reader => reader.Token);
 
+    public static readonly DocumentField<Reader, string?> BySuppressedIn = new(reader => reader.SuppressedIn);
+    public static readonly DocumentField<Reader, DateTimeOffset?> ByLeft = new(reader => reader.Left);
+    public static readonly DocumentField<Reader, DateTimeOffset?> ByMoved = new(reader => reader.Moved);
+    public static readonly ListIndex<Reader> ByFormerToken = new("former_token", reader =>
+        reader.Former.Select(address => address.Token)
+    );
     public static readonly ListIndex<Reader> ByNewsletter = new("newsletter", reader => reader.ListNewsletters());
 
     /// <summary>Only members' addresses are indexed, which keeps the import of a large list fast.</summary>
@@ -30,8 +36,11 @@ internal sealed record Reader : ExtensibleRecord, IDocument
         AddedIndexes =
         [
             [ByMemberId],
+            [BySuppressedIn],
+            [ByLeft],
+            [ByMoved],
         ],
-        Lists = [ByNewsletter, ByMemberAddress],
+        Lists = [ByNewsletter, ByMemberAddress, ByFormerToken],
         Holds = HeldData.Person,
         // An older backup may have the account at an earlier address.
         People =
@@ -43,8 +52,6 @@ internal sealed record Reader : ExtensibleRecord, IDocument
         IsPermanent = true,
         Merge = ReaderMerge.Merge,
     };
-
-    private const int MaxConsents = 200;
 
     /// <summary>See <see cref="DeriveId"/>.</summary>
     public required string Id { get; init; }
@@ -58,13 +65,35 @@ internal sealed record Reader : ExtensibleRecord, IDocument
     /// <summary>Language of the edition in which the reader has signed up.</summary>
     public string Language { get; init; } = "";
 
-    /// <summary>Ids of the newsletters, each between spaces, as release 0.4 stores and searches them.</summary>
+    /// <summary>Ids of the newsletters that are sent, each between spaces, as release 0.4 searches them.</summary>
     public string Newsletters { get; init; } = "";
 
     /// <summary>Paths of the sections to which digests are limited; empty for all.</summary>
     public IReadOnlyList<string> Sections { get; init; } = [];
 
+    /// <summary>Null if release 0.4 wrote the record last. Read <see cref="ListChoices"/>.</summary>
+    public IReadOnlyList<Choice>? Choices { get; init; }
+
     public Suppression? Suppression { get; init; }
+
+    /// <summary>Id of the sending whose bounce has suppressed the address.</summary>
+    public string? SuppressedIn { get; init; }
+
+    /// <summary>Time at which the address was last confirmed or allowed again. Older bounces do not count.</summary>
+    public DateTimeOffset? Allowed { get; init; }
+
+    /// <summary>Ids of the recent sendings that failed for good without saying why.</summary>
+    public IReadOnlyList<string> Failures { get; init; } = [];
+
+    public int MailsSinceFailure { get; init; }
+
+    /// <summary>Time at which the reader last ended a newsletter.</summary>
+    public DateTimeOffset? Left { get; init; }
+
+    public IReadOnlyList<FormerAddress> Former { get; init; } = [];
+
+    /// <summary>Time at which the reader moved to this address.</summary>
+    public DateTimeOffset? Moved { get; init; }
 
     /// <summary>Id of its account; null if it has none.</summary>
     public string? MemberId { get; init; }
@@ -94,6 +123,7 @@ internal sealed record Reader : ExtensibleRecord, IDocument
             Id = DeriveId(email),
             Email = email.ToLowerInvariant(),
             Language = language,
+            Choices = [],
             Joined = now,
             Changed = now,
         };
@@ -106,6 +136,7 @@ internal sealed record Reader : ExtensibleRecord, IDocument
             {
                 Suppression = known?.Suppression,
                 LastErased = known is { IsErased: true } ? known.Changed : null,
+                Choices = known?.ListChoices() ?? [],
                 Consents = known is { IsErased: false } ? [new(known.Changed, ConsentOrigin.Import, [], null)] : [],
             };
 
@@ -115,20 +146,15 @@ internal sealed record Reader : ExtensibleRecord, IDocument
     public bool Gets(string? newsletter) =>
         Newsletters.Contains(newsletter is null ? " " : $" {newsletter} ", StringComparison.Ordinal);
 
-    /// <summary>The reader with exactly these newsletters. A suppressed address has none.</summary>
-    public Reader Choose(IEnumerable<string> ids, ConsentOrigin origin, DateTimeOffset now, string? wording = null)
-    {
-        List<string> chosen = Suppression is null && Email is not null ? [.. ids.Distinct().Order()] : [];
-        var joined = string.Concat(chosen.Select(id => $" {id} "));
-        return joined == Newsletters && wording is null
-            ? this
-            : this with
-            {
-                Newsletters = joined,
-                Consents = [.. Consents.TakeLast(MaxConsents - 1), new(now, origin, chosen, wording)],
-                Changed = now,
-            };
-    }
+    public IReadOnlyList<Choice> ListChoices() => Choices ?? LegacyChoices.Derive(this);
+
+    /// <summary>The newsletters that the reader wants, also while the address is suppressed.</summary>
+    public string[] ListWanted() =>
+        [.. ListChoices().Where(choice => choice.IsSubscribed).Select(choice => choice.Newsletter).Order()];
+
+    /// <summary>The ids under which a sending that began at a time may have mailed this reader.</summary>
+    public string[] ListIds(DateTimeOffset since) =>
+        [.. Former.Where(address => address.Until >= since).Select(address => address.Id).Append(Id).Distinct()];
 
     /// <summary>The record without the address and all that was known of it, but for a suppression.</summary>
     public Reader Erase(DateTimeOffset now) =>
@@ -149,6 +175,7 @@ internal sealed record Reader : ExtensibleRecord, IDocument
                 reader.Email,
                 reader.Joined,
                 reader.Consents,
+                Choices = reader.ListChoices(),
             }
         )
         {

@@ -11,32 +11,35 @@ internal static class ReaderMerge
     {
         var later = restored.Changed > known.Changed ? restored : known;
         var wasErased = known.IsErased || known.LastErased >= restored.Changed;
-        if (wasErased || restored.Email is null || known.Token == restored.Token)
+        if (wasErased || restored.IsErased || known.Token == restored.Token)
             return later;
-
-        // An imported opt-out ends the mail to an address, but not its account.
-        if (known.Email is null)
-            return later == known && restored.MemberId is not null ? Combine(known, restored, []) : later;
-        if (known.Joined <= restored.Joined)
+        if (restored.Email is null)
+            return Combine(known, restored);
+        if (known.Email is not null && known.Joined <= restored.Joined)
             return later;
-
-        var hasLeftAll = known.Consents is [.., { Newsletters: [] }];
-        var decided = known.Consents.SelectMany(consent => consent.Newsletters);
-        var earlier = hasLeftAll ? [] : restored.ListNewsletters().Except(decided);
-        return Combine(known, restored, [.. earlier, .. known.ListNewsletters()]);
-    }
-
-    // The backup's token stays, because the reader's mails have it.
-    private static Reader Combine(Reader known, Reader restored, string[] newsletters)
-    {
-        var combined = restored with
+        // The backup's token stays, because the reader's mails have it.
+        var both = restored with
         {
             MemberId = restored.MemberId ?? known.MemberId,
-            Suppression = known.Suppression ?? restored.Suppression,
             Sections = known.Sections.Count > 0 ? known.Sections : restored.Sections,
+            Choices = restored.ListChoices(),
             Consents = [.. restored.Consents, .. known.Consents],
-            Changed = known.Changed > restored.Changed ? known.Changed : restored.Changed,
+            Changed = later.Changed,
         };
-        return combined.Choose(newsletters, ConsentOrigin.Account, combined.Changed);
+        return Combine(both, known);
+    }
+
+    private static Reader Combine(Reader reader, Reader other)
+    {
+        var now = other.Changed > reader.Changed ? other.Changed : reader.Changed;
+        // An opt-out that was in force on one of the two sites holds from the time at which it was recorded.
+        var choices = other
+            .ListChoices()
+            .Select(choice => choice.IsSubscribed ? choice : choice with { Time = choice.Time ?? choice.Recorded });
+        var combined = reader.Choose([.. choices], now);
+        var isLifted = reader.Allowed > other.Changed;
+        return other.Suppression is { } reason && !isLifted
+            ? combined.Suppress(reason, now, other.SuppressedIn)
+            : combined;
     }
 }

@@ -1,10 +1,11 @@
 using Broadsheet.Clients.Audience;
 using Broadsheet.Contracts;
+using Broadsheet.Mail;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Audience.Readers;
 
-/// <summary>Finds, suppresses and erases readers.</summary>
+/// <summary>Finds and suppresses readers.</summary>
 internal sealed class ReaderStore(DocumentCollection<Reader> readers, TimeProvider time)
 {
     private static readonly DocumentCondition<Reader> HasAddress = Reader.ByEmail.IsNot(null);
@@ -15,35 +16,50 @@ internal sealed class ReaderStore(DocumentCollection<Reader> readers, TimeProvid
             ? found
             : null;
 
-    /// <summary>The newest readers whose address has a text.</summary>
-    public Task<IReadOnlyList<Reader>> SearchAsync(string text, CancellationToken cancellation) =>
-        readers.ListAsync(
-            new(HasAddress, Reader.ByEmail.Contains(text.Trim().ToLowerInvariant()))
-            {
-                OrderBy = Reader.ByJoined,
-                IsDescending = true,
-                Limit = AudienceClient.PageSize,
-                IsScan = true,
-            },
-            cancellation
-        );
+    /// <summary>The reader who has moved away from the address that a link was sent to.</summary>
+    public async Task<Reader?> FindByFormerTokenAsync(string? token)
+    {
+        if (string.IsNullOrEmpty(token))
+            return null;
+        var found = await readers.ListAsync(new(Reader.ByFormerToken.Has(token)), default);
+        return found.MaxBy(reader => reader.Moved);
+    }
+
+    /// <summary>The reader with exactly an address; null if there is none.</summary>
+    public async Task<Reader?> FindByAddressAsync(string text, CancellationToken cancellation)
+    {
+        if (EmailAddress.Parse(text) is not { } email)
+            return null;
+        var found = await readers.FindAsync(Reader.DeriveId(email), cancellation);
+        return found?.Email is null ? null : found;
+    }
+
+    /// <summary>The reader with an address, or else the newest whose address contains the text.</summary>
+    public async Task<IReadOnlyList<Reader>> SearchAsync(string text, CancellationToken cancellation) =>
+        await FindByAddressAsync(text, cancellation) is { } exact
+            ? [exact]
+            : await readers.ListAsync(
+                new(HasAddress, Reader.ByEmail.Contains(text.Trim().ToLowerInvariant()))
+                {
+                    OrderBy = Reader.ByJoined,
+                    IsDescending = true,
+                    Limit = AudienceClient.PageSize,
+                    IsScan = true,
+                },
+                cancellation
+            );
 
     /// <summary>The next readers by id.</summary>
     public Task<IReadOnlyList<Reader>> ListAsync(string after, int limit, CancellationToken cancellation) =>
         readers.ListAsync(new(Reader.ById.GreaterThan(after)) { Limit = limit }, cancellation);
 
-    /// <summary>Ends all mail to an address. Null lets it sign up again.</summary>
+    /// <summary>Ends all mail to an address. Null gives it its newsletters back.</summary>
     public Task<Reader?> SuppressAsync(string id, Suppression? reason, CancellationToken cancellation)
     {
         var now = time.Now();
         return readers.ChangeAsync(
             id,
-            reader =>
-                (reader with { Suppression = reason, Changed = now }).Choose(
-                    reader.ListNewsletters(),
-                    ConsentOrigin.Suppression,
-                    now
-                ),
+            reader => reason is null ? reader.Allow(now) : reader.Suppress(reason.Value, now),
             cancellation
         );
     }

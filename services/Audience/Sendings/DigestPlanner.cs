@@ -2,6 +2,7 @@ using System.Globalization;
 using Broadsheet.Audience.Readers;
 using Broadsheet.Clients.Audience;
 using Broadsheet.Clients.Rendering;
+using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;
@@ -19,6 +20,7 @@ internal sealed class DigestPlanner(
     RestoreHold hold,
     Dispatcher<MailChannel> dispatcher,
     RenderingServiceClient rendering,
+    TimelineClient timelines,
     IOptions<SiteOptions> site,
     TimeProvider time
 )
@@ -49,22 +51,41 @@ internal sealed class DigestPlanner(
         CancellationToken cancellation
     )
     {
-        var start = DigestSchedule.GetStart(newsletter, end);
-        var earlier = await store.ListAsync(
+        var recent = await store.ListAsync(
             isPush: false,
             int.MaxValue,
             cancellation,
-            Sending.ByDue.AtLeast(start),
+            Sending.ByDue.AtLeast(DigestSchedule.GetStart(newsletter, end) - DigestSchedule.MaxDelay),
             Sending.ByNewsletter.Is(newsletter.Id)
         );
-        var sent = earlier
-            .Where(sending => sending.IsBegun || sending.State == SendingState.Active)
-            .SelectMany(sending => sending.ListArticleIds())
-            .ToHashSet();
-        var query = new NewStoryQuery(site.Value.GetEditionLanguage(newsletter.Language), start, end);
-        return (await rendering.ListNewStoriesAsync(query, cancellation)).Then<List<NewStory>>(stories =>
-            stories.Where(story => !sent.Contains(story.Id)).Take(Sending.StoryLetters.Length).ToList()
+        var earlier = recent.Where(sending => sending.IsBegun || sending.IsOpen()).ToList();
+        var sent = earlier.SelectMany(sending => sending.ListArticleIds()).ToHashSet();
+        var last = earlier.Find(sending => sending.Kind == MessageKind.Digest);
+        var start = DigestSchedule.GetStart(newsletter, end, last?.Until ?? last?.Due);
+        var query = new NewStoryQuery(
+            site.Value.GetEditionLanguage(newsletter.Language),
+            start - DigestSchedule.MaxDelay,
+            end
         );
+        var dated = await rendering.ListNewStoriesAsync(query, cancellation);
+        if (!dated.Ok)
+            return dated.Problem;
+        // Feeds and agencies date their stories themselves. Only Storage knows when readers got them here.
+        var unsent = dated.Value.FindAll(story => !sent.Contains(story.Id));
+        var older = await timelines.ListAsync(
+            unsent.Where(story => story.Published < start).Select(story => story.Id),
+            cancellation
+        );
+        if (!older.Ok)
+            return older.Problem;
+        var late = older.Value.Where(article => article.Released >= start).Select(article => article.Id).ToHashSet();
+        var stories = unsent.FindAll(story => story.Published >= start || late.Contains(story.Id));
+        // No reader's digest can show more of one section, whichever others the reader follows.
+        var kept = stories
+            .GroupBy(story => story.Section)
+            .SelectMany(section => section.Take(MailChannel.MaxStories))
+            .ToHashSet();
+        return stories.FindAll(kept.Contains);
     }
 
     private async Task CreateAsync(
@@ -83,6 +104,7 @@ internal sealed class DigestPlanner(
         {
             Id = string.Create(CultureInfo.InvariantCulture, $"digest-{due:yyyyMMdd}-{newsletter.Id}"),
             Kind = MessageKind.Digest,
+            Until = due.ToUniversalTime(),
             Newsletter = newsletter.Id,
             Language = site.Value.GetEditionLanguage(newsletter.Language),
             Articles = string.Join(' ', stories.Select(story => story.Id)),

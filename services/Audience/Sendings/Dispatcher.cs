@@ -18,6 +18,8 @@ internal sealed partial class Dispatcher<TChannel>(
     DocumentCollection<Sending> sendings,
     DocumentCollection<Recipient> recipients,
     SendingStore store,
+    ScheduleFollower follower,
+    BounceRecorder bounces,
     RenderingServiceClient rendering,
     IOptions<SiteOptions> site,
     TimeProvider time,
@@ -33,19 +35,25 @@ internal sealed partial class Dispatcher<TChannel>(
     where TChannel : IChannel
 {
     private const int BatchSize = 500;
+    private const int MaxRelayReplies = 10;
+
+    // Long enough for a daily quota to return.
+    private static readonly TimeSpan RelayPatience = TimeSpan.FromHours(30);
+    private static readonly TimeSpan MailPatience = TimeSpan.FromHours(6);
+    private static readonly TimeSpan PushPatience = TimeSpan.FromHours(1);
 
     private readonly DueWatch<Sending> watch = new(sendings, until => SelectDue(channel.IsPush, until), time);
-
-    private TimeSpan Patience => TimeSpan.FromHours(channel.IsPush ? 1 : 6);
 
     public override async Task RunAsync(CancellationToken stopping)
     {
         try
         {
             while (await sendings.ListAsync(SelectDue(channel.IsPush, time.Now()), stopping) is [_, ..] due)
-                foreach (var sending in due)
+                foreach (var listed in due.OrderBy(sending => sending.Kind != MessageKind.Correction))
                 {
                     stopping.ThrowIfCancellationRequested();
+                    if (await follower.FindReadyAsync(listed, stopping) is not { } sending)
+                        continue;
                     var change = await StepAsync(sending, stopping);
                     // A person's order counts more than the outcome of a step that began before it.
                     var stored = await sendings.ChangeAsync(
@@ -73,20 +81,27 @@ internal sealed partial class Dispatcher<TChannel>(
 
     private async Task<Func<Sending, Sending>> StepAsync(Sending sending, CancellationToken stopping)
     {
-        if (time.Now() - (channel.IsPush ? sending.Due : sending.Moved) > Patience)
+        if (IsOverdue(sending))
             return now => now.Halt(SendingObstacle.Overdue, now.Reason);
-        var batch = new SendingBatch(sending, channel, store, recipients, rendering, time);
+        var batch = CreateBatch(sending);
         if (!sending.IsBegun)
             return await BeginAsync(sending, batch, stopping);
         if (sending.IsListed)
             return await RetryAsync(sending, batch, stopping);
-        var (ids, last) = await channel.ListAsync(sending, BatchSize, stopping);
-        if (sending.Kind == MessageKind.Correction)
-            ids = await KeepReachedAsync(sending, ids, stopping);
-        await batch.SendAsync(ids, stopping);
+        var page = await channel.ListAsync(sending, BatchSize, stopping);
+        await batch.SendAsync(page.Candidates, isRetry: false, stopping);
         return batch.IsStopped
             ? now => Obstruct(now, batch)
-            : now => Advance(now) with { Cursor = last ?? now.Cursor, IsListed = last is null };
+            : now => Advance(now) with { Cursor = page.Last ?? now.Cursor, IsListed = page.Last is null };
+    }
+
+    private bool IsOverdue(Sending sending)
+    {
+        if (sending.IsPush)
+            return time.Now() - sending.Due > PushPatience;
+        if (sending.Obstacle is SendingObstacle.RelayDown or SendingObstacle.RelayRejects)
+            return time.Now() - sending.Moved > RelayPatience;
+        return !sending.IsListed && time.Now() - sending.Moved > MailPatience;
     }
 
     // The story cards in an article become stories of its sending, so that their corrections reach its readers.
@@ -98,7 +113,7 @@ internal sealed partial class Dispatcher<TChannel>(
     {
         // This message is not sent. It has all levels, since cards may stand behind the paywall.
         var levels = channel.IsPush ? [] : AccessLevels.ForTiers(site.Value.Tiers.Select(tier => tier.Id));
-        if (await batch.RenderAsync(sending.ListArticleIds(), levels) is not { } message)
+        if (await batch.RenderAsync(sending.ListArticleIds(), levels, sending.Newsletter) is not { } message)
             return now => Obstruct(now, batch);
         var articles = string.Join(' ', sending.ListArticleIds().Union(message.ArticleIds));
         var total = await channel.CountAsync(sending, stopping);
@@ -112,6 +127,9 @@ internal sealed partial class Dispatcher<TChannel>(
         CancellationToken stopping
     )
     {
+        await batch.SendAsync(await channel.ListMovedAsync(sending, stopping), isRetry: false, stopping);
+        if (batch.IsStopped)
+            return now => Obstruct(now, batch);
         var waiting = await recipients.ListAsync(
             Recipient.Select(sending.Id, RecipientState.Waiting) with
             {
@@ -126,31 +144,49 @@ internal sealed partial class Dispatcher<TChannel>(
             return now => Advance(now) with { State = SendingState.Done, Counts = counts };
         }
         if (next.Time > time.Now())
-            return now => Advance(now) with { NotBefore = next.Time, Moved = next.Time };
-        await batch.SendAsync(
-            [.. waiting.Where(row => row.Time <= time.Now()).Select(row => row.GetReaderId())],
-            stopping
-        );
-        return now => batch.IsStopped ? Obstruct(now, batch) : Advance(now);
+            return await WaitAsync(sending, waiting, stopping);
+        var ids = waiting.Where(row => row.Time <= time.Now()).Select(row => row.GetReaderId()).ToList();
+        var retry = CreateBatch(sending);
+        await retry.SendAsync(await channel.FindAllAsync(ids, stopping), isRetry: true, stopping);
+        if (retry.IsStopped)
+            return now => Obstruct(now, retry);
+        return now => retry.HasProgress ? Advance(now) : Advance(now) with { Moved = now.Moved };
     }
 
-    private async Task<List<string>> KeepReachedAsync(Sending correction, List<string> ids, CancellationToken stopping)
+    private async Task<Func<Sending, Sending>> WaitAsync(
+        Sending sending,
+        IReadOnlyList<Recipient> waiting,
+        CancellationToken stopping
+    )
     {
-        var (articleId, reached) = (correction.ListArticleIds()[0], new HashSet<string>());
-        foreach (var source in await store.ListWithStoryAsync(articleId, stopping))
+        var next = waiting[0];
+        // A short list cannot show a long run of refusals, but it can show that nobody gets the mail.
+        var accepted = await recipients.ListAsync(
+            Recipient.Select(sending.Id, RecipientState.Accepted) with
+            {
+                OrderBy = Recipient.ByTime,
+                Limit = 1,
+            },
+            stopping
+        );
+        SendingObstacle? obstacle = accepted is [] && !channel.IsPush ? SendingObstacle.RelayRejects : null;
+        if (obstacle is not null || time.Now() - sending.Moved <= RelayPatience)
+            return now => now with { NotBefore = next.Time, Obstacle = obstacle, Reason = next.Reply, Notice = null };
+        foreach (var row in waiting)
         {
-            var rows = await store.FindRecipientsAsync(ids.Select(id => Recipient.CreateId(source.Id, id)), stopping);
-            var letter = source.ToLetters([articleId]);
-            reached.UnionWith(
-                rows.Where(row =>
-                        (Recipient.Reached.Contains(row.State) || (channel.IsSaving && row.IsSaved == true))
-                        && row.Stories.Contains(letter, StringComparison.Ordinal)
-                    )
-                    .Select(row => row.GetReaderId())
+            await recipients.ChangeAsync(
+                row.Id,
+                known => known == row ? row with { State = RecipientState.Refused, Time = time.Now() } : known,
+                stopping
             );
+            if (row.Reply is ['5', ..])
+                await bounces.RecordAsync(row.GetReaderId(), sending.Id, new(row.Reply, IsHard: false));
         }
-        return ids.FindAll(reached.Contains);
+        return now => now;
     }
+
+    private SendingBatch CreateBatch(Sending sending) =>
+        new(sending, channel, store, recipients, bounces, rendering, site, time);
 
     private Sending Advance(Sending sending) => sending.Activate(time.Now()) with { Due = sending.Due };
 
@@ -158,21 +194,48 @@ internal sealed partial class Dispatcher<TChannel>(
     private Sending Obstruct(Sending sending, SendingBatch batch) =>
         batch.Obstacle switch
         {
+            _ when batch.Notice == SendingNotice.Throttled => sending.Activate(batch.Wait!.Value) with
+            {
+                Notice = batch.Notice,
+            },
+            _ when batch.Notice is not null => sending.Halt(batch.Obstacle, batch.Reason) with
+            {
+                Notice = batch.Notice,
+            },
             null => sending,
             _ when !sending.IsBegun && sending.Due > time.Now() => sending with
             {
                 NotBefore = time.Now().AddSeconds(10),
             },
-            SendingObstacle.RelayRejects => sending.Halt(SendingObstacle.RelayRejects, batch.Reason),
+            SendingObstacle.RelayRejects or SendingObstacle.RelayDown => WaitForRelay(sending, batch),
             SendingObstacle.NoStories when sending.IsBegun => sending.Halt(SendingObstacle.NoStories),
             var passing => sending with
             {
                 Obstacle = passing,
                 Reason = batch.Reason,
-                NotBefore = time.Now().AddSeconds(passing == SendingObstacle.RelayDown ? 60 : 10),
+                NotBefore = time.Now().AddSeconds(10),
                 Moved = batch.HasProgress ? time.Now() : sending.Moved,
             },
         };
+
+    private Sending WaitForRelay(Sending sending, SendingBatch batch)
+    {
+        var moved = batch.HasProgress ? time.Now() : sending.Moved;
+        // The longer a fault lasts, the less often the relay is bothered.
+        var minutes = Math.Clamp((int)(time.Now() - moved).TotalMinutes / 4, 1, 15);
+        return sending with
+        {
+            Obstacle = batch.Obstacle,
+            Reason = batch.Reason,
+            Notice = null,
+            RelayReplies =
+            [
+                .. sending.RelayReplies.Union([RefusalJudge.GetSignature(batch.Reason)]).TakeLast(MaxRelayReplies),
+            ],
+            NotBefore = time.Now().AddMinutes(minutes),
+            Moved = moved,
+        };
+    }
 
     private static partial class Log
     {

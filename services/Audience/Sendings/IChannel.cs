@@ -18,12 +18,27 @@ internal interface IChannel
     Task<long> CountAsync(Sending sending, CancellationToken cancellation);
 
     /// <summary>Looks at the next readers after the cursor. Returns those who want it, and the last one seen.</summary>
-    Task<(List<string> Ids, string? Last)> ListAsync(Sending sending, int limit, CancellationToken cancellation);
+    Task<(List<SendingCandidate> Candidates, string? Last)> ListAsync(
+        Sending sending,
+        int limit,
+        CancellationToken cancellation
+    );
+
+    /// <summary>Those with some ids, for another attempt.</summary>
+    Task<List<SendingCandidate>> FindAllAsync(List<string> ids, CancellationToken cancellation) =>
+        Task.FromResult(ids.ConvertAll(id => new SendingCandidate(id)));
+
+    /// <summary>The readers who have changed their address since it began. Its cursor may have passed them.</summary>
+    Task<List<SendingCandidate>> ListMovedAsync(Sending sending, CancellationToken cancellation) =>
+        Task.FromResult(new List<SendingCandidate>());
+
+    /// <summary>Counts a message against the provider's limits, or returns the time at which to ask again.</summary>
+    Task<DateTimeOffset?> TakeAllowanceAsync() => Task.FromResult<DateTimeOffset?>(null);
 
     /// <summary>
     /// Waits for the rate limit, then reads a reader again; null if the message is not wanted any more.
     /// </summary>
-    Task<Addressee?> FindAsync(Sending sending, string id, CancellationToken cancellation);
+    Task<Addressee?> FindAsync(Sending sending, SendingCandidate candidate, CancellationToken cancellation);
 
     /// <summary>Closes idle connections.</summary>
     Task CloseAsync();

@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Threading.RateLimiting;
 using Broadsheet.Audience.Members;
 using Broadsheet.Audience.Readers;
-using Broadsheet.Clients.Audience;
 using Broadsheet.Mail;
 using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;
@@ -17,10 +16,15 @@ internal sealed class MailChannel(
     ReaderStore store,
     MemberStore members,
     Mailer mailer,
+    MailAllowance allowance,
+    BounceRecorder bounces,
     IOptions<AudienceOptions> options,
     IOptions<SiteOptions> site
 ) : IChannel, IDisposable
 {
+    // More than a digest shows, since some may be taken down before it is sent.
+    public const int MaxStories = 2 * MessageOrder.MaxStories;
+
     private readonly ConcurrentBag<MailConnection> idle = [];
 
     private readonly TokenBucketRateLimiter? pace = options.Value.MailsPerSecond is > 0 and var rate
@@ -53,27 +57,42 @@ internal sealed class MailChannel(
     public Task<long> CountAsync(Sending sending, CancellationToken cancellation) =>
         readers.CountAsync(Reader.SelectSubscribers(sending.Newsletter), cancellation);
 
-    public async Task<(List<string> Ids, string? Last)> ListAsync(
+    public async Task<(List<SendingCandidate> Candidates, string? Last)> ListAsync(
         Sending sending,
         int limit,
         CancellationToken cancellation
     )
     {
         var page = await store.ListAsync(sending.Cursor, limit, cancellation);
-        return (
-            [.. page.Where(reader => reader.Gets(sending.Newsletter)).Select(reader => reader.Id)],
-            page is [.., var last] ? last.Id : null
-        );
+        return (SelectWanting(sending, page), page is [.., var last] ? last.Id : null);
     }
 
-    public async Task<Addressee?> FindAsync(Sending sending, string id, CancellationToken cancellation)
+    public async Task<List<SendingCandidate>> FindAllAsync(List<string> ids, CancellationToken cancellation)
+    {
+        var found = (await readers.ListAsync(new(Reader.ById.In(ids)), cancellation)).ToDictionary(reader => reader.Id);
+        return ids.ConvertAll(id => new SendingCandidate(id, found.GetValueOrDefault(id)));
+    }
+
+    public async Task<List<SendingCandidate>> ListMovedAsync(Sending sending, CancellationToken cancellation) =>
+        SelectWanting(
+            sending,
+            await readers.ListAsync(new(Reader.ByMoved.AtLeast(sending.Due)) { OrderBy = Reader.ByMoved }, cancellation)
+        );
+
+    public Task<DateTimeOffset?> TakeAllowanceAsync() => allowance.TakeAsync();
+
+    public async Task<Addressee?> FindAsync(Sending sending, SendingCandidate candidate, CancellationToken cancellation)
     {
         using var turn = pace is null ? null : await pace.AcquireAsync(1, cancellation);
         return
-            await readers.FindAsync(id, cancellation) is { } reader
+            await readers.FindAsync(candidate.Id, cancellation) is { } reader
             && reader.Gets(sending.Newsletter)
+            // A reader who has just moved here may have it at the old address. The sending looks again at its end.
+            && reader.Moved == candidate.Reader?.Moved
             && ChooseStories(sending, reader) is [_, ..] stories
-            ? new(stories, (message, limit) => SendAsync(sending, reader, message, limit))
+            ? new([.. stories.Take(MaxStories)], (message, limit) =>
+                SendAsync(sending, candidate.Newsletter, reader, message, limit)
+            )
             {
                 Levels = members.ListLevels(await members.FindAsync(reader)),
             }
@@ -88,6 +107,13 @@ internal sealed class MailChannel(
 
     public void Dispose() => pace?.Dispose();
 
+    private static List<SendingCandidate> SelectWanting(Sending sending, IEnumerable<Reader> found) =>
+        [
+            .. found
+                .Where(reader => reader.Gets(sending.Newsletter))
+                .Select(reader => new SendingCandidate(reader.Id, reader)),
+        ];
+
     private string[] ChooseStories(Sending sending, Reader reader)
     {
         var all = sending.ListArticleIds();
@@ -101,6 +127,7 @@ internal sealed class MailChannel(
 
     private async Task<MailResult> SendAsync(
         Sending sending,
+        string? newsletter,
         Reader reader,
         RenderedMessage message,
         CancellationToken limit
@@ -110,13 +137,20 @@ internal sealed class MailChannel(
         {
             Html = Personalise(message.Html),
             Key = CreateKey(sending.Id, reader),
-            UnsubscribeUrl = site.Value.AddressOf(AccountPaths.GetUnsubscribePath(reader.Token, sending.Newsletter)),
+            UnsubscribeUrl = site.Value.AddressOf(AccountPaths.GetUnsubscribePath(reader.Token, newsletter)),
+            Identity = site.Value.GetMailIdentity(sending.Language, newsletter),
         };
-        var connection = idle.TryTake(out var open) ? open : mailer.CreateConnection();
+        var connection = idle.TryTake(out var open) ? open : mailer.CreateConnection(isBulk: true);
         var result = await connection.SendAsync(mail, limit);
-        idle.Add(connection);
-        if (result.Outcome == MailOutcome.BadAddress)
-            await store.SuppressAsync(reader.Id, Suppression.Bounce, CancellationToken.None);
+        // The next mail should get one that works, if the relay allows only some connections.
+        if (result.MayHaveLeft() || result.MayConcernRecipient)
+            idle.Add(connection);
+        else
+            await connection.DisposeAsync();
+        if (result.MayHaveLeft())
+            await bounces.RecordAcceptedAsync(reader);
+        else
+            await allowance.RefundAsync();
         return result;
 
         string Personalise(string part) => part.Replace(TokenPlaceholder, reader.Token, StringComparison.Ordinal);

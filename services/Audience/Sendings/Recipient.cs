@@ -10,7 +10,7 @@ namespace Broadsheet.Audience.Sendings;
 /// <param name="SendingId">Id of the sending.</param>
 /// <param name="State">Its state.</param>
 /// <param name="Time">Time of its last change; while it waits, of its next attempt.</param>
-/// <param name="Stories">The stories that it has, as <see cref="Sending.StoryLetters"/>.</param>
+/// <param name="Stories">The stories that it has, as <see cref="Sending.ToLetters"/>.</param>
 internal sealed record Recipient(string Id, string SendingId, RecipientState State, DateTimeOffset Time, string Stories)
     : ExtensibleRecord,
         IDocument
@@ -38,15 +38,16 @@ internal sealed record Recipient(string Id, string SendingId, RecipientState Sta
         RecipientState.Unknown,
     ];
 
-    // With these pauses, the last attempt is about five hours after the first.
-    private const int MaxDeferrals = 7;
     private static readonly TimeSpan FirstPause = TimeSpan.FromMinutes(5);
-    private static readonly TimeSpan LongestPause = TimeSpan.FromHours(3);
+    private static readonly TimeSpan LongestPause = TimeSpan.FromHours(1);
 
     public int Deferrals { get; init; }
 
-    /// <summary>Time at which the relay last rejected it.</summary>
-    public DateTimeOffset? Rejected { get; init; }
+    /// <summary>The words of the relay or of a bounce at its last failure, without any address.</summary>
+    public string? Reply { get; init; }
+
+    /// <summary>Whether the relay took other readers' mail when it gave that reply.</summary>
+    public bool? IsSingledOut { get; init; }
 
     /// <summary>
     /// True if it was only written to a file. Its state is then <see cref="RecipientState.Refused"/>, because release
@@ -71,20 +72,26 @@ internal sealed record Recipient(string Id, string SendingId, RecipientState Sta
     public string GetReaderId() => Id[(SendingId.Length + 1)..];
 
     /// <summary>The record after an attempt. Only a message that has certainly not left waits for another.</summary>
-    public Recipient Record(MailOutcome outcome, DateTimeOffset now) =>
-        outcome switch
+    public Recipient Record(MailResult result, DateTimeOffset now) =>
+        this with
         {
-            MailOutcome.Accepted => this with { State = RecipientState.Accepted, Time = now },
-            MailOutcome.Saved => this with { State = RecipientState.Refused, Time = now, IsSaved = true },
-            MailOutcome.Unknown => this with { State = RecipientState.Unknown, Time = now },
-            MailOutcome.Unreachable => this with { State = RecipientState.Waiting, Time = now },
-            MailOutcome.Rejected => this with { State = RecipientState.Waiting, Time = now, Rejected = now },
-            MailOutcome.Deferred when Deferrals + 1 < MaxDeferrals => this with
+            State = result.Outcome switch
             {
-                State = RecipientState.Waiting,
-                Time = now + Backoff.GetPause(Deferrals + 1, FirstPause, LongestPause),
-                Deferrals = Deferrals + 1,
+                MailOutcome.Accepted => RecipientState.Accepted,
+                MailOutcome.Saved => RecipientState.Refused,
+                MailOutcome.Unknown => RecipientState.Unknown,
+                _ => RecipientState.Waiting,
             },
-            _ => this with { State = RecipientState.Refused, Time = now },
+            Time = now,
+            Reply = result.Reason,
+            IsSaved = result.Outcome == MailOutcome.Saved ? true : null,
+            IsSingledOut = null,
+        };
+
+    public Recipient Defer(DateTimeOffset now) =>
+        this with
+        {
+            Time = now + Backoff.GetPause(Deferrals + 1, FirstPause, LongestPause),
+            Deferrals = Deferrals + 1,
         };
 }

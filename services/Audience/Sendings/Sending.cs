@@ -32,8 +32,7 @@ internal sealed record Sending : ExtensibleRecord, IDocument
         Merge = (known, _) => known,
     };
 
-    /// <summary>One letter for each story that it can have, see <see cref="Recipient.Stories"/>.</summary>
-    public const string StoryLetters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
+    private const string StoryLetters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
 
     public required string Id { get; init; }
 
@@ -72,6 +71,31 @@ internal sealed record Sending : ExtensibleRecord, IDocument
 
     public string? Reason { get; init; }
 
+    public SendingNotice? Notice { get; init; }
+
+    /// <summary>The replies that the relay has given to everybody, see <see cref="RefusalJudge"/>.</summary>
+    public IReadOnlyList<string> RelayReplies { get; init; } = [];
+
+    public bool HasMassBounce { get; init; }
+
+    /// <summary>Whether it was ordered to go out at once, so that it need not wait for Storage.</summary>
+    public bool IsImmediate { get; init; }
+
+    /// <summary>Id of the scheduled change for which it waits.</summary>
+    public string? PlanId { get; init; }
+
+    /// <summary>The <see cref="ArticleTimeline.StoppedVersion"/> at the order; null until Storage has told.</summary>
+    public int? StoppedVersion { get; init; }
+
+    /// <summary>See <see cref="MessageOrder.MinVersion"/>.</summary>
+    public int MinVersion { get; init; }
+
+    /// <summary>See <see cref="MessageOrder.NoteTime"/>.</summary>
+    public DateTimeOffset? NoteTime { get; init; }
+
+    /// <summary>For a digest, the end of the period that it covers.</summary>
+    public DateTimeOffset? Until { get; init; }
+
     public bool IsBegun { get; init; }
 
     /// <summary>
@@ -97,10 +121,15 @@ internal sealed record Sending : ExtensibleRecord, IDocument
     public string ToLetters(IEnumerable<string> articleIds) =>
         string.Concat(
             ListArticleIds()
-                .Zip(StoryLetters)
-                .Where(story => articleIds.Contains(story.First))
-                .Select(story => story.Second)
+                .Index()
+                .Where(story => articleIds.Contains(story.Item))
+                .Select(story => GetLetter(story.Index))
         );
+
+    /// <summary>For a correction, the fingerprint of its <see cref="CorrectionKey"/>.</summary>
+    public string? GetFingerprint() => Kind == MessageKind.Correction ? Id[^CorrectionKey.FingerprintLength..] : null;
+
+    public bool IsOpen() => State is SendingState.Active or SendingState.Paused;
 
     /// <summary>The sending, to go on at a time.</summary>
     public Sending Activate(DateTimeOffset time) =>
@@ -112,18 +141,24 @@ internal sealed record Sending : ExtensibleRecord, IDocument
             Moved = time,
             Obstacle = null,
             Reason = null,
+            Notice = null,
             Counts = null,
         };
 
     /// <summary>The sending, waiting for a person. A notification is not worth that wait, and is cancelled.</summary>
-    public Sending Halt(SendingObstacle obstacle, string? reason = null) =>
+    public Sending Halt(SendingObstacle? obstacle, string? reason = null) =>
         this with
         {
             State = IsPush ? SendingState.Cancelled : SendingState.Paused,
             Obstacle = obstacle,
             Reason = reason,
+            Notice = null,
         };
 
     public PastIssue ToIssue() =>
         new(Id, Newsletter, Due, Kind == MessageKind.Digest, [.. ListArticleIds().Take(MessageOrder.MaxStories)]);
+
+    // The block of Chinese characters has a letter for every further story.
+    private static char GetLetter(int index) =>
+        index < StoryLetters.Length ? StoryLetters[index] : (char)('\u4E00' + index);
 }

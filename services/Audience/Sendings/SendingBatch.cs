@@ -1,9 +1,12 @@
+using System.Collections.Concurrent;
 using Broadsheet.Clients.Audience;
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Contracts;
 using Broadsheet.Mail;
+using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;
 using Broadsheet.Stores.Documents;
+using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Audience.Sendings;
 
@@ -16,13 +19,12 @@ internal sealed class SendingBatch(
     IChannel channel,
     SendingStore store,
     DocumentCollection<Recipient> recipients,
+    BounceRecorder bounces,
     RenderingServiceClient rendering,
+    IOptions<SiteOptions> site,
     TimeProvider time
 )
 {
-    // A relay that takes nothing for so many readers in a row has a fault of its own.
-    private const int MaxFailuresInRow = 10;
-
     // A kill or a pause stops the messages within this time.
     private static readonly TimeSpan MaxAge = TimeSpan.FromMilliseconds(250);
 
@@ -31,76 +33,129 @@ internal sealed class SendingBatch(
 
     private readonly Dictionary<string, (long Started, Task<RenderedMessage?> Message)> rendered = [];
     private readonly Lock gate = new();
-    private int failuresInRow;
+    private readonly RefusalJudge judge = new(sending.RelayReplies);
+    private MailResult? connectionFault;
+    private int unknownInRow;
     private volatile bool isStopped;
 
     /// <summary>Whether some readers were left out, because of an <see cref="Obstacle"/> or a person's order.</summary>
     public bool IsStopped => isStopped;
 
-    public bool HasProgress { get; private set; }
+    public bool HasProgress => judge.HasProgress;
+
+    public SendingNotice? Notice { get; private set; }
+
+    /// <summary>The time at which a limit has room again.</summary>
+    public DateTimeOffset? Wait { get; private set; }
 
     public SendingObstacle? Obstacle { get; private set; }
 
     public string? Reason { get; private set; }
 
-    public async Task SendAsync(List<string> readerIds, CancellationToken stopping)
+    public async Task SendAsync(List<SendingCandidate> candidates, bool isRetry, CancellationToken stopping)
     {
-        if (!sending.IsListed)
-        {
-            // After a restart, the start of the batch is done already.
-            var done = await store.FindRecipientsAsync(
-                readerIds.Select(id => Recipient.CreateId(sending.Id, id)),
-                stopping
-            );
-            readerIds = [.. readerIds.Except(done.Select(row => row.GetReaderId()))];
-        }
+        var due = await new RecipientSelector(sending, store, channel.IsSaving).SelectAsync(
+            candidates,
+            isRetry,
+            stopping
+        );
+        foreach (var served in isRetry ? candidates.ExceptBy(due.Select(one => one.Id), one => one.Id) : [])
+            await DropAsync(served);
         using var limit = new CancellationTokenSource();
         await using var ending = stopping.Register(() => limit.CancelAfter(Grace));
-        await Parallel.ForEachAsync(
-            readerIds.TakeWhile(_ => !isStopped),
-            new ParallelOptions { MaxDegreeOfParallelism = channel.Concurrency, CancellationToken = stopping },
-            async (id, _) => await SendOneAsync(id, stopping, limit.Token)
+        var queue = new ConcurrentQueue<SendingCandidate>(due);
+        await Task.WhenAll(
+            Enumerable.Range(0, channel.Concurrency).Select(_ => Task.Run(WorkAsync, CancellationToken.None))
         );
+        await Task.WhenAll(judge.Conclude().Select(judged => SettleAsync(judged.Refusal, judged.Verdict)));
+        stopping.ThrowIfCancellationRequested();
+        if (connectionFault is not null && (!queue.IsEmpty || !HasProgress))
+            StopForRelay(connectionFault);
+
+        // A worker whose connection fails leaves the rest to the others, since relays limit the number of connections.
+        async Task WorkAsync()
+        {
+            while (!isStopped && !stopping.IsCancellationRequested && queue.TryDequeue(out var next))
+                if (!await SendOneAsync(next, stopping, limit.Token))
+                    return;
+        }
     }
 
     /// <summary>The message with some of the stories as they are now; null if there is none to send.</summary>
-    public Task<RenderedMessage?> RenderAsync(IReadOnlyList<string> articleIds, IReadOnlyList<string> levels)
+    public Task<RenderedMessage?> RenderAsync(
+        IReadOnlyList<string> articleIds,
+        IReadOnlyList<string> levels,
+        string? newsletter
+    )
     {
-        var key = $"{string.Join(' ', articleIds)}/{string.Join(' ', levels)}";
+        var key = $"{string.Join(' ', articleIds)}/{string.Join(' ', levels)}/{newsletter}";
         lock (gate)
         {
             if (!rendered.TryGetValue(key, out var known) || time.GetElapsedTime(known.Started) > MaxAge)
-                rendered[key] = known = (time.GetTimestamp(), Task.Run(() => RenderNowAsync(articleIds, levels)));
+                rendered[key] = known = (
+                    time.GetTimestamp(),
+                    Task.Run(() => RenderNowAsync(articleIds, levels, newsletter))
+                );
             return known.Message;
         }
     }
 
-    private async Task SendOneAsync(string readerId, CancellationToken stopping, CancellationToken limit)
+    // False if the connection has failed.
+    private async Task<bool> SendOneAsync(
+        SendingCandidate candidate,
+        CancellationToken stopping,
+        CancellationToken limit
+    )
     {
-        var id = Recipient.CreateId(sending.Id, readerId);
-        var addressee = await channel.FindAsync(sending, readerId, stopping);
-        var message = addressee is null ? null : await RenderAsync(addressee.ArticleIds, addressee.Levels);
+        var addressee = await channel.FindAsync(sending, candidate, stopping);
+        var message = addressee is null
+            ? null
+            : await RenderAsync(addressee.ArticleIds, addressee.Levels, candidate.Newsletter);
         if (isStopped || stopping.IsCancellationRequested)
-            return;
+            return true;
         if (message is null)
         {
-            // A waiting reader has left since, or has no story left.
             if (sending.IsListed)
-                await recipients.ChangeAsync(
-                    id,
-                    row => IsDue(row) ? row.Record(MailOutcome.Refused, time.Now()) : row,
-                    default
-                );
-            return;
+                await DropAsync(candidate);
+            return true;
         }
-        if (await ClaimAsync(id, sending.ToLetters(message.ArticleIds)) is not { } claim)
-            return;
+        if (await channel.TakeAllowanceAsync() is { } wait)
+        {
+            Wait = wait;
+            Stop(null, notice: SendingNotice.Throttled);
+            return true;
+        }
+        if (
+            await ClaimAsync(Recipient.CreateId(sending.Id, candidate.Id), sending.ToLetters(message.ArticleIds))
+            is not { } claim
+        )
+            return true;
+        var position = judge.Position;
         var result = await addressee!.SendAsync(message, limit);
-        if (result.Outcome == MailOutcome.Rejected && await HaveOthersPassedAsync(claim))
-            result = result with { Outcome = MailOutcome.Refused };
-        await recipients.SetAsync(claim.Record(result.Outcome, time.Now()), CancellationToken.None);
-        Judge(result);
+        var row = claim.Record(result, time.Now());
+        // Devices have many push services, so the failure of some says nothing about the next.
+        if (channel.IsPush && !result.MayHaveLeft())
+            row =
+                result.Outcome == MailOutcome.Deferred
+                    ? row.Defer(time.Now())
+                    : row with
+                    {
+                        State = RecipientState.Refused,
+                    };
+        var isConnected = channel.IsPush || Observe(claim, result, position);
+        await recipients.SetAsync(row, CancellationToken.None);
+        return isConnected;
     }
+
+    // A waiting reader has left since, has no story left, or has got the message another way.
+    private Task DropAsync(SendingCandidate candidate) =>
+        recipients.RemoveAsync(
+            new DocumentQuery<Recipient>(
+                Recipient.ById.Is(Recipient.CreateId(sending.Id, candidate.Id)),
+                Recipient.ByState.Is(RecipientState.Waiting)
+            ),
+            default
+        );
 
     private bool IsDue(Recipient row) => row.State == RecipientState.Waiting && row.Time <= time.Now();
 
@@ -114,10 +169,11 @@ internal sealed class SendingBatch(
                 var fresh = new Recipient(id, sending.Id, RecipientState.Claimed, time.Now(), stories);
                 claim =
                     known is null || IsDue(known)
-                        ? fresh with
+                        ? (known ?? fresh) with
                         {
-                            Deferrals = known?.Deferrals ?? 0,
-                            Rejected = known?.Rejected,
+                            State = fresh.State,
+                            Time = fresh.Time,
+                            Stories = stories,
                         }
                         : null;
                 return claim ?? known;
@@ -127,44 +183,91 @@ internal sealed class SendingBatch(
         return claim;
     }
 
-    // A relay that rejects one address twice, and takes others in between, objects to that address and not to the site.
-    private async Task<bool> HaveOthersPassedAsync(Recipient claim) =>
-        claim.Rejected is { } before
-        && await recipients.CountAsync(
-            Recipient.Select(sending.Id, RecipientState.Accepted, Recipient.ByTime.GreaterThan(before)),
-            CancellationToken.None
-        ) > 0;
-
-    // Devices have many push services, so the failure of some says nothing about the next.
-    private void Judge(MailResult result)
+    private bool Observe(Recipient claim, MailResult result, int position)
     {
-        var isFailure = result.Outcome is MailOutcome.Deferred or MailOutcome.Unknown or MailOutcome.Refused;
-        HasProgress |= result.Outcome is MailOutcome.Accepted or MailOutcome.Saved;
-        if (result.Outcome == MailOutcome.Accepted)
-            Interlocked.Exchange(ref failuresInRow, 0);
-        if (result.Outcome == MailOutcome.Rejected)
-            Stop(SendingObstacle.RelayRejects, result.Reason);
-        else if (result.Outcome == MailOutcome.Unreachable)
-            Stop(SendingObstacle.RelayDown, result.Reason);
-        else if (isFailure && !channel.IsPush && Interlocked.Increment(ref failuresInRow) >= MaxFailuresInRow)
-            Stop(
-                result.Outcome == MailOutcome.Deferred ? SendingObstacle.RelayDown : SendingObstacle.RelayRejects,
-                result.Reason
+        lock (gate)
+        {
+            if (result.Outcome == MailOutcome.Unknown)
+                unknownInRow++;
+            else if (result.MayHaveLeft())
+            {
+                unknownInRow = 0;
+                judge.Accept(position);
+            }
+            else if (result.MayConcernRecipient)
+                judge.Refuse(claim, result);
+            else
+            {
+                connectionFault = result;
+                return false;
+            }
+            if (unknownInRow >= RefusalJudge.MaxRun)
+                Stop(SendingObstacle.RelayRejects, result.Reason, SendingNotice.Unconfirmed);
+            if (judge.RelayFault is { } fault)
+                StopForRelay(fault);
+            return true;
+        }
+    }
+
+    private async Task SettleAsync(RefusalJudge.Refusal refusal, RefusalVerdict verdict)
+    {
+        var result = refusal.Result;
+        var stored = await recipients.ChangeAsync(
+            refusal.RecipientId,
+            row =>
+                verdict switch
+                {
+                    _ when row.State != RecipientState.Waiting => row,
+                    RefusalVerdict.Final => row with { State = RecipientState.Refused },
+                    RefusalVerdict.SingledOut when result.Outcome == MailOutcome.Deferred => row.Defer(time.Now()) with
+                    {
+                        IsSingledOut = true,
+                    },
+                    RefusalVerdict.SingledOut => row with { IsSingledOut = true },
+                    RefusalVerdict.Undecided => row.Defer(time.Now()),
+                    _ => row,
+                },
+            default
+        );
+        if (verdict == RefusalVerdict.Final && stored is not null && result.Outcome != MailOutcome.Rejected)
+            await bounces.RecordAsync(
+                stored.GetReaderId(),
+                sending.Id,
+                new(result.Reason ?? "", result.Outcome == MailOutcome.BadAddress)
             );
     }
 
-    private async Task<RenderedMessage?> RenderNowAsync(IReadOnlyList<string> articleIds, IReadOnlyList<string> levels)
+    private void StopForRelay(MailResult fault)
+    {
+        var isTemporary = fault.Outcome is MailOutcome.Deferred or MailOutcome.Unreachable;
+        Stop(isTemporary ? SendingObstacle.RelayDown : SendingObstacle.RelayRejects, fault.Reason);
+    }
+
+    private async Task<RenderedMessage?> RenderNowAsync(
+        IReadOnlyList<string> articleIds,
+        IReadOnlyList<string> levels,
+        string? newsletter
+    )
     {
         if (await store.FindAsync(sending.Id, CancellationToken.None) is not { State: SendingState.Active })
         {
             Stop(null);
             return null;
         }
-        string[] newsletters = sending.Newsletter is { } id ? [id] : [];
+        if (sending.Newsletter is not null && site.Value.FindNewsletter(sending.Newsletter) is null)
+        {
+            Stop(null, notice: SendingNotice.NewsletterDeleted);
+            return null;
+        }
+        string[] newsletters = newsletter is null ? [] : [newsletter];
         var order = new MessageOrder(sending.Kind, sending.Language, newsletters, articleIds, channel.TokenPlaceholder)
         {
             FirstSent = sending.FirstSent,
             Levels = levels,
+            MinVersion = sending.MinVersion,
+            Fingerprint = sending.GetFingerprint(),
+            // Until it has begun, another wording is one from before the order.
+            NoteTime = sending.IsBegun ? sending.NoteTime : null,
         };
         var message = await rendering.RenderMessageAsync(order, CancellationToken.None);
         if (message.Problem is { Status: not StatusCodes.Status404NotFound })
@@ -175,10 +278,16 @@ internal sealed class SendingBatch(
         return message.Value;
     }
 
-    private void Stop(SendingObstacle? obstacle, string? reason = null)
+    private void Stop(SendingObstacle? obstacle, string? reason = null, SendingNotice? notice = null)
     {
         lock (gate)
-            if (!isStopped)
-                (Obstacle, Reason, isStopped) = (obstacle, reason, true);
+        {
+            if (isStopped)
+                return;
+            Obstacle = obstacle;
+            Reason = reason;
+            Notice = notice;
+            isStopped = true;
+        }
     }
 }

@@ -1,3 +1,4 @@
+using Broadsheet.Audience.Readers;
 using Broadsheet.Clients.Audience;
 using Broadsheet.Contracts;
 using Broadsheet.Site.Newsletters;
@@ -36,10 +37,13 @@ internal sealed class SendingStore(
             cancellation
         );
 
+    public Task<IReadOnlyList<Sending>> ListAboutAsync(string articleId, CancellationToken cancellation) =>
+        sendings.ListAsync(new(Sending.ByStory.Has(articleId)), cancellation);
+
     /// <summary>The sendings that have told readers a story. Corrections are not among them.</summary>
     public async Task<List<Sending>> ListWithStoryAsync(string articleId, CancellationToken cancellation) =>
         [
-            .. (await sendings.ListAsync(new(Sending.ByStory.Has(articleId)), cancellation)).Where(sending =>
+            .. (await ListAboutAsync(articleId, cancellation)).Where(sending =>
                 sending is { IsBegun: true, Kind: not MessageKind.Correction }
             ),
         ];
@@ -63,10 +67,13 @@ internal sealed class SendingStore(
     }
 
     /// <summary>The mails of one reader that are still on record.</summary>
-    public async Task<IReadOnlyList<Recipient>> ListRecipientsAsync(string readerId)
+    public async Task<IReadOnlyList<Recipient>> ListRecipientsAsync(Reader reader)
     {
         var kept = await ListAsync(false, int.MaxValue, default, Sending.ByIsPurged.Is(false));
-        return await FindRecipientsAsync(kept.Select(sending => Recipient.CreateId(sending.Id, readerId)), default);
+        return await FindRecipientsAsync(
+            kept.SelectMany(new SendingCandidate(reader.Id, reader).ListRecipientIds),
+            default
+        );
     }
 
     public Task<IReadOnlyList<Recipient>> FindRecipientsAsync(
@@ -119,6 +126,12 @@ internal sealed class SendingStore(
             State = sending.State,
             Obstacle = sending.Obstacle,
             Reason = sending.Reason,
+            Notice = sending.Notice,
+            NextAttempt =
+                sending is { State: SendingState.Active, IsBegun: true } && sending.NotBefore > time.Now()
+                    ? sending.NotBefore
+                    : null,
+            HasMassBounce = sending.HasMassBounce,
             Total = sending.Total,
             Counts = sending.Counts ?? await CountAsync(sending.Id, isFinished: false, cancellation),
         };

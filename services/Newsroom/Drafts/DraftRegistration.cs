@@ -22,7 +22,7 @@ internal static class DraftRegistration
         services.AddDocuments(NewsroomService.Name, DraftPresence.Schema);
         services.AddScoped<DraftStore>().AddScoped<DraftLists>().AddScoped<DraftWorkflow>().AddScoped<DraftComments>();
         services.AddScoped<DraftOpener>().AddScoped<DraftSync>().AddScoped<DraftChecker>().AddScoped<DraftPublisher>();
-        services.AddScoped<DraftPreview>().AddScoped<DraftSections>().AddJob<DraftUpkeep>();
+        services.AddScoped<DraftPreview>().AddScoped<DraftMail>().AddScoped<DraftSections>().AddJob<DraftUpkeep>();
         services.AddScoped<DraftHistory>().AddScoped<DraftSchedule>().AddScoped<SiteChecklist>();
         services.AddScoped<ReviewNotices>();
         services

@@ -45,6 +45,7 @@ internal sealed class NewsletterForms(IngestionClient api, AuditLog audit, Actor
             Digest = Enum.TryParse<DigestFrequency>(form["digest"], out var digest) ? digest : DigestFrequency.None,
             Hour = int.TryParse(form["hour"], CultureInfo.InvariantCulture, out var hour) ? hour : -1,
             Day = Enum.TryParse<DayOfWeek>(form["day"], out var day) ? day : DayOfWeek.Friday,
+            Mail = SettingsForm.ReadMailIdentity(form, "mail"),
         };
 
     private async Task<IResult> ShowAsync(string? id, NewsletterOptions? typed = null, Problem? problem = null)

@@ -14,21 +14,30 @@ internal static class NewsletterRoutes
     {
         builder.AddAudienceClient();
         builder.Services.AddScoped<MailRights>().AddScoped<SendingForms>().AddScoped<NewsletterForms>();
-        builder.Services.AddScoped<ReaderForms>().AddScoped<PublishMailer>();
+        builder
+            .Services.AddScoped<ReaderForms>()
+            .AddScoped<PublishMailer>()
+            .AddScoped<MailProofs>()
+            .AddScoped<ReaderImportForm>();
     }
 
     public static void MapNewsletters(this RouteGroupBuilder pages)
     {
         // A correction goes only to those who got the article, so the right to change the article is enough.
         pages
-            .MapPost("/articles/{id}/send-correction", (string id, SendingForms forms) => forms.CorrectAsync(id))
+            .MapPost("/articles/{id}/send-correction", (string id, string? note, SendingForms forms) =>
+                forms.CorrectAsync(id, note)
+            )
             .Require(Permissions.Publish);
-        var group = pages.MapGroup("/newsletters").Require(Permissions.Publish).AddEndpointFilter(CheckRightsAsync);
+        var group = pages.MapNewsletterGroup();
         group.MapGet("", (SendingForms forms) => forms.ShowListAsync());
         group.MapGet("/send", (string? article, SendingForms forms) => forms.ShowAsync(article));
         group.MapPost("/send", (IFormCollection form, SendingForms forms) => forms.SendAsync(form));
-        group.MapGet("/preview", (string? newsletter, string? article, SendingForms forms) =>
-            forms.PreviewAsync(newsletter ?? "", article)
+        group.MapGet("/preview", async (string? article, MailProofs proofs) =>
+            await proofs.PreviewAsync(await proofs.CreateOrderAsync(article))
+        );
+        group.MapGet("/sendings/{id}", (string id, string? after, string? done, SendingForms forms) =>
+            forms.ShowResultsAsync(id, after, done)
         );
         group.MapPost("/sendings/{id}/{order}", (string id, SendingAction order, SendingForms forms) =>
             forms.ActAsync(id, order)
@@ -38,6 +47,10 @@ internal static class NewsletterRoutes
         NewsletterForms.Map(administered);
         ReaderForms.Map(administered.MapGroup("/readers"));
     }
+
+    /// <summary>A group for the editors who may write to readers.</summary>
+    public static RouteGroupBuilder MapNewsletterGroup(this RouteGroupBuilder pages) =>
+        pages.MapGroup("/newsletters").Require(Permissions.Publish).AddEndpointFilter(CheckRightsAsync);
 
     private static async ValueTask<object?> CheckRightsAsync(
         EndpointFilterInvocationContext call,

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Audience;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
@@ -16,6 +17,7 @@ internal sealed class PublishMailer(
     AuditLog audit,
     Actor actor,
     UiText text,
+    IConfiguration configuration,
     IOptions<SiteOptions> site
 )
 {
@@ -27,16 +29,27 @@ internal sealed class PublishMailer(
                 ?? (site.Value.FindNewsletter(newsletter) is null ? new(text["newsletters.unknown"]) : null);
 
     /// <summary>Orders the mail, and returns a sentence about the outcome. The article is out either way.</summary>
-    public async Task<string> SendAsync(string newsletter, string articleId, DateTimeOffset? time, bool wasPublic)
+    public async Task<string> SendAsync(string newsletter, string articleId, DateTimeOffset? time, string? planId)
     {
         var name = site.Value.FindNewsletter(newsletter)?.Name ?? newsletter;
-        // The time of a public article is that of a change, which reaches its page a moment later.
         var ordered = await audience.SendAsync(
-            wasPublic ? new(newsletter, articleId, time?.AddMinutes(1)) : new(newsletter, articleId) { Embargo = time }
+            planId is not null
+                ? new(newsletter, articleId, time?.AddMinutes(1)) { PlanId = planId }
+                : new(newsletter, articleId) { Embargo = time }
         );
         if (!ordered.Ok)
             return text["newsletters.notOrdered", ordered.Problem.Detail];
         await audit.RecordAsync(actor, "sending.ordered", name, $"/newsroom/articles/{articleId}");
         return text["newsletters.alsoSent", name];
+    }
+
+    /// <summary>Keeps the mail of a scheduled change that is replaced. Returns a warning if that fails.</summary>
+    public async Task<string?> ReplacePlanAsync(string articleId, string plan, string? successor)
+    {
+        if (!configuration.HasAudience() || site.Value.Newsletters is [])
+            return null;
+        return await audience.ReplacePlanAsync(articleId, plan, successor) is null
+            ? null
+            : text["newsletters.notMoved"];
     }
 }

@@ -17,6 +17,7 @@ internal sealed class SendingForms(
     AudienceClient audience,
     IngestionClient api,
     StoredArticles articles,
+    MailProofs proofs,
     AuditLog audit,
     Actor actor,
     HttpContext context,
@@ -50,7 +51,12 @@ internal sealed class SendingForms(
     }
 
     /// <summary>The form that mails an article, or without one tests a digest.</summary>
-    public async Task<IResult> ShowAsync(string? articleId, IFormCollection? typed = null, Problem? problem = null)
+    public async Task<IResult> ShowAsync(
+        string? articleId,
+        IFormCollection? typed = null,
+        Problem? problem = null,
+        string? done = null
+    )
     {
         var found = string.IsNullOrEmpty(articleId) ? default : await api.Articles.FindAsync(articleId);
         if (found.Problem is { } missing)
@@ -62,7 +68,9 @@ internal sealed class SendingForms(
                 Chosen = typed?.GetText("newsletter") ?? context.Request.Query["newsletter"].ToString(),
                 Time = typed?.GetText("time"),
                 Error = problem?.Detail,
-                Done = typed is not null && problem is null ? await DescribeTestAsync() : null,
+                Done = done,
+                Reader = typed?.GetText("reader"),
+                Headline = (string?)found.Value?.Article?["headline"],
             },
             problem?.Status ?? StatusCodes.Status200OK
         );
@@ -74,8 +82,8 @@ internal sealed class SendingForms(
         var order = new SendingOrder(form.GetText("newsletter"), articleId);
         if (form.ContainsKey("test") || articleId is null)
         {
-            var test = await audience.PreviewAsync(order with { TestTo = context.Features.Get<Person>()!.Email });
-            return await ShowAsync(articleId, form, test.Problem);
+            var test = await proofs.TestAsync(await proofs.CreateOrderAsync(articleId), form);
+            return await ShowAsync(articleId, form, test.Problem, test.Value);
         }
         var (found, typedTime) = (await api.Articles.FindAsync(articleId), form.GetText("time"));
         var time = typedTime == "" ? null : WallTime.Parse(typedTime, site.Value.FindZone());
@@ -92,20 +100,25 @@ internal sealed class SendingForms(
         return Results.Redirect(NewsletterRoutes.Url + "?done=ordered");
     }
 
-    public async Task<IResult> PreviewAsync(string newsletter, string? articleId)
+    public async Task<IResult> ShowResultsAsync(string id, string? after, string? done)
     {
-        var preview = await audience.PreviewAsync(new(newsletter, string.IsNullOrEmpty(articleId) ? null : articleId));
-        return preview.Ok
-            ? Results.Content(preview.Value.Html, "text/html; charset=utf-8")
-            : PageResults.Error(preview.Problem);
+        var results = await audience.ReadResultsAsync(id, after);
+        return results.Ok
+            ? PageResults.Render<SendingPage>(new { Results = results.Value, done })
+            : PageResults.Error(results.Problem);
     }
 
     public async Task<IResult> ActAsync(string id, SendingAction action)
     {
+        var isUndo = action == SendingAction.UndoSuppressions;
+        if (isUndo && !actor.May(Permissions.Administer))
+            return PageResults.Error(new(text["sending.needsAdministrator"], StatusCodes.Status403Forbidden));
         var changed = await audience.ActAsync(id, action);
         if (!changed.Ok)
             return await ShowListAsync(changed.Problem);
         await audit.RecordAsync(actor, $"sending.{action}", id, NewsletterRoutes.Url);
+        if (isUndo)
+            return Results.Redirect($"{NewsletterRoutes.Url}/sendings/{changed.Value.Id}?done=undone");
         return Results.Redirect(NewsletterRoutes.Url + (changed.Value.IsPush ? "?push" : ""));
     }
 
@@ -117,26 +130,26 @@ internal sealed class SendingForms(
         return Results.Redirect(NewsletterRoutes.Url);
     }
 
-    public async Task<IResult> CorrectAsync(string id)
+    public async Task<IResult> CorrectAsync(string id, string? fingerprint)
     {
         var found = await articles.FindAsync(id);
         if (found.Value is not { Article: var article })
             return PageResults.Error(found.Problem!);
-        if (FindCorrectionKey(found.Value.State, article) is not { } key)
+        var isPublic = found.Value.State == ArticleStates.Published;
+        var note = article
+            .Notes.Where(note => fingerprint is null || fingerprint == GetFingerprint(note))
+            .MaxBy(note => note.Time);
+        if (isPublic && note is null)
             return PageResults.Error(new(text["newsletters.noNote"], StatusCodes.Status409Conflict));
-        var sent = await audience.CorrectAsync(new(article.Id, article.Language, key));
+        var order = new CorrectionOrder(article.Id, article.Language, CorrectionKey.Withdrawn);
+        if (isPublic)
+            order = order with { Key = CorrectionKey.ForNote(note!), NoteTime = note!.Time };
+        var sent = await audience.CorrectAsync(order);
         if (!sent.Ok)
             return PageResults.Error(sent.Problem);
         await audit.RecordAsync(actor, "sending.corrected", article.Headline, $"/newsroom/articles/{article.Id}");
         return Results.Redirect($"/newsroom/articles/{article.Id}?corrected#mail");
     }
 
-    /// <summary>Names what there is to tell those who got an article; null if there is nothing.</summary>
-    public static string? FindCorrectionKey(string? state, Article article) =>
-        state != ArticleStates.Published ? "withdrawn"
-        : article.Notes.MaxBy(note => note.Time) is { } latest ? $"{latest.Kind} {latest.Text}"
-        : null;
-
-    private async Task<string> DescribeTestAsync() =>
-        (await audience.ReadOverviewAsync(hasCharts: false)).Value?.HasRelay == false ? "testSaved" : "tested";
+    public static string GetFingerprint(ArticleNote note) => CorrectionKey.GetFingerprint(CorrectionKey.ForNote(note));
 }

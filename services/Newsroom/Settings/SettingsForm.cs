@@ -55,6 +55,7 @@ internal static class SettingsForm
                         Language = ReadCell(form, "editions.language", row) ?? "",
                         Name = ReadCell(form, "editions.name", row),
                         Description = ReadCell(form, "editions.description", row),
+                        Mail = ReadMailIdentity(form, "editions.mail", row),
                     })
                     .Where(edition => edition is not { Language: "", Name: null, Description: null }),
             ],
@@ -81,6 +82,15 @@ internal static class SettingsForm
             json[field] = value?.DeepClone();
         return json.Deserialize<SiteSettings>(JsonDefaults.Options)!;
     }
+
+    public static MailIdentity? ReadMailIdentity(IFormCollection form, string prefix, int row = 0) =>
+        new MailIdentity
+        {
+            Name = ReadCell(form, prefix + ".name", row),
+            From = ReadCell(form, prefix + ".from", row),
+            ReplyTo = ReadCell(form, prefix + ".replyTo", row),
+            Logo = ReadCell(form, prefix + ".logo", row),
+        }.NullIfEmpty();
 
     public static int ReadVersion(IFormCollection form) =>
         int.TryParse(form["version"], NumberStyles.None, CultureInfo.InvariantCulture, out var version) && version > 0

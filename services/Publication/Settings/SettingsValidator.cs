@@ -95,7 +95,8 @@ internal static class SettingsValidator
         CheckLanguage(edition.Language)
         ?? (ReservedPaths.IsFreeForPage(edition.Segment) ? null : $"the site uses /{edition.Segment} itself.")
         ?? CheckName(edition.Name)
-        ?? CheckText(edition.Description, MaxSentence);
+        ?? CheckText(edition.Description, MaxSentence)
+        ?? edition.Mail?.FindProblem();
 
     private static string? CheckDistinct(SiteSettings effective) =>
         effective

@@ -12,8 +12,14 @@
     return;
   }
   form.hidden = false;
-  if (Notification.permission === 'granted')
-    for (const box of boxes) box.checked = (localStorage.push || '').split(' ').includes(nameOf(box));
+  if (Notification.permission === 'granted') void showChoices();
+
+  // Without a subscription nothing arrives, whatever the reader once chose.
+  async function showChoices() {
+    const registration = await navigator.serviceWorker.getRegistration();
+    if (!(await registration?.pushManager.getSubscription())) return;
+    for (const box of boxes) box.checked ||= (localStorage.push || '').split(' ').includes(nameOf(box));
+  }
 
   /** @param {HTMLInputElement[]} chosen */
   async function save(chosen) {
@@ -31,6 +37,8 @@
       const response = await fetch(form.action, { method: 'POST', body, signal: AbortSignal.timeout(20000) });
       if (!response.ok) throw new Error(response.statusText);
       if (!chosen.length) await subscription.unsubscribe();
+      body.set('key', chosen.length && key ? key : '');
+      await (await caches.open('push')).put(form.action, new Response(body));
     }
     localStorage.push = chosen.map(nameOf).join(' ');
   }

@@ -16,7 +16,7 @@ self.addEventListener('activate', event =>
   event.waitUntil(
     (async () => {
       for (const name of await caches.keys())
-        if (name !== PAGES && name !== FILES && !name.startsWith('saved ')) await caches.delete(name);
+        if (![PAGES, FILES, 'push'].includes(name) && !name.startsWith('saved ')) await caches.delete(name);
       await self.clients.claim();
     })(),
   ),
@@ -49,6 +49,22 @@ self.addEventListener('push', event => {
   const { title, navigate, ...options } = event.data.json().notification;
   event.waitUntil(self.registration.showNotification(title, { ...options, data: navigate }));
 });
+
+// A browser may replace or lose its subscription. The form keeps its last request in a cache for this case.
+self.addEventListener('pushsubscriptionchange', event => event.waitUntil(subscribeAgain(event.oldSubscription)));
+
+async function subscribeAgain(old) {
+  const url = '/_account/push';
+  const cache = await caches.open('push');
+  const body = new URLSearchParams(await (await cache.match(url))?.text());
+  const applicationServerKey = body.get('key') ?? old?.options.applicationServerKey;
+  if (!applicationServerKey) return;
+  const subscription = await self.registration.pushManager.subscribe({ userVisibleOnly: true, applicationServerKey });
+  const { endpoint, keys } = subscription.toJSON();
+  const fields = { previous: old?.endpoint ?? body.get('endpoint'), endpoint, ...keys };
+  for (const [name, value] of Object.entries(fields)) body.set(name, value);
+  if ((await fetch(url, { method: 'POST', body })).ok) await cache.put(url, new Response(body));
+}
 
 self.addEventListener('notificationclick', event => {
   event.notification.close();

@@ -12,7 +12,7 @@ namespace Broadsheet.Rendering.Branding;
 internal sealed class IconSet
 {
     // Background of the stylesheet, for icons that must not be transparent.
-    private static readonly double[] Background = [0xfd, 0xfc, 0xf9];
+    public static readonly double[] Background = [0xfd, 0xfc, 0xf9];
 
     private static Tuple<string, IconSet>? last;
 

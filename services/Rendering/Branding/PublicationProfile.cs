@@ -95,6 +95,7 @@ internal sealed class PublicationProfile
         ];
         OutsideTags = new(site);
         Logo = ChoosePicture("logo", site.Logo, site.GetUploads().Logo);
+        MailLogo = Logo is null ? null : Branding.MailLogo.Draw(Logo);
         var ownIcon = ChoosePicture("icon", site.Icon, site.GetUploads().Icon)?.File;
         Icon = ownIcon ?? EmbeddedAssets.Icon;
         Icons = (ownIcon ?? Logo?.File) is { } picture ? DrawIcons(picture) : IconSet.Default;
@@ -126,6 +127,8 @@ internal sealed class PublicationProfile
     /// <summary>The logo that replaces the name on the masthead, if there is one.</summary>
     public Logo? Logo { get; }
 
+    public Logo? MailLogo { get; }
+
     /// <summary>Icon for the browser's tab.</summary>
     public Asset Icon { get; }
 
@@ -136,7 +139,7 @@ internal sealed class PublicationProfile
     public IReadOnlyList<Asset> Files =>
         [
             Icon,
-            .. Logo is null ? Array.Empty<Asset>() : [Logo.File],
+            .. new[] { Logo?.File, MailLogo?.File }.OfType<Asset>(),
             .. Icons.All,
             .. authors.Values.Select(author => author.Photo).OfType<Asset>(),
         ];

@@ -14,10 +14,12 @@ internal sealed class AudienceRoutes(
     ReadModelUpdater updater,
     PageContextBuilder contexts,
     MessageRenderer messages,
+    PictureRules pictures,
     IOptions<SiteOptions> site
 )
 {
-    private const int MaxCandidates = 1000;
+    private const int MaxCandidates = 20_000;
+    private const int MaxBreaking = 10;
 
     public static void Map(IEndpointRouteBuilder routes)
     {
@@ -55,6 +57,11 @@ internal sealed class AudienceRoutes(
     {
         if (!updater.IsComplete)
             return Results.StatusCode(StatusCodes.Status503ServiceUnavailable);
+        if (order.Draft is { } draft)
+            order = order with
+            {
+                Draft = Paywall.Split(pictures.Apply(draft with { Status = ArticleStatus.Published })),
+            };
         return await messages.RenderAsync(order, FindEdition(order.Language), cancellation) is { } message
             ? Results.Ok(message)
             : Results.Problem("There is no published story to send.", statusCode: StatusCodes.Status404NotFound);
@@ -66,6 +73,12 @@ internal sealed class AudienceRoutes(
             return Results.StatusCode(StatusCodes.Status503ServiceUnavailable);
         var (publication, edition) = (PublicationProfile.For(site.Value), FindEdition(query.Language));
         var published = await model.ListPublishedAsync(query.From, query.To, 0, MaxCandidates, cancellation);
+        if (query.IncludesBreaking)
+        {
+            var list = ListNames.Breaking(edition.Segment);
+            var breaking = await model.ListArticlesAsync(list, 0, MaxBreaking, bodies: false, cancellation);
+            published = [.. published, .. breaking.Where(article => article.FirstPublished < query.From)];
+        }
         var own = published.Where(article => !article.IsAsImported() && publication.EditionOf(article) == edition);
         return Results.Ok(
             HomeRanking

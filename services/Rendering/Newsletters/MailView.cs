@@ -16,7 +16,7 @@ namespace Broadsheet.Rendering.Newsletters;
 /// </summary>
 internal sealed class MailView(SiteOptions site, Edition edition, MessageOrder order)
 {
-    private const int Width = 600;
+    public const int Width = 600;
     private const int ThumbnailWidth = 120;
     private const string DefaultAccent = "#9a1f2e";
     private const string Quiet = "class=\"quiet\" style=\"color:#5a5a60;font-size:14px;margin:8px 0\"";
@@ -56,7 +56,12 @@ internal sealed class MailView(SiteOptions site, Edition edition, MessageOrder o
             .Take(isWhole ? int.MaxValue : 1)
             .Select(RenderFigure)
             .ToList();
-        var text = MailBody.Prepare(isWhole ? body + FeedBodyWriter.Media(article) : "", site, accent);
+        var text = MailBody.Prepare(
+            isWhole ? body + FeedBodyWriter.Media(article) : "",
+            site,
+            accent,
+            article.Pictures
+        );
         var by = Whisper(names.IsEmpty ? names : PageLayout.Fill(Strings.By, "{names}", names));
         return SafeHtml.Format(
             $"""
@@ -114,6 +119,15 @@ internal sealed class MailView(SiteOptions site, Edition edition, MessageOrder o
         return SafeHtml.Format($"<p>{Strings.ConfirmText}</p>\n{names}{RenderButton(url, Strings.Confirm)}");
     }
 
+    public SafeHtml ShowCode(RenderedMessage code) =>
+        SafeHtml.Format(
+            $"""
+            <p style="font-size:34px;font-weight:bold;letter-spacing:4px;margin:0">{code.Summary}</p>
+            <p>{Strings.CodeMail}</p>
+            {RenderButton(code.Url, code.Subject)}
+            """
+        );
+
     private static SafeHtml Whisper(SafeHtml text) =>
         string.IsNullOrWhiteSpace(text.ToString())
             ? SafeHtml.None
@@ -162,18 +176,31 @@ internal sealed class MailView(SiteOptions site, Edition edition, MessageOrder o
         SafeHtml.Format(
             $"""
             <div style="border-bottom:3px solid {accent};margin:0 0 24px">
-            <p style="font-size:26px;font-weight:bold;margin:0 0 8px">{edition.Name}</p>
+            <p style="font-size:26px;font-weight:bold;margin:0 0 8px">{RenderName()}</p>
             {Whisper(SafeHtml.Format($"{site.FindNewsletter(Newsletter)?.Name}"))}</div>
 
             """
         );
+
+    private SafeHtml RenderName()
+    {
+        var own = site.GetMailIdentity(order.Language, Newsletter).Logo;
+        var drawn = own is null ? PublicationProfile.For(site).MailLogo : null;
+        if ((own ?? drawn?.File.Path) is not { } path)
+            return SafeHtml.Format($"{edition.Name}");
+        var url = path.StartsWith('/') ? site.AddressOf(path) : path;
+        return SafeHtml.Format(
+            $"<img class=\"logo\" alt=\"{edition.Name}\" src=\"{url}\" width=\"{drawn?.Width ?? MailLogo.MaxWidth}\" "
+                + $"style=\"max-width:100%;height:auto\">"
+        );
+    }
 
     private SafeHtml RenderFooter(string token)
     {
         var leave = site.AddressOf(AccountPaths.GetUnsubscribePath(token, Newsletter));
         var manage = site.AddressOf(AccountPaths.WithToken(AccountPaths.Manage, token));
         var links = new[] { (Url: leave, Label: Strings.Unsubscribe), (Url: manage, Label: Strings.Manage) }
-            .Where(_ => order.Kind != MessageKind.Confirmation)
+            .Where(_ => order.Kind is not (MessageKind.Confirmation or MessageKind.Code))
             .Select(link =>
                 Whisper(SafeHtml.Format($"<a href=\"{link.Url}\" style=\"color:inherit\">{link.Label}</a>"))
             );
@@ -209,13 +236,14 @@ internal sealed class MailView(SiteOptions site, Edition edition, MessageOrder o
             .link{color:{{darkAccent}}!important} .button{background:{{darkAccent}}!important;color:{{dark}}!important}
             }</style></head>
             <body style="margin:0;background:{{light}}"><div role="main">
+            <!--[if mso]><table role="presentation" width="{{Width + 32}}" align="center"><tr><td><![endif]-->
             <table role="presentation" class="page" width="100%" cellpadding="0" cellspacing="0" align="center"
             {{language}}
              style="max-width:{{Width
                 + 32}}px;table-layout:fixed;background:{{light}};color:#1a1a1c;font-family:{{font}}">
             <tr><td style="padding:24px 16px;font-size:18px;line-height:1.5">
             {{body}}
-            </td></tr></table></div></body></html>
+            </td></tr></table><!--[if mso]></td></tr></table><![endif]--></div></body></html>
 
             """
         );

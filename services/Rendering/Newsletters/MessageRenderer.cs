@@ -31,12 +31,15 @@ internal sealed class MessageRenderer(
         var view = new MailView(site.Value, edition, order);
         if (order.Kind == MessageKind.Confirmation)
             return view.Complete(new($"{edition.Name}: {edition.Strings.Confirm}", "", "", []), view.AskToConfirm());
+        if (order is { Kind: MessageKind.Code, Content: { } code })
+            return view.Complete(code, view.ShowCode(code));
         if (order.Kind == MessageKind.Digest)
             return CreateDigest(view, await FindPublicAsync(order.ArticleIds, cancellation));
-        if (await model.FindAsync(order.ArticleIds[0], cancellation) is not { } article)
+        var article = order.Draft ?? await model.FindAsync(order.ArticleIds[0], cancellation);
+        if (article is null || article.Version < order.MinVersion)
             return null;
         if (order.Kind == MessageKind.Correction)
-            return CreateCorrection(view, edition.Strings, article);
+            return CreateCorrection(view, edition.Strings, article, order);
         if (article.Status != ArticleStatus.Published)
             return null;
         var brief = Describe(article);
@@ -86,11 +89,12 @@ internal sealed class MessageRenderer(
     }
 
     // The message about a withdrawn article has none of its words, and its URL has no slug.
-    private RenderedMessage? CreateCorrection(MailView view, UiStrings strings, Article article)
+    private RenderedMessage? CreateCorrection(MailView view, UiStrings strings, Article article, MessageOrder order)
     {
         var isGone = article.Status != ArticleStatus.Published;
-        var note = article.Notes.MaxBy(note => note.Time);
-        if (!isGone && note is null)
+        var note = article.Notes.Where(note => IsOrdered(CorrectionKey.ForNote(note))).MaxBy(note => note.Time)
+            ?? article.Notes.FirstOrDefault(note => note.Time == order.NoteTime);
+        if (isGone ? !IsOrdered(CorrectionKey.Withdrawn) : note is null)
             return null;
         RenderedMessage message = isGone
             ? new(
@@ -105,6 +109,9 @@ internal sealed class MessageRenderer(
                 Summary = note.Text,
             };
         return view.Complete(message, view.Correct(message));
+
+        bool IsOrdered(string key) =>
+            order.Fingerprint is null || order.Fingerprint == CorrectionKey.GetFingerprint(key, order.Token is null);
     }
 
     // Rights that allow feeds only a summary allow a mail no more. A live blog would be outdated when it is read.

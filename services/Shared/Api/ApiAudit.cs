@@ -17,7 +17,8 @@ public static partial class ApiAudit
             {
                 var (context, result) = (invocation.HttpContext, await next(invocation));
                 var status = ((result as INestedHttpResult)?.Result ?? result) as IStatusCodeHttpResult;
-                if (status?.StatusCode < 300 && !RequestActor.IsSignedInPerson(context.Request))
+                var isDone = status?.StatusCode < 300 || result is IFileHttpResult;
+                if (isDone && !RequestActor.IsSignedInPerson(context.Request))
                 {
                     var caller = RequestActor.Describe(context.Request);
                     await RecordAsync(

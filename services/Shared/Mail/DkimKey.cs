@@ -12,14 +12,14 @@ public sealed class DkimKey
 {
     private const int LeastBits = 1024;
 
-    // RFC 8058 requires that both headers for unsubscribing are signed.
+    // RFC 8058 requires that both headers for unsubscribing are signed. Date and Message-ID are not, because Amazon SES
+    // replaces them.
     private static readonly string[] SignedHeaders =
     [
         "From",
         "To",
         "Subject",
-        "Date",
-        "Message-ID",
+        "Reply-To",
         "MIME-Version",
         "Content-Type",
         "List-Unsubscribe",

@@ -16,26 +16,47 @@ public sealed class MailConnection : IAsyncDisposable
     private readonly Mailer mailer;
     private readonly SmtpRelay? relay;
     private readonly MailFolder folder;
+    private readonly bool isBulk;
     private Client? client;
 
-    internal MailConnection(Mailer mailer, SmtpRelay? relay, MailFolder folder) =>
-        (this.mailer, this.relay, this.folder) = (mailer, relay, folder);
+    internal MailConnection(Mailer mailer, SmtpRelay? relay, MailFolder folder, bool isBulk)
+    {
+        this.mailer = mailer;
+        this.relay = relay;
+        this.folder = folder;
+        this.isBulk = isBulk;
+    }
 
     /// <summary>Sends a message. Failures and a cancellation are results, which say whether it may have left.</summary>
     public async Task<MailResult> SendAsync(OutgoingMail mail, CancellationToken cancellation)
     {
-        using var message = mailer.Compose(mail);
+        using var message = mailer.Compose(mail, isBulk);
         if (message is null)
-            return new(MailOutcome.BadAddress, "This is no e-mail address.");
-        var result = await AttemptAsync(async () =>
+            return new(MailOutcome.BadAddress, "This is no e-mail address.") { MayConcernRecipient = true };
+        var isReused = client is { IsConnected: true };
+        var result = await AttemptAsync(DeliverAsync, mail.To);
+        // Relays end a connection after some messages or some time. Nothing has left, so a new one can try at once.
+        if (
+            isReused
+            && result is { Outcome: MailOutcome.Unreachable or MailOutcome.Rejected, MayConcernRecipient: false }
+        )
+        {
+            Close();
+            result = await AttemptAsync(DeliverAsync, mail.To);
+        }
+        // Some say so only at the recipient.
+        if (result.Outcome == MailOutcome.Deferred)
+            await DisposeAsync();
+        mailer.Report(result, mail.To, isBulk);
+        return result;
+
+        async Task<MailResult> DeliverAsync()
         {
             if (relay is not null)
                 return await TransferAsync(message, relay, cancellation);
             await folder.WriteAsync(message);
             return new(MailOutcome.Saved);
-        });
-        mailer.Report(result, mail.To);
-        return result;
+        }
     }
 
     internal Task<MailResult> ProbeAsync(CancellationToken cancellation) =>
@@ -45,7 +66,7 @@ public sealed class MailConnection : IAsyncDisposable
             return new(MailOutcome.Accepted);
         });
 
-    private async Task<MailResult> AttemptAsync(Func<Task<MailResult>> attempt)
+    private async Task<MailResult> AttemptAsync(Func<Task<MailResult>> attempt, string recipient = "")
     {
         client?.IsTransferring = false;
         try
@@ -54,7 +75,7 @@ public sealed class MailConnection : IAsyncDisposable
         }
         catch (SmtpCommandException reply)
         {
-            return SmtpReply.Interpret(reply.ErrorCode, (int)reply.StatusCode, reply.Message);
+            return SmtpReply.Interpret(reply.ErrorCode, (int)reply.StatusCode, reply.Message, recipient);
         }
         catch (Exception failure) when (Classify(failure) is { } outcome)
         {
@@ -111,7 +132,7 @@ public sealed class MailConnection : IAsyncDisposable
             !Ascii.IsValid(message.To.Mailboxes.Single().LocalPart)
             && !client.Capabilities.HasFlag(SmtpCapabilities.UTF8)
         )
-            return new(MailOutcome.Refused, "The relay takes only addresses in ASCII.");
+            return new(MailOutcome.Refused, "The relay takes only addresses in ASCII.") { MayConcernRecipient = true };
         await client.SendAsync(message, cancellation);
         return new(MailOutcome.Accepted);
     }
@@ -120,7 +141,12 @@ public sealed class MailConnection : IAsyncDisposable
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         limit.CancelAfter(ConnectTimeout);
-        var opened = new Client { Timeout = (int)ReplyTimeout.TotalMilliseconds, LocalDomain = mailer.Domain };
+        var opened = new Client
+        {
+            Timeout = (int)ReplyTimeout.TotalMilliseconds,
+            LocalDomain = mailer.Domain,
+            CheckCertificateRevocation = mailer.ChecksRevocation,
+        };
         // With MailKit's own socket, Nagle's algorithm holds each message for 40 ms.
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Outside;
 using Broadsheet.Site;
 using Microsoft.Extensions.Configuration;
@@ -25,8 +26,15 @@ public sealed class Mailer(
     private readonly HashSet<string> deferredRecipients = [];
     private readonly SmtpRelay? relay = SmtpRelay.Parse(configuration.GetConnectionString("Smtp"));
 
+    private readonly SmtpRelay? bulkRelay = ReadBulkRelay(configuration);
+
+    /// <summary>Whether newsletters have a relay of their own.</summary>
+    public bool HasBulkRelay => bulkRelay is not null;
+
+    internal bool ChecksRevocation => options.Value.CheckRevocation;
+
     /// <summary>Host and port of the relay; null if mail is written to files.</summary>
-    public string? Relay => relay is null ? null : $"{relay.Host}:{relay.Port}";
+    public string? Relay => relay?.ToString();
 
     /// <summary>The signing key; null if the site has none.</summary>
     public DkimKey? Dkim { get; } =
@@ -41,7 +49,8 @@ public sealed class Mailer(
     public string Domain => From.Split('@')[1];
 
     /// <summary>Creates a connection for many messages. It opens with the first.</summary>
-    public MailConnection CreateConnection() => new(this, relay, folder);
+    /// <param name="isBulk">Whether it is for newsletters, which have their own relay and headers.</param>
+    public MailConnection CreateConnection(bool isBulk = false) => new(this, ChooseRelay(isBulk), folder, isBulk);
 
     /// <summary>Sends one message on a connection of its own. Failures are results, not exceptions.</summary>
     public async Task<MailResult> SendAsync(OutgoingMail mail, CancellationToken cancellation)
@@ -54,35 +63,50 @@ public sealed class Mailer(
     internal async Task<string?> ProbeAsync(CancellationToken cancellation)
     {
         await using var connection = CreateConnection();
-        return DescribeFault(await connection.ProbeAsync(cancellation));
+        var problem = DescribeFault(await connection.ProbeAsync(cancellation), isBulk: false);
+        if (problem is not null || !HasBulkRelay)
+            return problem;
+        await using var bulk = CreateConnection(isBulk: true);
+        return DescribeFault(await bulk.ProbeAsync(cancellation), isBulk: true);
     }
 
-    internal void Report(MailResult result, string recipient)
+    internal void Report(MailResult result, string recipient, bool isBulk)
     {
+        // A sending compares its recipients and reports by itself. Its success says nothing about another relay.
+        if (isBulk && (result.MayConcernRecipient || HasBulkRelay))
+            return;
         var deferred = CountDeferred(result.Outcome, recipient);
         if (result.Outcome == MailOutcome.Accepted)
             monitor?.ReportSuccess();
         else if (deferred >= DeferralsOfAQuota)
-            monitor?.ReportFailure(DescribeFault(result with { Outcome = MailOutcome.Unreachable })!);
-        else if (DescribeFault(result) is { } problem)
+            monitor?.ReportFailure(DescribeFault(result with { Outcome = MailOutcome.Unreachable }, isBulk)!);
+        else if (DescribeFault(result, isBulk) is { } problem)
             monitor?.ReportFailure(problem);
     }
 
     /// <summary>The signed message; null if its recipient is no address.</summary>
-    internal MimeMessage? Compose(OutgoingMail mail)
+    internal MimeMessage? Compose(OutgoingMail mail, bool isBulk = false)
     {
         if (EmailAddress.Parse(mail.To) is not { } recipient)
             return null;
         var domain = Domain;
+        var sender = EmailAddress.Parse(mail.Identity?.From) ?? From;
         var message = new MimeMessage
         {
-            From = { new MailboxAddress(ToLine(site.Value.Name), From) },
+            From = { new MailboxAddress(ToLine(mail.Identity?.Name ?? site.Value.Name), sender) },
             To = { new MailboxAddress(null, recipient) },
             Subject = ToLine(mail.Subject),
             Date = time.Now(),
             MessageId = mail.Key is null ? MimeUtils.GenerateMessageId(domain) : $"{mail.Key}@{domain}",
             Body = new BodyBuilder { TextBody = mail.Text, HtmlBody = mail.Html }.ToMessageBody(),
         };
+        if (EmailAddress.Parse(mail.Identity?.ReplyTo ?? options.Value.ReplyTo) is { } replyTo)
+            message.ReplyTo.Add(new MailboxAddress(null, replyTo));
+        foreach (var line in isBulk ? options.Value.NewsletterHeaders : [])
+        {
+            var parts = line.Split(':', 2, StringSplitOptions.TrimEntries);
+            message.Headers.Add(parts[0], parts[1]);
+        }
         // Keeps out-of-office replies away (RFC 3834).
         message.Headers.Add("Auto-Submitted", "auto-generated");
         if (mail.UnsubscribeUrl is { } url)
@@ -100,13 +124,23 @@ public sealed class Mailer(
     }
 
     // The other outcomes are about one message or one recipient.
-    private string? DescribeFault(MailResult result) =>
+    private string? DescribeFault(MailResult result, bool isBulk) =>
         result.Outcome switch
         {
-            MailOutcome.Rejected => $"The mail relay {Relay} rejects this site ({result.Reason}).",
-            MailOutcome.Unreachable => $"The mail relay {Relay} takes no mail ({result.Reason}).",
+            MailOutcome.Rejected => $"The mail relay {ChooseRelay(isBulk)} rejects this site ({result.Reason}).",
+            MailOutcome.Unreachable => $"The mail relay {ChooseRelay(isBulk)} takes no mail ({result.Reason}).",
             _ => null,
         };
+
+    private SmtpRelay? ChooseRelay(bool isBulk) => isBulk && HasBulkRelay ? bulkRelay : relay;
+
+    private static SmtpRelay? ReadBulkRelay(IConfiguration configuration)
+    {
+        var found = SmtpRelay.Parse(configuration.GetConnectionString("NewsletterSmtp"), "NewsletterSmtp");
+        if (found is not null && string.IsNullOrWhiteSpace(configuration.GetConnectionString("Smtp")))
+            throw new StartException("Set ConnectionStrings__Smtp too. It sends confirmations and sign-in codes.");
+        return found;
+    }
 
     private static string ToAscii(Uri url) =>
         new UriBuilder(url) { Host = url.IdnHost }
@@ -116,12 +150,12 @@ public sealed class Mailer(
     private static string ToLine(string text) =>
         string.Concat(text.ReplaceLineEndings(" ").Select(sign => char.IsControl(sign) ? ' ' : sign));
 
-    // The number of different recipients who were deferred in a row.
+    // The number of different recipients who were deferred or refused in a row.
     private int CountDeferred(MailOutcome outcome, string recipient)
     {
         lock (deferredRecipients)
         {
-            if (outcome != MailOutcome.Deferred)
+            if (outcome is not (MailOutcome.Deferred or MailOutcome.Refused))
                 deferredRecipients.Clear();
             else if (deferredRecipients.Count < DeferralsOfAQuota)
                 deferredRecipients.Add(recipient);

@@ -1,3 +1,5 @@
+using Broadsheet.Site;
+
 namespace Broadsheet.Mail;
 
 /// <summary>A message to one recipient. The <see cref="Mailer"/> adds the sender and the signature.</summary>
@@ -14,4 +16,7 @@ public sealed record OutgoingMail(string To, string Subject, string Text)
 
     /// <summary>The URL that unsubscribes the recipient by a POST (RFC 8058); null for mail that is no list.</summary>
     public string? UnsubscribeUrl { get; init; }
+
+    /// <summary>Replaces parts of the site's sender; null for none.</summary>
+    public MailIdentity? Identity { get; init; }
 }

@@ -12,32 +12,35 @@ internal sealed record SmtpRelay(string Host, int Port, SecureSocketOptions Secu
     /// <c>smtps://user:password@host:465</c>. Null for an empty text.
     /// </summary>
     /// <exception cref="StartException">The text has another form.</exception>
-    public static SmtpRelay? Parse(string? text)
+    public static SmtpRelay? Parse(string? text, string setting = "Smtp")
     {
         if (string.IsNullOrWhiteSpace(text))
             return null;
         Uri.TryCreate(text.Trim(), UriKind.Absolute, out var url);
         var (security, usualPort) = url switch
         {
-            { Host: "" } or { AbsolutePath: not ("/" or "") } or { Fragment: not "" } => throw Reject(),
+            { Host: "" } or { AbsolutePath: not ("/" or "") } or { Fragment: not "" } => throw Reject(setting),
             { Scheme: "smtps", Query: "" } => (SecureSocketOptions.SslOnConnect, 465),
             { Scheme: "smtp", Query: "" } => (SecureSocketOptions.StartTls, 587),
             { Scheme: "smtp", Query: "?tls=off" } => (SecureSocketOptions.None, 25),
-            _ => throw Reject(),
+            _ => throw Reject(setting),
         };
         NetworkCredential? credential = url.UserInfo.Split(':', 2) switch
         {
             [""] => null,
             [var user, var password] => new(Uri.UnescapeDataString(user), Uri.UnescapeDataString(password)),
-            _ => throw Reject(),
+            _ => throw Reject(setting),
         };
         return new(url.IdnHost, url.Port > 0 ? url.Port : usualPort, security, credential);
     }
 
+    public override string ToString() => $"{Host}:{Port}";
+
     // The value is not quoted, because it has a password.
-    private static StartException Reject() =>
+    private static StartException Reject(string setting) =>
         new(
-            "ConnectionStrings__Smtp must be like smtp://user:password@host:587 or smtps://user:password@host:465. "
+            $"ConnectionStrings__{setting} must be like smtp://user:password@host:587 "
+                + "or smtps://user:password@host:465. "
                 + "Percent-encode characters such as @ and / in the user and the password. "
                 + "For a relay without TLS, write smtp://host:25?tls=off."
         );

@@ -3,11 +3,11 @@ using MailKit.Net.Smtp;
 namespace Broadsheet.Mail;
 
 /// <summary>Interprets a relay's error replies, by RFC 5321 and the enhanced status codes of RFC 3463.</summary>
-internal static class SmtpReply
+public static class SmtpReply
 {
     private const int MaxReasonLength = 300;
 
-    public static MailResult Interpret(SmtpErrorCode step, int code, string text)
+    internal static MailResult Interpret(SmtpErrorCode step, int code, string text, string recipient = "")
     {
         var isAboutRecipient = step == SmtpErrorCode.RecipientNotAccepted;
         var outcome = text.Split(' ')[0].Split('.') switch
@@ -21,12 +21,19 @@ internal static class SmtpReply
             _ when isAboutRecipient && code != 530 => MailOutcome.Refused,
             _ => MailOutcome.Rejected,
         };
-        return new(outcome, HideAddresses($"{code} {text}"));
+        return new(outcome, HideAddresses($"{code} {text}", recipient))
+        {
+            MayConcernRecipient =
+                code is not (421 or 530) && (isAboutRecipient || step == SmtpErrorCode.MessageNotAccepted),
+        };
     }
 
     /// <summary>The text on one line, without the words that are addresses. Relays quote the recipient.</summary>
-    public static string HideAddresses(string text)
+    public static string HideAddresses(string text, string recipient = "")
     {
+        // Postfix also quotes the name before the @ by itself.
+        if (recipient.Split('@') is [var name, _])
+            text = text.Replace($"\"{name}\"", "@", StringComparison.OrdinalIgnoreCase);
         var words = text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
         var line = string.Join(' ', words.Select(word => word.Contains('@') ? "(address)" : word));
         return line[..Math.Min(line.Length, MaxReasonLength)];

@@ -15,6 +15,9 @@ public sealed class EditionOptions
     /// <summary>One sentence about the publication, in this language.</summary>
     public string? Description { get; set; }
 
+    /// <summary>The sender and logo of its mail, if they differ from the site's.</summary>
+    public MailIdentity? Mail { get; set; }
+
     /// <summary>First path segment of the edition's addresses: its language in lower case.</summary>
     [JsonIgnore]
     public string Segment => Language.ToLower(CultureInfo.InvariantCulture);

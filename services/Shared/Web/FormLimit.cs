@@ -7,6 +7,8 @@ namespace Broadsheet.Web;
 /// <param name="TakesFile">Whether the form may be <c>multipart/form-data</c>.</param>
 public sealed record FormLimit(int Bytes, bool TakesFile = false)
 {
+    public int MaxFields { get; init; } = 64;
+
     /// <summary>The sign-in form, which has only a key.</summary>
     public static readonly FormLimit SignIn = new(4 * 1024);
 

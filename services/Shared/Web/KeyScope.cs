@@ -21,8 +21,14 @@ public static class KeyScope
     /// <summary>Finds, adds and erases members, and gives them tiers.</summary>
     public const string Members = "members";
 
+    /// <summary>Reads and changes the mailing list, and reads the results of sendings.</summary>
+    public const string Subscribers = "subscribers";
+
+    /// <summary>The scopes that no section can limit.</summary>
+    public static readonly IReadOnlyList<string> SiteWide = [Operate, Members, Subscribers];
+
     /// <summary>All scopes.</summary>
-    public static readonly IReadOnlyList<string> All = [Read, Write, Kill, Operate, Members];
+    public static readonly IReadOnlyList<string> All = [Read, Write, Kill, Operate, Members, Subscribers];
 
     /// <summary>Whether a key's scopes include one.</summary>
     /// <param name="scopes">The scopes of the key; null for all.</param>

@@ -11,8 +11,6 @@ namespace Broadsheet.Web;
 /// </summary>
 public static class RequestForm
 {
-    private const int MaxFields = 64;
-
     /// <summary>
     /// The form of a request, or the problem with it. Call this after all checks that do not need the form.
     /// </summary>
@@ -41,7 +39,7 @@ public static class RequestForm
         {
             var options = new FormOptions
             {
-                ValueCountLimit = MaxFields,
+                ValueCountLimit = limit.MaxFields,
                 ValueLengthLimit = limit.Bytes,
                 MultipartBodyLengthLimit = limit.Bytes,
                 // A form above this threshold would be written to a file.

@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.RegularExpressions;
 using Broadsheet.Mail;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Xunit;
@@ -25,6 +26,8 @@ public sealed class DkimSignatureTests
         var arrived = Encoding.ASCII.GetString(Assert.Single(await mailpit.ListRawAsync()));
         Assert.Contains($"List-Unsubscribe: <{mail.UnsubscribeUrl}>\r\n", arrived);
         Assert.Equal("pass", await VerifyAsync(arrived));
+        // Amazon SES replaces these two.
+        Assert.Equal("pass", await VerifyAsync(Regex.Replace(arrived, "(?im)^(Date|Message-Id): ", "$0x")));
         Assert.Equal("fail", await VerifyAsync(arrived.Replace("/unsubscribe/ada", "/unsubscribe/eve")));
     }
 

@@ -91,4 +91,18 @@ public sealed class MailerTests : IDisposable
         Assert.Equal(MailOutcome.Rejected, (await mailer.SendAsync(Letter, limit.Token)).Outcome);
         Assert.Empty(relay.Messages);
     }
+
+    [Fact]
+    public async Task Newsletters_have_their_own_relay_and_headers()
+    {
+        using var bulkRelay = new ScriptedRelay();
+        var mailer = TestMailer.Create(relay.Connection, bulkRelay: bulkRelay.Connection);
+        await using var bulk = mailer.CreateConnection(isBulk: true);
+
+        await mailer.SendAsync(Letter, limit.Token);
+        await bulk.SendAsync(Letter, limit.Token);
+
+        Assert.Null(Assert.Single(relay.Messages).Headers["X-PM-Message-Stream"]);
+        Assert.Equal("broadcast", Assert.Single(bulkRelay.Messages).Headers["X-PM-Message-Stream"]);
+    }
 }

@@ -32,6 +32,9 @@ public sealed class ScriptedRelay : IDisposable
     /// </summary>
     public Func<string, string, Task<string?>> Reply { get; set; } = (_, _) => Task.FromResult<string?>(null);
 
+    /// <summary>The messages after which a connection is answered with 421.</summary>
+    public int MessagesPerConnection { get; set; } = int.MaxValue;
+
     public IReadOnlyList<MimeMessage> Messages => [.. messages];
 
     public IReadOnlyList<MimeMessage> ListTo(string address) =>
@@ -59,6 +62,7 @@ public sealed class ScriptedRelay : IDisposable
         client.NoDelay = true;
         using var reader = new StreamReader(client.GetStream());
         var recipient = "";
+        var received = 0;
         var reply = await Reply("GREETING", "") ?? "220 ready";
         while (reply != HangUp)
         {
@@ -66,6 +70,7 @@ public sealed class ScriptedRelay : IDisposable
             if (reply.StartsWith("354", StringComparison.Ordinal))
             {
                 reply = await ReceiveAsync(reader, recipient);
+                received++;
                 continue;
             }
             if (await reader.ReadLineAsync() is not { } line)
@@ -75,6 +80,7 @@ public sealed class ScriptedRelay : IDisposable
             {
                 "DATA" => "354 go on",
                 "QUIT" => "221 bye",
+                "MAIL" when received >= MessagesPerConnection => "421 4.7.0 too many messages in this session",
                 "MAIL" or "RCPT" => await Reply(line[..4], recipient) ?? "250 ok",
                 _ => "250 ok",
             };

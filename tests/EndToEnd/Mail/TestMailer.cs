@@ -16,10 +16,22 @@ public static class TestMailer
     /// <summary>The DNS record of <see cref="Key"/>.</summary>
     public static string DkimRecord => "v=DKIM1; k=rsa; p=" + Convert.ToBase64String(Key.ExportSubjectPublicKeyInfo());
 
-    public static Mailer Create(string relay, string siteName = "The Harbour Post") =>
+    public static Mailer Create(string relay, string siteName = "The Harbour Post", string? bulkRelay = null) =>
         new(
-            new ConfigurationBuilder().AddInMemoryCollection([new("ConnectionStrings:Smtp", relay)]).Build(),
-            Options.Create(new MailOptions { From = "desk@harbour.example", DkimKey = Key.ExportPkcs8PrivateKeyPem() }),
+            new ConfigurationBuilder()
+                .AddInMemoryCollection([
+                    new("ConnectionStrings:Smtp", relay),
+                    new("ConnectionStrings:NewsletterSmtp", bulkRelay),
+                ])
+                .Build(),
+            Options.Create(
+                new MailOptions
+                {
+                    From = "desk@harbour.example",
+                    DkimKey = Key.ExportPkcs8PrivateKeyPem(),
+                    NewsletterHeaders = { "X-PM-Message-Stream: broadcast" },
+                }
+            ),
             Options.Create(new SiteOptions { Name = siteName }),
             new(new DataFolder(TestEnvironment.CreateFolder("mailer"))),
             TimeProvider.System

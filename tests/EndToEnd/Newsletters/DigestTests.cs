@@ -86,6 +86,33 @@ public sealed class DigestTests(MailSite site) : MailTestBase(site)
         Assert.DoesNotContain(Letter.GetAddress("erased"), await desk.GetPageAsync(Url + "/readers/csv"));
     }
 
+    [Fact]
+    public async Task A_digest_has_stories_that_arrived_late_and_those_of_a_small_section_on_a_busy_day()
+    {
+        var due = await CreateDigestAsync();
+        await Letter.AddReadersAsync("culture");
+        await Letter.SendAsync();
+        await Visitor.SendFormAsync(FindLink(Mails[0], "manage"), ("newsletter", Letter.Id), ("section", "culture"));
+        var late = await PublishAsync(hoursAgo: 30);
+        var stale = await PublishAsync(hoursAgo: 24 * 20);
+        for (var number = 0; number < 60; number++)
+            await new TestStory(Site).PostAsync(new { section = number % 2 == 0 ? "News" : "Sport" });
+        await Site.SettleAsync();
+        await Site.AdvancePastAsync(due.AddMinutes(1));
+        var next = await PublishAsync(hoursAgo: 5);
+        await Site.AdvancePastAsync(due.AddDays(1).AddMinutes(1));
+
+        Assert.Equal(
+            [late, next],
+            Mails[1..]
+                .Select(mail => new[] { late, stale, next }.Single(story => mail.TextBody!.Contains(story.Marker)))
+        );
+        Assert.Contains("with this article: 1.", await Letter.Desk.GetPageAsync($"/newsroom/articles/{late.Id}"));
+
+        Task<TestStory> PublishAsync(int hoursAgo) =>
+            Letter.PublishAsync(new { section = "Culture", firstPublished = Site.Now.AddHours(-hoursAgo) });
+    }
+
     // Returns the time of the first digest, in two to three hours.
     private async Task<DateTimeOffset> CreateDigestAsync()
     {

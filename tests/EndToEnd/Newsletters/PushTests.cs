@@ -124,6 +124,30 @@ public sealed class PushTests(MailSite site) : MailTestBase(site), IClassFixture
         Assert.Equal(400, (await Visitor.SendFormAsync("/_account/push", [.. fields, Breaking])).Status);
     }
 
+    [Fact]
+    public async Task A_story_that_is_marked_as_breaking_hours_later_is_sent_then_with_the_same_token()
+    {
+        var story = await Letter.PublishAsync();
+        await Site.AdvanceAsync(TimeSpan.FromHours(2));
+        await using var device = await SubscribeAsync(Breaking);
+        await story.SendAsync("PATCH", new { urgency = 1 });
+        await Site.SettleAsync();
+        await Letter.PublishAsync(new { urgency = 1 });
+
+        Assert.Equal((2, story.Id), (device.Requests.Count, (string?)device.Notifications[0]["tag"]));
+        Assert.Single(device.Requests.DistinctBy(request => request.Headers["Authorization"]));
+    }
+
+    [Fact]
+    public async Task A_replaced_subscription_keeps_its_choices()
+    {
+        await using var old = await SubscribeAsync(Breaking);
+        await using var fresh = await SubscribeAsync(("previous", old.ListFields()[0].Value));
+        await Letter.PublishAsync(new { urgency = 1 });
+
+        Assert.Equal((0, 1), (old.Requests.Count, fresh.Requests.Count));
+    }
+
     private async Task<TestDevice> SubscribeAsync(params (string, string)[] choices)
     {
         await ApiCall.SendAsync(Site, "PATCH /api/site/settings", new { notifications = true });

@@ -1,4 +1,3 @@
-using Broadsheet.Tests.EndToEnd.Guarantees;
 using Broadsheet.Tests.EndToEnd.Mail;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Xunit;
@@ -83,16 +82,15 @@ public sealed class SendingTests(MailSite site) : MailTestBase(site)
     }
 
     [Theory]
-    [InlineData("GREETING", "421 4.3.2 restarting", "goes on by itself", false)]
-    [InlineData("RCPT", ScriptedRelay.HangUp, "goes on by itself", false)]
-    [InlineData("RCPT", "451 4.4.5 slow down", "4.4.5 slow down", false)]
-    [InlineData("MAIL", "550 sender not verified", "sender not verified", true)]
-    [InlineData("END", "554 5.7.1 spam", "5.7.1 spam", true)]
+    [InlineData("GREETING", "421 4.3.2 restarting", "goes on by itself")]
+    [InlineData("RCPT", ScriptedRelay.HangUp, "goes on by itself")]
+    [InlineData("RCPT", "451 4.4.5 slow down", "4.4.5 slow down")]
+    [InlineData("MAIL", "550 sender not verified", "sender not verified")]
+    [InlineData("END", "554 5.7.1 spam", "5.7.1 spam")]
     public async Task A_fault_of_the_relay_stops_the_sending_with_its_reason_and_skips_nobody(
         string step,
         string reply,
-        string reason,
-        bool needsPerson
+        string reason
     )
     {
         await Letter.AddReadersAsync(20);
@@ -102,16 +100,12 @@ public sealed class SendingTests(MailSite site) : MailTestBase(site)
         Assert.Contains(reason, await Letter.ReadRowAsync(story.Id));
         Site.Relay.Answer("", null);
         await Site.AdvanceAsync(TimeSpan.FromMinutes(6));
-        Assert.Equal(needsPerson, Mails.Count == 0);
-        if (needsPerson)
-            await Letter.ActAsync(story, "Resume");
 
-        await Site.SettleAsync();
         AssertEachHasOne(20);
     }
 
     [Fact]
-    public async Task One_address_that_the_relay_always_rejects_does_not_hold_the_others_for_ever()
+    public async Task One_address_that_the_relay_always_rejects_stops_nothing_and_is_named()
     {
         await Letter.AddReadersAsync(40);
         var first = "";
@@ -123,21 +117,24 @@ public sealed class SendingTests(MailSite site) : MailTestBase(site)
         };
 
         var story = await Letter.SendAsync();
-        await Letter.ActAsync(story, "Resume");
-        await Site.SettleAsync();
 
         Assert.Contains("sent: 39 · refused: 1 Finished", await Letter.ReadRowAsync(story.Id));
+        var results = $"{Url}/sendings/article-{story.Id}-{Letter.Id}";
+        using var editor = await NewsroomClient.CreateAsync(Site, "editor");
+        Assert.Contains(first, await Letter.Desk.GetPageAsync(results));
+        Assert.Contains("not this one", await editor.GetPageAsync(results));
+        Assert.DoesNotContain(first, await editor.GetPageAsync(results));
     }
 
     [Fact]
-    public async Task A_sending_that_is_held_up_for_hours_waits_for_a_person()
+    public async Task A_sending_that_is_held_up_for_over_a_day_waits_for_a_person()
     {
         await Letter.AddReadersAsync(1);
         Site.Relay.Answer("GREETING", ScriptedRelay.HangUp);
         var story = await Letter.SendAsync();
         Site.Relay.Answer("", null);
 
-        await Site.AdvanceAsync(TimeSpan.FromHours(7));
+        await Site.AdvanceAsync(TimeSpan.FromHours(31));
 
         Assert.Contains("may be stale", await Letter.ReadRowAsync(story.Id));
         Assert.Empty(Mails);

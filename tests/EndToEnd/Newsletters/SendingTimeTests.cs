@@ -97,6 +97,59 @@ public sealed class SendingTimeTests(MailSite site) : MailTestBase(site)
         Assert.Contains(time.ToString(", HH:mm", CultureInfo.InvariantCulture), Mails[1].TextBody);
     }
 
+    [Theory]
+    [InlineData("cancelled", null)]
+    [InlineData("moved", "Final score")]
+    [InlineData("scheduled again", "After extra time")]
+    [InlineData("published early", "Final score")]
+    public async Task The_mail_of_a_scheduled_change_moves_and_ends_with_it(string fate, string? subject)
+    {
+        await Letter.AddReadersAsync(1);
+        var story = await Letter.PublishAsync();
+        var draft = await TestDraft.CreateAsync(Site, new { articleId = story.Id });
+        await draft.EditAsync("headline", "Final score");
+        var time = Site.Now.AddHours(1);
+        await draft.PublishAsync(new { time, newsletter = Letter.Id });
+        var plan = "/plans/" + (await story.SendAsync("GET /plans"))["0.id"];
+        var later = time.AddHours(8).UtcDateTime;
+        if (fate == "scheduled again")
+            await draft.EditAsync("headline", subject);
+        await (
+            fate switch
+            {
+                "cancelled" => story.SendAsync("DELETE " + plan),
+                "moved" => story.SendAsync($"PUT {plan}?time={later:O}"),
+                "scheduled again" => draft.PublishAsync(new { time = later }),
+                _ => draft.PublishAsync(new { liftsEmbargo = true }),
+            }
+        );
+
+        await Site.AdvancePastAsync(time.AddMinutes(5));
+        Assert.Equal(fate == "published early" ? 1 : 0, Mails.Count);
+        await Site.AdvancePastAsync(later);
+        await Site.AdvanceAsync(TimeSpan.FromMinutes(2));
+        Assert.Equal(subject, Mails.SingleOrDefault()?.Subject);
+    }
+
+    [Fact]
+    public async Task An_unscheduled_article_that_is_then_published_without_mail_is_not_mailed()
+    {
+        await Letter.AddReadersAsync(1);
+        var draft = new TestDraft(Site, await Letter.Desk.CreateDraftAsync("Second thoughts"));
+        var article = (await draft.PublishAsync(new { time = Site.Now.AddDays(1), newsletter = Letter.Id }))[
+            "articleId"
+        ]!;
+        Assert.Contains("is ordered already", await Letter.Desk.GetPageAsync($"/newsroom/drafts/{draft.Id}/check"));
+        (
+            await Letter.Desk.SendAsync(HttpMethod.Post, $"/newsroom/api/drafts/{draft.Id}/unschedule", new { })
+        ).EnsureSuccessStatusCode();
+        Assert.Equal("published", (await draft.PublishAsync(new { overwrites = true }))["outcome"]);
+        await Site.AdvanceAsync(TimeSpan.FromMinutes(1));
+
+        Assert.Empty(Mails);
+        Assert.Contains("taken off the schedule", await Letter.ReadRowAsync(article));
+    }
+
     private async Task ReleaseAsync(string articleId)
     {
         await ApiCall.SendAsync(Site, $"PATCH /api/articles/{articleId}", new { embargo = (string?)null });

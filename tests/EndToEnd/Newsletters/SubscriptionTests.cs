@@ -53,7 +53,7 @@ public sealed class SubscriptionTests(MailSite site) : MailTestBase(site)
     }
 
     [Fact]
-    public async Task Known_unknown_blocked_and_trapped_sign_ups_get_the_same_answer()
+    public async Task Known_unknown_bounced_and_trapped_sign_ups_get_the_same_answer()
     {
         await Letter.AddReadersAsync("known", "dead");
         Site.Relay.Answer("RCPT", "550 5.1.1 no such user", Letter.GetAddress("dead"));
@@ -69,7 +69,10 @@ public sealed class SubscriptionTests(MailSite site) : MailTestBase(site)
         ];
 
         Assert.Contains("Check your inbox", Assert.Single(answers.Distinct()).Item2);
-        Assert.Equal([2, 1, 0, 0], ((string[])["known", "new", "dead", "bot"]).Select(name => ListMails(name).Count));
+        Assert.Equal([2, 1, 1, 0], ((string[])["known", "new", "dead", "bot"]).Select(name => ListMails(name).Count));
+        Assert.Contains(",Bounce,", await Letter.FindReaderAsync("dead"));
+        await Visitor.SendFormAsync(FindLink(ListMails("dead")[0], "confirm"));
+        Assert.Contains(",true,", await Letter.FindReaderAsync("dead"));
     }
 
     [Fact]
@@ -89,19 +92,37 @@ public sealed class SubscriptionTests(MailSite site) : MailTestBase(site)
         Assert.Equal(4, Mails.Count);
     }
 
-    [Fact]
-    public async Task A_confirmation_waits_out_an_outage_and_expires_after_three_days()
+    [Theory]
+    [InlineData("GREETING", "421 4.3.2 busy")]
+    [InlineData("RCPT", "550 5.4.5 Daily sending quota exceeded")]
+    public async Task A_confirmation_waits_out_an_outage_and_expires_after_three_days(string step, string reply)
     {
-        Site.Relay.Answer("GREETING", "421 4.3.2 busy");
+        Site.Relay.Answer(step, reply);
         await SignUpAsync("cy");
-        Assert.Contains("4.3.2 busy", await Letter.Desk.GetPageAsync(Url));
+        Assert.Contains(reply[4..], await Letter.Desk.GetPageAsync(Url));
         Site.Relay.Answer("", null);
         await Site.AdvanceAsync(TimeSpan.FromMinutes(3));
-        Assert.DoesNotContain("4.3.2 busy", await Letter.Desk.GetPageAsync(Url));
+        Assert.DoesNotContain(reply[4..], await Letter.Desk.GetPageAsync(Url));
 
         await Site.AdvanceAsync(TimeSpan.FromDays(3));
 
         Assert.Equal(410, (await Visitor.SendFormAsync(FindLink(Assert.Single(Mails), "confirm"))).Status);
+    }
+
+    [Fact]
+    public async Task Two_sign_ups_within_a_minute_are_confirmed_together()
+    {
+        await ApiCall.SendAsync(
+            Site,
+            "PATCH /api/site/settings",
+            new { newsletters = new[] { Letter.Id, "weekly" }.Select(id => new { id, name = id }) }
+        );
+        await Site.SettleAsync();
+        await SignUpAsync("ada");
+        await Visitor.SendFormAsync("/_account", ("email", Letter.GetAddress("ada")), ("newsletter", "weekly"));
+        await Visitor.SendFormAsync(FindLink(Assert.Single(Mails), "confirm"));
+
+        Assert.Contains($",{Letter.Id} weekly,", await Letter.FindReaderAsync("ada"));
     }
 
     [Fact]

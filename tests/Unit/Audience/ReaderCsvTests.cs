@@ -1,4 +1,7 @@
+using System.Globalization;
+using Broadsheet.Audience.Lists;
 using Broadsheet.Audience.Readers;
+using Broadsheet.Clients.Audience;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Audience;
@@ -19,16 +22,19 @@ public sealed class ReaderCsvTests
     [InlineData("Email,Accepts Email Marketing\na@x.org,yes\nb@x.org,no")]
     public void Opt_outs_are_read_from_each_kind_of_list(string text)
     {
-        var list = ReaderCsv.Read(text).Value!;
+        var list = Read(text);
 
-        Assert.Equal([("a@x.org", true), ("b@x.org", false)], list.Entries.Select(row => (row.Key, row.Value)).Order());
+        Assert.Equal(
+            [("a@x.org", true), ("b@x.org", false)],
+            list.Entries.Select(row => (row.Key, Describe(row.Value) == "yes")).Order()
+        );
         Assert.Empty(list.Rejected);
     }
 
     [Fact]
     public void A_row_without_an_address_or_with_unclear_consent_is_named_by_its_line()
     {
-        var list = ReaderCsv.Read("email,subscribed\na@x,true\nb@x.org,WAHR\nc@x.org,true").Value!;
+        var list = Read("email,subscribed\na@x,true\nb@x.org,WAHR\nc@x.org,true");
 
         Assert.Equal(["c@x.org"], list.Entries.Keys);
         Assert.Collection(
@@ -41,14 +47,13 @@ public sealed class ReaderCsvTests
     [Fact]
     public void A_row_whose_consent_may_have_slipped_into_another_column_stays_out()
     {
-        var list = ReaderCsv.Read("email,name,unsubscribed\na@x.org,Jo,,true").Value!;
+        var list = Read("email,name,unsubscribed\na@x.org,Jo,,true");
 
         Assert.Empty(list.Entries);
         Assert.StartsWith("Line 2: the column “unsubscribed”", Assert.Single(list.Rejected));
     }
 
     [Theory]
-    [InlineData("Referrer,Subscriber\nz@x.org,a@x.org", "Several columns")]
     [InlineData("", "no e-mail address")]
     [InlineData("name\nAda", "no e-mail address")]
     [InlineData("email,name\na@x.org,A\nb@x.org,\"B", "Line 3 has a quotation mark")]
@@ -62,10 +67,76 @@ public sealed class ReaderCsvTests
     public void An_exported_address_is_no_formula_and_is_imported_as_it_was(string address, string start)
     {
         var row = ReaderCsv.WriteRow(
-            Reader.Create(address, "en", default).Choose(["daily"], ConsentOrigin.Link, default)
+            Reader.Create(address, "en", default).Choose([Choice.Yes("daily", ConsentOrigin.Link, default)], default)
         );
 
         Assert.StartsWith(start, row);
-        Assert.True(ReaderCsv.Read(ReaderCsv.Header + row).Value!.Entries[address]);
+        Assert.Equal("yes", Describe(Read(ReaderCsv.Header + row).Entries[address]));
     }
+
+    [Theory]
+    [InlineData("opt_in,status", "true,pending", "")]
+    [InlineData("opt_in,status", "true,inactive", "no")]
+    [InlineData("opt_in,status", "true,dormant", null)]
+    [InlineData("state", "cancelled", "no")]
+    [InlineData("state", "Ohio", "yes")]
+    [InlineData("status", "archived", "no")]
+    [InlineData("status", "complained", "Complaint")]
+    [InlineData("status", "", null)]
+    [InlineData("consent", "", "")]
+    [InlineData("CLEAN_TIME", "2025-02-03 09:00:00", "Bounce")]
+    [InlineData("UNSUB_TIME", "0000-00-00 00:00:00", "yes")]
+    [InlineData("UNSUB_TIME", "last spring", "no")]
+    [InlineData("subscribed,newsletters,suppression", "true,daily-2 sport,", "")]
+    [InlineData("subscribed,newsletters,suppression", "true,daily sport,", "yes")]
+    [InlineData("subscribed,newsletters,suppression", "false,,Bounce", "Bounce")]
+    public void A_row_is_a_yes_only_if_no_column_speaks_against_it(string names, string cells, string? reading) =>
+        Assert.Equal(
+            reading,
+            Read($"email,{names}\na@x.org,{cells}").Entries.Values.Select(Describe).SingleOrDefault()
+        );
+
+    [Theory]
+    [InlineData("unsubscribed_members_export.csv", "no")]
+    [InlineData("nonsubscribed_email_audience_export_1.csv", "")]
+    [InlineData("without-unsubscribed.csv", "yes")]
+    [InlineData("cleaned-up.csv", "yes")]
+    public void The_name_of_a_file_proposes_the_status_of_its_rows(string name, string reading) =>
+        Assert.Equal(reading, Describe(Read("Ada Berg <a@x.org>", new() { FileName = name }).Entries["a@x.org"]));
+
+    [Theory]
+    [InlineData("2024-02-01 10:00:00", "", "2024-02-01")]
+    [InlineData("01/02/2024", "25/12/2024", "2024-02-01")]
+    [InlineData("01/02/2024", "12/25/2024", "2024-01-02")]
+    [InlineData("01/02/2024", "", null)]
+    [InlineData("1 Feb", "", null)]
+    [InlineData("2999-01-01", "", null)]
+    public void The_time_of_consent_is_kept_unless_it_is_unclear(string cell, string other, string? day)
+    {
+        var list = Read($"email,CONFIRM_TIME\na@x.org,{cell}\nb@x.org,{other}");
+        Assert.Equal(
+            day,
+            list.Entries["a@x.org"].Choices[0].Time?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture)
+        );
+        Assert.Equal(day is null ? 1 : 0, list.UnclearTimes);
+    }
+
+    [Fact]
+    public void An_administrator_chooses_the_address_column_and_the_meaning_of_values()
+    {
+        const string Text = "Werber,Leser,Einwilligung\nz@x.org,a@x.org,ja\nz@x.org,b@x.org,nein";
+        Assert.Contains("exactly one column", Assert.Single(Read(Text).Rejected));
+        var mapping = new ListMapping { Roles = { [0] = ColumnRole.Ignored, [2] = ColumnRole.Status } };
+        Assert.Empty(Read(Text, mapping).Entries);
+
+        foreach (var value in Read(Text, mapping).DescribeColumns()[2].Values)
+            mapping.Values[value.Key] = value.Text == "ja" ? RowStatus.Subscribed : RowStatus.OptedOut;
+        Assert.Equal(["yes", "no"], Read(Text, mapping).Entries.Values.Select(Describe));
+    }
+
+    private static ListReader Read(string text, ListMapping? mapping = null) =>
+        new(ReaderCsv.Read(text).Value!, mapping ?? new(), "daily", new(2100, 1, 1, 0, 0, 0, TimeSpan.Zero));
+
+    private static string Describe(ReaderEntry entry) =>
+        string.Concat(entry.Choices.Select(choice => choice.IsSubscribed ? "yes" : "no")) + entry.Suppression;
 }

@@ -50,6 +50,13 @@ public sealed class ReaderMergeTests
         Assert.Same(merged, ReaderMerge.Merge(merged, Restored));
     }
 
-    private static Reader Choose(Reader reader, string newsletters, DateTimeOffset time) =>
-        reader.Choose(newsletters.Split(' ', StringSplitOptions.RemoveEmptyEntries), ConsentOrigin.Link, time);
+    private static Reader Choose(Reader reader, string newsletters, DateTimeOffset time)
+    {
+        var ids = newsletters.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        var left = ids is [] ? [Choice.All] : reader.ListWanted().Except(ids);
+        return reader.Choose(
+            [.. ids.Concat(left).Select(id => new Choice(id, ids.Contains(id), ConsentOrigin.Link, time, time))],
+            time
+        );
+    }
 }

@@ -60,7 +60,9 @@ public sealed class MailBodyTests
     {
         var site = new SiteOptions { Address = "https://paper.example" };
 
-        var html = MailBody.Prepare($"<p>Before<img src=\"{url}\" alt=\"a > b\">after</p>", site, "#000").ToString();
+        var html = MailBody
+            .Prepare($"<p>Before<img src=\"{url}\" alt=\"a > b\">after</p>", site, "#000", [])
+            .ToString();
 
         Assert.Equal(stays, html.Contains(url, StringComparison.Ordinal));
         Assert.Equal("Beforeafter\n", MailBody.ToText(SafeHtml.FromTrusted(html)));

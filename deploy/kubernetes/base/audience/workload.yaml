@@ -41,6 +41,9 @@ spec:
             items:
               - { key: ConnectionStrings__Smtp, path: ConnectionStrings__Smtp }
               - { key: Mail__DkimKey, path: Mail__DkimKey }
+              - { key: ConnectionStrings__NewsletterSmtp, path: ConnectionStrings__NewsletterSmtp }
+              - { key: Audience__WebhookPassword, path: Audience__WebhookPassword }
+              - { key: Audience__MailgunSigningKey, path: Audience__MailgunSigningKey }
         - name: stripe
           secret:
             secretName: broadsheet

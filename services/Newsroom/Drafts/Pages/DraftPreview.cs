@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.Json.Nodes;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Contracts;
@@ -66,10 +67,7 @@ internal sealed class DraftPreview(
             && (await clients.Create(Actor.SiteReader).Pages.FindAsync(pageId)).Problem is { } gone
         )
             return gone.Status == StatusCodes.Status404NotFound ? Expired() : PageResults.Error(gone);
-        article["headline"] ??= text["draft.untitled"];
-        if (article["standfirst"] is null && article["pictures"] is null)
-            article["body"] ??= "…";
-        var cleaned = await articles.PreviewAsync(article, storedId);
+        var cleaned = await CleanAsync(articles, article, storedId);
         if (!cleaned.Ok)
             return PageResults.Error(cleaned.Problem);
         if (
@@ -80,6 +78,29 @@ internal sealed class DraftPreview(
         foreach (var (name, values) in page.PolicyHeaders)
             context.Response.Headers[name] = values;
         return Results.Bytes(page.Html, "text/html; charset=utf-8");
+    }
+
+    /// <summary>The article that a draft would be, for a preview of its mail.</summary>
+    public async Task<Result<Article>> CreateArticleAsync(Draft draft)
+    {
+        var articles = clients.Create(Actor.SiteReader).Articles;
+        var article = DraftArticle.Parse(draft.Article);
+        var stored = draft.ArticleId is { } id ? await articles.FindAsync(id) : default;
+        if (stored.Problem is { } problem)
+            return problem;
+        if (stored.Value?.State == ArticleStates.Killed)
+            return new Problem(text["newsletters.notPublic"], StatusCodes.Status409Conflict);
+        article["notes"] = stored.Value?.Article?["notes"]?.DeepClone();
+        var cleaned = await CleanAsync(articles, article, stored.Value?.Version > 0 ? draft.ArticleId : null);
+        return cleaned.Then<Article>(preview => preview.Article);
+    }
+
+    private Task<Result<ArticlePreview>> CleanAsync(ArticlesClient articles, JsonObject article, string? storedId)
+    {
+        article["headline"] ??= text["draft.untitled"];
+        if (article["standfirst"] is null && article["pictures"] is null)
+            article["body"] ??= "…";
+        return articles.PreviewAsync(article, storedId);
     }
 
     private async Task<bool> IsSharedAsync(Draft draft, ArticleDetails article, ArticlesClient articles)

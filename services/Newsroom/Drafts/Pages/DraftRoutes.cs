@@ -16,6 +16,7 @@ internal static class DraftRoutes
 {
     public static void MapDraftPages(this RouteGroupBuilder pages)
     {
+        DraftMail.Map(pages);
         pages.MapPost("/drafts", CreateAsync);
         pages.MapGet("/drafts/{id}", ShowEditorAsync);
         pages.MapGet("/drafts/{id}/check", ShowCheckAsync);

@@ -67,8 +67,8 @@ internal sealed class DraftPublisher(
         var recorded = sent.Ok ? await RecordAsync(draft, check, sent.Value, time) : sent.Problem;
         if (order.Newsletter is not { } newsletter || recorded.Value is not { } report)
             return recorded;
-        var wasPublic = check.Current?.State == ArticleStates.Published;
-        var mailed = await mailer.SendAsync(newsletter, report.ArticleId!, report.Time, wasPublic);
+
+        var mailed = await mailer.SendAsync(newsletter, report.ArticleId!, report.Time, sent.Value!.Plan);
         return report with { Notice = ChangeReport.JoinNotices([report.Notice, mailed]) };
     }
 
@@ -135,7 +135,10 @@ internal sealed class DraftPublisher(
         var (articleId, planId) = (before?.Id ?? response.Id!, response.Plan);
         var notice = await RewordAsync(response.Notice, draft);
         if (draft.Origin?.PlanId is { } replaced)
+        {
+            notice = ChangeReport.JoinNotices([notice, await mailer.ReplacePlanAsync(articleId, replaced, planId)]);
             await api.Articles.CancelPlanAsync(articleId, replaced);
+        }
         if (draft.Origin?.ProposalId is { } proposal)
             await api.Articles.IgnoreProposalAsync(articleId, proposal);
         var after = (await api.Articles.FindAsync(articleId)).Value is { Waiting: 0, Article: not null } stored

@@ -34,6 +34,29 @@ public sealed class AudienceClient(IHttpClientFactory clients, ServiceForwarder 
             default
         );
 
+    public Task<Result<SendingResults>> ReadResultsAsync(string id, string? after) =>
+        GetAsync<SendingResults>(
+            $"{Root}/sendings/{Uri.EscapeDataString(id)}{QueryString.Create("after", after ?? "")}",
+            default
+        );
+
+    /// <summary>Ids of the newsletters whose mail waits for an article. It waits only briefly.</summary>
+    public Task<Result<List<string>>> ListWaitingAsync(string articleId) =>
+        SendAsync<List<string>>(
+            new(HttpMethod.Get, $"{Root}/waiting/{Uri.EscapeDataString(articleId)}")
+            {
+                Timeout = TimeSpan.FromSeconds(2),
+            },
+            default
+        );
+
+    /// <summary>Hands the mail of a scheduled change to the one that replaces it; null if that is out now.</summary>
+    public Task<Problem?> ReplacePlanAsync(string articleId, string plan, string? successor) =>
+        ExecuteAsync(
+            new(HttpMethod.Put, $"{Root}/waiting/{articleId}/{plan}/{successor}") { Timeout = TimeSpan.FromSeconds(8) },
+            default
+        );
+
     public Task<Result<SendingReport>> SendAsync(SendingOrder order) =>
         PostAsync<SendingReport>($"{Root}/sendings", order, default);
 
@@ -73,12 +96,8 @@ public sealed class AudienceClient(IHttpClientFactory clients, ServiceForwarder 
             default
         );
 
-    public Task<Result<ReaderImportReport>> ImportAsync(byte[] file, string newsletter, bool isDryRun) =>
-        PostAsync<ReaderImportReport>(
-            $"{Root}/readers/csv?newsletter={Uri.EscapeDataString(newsletter)}&isDryRun={isDryRun}",
-            new ByteArrayContent(file),
-            default
-        );
+    public Task<Result<ReaderImportReport>> ImportAsync(ReaderImportOrder order) =>
+        PostAsync<ReaderImportReport>($"{Root}/readers/import", order, default);
 
     /// <summary>Responds with all readers as CSV, or with the result of <paramref name="fail"/>.</summary>
     public async Task ExportAsync(HttpContext context, Func<Problem, IResult> fail)

@@ -19,4 +19,10 @@ public sealed record AudienceOverview(IReadOnlyDictionary<string, long> Subscrib
 
     /// <summary>The reason why the last confirmation mail did not leave; null if it did.</summary>
     public string? ConfirmationFailure { get; init; }
+
+    /// <summary>The readers who last ended a newsletter on each of the last days.</summary>
+    public IReadOnlyList<DayReadCount> Left { get; init; } = [];
+
+    /// <summary>The link with which Amazon asks to confirm its webhook; null if it has not lately.</summary>
+    public string? WebhookConfirmationUrl { get; init; }
 }

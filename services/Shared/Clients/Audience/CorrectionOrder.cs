@@ -1,7 +1,11 @@
 namespace Broadsheet.Clients.Audience;
 
-/// <summary>Asks for a correction to be sent to those who got an article. Repeating it sends nothing more.</summary>
+/// <summary>Sends a correction to those who got an article. Repeating it reaches only the rest.</summary>
 /// <param name="ArticleId">Id of the article.</param>
 /// <param name="Language">Its language.</param>
 /// <param name="Key">Tells the corrections of one article apart.</param>
-public sealed record CorrectionOrder(string ArticleId, string Language, string Key);
+public sealed record CorrectionOrder(string ArticleId, string Language, string Key)
+{
+    /// <summary>Time of its note; null for a withdrawal.</summary>
+    public DateTimeOffset? NoteTime { get; init; }
+}

@@ -23,4 +23,23 @@ public sealed record ReaderImportReport
 
     /// <summary>One sentence for each row that was left out as unreadable.</summary>
     public IReadOnlyList<string> Rejected { get; init; } = [];
+
+    /// <summary>Addresses that got the newsletter until now, and lose it.</summary>
+    public int Removed { get; init; }
+
+    /// <summary>Addresses that stay out because they are suppressed.</summary>
+    public int Suppressed { get; init; }
+
+    /// <summary>Addresses for which the file has neither a yes nor a no.</summary>
+    public int Unconfirmed { get; init; }
+
+    /// <summary>Addresses whose opt-out in the file gives way to a yes that the site has.</summary>
+    public IReadOnlyList<string> Overruled { get; init; } = [];
+
+    /// <summary>The times that are unreadable, ambiguous or in the future. Their rows count as undated.</summary>
+    public int UnclearTimes { get; init; }
+
+    public RowStatus FileStatus { get; init; }
+
+    public IReadOnlyList<ListColumn> Columns { get; init; } = [];
 }

@@ -12,4 +12,10 @@ public enum SendingAction
 
     /// <summary>Sends the mails that were only saved, now that there is a relay.</summary>
     SendSaved,
+
+    /// <summary>Tries the refused mails again, except those to suppressed addresses.</summary>
+    RetryRefused,
+
+    /// <summary>Gives the readers whom its bounces have suppressed their newsletters back.</summary>
+    UndoSuppressions,
 }

@@ -9,7 +9,7 @@ public enum SendingObstacle
     /// <summary>The relay does not take mail. The sending goes on by itself when it does.</summary>
     RelayDown,
 
-    /// <summary>The relay rejects the site's password, sender or content.</summary>
+    /// <summary>The relay rejects the mail of every reader. The sending goes on by itself when that ends.</summary>
     RelayRejects,
 
     /// <summary>Rendering cannot say which stories are public. The sending goes on by itself when it can.</summary>

@@ -1,3 +1,5 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Clients.Audience;
 
 /// <summary>Asks for an article to be mailed to a newsletter's readers. Repeating it sends nothing more.</summary>
@@ -11,4 +13,13 @@ public sealed record SendingOrder(string Newsletter, string? ArticleId, DateTime
 
     /// <summary>The address that gets a test.</summary>
     public string? TestTo { get; init; }
+
+    /// <summary>Id of the scheduled change that the mail follows.</summary>
+    public string? PlanId { get; init; }
+
+    /// <summary>For a preview or test, a text that is not public yet.</summary>
+    public Article? Draft { get; init; }
+
+    /// <summary>Whether a preview or test has what a member with every tier gets.</summary>
+    public bool IsForMember { get; init; }
 }

@@ -30,4 +30,12 @@ public sealed record SendingReport
     public long Total { get; init; }
 
     public required RecipientCounts Counts { get; init; }
+
+    public SendingNotice? Notice { get; init; }
+
+    /// <summary>The time of its next attempt, while it waits for the relay or a limit.</summary>
+    public DateTimeOffset? NextAttempt { get; init; }
+
+    /// <summary>Whether nearly all its mails bounced, so that no reader is blamed.</summary>
+    public bool HasMassBounce { get; init; }
 }

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Broadsheet.Clients.Audience;
 
-/// <summary>The reasons for which an address gets no mail at all.</summary>
+/// <summary>The reasons for which an address gets no mail at all, the weakest first.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<Suppression>))]
 public enum Suppression
 {

@@ -12,9 +12,12 @@ public enum MessageKind
     /// <summary>Several stories with their summaries.</summary>
     Digest,
 
-    /// <summary>The latest note of an article, or the news that it was withdrawn.</summary>
+    /// <summary>A note of an article, or the news that it was withdrawn.</summary>
     Correction,
 
     /// <summary>The link that confirms a subscription.</summary>
     Confirmation,
+
+    /// <summary>The code and link that prove an address.</summary>
+    Code,
 }

@@ -1,3 +1,5 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Site.Newsletters;
 
 /// <summary>Asks Rendering for a message with the stories as readers get them now.</summary>
@@ -25,4 +27,19 @@ public sealed record MessageOrder(
 
     /// <summary>The recipient's access levels. Without a matching one, a restricted story has only its teaser.</summary>
     public IReadOnlyList<string> Levels { get; init; } = [];
+
+    /// <summary>For a correction, the fingerprint of its <see cref="CorrectionKey"/>; null for the latest.</summary>
+    public string? Fingerprint { get; init; }
+
+    /// <summary>The time of the correction's note, which finds it if it has been reworded since.</summary>
+    public DateTimeOffset? NoteTime { get; init; }
+
+    /// <summary>The earliest version of the article that may be sent.</summary>
+    public int MinVersion { get; init; }
+
+    /// <summary>For a preview, the text that takes the place of the public article.</summary>
+    public Article? Draft { get; init; }
+
+    /// <summary>For <see cref="MessageKind.Code"/>, the subject, the code as the summary, and the link.</summary>
+    public RenderedMessage? Content { get; init; }
 }

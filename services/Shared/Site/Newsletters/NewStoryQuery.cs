@@ -5,4 +5,7 @@ public sealed record NewStoryQuery(string Language, DateTimeOffset From, DateTim
 {
     /// <summary>Rendering's endpoint.</summary>
     public const string Path = "/render/stories";
+
+    /// <summary>Whether it also asks for the latest breaking news from before the period.</summary>
+    public bool IncludesBreaking { get; init; }
 }

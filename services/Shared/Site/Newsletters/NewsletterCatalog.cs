@@ -15,4 +15,18 @@ public static class NewsletterCatalog
     /// <summary>The language of the edition that takes a language; the first edition's for null.</summary>
     public static string GetEditionLanguage(this SiteOptions site, string? language) =>
         site.EditionFor(language ?? "")?.Language ?? site.Language;
+
+    /// <summary>The sender and logo of an edition's mail, or of one of its newsletters.</summary>
+    public static MailIdentity GetMailIdentity(this SiteOptions site, string language, string? newsletter = null)
+    {
+        var own = site.FindNewsletter(newsletter)?.Mail;
+        var edition = site.EditionFor(language);
+        return new()
+        {
+            Name = own?.Name ?? edition?.Mail?.Name ?? edition?.Name ?? site.Name,
+            From = own?.From ?? edition?.Mail?.From,
+            ReplyTo = own?.ReplyTo ?? edition?.Mail?.ReplyTo,
+            Logo = own?.Logo ?? edition?.Mail?.Logo,
+        };
+    }
 }

@@ -31,6 +31,9 @@ public sealed class NewsletterOptions
     [JsonConverter(typeof(JsonStringEnumConverter<DayOfWeek>))]
     public DayOfWeek Day { get; set; } = DayOfWeek.Friday;
 
+    /// <summary>The sender and logo of its mail, if they differ from the edition's.</summary>
+    public MailIdentity? Mail { get; set; }
+
     /// <summary>The first fault of a list, with the number of its entry; null if there is none.</summary>
     public static string? FindProblem(IReadOnlyList<NewsletterOptions> newsletters) =>
         newsletters
@@ -63,7 +66,7 @@ public sealed class NewsletterOptions
             return "give the language as a BCP 47 tag like en or fa.";
         return entry.Hour is < 0 or > 23 || !Enum.IsDefined(entry.Digest) || !Enum.IsDefined(entry.Day)
             ? "give a digest of None, Daily or Weekly, an hour from 0 to 23, and a day such as Friday."
-            : null;
+            : entry.Mail?.FindProblem();
     }
 
     private static bool IsIdCharacter(char sign) =>

@@ -1,23 +1,22 @@
 using System.Globalization;
+using System.Text;
+using Broadsheet.Audience.Readers;
 using Broadsheet.Contracts;
 using Broadsheet.Mail;
 using Microsoft.VisualBasic.FileIO;
 
-namespace Broadsheet.Audience.Readers;
+namespace Broadsheet.Audience.Lists;
 
-/// <summary>A list of readers as other systems export it.</summary>
-/// <param name="Entries">Whether each address may get mail.</param>
-/// <param name="ConsentColumns">The columns that say so.</param>
-/// <param name="Rejected">One sentence for each unreadable row.</param>
-internal sealed record ReaderCsv(
-    IReadOnlyDictionary<string, bool> Entries,
-    IReadOnlyList<string> ConsentColumns,
-    IReadOnlyList<string> Rejected
-)
+/// <summary>The cells of a list of readers, as other systems and spreadsheets export it.</summary>
+/// <param name="Names">The header; empty if there is none.</param>
+/// <param name="Rows">The rows below it.</param>
+/// <param name="AddressColumns">The columns that may have the readers' addresses.</param>
+internal sealed record ReaderCsv(string[] Names, List<(long Line, string[] Cells)> Rows, int[] AddressColumns)
 {
     public const string Header = "email,subscribed,newsletters,suppression,joined\r\n";
 
     private const int SampleRows = 200;
+    private const int ExportPage = 1000;
 
     // OWASP: spreadsheets take a cell that begins with one of these for a formula.
     private const string FormulaSigns = "=+-@";
@@ -54,31 +53,41 @@ internal sealed record ReaderCsv(
         int[] columns = Array.FindIndex(header, IsAddressName) is >= 0 and var named
             ? [named]
             : [.. rows.Skip(first).Take(SampleRows).SelectMany(row => ListAddressColumns(row.Cells!)).Distinct()];
-        return columns is [var column]
-            ? ReadEntries(rows[(headerAt + 1)..], column, new(header))
-            : new Problem("Several columns have addresses. Name the readers' column “email” in the first row.");
+        return new ReaderCsv(header, [.. rows.Skip(headerAt + 1).Select(row => (row.Line, row.Cells!))], columns);
     }
+
+    /// <summary>Responds with all readers, a page at a time.</summary>
+    public static IResult Export(ReaderStore store, CancellationToken cancellation)
+    {
+        return Results.Stream(WriteAsync, "text/csv; charset=utf-8", "readers.csv");
+
+        async Task WriteAsync(Stream body)
+        {
+            await body.WriteAsync(Encoding.UTF8.GetBytes(Header), cancellation);
+            var page = await store.ListAsync("", ExportPage, cancellation);
+            while (page.Count > 0)
+            {
+                var lines = page.Where(reader => reader.Email is not null).Select(WriteRow);
+                await body.WriteAsync(Encoding.UTF8.GetBytes(string.Concat(lines)), cancellation);
+                page = await store.ListAsync(page[^1].Id, ExportPage, cancellation);
+            }
+        }
+    }
+
+    public IEnumerable<string> ListCells(int column) => Rows.Select(row => row.Cells.ElementAtOrDefault(column) ?? "");
 
     public static string FindDelimiter(string text) =>
         Delimiters.MaxBy(candidate =>
-            ReadRows(text, candidate).Take(SampleRows).Count(row => row.Cells?.Any(IsAddress) == true)
-        )!;
+        {
+            var rows = ReadRows(text, candidate)
+                .Take(SampleRows)
+                .Where(row => row.Cells?.Any(IsAddress) == true)
+                .ToList();
+            return (rows.Count, rows.Sum(row => row.Cells!.Length));
+        })!;
 
     private static IEnumerable<int> ListAddressColumns(string[] cells) =>
         Enumerable.Range(0, cells.Length).Where(at => IsAddress(cells[at]));
-
-    private static ReaderCsv ReadEntries(List<(long Line, string[]? Cells)> rows, int column, ConsentColumns consent)
-    {
-        var (entries, rejected) = (new Dictionary<string, bool>(), new List<string>());
-        foreach (var (line, cells) in rows)
-            if (ParseAddress(cells!.ElementAtOrDefault(column))?.ToLowerInvariant() is not { } address)
-                rejected.Add($"Line {line}: there is no valid e-mail address.");
-            else if (consent.Read(cells!, out var unreadable) is { } consents)
-                entries[address] = consents && entries.GetValueOrDefault(address, true);
-            else
-                rejected.Add($"Line {line}: the column “{unreadable}” does not say whether the reader wants mail.");
-        return new(entries, consent.Names, rejected);
-    }
 
     // The cells are null for a malformed row.
     public static IEnumerable<(long Line, string[]? Cells)> ReadRows(string text, string delimiter)
@@ -106,12 +115,17 @@ internal sealed record ReaderCsv(
         }
     }
 
-    private static bool IsAddressName(string cell) => AddressNames.Contains(Readers.ConsentColumns.Normalise(cell));
+    private static bool IsAddressName(string cell) => AddressNames.Contains(ListVocabulary.Normalise(cell));
 
     private static bool IsAddress(string cell) => ParseAddress(cell) is not null;
 
-    public static string? ParseAddress(string? cell) =>
-        EmailAddress.Parse(cell is ['\'', var next, ..] && FormulaSigns.Contains(next) ? cell[1..] : cell);
+    public static string? ParseAddress(string? cell)
+    {
+        // Address books write a name before it. With a further @, the cell is several addresses or a wrongly split row.
+        if (cell?.Trim().Split('<', '>') is [var name, var inner, ""] && (name.Trim() == inner || !name.Contains('@')))
+            return EmailAddress.Parse(inner);
+        return EmailAddress.Parse(cell is ['\'', var next, ..] && FormulaSigns.Contains(next) ? cell[1..] : cell);
+    }
 
     private static string Defuse(string cell) =>
         cell is [var sign, ..] && FormulaSigns.Contains(sign) ? "'" + cell : cell;

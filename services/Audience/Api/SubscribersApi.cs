@@ -1,0 +1,105 @@
+using System.Text.Json.Nodes;
+using Broadsheet.Api;
+using Broadsheet.Audience.Account;
+using Broadsheet.Audience.Desk;
+using Broadsheet.Audience.Lists;
+using Broadsheet.Web;
+using Microsoft.AspNetCore.Http.HttpResults;
+using static Broadsheet.Audience.Api.ApiResponse;
+
+namespace Broadsheet.Audience.Api;
+
+/// <summary>
+/// Lets other systems keep the mailing list. A subscriber's id is the hash of the address, so its parameter is not
+/// named <c>id</c>, which the audit log would record.
+/// </summary>
+internal static class SubscribersApi
+{
+    private const string Json = "application/json";
+
+    public static void MapSubscribersApi(this IEndpointRouteBuilder routes)
+    {
+        var api = routes
+            .GetApi(SectionReach.Site)
+            .RequireScope(KeyScope.Subscribers)
+            .ProducesProblem(400)
+            .ProducesProblem(404)
+            .ProducesProblem(503);
+        MapReading(api);
+        MapChanges(api);
+        api.MapGet("/sendings", (SendingDesk desk, DateTimeOffset? before) => desk.ListAsync(isPush: false, before))
+            .WithSummary("List the latest 50 sendings of mail that were due before a time");
+        api.MapGet("/sendings/{id}", async (string id, string? after, FailureDesk desk) =>
+                Respond(await desk.ReadAsync(id, after))
+            )
+            .WithSummary("Read a sending's counts, and the readers who lack its mail with the relay's replies");
+    }
+
+    private static void MapReading(RouteGroupBuilder api)
+    {
+        api.MapGet("/subscribers", async (SubscriberDesk desk, string? newsletter, string? after, int limit = 100) =>
+                Respond(await desk.ListAsync(newsletter, after, limit))
+            )
+            .WithSummary("List all addresses, or those that get a newsletter");
+        api.MapPost("/subscribers/search", (HttpRequest request, SubscriberDesk desk) =>
+                HandleAsync(request, (MemberAddress body) => desk.SearchAsync(body.Email))
+            )
+            .Accepts<MemberAddress>(Json)
+            .WithSummary("Find the subscriber with an e-mail address");
+        api.MapGet("/subscribers/{subscriber}", async (string subscriber, SubscriberDesk desk) =>
+                Respond(await desk.ReadAsync(subscriber))
+            )
+            .WithSummary("Read a subscriber with the time and origin of each choice");
+        api.MapGet("/subscribers/export", ReaderCsv.Export)
+            .Produces<string>(200, "text/csv")
+            .Audit("readers.exported")
+            .WithSummary("Export the mailing list as CSV");
+        api.MapGet("/subscribers/{subscriber}/export", ExportAsync)
+            .Produces<JsonObject>()
+            .WithSummary("Export a subscriber's choices, consents and recent mails");
+    }
+
+    private static void MapChanges(RouteGroupBuilder api)
+    {
+        api.MapPost("/subscribers/subscribe", (HttpRequest request, SubscriberDesk desk) =>
+                HandleAsync(request, (ChoiceRequest body) => desk.ChooseAsync(body, isSubscribed: true))
+            )
+            .Accepts<ChoiceRequest>(Json)
+            .Audit("readers.subscribed")
+            .WithSummary("Record a reader's consent to a newsletter; sends no mail")
+            .ProducesProblem(409);
+        api.MapPost("/subscribers/unsubscribe", (HttpRequest request, SubscriberDesk desk) =>
+                HandleAsync(request, (ChoiceRequest body) => desk.ChooseAsync(body, isSubscribed: false))
+            )
+            .Accepts<ChoiceRequest>(Json)
+            .Audit("readers.unsubscribed")
+            .WithSummary("Record a reader's opt-out of one newsletter or of all")
+            .ProducesProblem(409);
+        api.MapPost("/subscribers/suppress", (HttpRequest request, SubscriberDesk desk) =>
+                HandleAsync(request, (SuppressionRequest body) => desk.SuppressAsync(body))
+            )
+            .Accepts<SuppressionRequest>(Json)
+            .Audit("readers.blocked")
+            .WithSummary("Stop all mail to an address");
+        api.MapDelete("/subscribers/{subscriber}/suppression", async (string subscriber, SubscriberDesk desk) =>
+                Respond(await desk.AllowAsync(subscriber))
+            )
+            .Audit("readers.unblocked")
+            .WithSummary("Lift a suppression, so that the chosen newsletters are sent again");
+        api.MapDelete("/subscribers/{subscriber}", EraseAsync)
+            .Audit("readers.erased")
+            .WithSummary("Erase a subscriber who has no account")
+            .ProducesProblem(409);
+    }
+
+    private static async Task<IResult> ExportAsync(string subscriber, SubscriberDesk desk, Preferences preferences)
+    {
+        var found = await desk.FindAsync(subscriber);
+        return found.Ok ? Results.Json(await preferences.DescribeAsync(found.Value)) : found.Problem.ToHttpResult();
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> EraseAsync(
+        string subscriber,
+        SubscriberDesk desk
+    ) => await desk.EraseAsync(subscriber) is { } problem ? problem.ToHttpResult() : TypedResults.NoContent();
+}

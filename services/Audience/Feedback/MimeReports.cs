@@ -1,0 +1,26 @@
+using MimeKit;
+
+namespace Broadsheet.Audience.Feedback;
+
+/// <summary>Reads bounces (RFC 3464) and complaints (RFC 5965) that have arrived as mail.</summary>
+internal static class MimeReports
+{
+    /// <summary>Null for a delay, an absence note or a reply.</summary>
+    /// <exception cref="FormatException">The bytes are no mail.</exception>
+    public static DeliveryReport? Read(byte[] mail)
+    {
+        using var report = MimeMessage.Load(new MemoryStream(mail));
+        var parts = report.BodyParts.ToList();
+        var original = parts.OfType<MessagePart>().FirstOrDefault()?.Message?.MessageId;
+        DateTimeOffset? time = report.Date == DateTimeOffset.MinValue ? null : report.Date;
+        if (parts.OfType<MessageFeedbackReport>().Any(part => part.Fields["Feedback-Type"]?.Trim() == "abuse"))
+            return new(ReportKind.Complaint, null, time, MessageId: original);
+        var failed = parts
+            .OfType<MessageDeliveryStatus>()
+            .SelectMany(part => part.StatusGroups)
+            .FirstOrDefault(group => group["Status"]?.Trim() is ['5', ..]);
+        return failed is null
+            ? null
+            : new(ReportKind.Failure, null, time, $"{failed["Status"]} {failed["Diagnostic-Code"]}", original);
+    }
+}

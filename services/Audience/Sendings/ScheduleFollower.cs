@@ -1,0 +1,71 @@
+using Broadsheet.Clients.Audience;
+using Broadsheet.Clients.Storage;
+using Broadsheet.Contracts;
+using Broadsheet.Hosting.Jobs;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Audience.Sendings;
+
+/// <summary>
+/// Moves and cancels waiting mail with its article. It asks Storage, so it sees a change that came by any route, and
+/// no event can be lost.
+/// </summary>
+internal sealed class ScheduleFollower(
+    DocumentCollection<Sending> sendings,
+    TimelineClient timelines,
+    TimeProvider time
+) : Job(new("mail-schedules", TimeSpan.FromSeconds(30)) { IsPolling = true, IsRoutine = true })
+{
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(10);
+
+    public override async Task RunAsync(CancellationToken stopping)
+    {
+        var open = new DocumentQuery<Sending>(
+            Sending.ByState.In([SendingState.Active, SendingState.Paused]),
+            Sending.ByIsBegun.Is(false)
+        );
+        await TryFollowAsync(await sendings.ListAsync(open, stopping), stopping);
+    }
+
+    /// <summary>The sending if its next step may be taken now. Otherwise it is postponed or has ended.</summary>
+    public async Task<Sending?> FindReadyAsync(Sending due, CancellationToken cancellation)
+    {
+        if (!MailSchedule.IsWaiting(due))
+            return due;
+        var isKnown = await TryFollowAsync([due], cancellation);
+        var now = time.Now();
+        var stored = await sendings.ChangeAsync(due.Id, Postpone, cancellation);
+        return stored is { State: SendingState.Active } && stored.NotBefore <= now ? stored : null;
+
+        Sending Postpone(Sending sending)
+        {
+            var isReady = (isKnown && sending.PlanId is null) || sending.IsImmediate;
+            if (isReady || sending.State != SendingState.Active || sending.NotBefore > now)
+                return sending;
+            return sending with
+            {
+                NotBefore = now + Pause,
+                Notice = sending.Due <= now ? SendingNotice.AwaitingArticle : null,
+            };
+        }
+    }
+
+    /// <summary>False if Storage does not respond.</summary>
+    public async Task<bool> TryFollowAsync(IEnumerable<Sending> listed, CancellationToken cancellation)
+    {
+        var waiting = listed.Where(MailSchedule.IsWaiting).ToLookup(sending => sending.Articles);
+        var found = await timelines.ListAsync(waiting.Select(same => same.Key), cancellation);
+        foreach (var article in found.Value ?? [])
+        foreach (var seen in waiting[article.Id])
+            // An order that came meanwhile is newer than this timeline.
+            await sendings.ChangeAsync(
+                seen.Id,
+                known =>
+                    known.Moved == seen.Moved && known.PlanId == seen.PlanId
+                        ? MailSchedule.Follow(known, article, time.Now())
+                        : known,
+                cancellation
+            );
+        return found.Ok;
+    }
+}

@@ -1,0 +1,17 @@
+using System.Text.Json.Serialization;
+
+namespace Broadsheet.Clients.Audience;
+
+/// <summary>The ways in which a column of a list is read.</summary>
+[JsonConverter(typeof(JsonStringEnumConverter<ColumnRole>))]
+public enum ColumnRole
+{
+    Ignored,
+    Address,
+
+    /// <summary>Each of its values has a <see cref="RowStatus"/>.</summary>
+    Status,
+    OptInTime,
+    OptOutTime,
+    BounceTime,
+}
