@@ -49,6 +49,7 @@ set_up() {
     if wants endtoend; then
       provide BROADSHEET_TEST_PROMETHEUS prometheus
       provide BROADSHEET_TEST_PROXIES proxies
+      if [ "$long" = 1 ]; then provide BROADSHEET_TEST_POSTFIX postfix; fi
     fi
   fi
   if wants endtoend && [[ $long = 1 || $filter == *Upgrade* ]]; then provide BROADSHEET_TEST_RELEASE release; fi
