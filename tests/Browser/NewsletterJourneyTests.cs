@@ -44,6 +44,8 @@ public sealed class NewsletterJourneyTests : IAsyncLifetime
         await desk.Page.GetByLabel("Name").FillAsync("Morning Tide");
         await desk.Page.GetByLabel("What readers get").FillAsync("The harbour's news, every day at seven.");
         await desk.Page.GetByLabel("Automatic digest").SelectOptionAsync("Daily");
+        await desk.Page.GetByText("Sender and logo of mail").ClickAsync();
+        await desk.Page.GetByLabel("Replies go to").FillAsync("desk@paper.example");
         await desk.CheckAsync("newsletter");
         await PressAsync(desk.Page, "Save");
         await Expect(desk.Page.GetByText("a digest every day at 7:00")).ToBeVisibleAsync();
@@ -70,6 +72,7 @@ public sealed class NewsletterJourneyTests : IAsyncLifetime
         await desk.CheckAsync("publish-and-mail");
         await desk.Page.Locator("#publish button.primary").ClickAndWaitAsync();
         var mail = await mailpit.WaitForAsync(Address, "The ferry is back");
+        Assert.Equal("desk@paper.example", mail.ReplyTo.ToString());
         await browser.Site.SettleAsync();
         await desk.Page.GotoAsync(TestNewsletter.Url);
         await Expect(desk.Page.GetByText("sent: 1")).ToBeVisibleAsync();
@@ -192,6 +195,26 @@ public sealed class NewsletterJourneyTests : IAsyncLifetime
         await new TestStory(browser.Site).PostAsync(new { urgency = 1, headline = "Bridge shut" });
         await browser.Site.SettleAsync();
         Assert.Equal("Bridge shut", (string?)Assert.Single(device.Notifications)["title"]);
+
+        // Nor can the browser be made to replace a subscription, so the page runs the worker's code.
+        await using var replacement = await TestDevice.StartAsync();
+        await page.EvaluateAsync(
+            """
+            async ([endpoint, p256dh, auth]) => {
+              const on = {};
+              const subscribe = async () => ({ toJSON: () => ({ endpoint, keys: { p256dh, auth } }) });
+              const worker = { registration: { pushManager: { subscribe } } };
+              worker.addEventListener = (name, handler) => (on[name] = handler);
+              WORKER
+              await new Promise(waitUntil => on.pushsubscriptionchange({ waitUntil }));
+            }
+            """.Replace("WORKER", $"(self => {{ {await browser.Site.GetTextAsync("/sw.js")}\n}})(worker);"),
+            replacement.ListFields().Select(field => field.Value).ToArray()
+        );
+        browser.Site.SkipTime(TimeSpan.FromSeconds(1));
+        await new TestStory(browser.Site).PostAsync(new { urgency = 1 });
+        await browser.Site.SettleAsync();
+        Assert.Equal((1, 1), (device.Requests.Count, replacement.Requests.Count));
     }
 
     private static Task PressAsync(IPage page, string name) =>

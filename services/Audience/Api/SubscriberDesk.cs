@@ -23,7 +23,8 @@ internal sealed class SubscriberDesk(
 {
     private const int MaxLimit = 1000;
 
-    private static readonly TimeSpan ClockTolerance = TimeSpan.FromMinutes(5);
+    // A yes from a faster clock could be repeated later, and overrule a no that the reader has given since.
+    private static readonly TimeSpan ClockTolerance = TimeSpan.FromSeconds(5);
     private static readonly Problem Missing = new("There is no such subscriber.", StatusCodes.Status404NotFound);
     private static readonly Problem BadAddress = new("email: give one address, like ada@example.org.");
 
@@ -59,7 +60,7 @@ internal sealed class SubscriberDesk(
         // A mistyped field would end all newsletters instead of one.
         if (request.Unknown is { Count: > 0 })
             return new Problem("Give only the fields email, newsletter and time. Nothing was changed.");
-        if (request.Time > now + ClockTolerance)
+        if (isSubscribed && request.Time > now + ClockTolerance)
             return new Problem("time: this is in the future. Give the time at which the reader chose.");
         if (isSubscribed && request.Newsletter is null)
             return new Problem("newsletter: give the id of a newsletter.");

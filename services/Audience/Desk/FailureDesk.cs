@@ -49,7 +49,7 @@ internal sealed class FailureDesk(
         RecipientState[] states = action switch
         {
             SendingAction.Resume => [RecipientState.Waiting],
-            SendingAction.RetryRefused => [RecipientState.Refused],
+            SendingAction.RetryRefused => [RecipientState.Refused, RecipientState.Waiting],
             SendingAction.RepeatUnknown => [RecipientState.Claimed, RecipientState.Unknown],
             _ => [],
         };
@@ -77,6 +77,7 @@ internal sealed class FailureDesk(
                 State = RecipientState.Waiting,
                 Time = time.Now(),
                 IsSingledOut = row.State == RecipientState.Refused ? true : row.IsSingledOut,
+                Deferrals = Math.Max(row.Deferrals, 1),
             };
     }
 

@@ -76,9 +76,10 @@ internal sealed class SendingDesk(
     {
         foreach (var sending in await ListWaitingAsync(articleId))
             await sendings.ChangeAsync(sending.Id, Replace, default);
+        await follower.RunAsync(default);
         mail.Wake();
 
-        // The dispatcher moves it to the time of the successor.
+        // The follower then moves it to the time of the successor.
         Sending Replace(Sending known) =>
             known.PlanId == plan
                 ? known with

@@ -11,11 +11,16 @@ namespace Broadsheet.Audience.Feedback;
 /// <summary>Applies delivery reports to readers and their mails. Repeating one changes nothing.</summary>
 internal sealed class ReportRecorder(
     DocumentCollection<Reader> readers,
+    ReaderStore store,
     SendingStore sendings,
     BounceRecorder bounces,
     TimeProvider time
 )
 {
+    // A bounce that names no mail is taken for that of the reader's latest one, if it follows within this time.
+    private static readonly TimeSpan MaxDelay = TimeSpan.FromHours(12);
+    private static readonly TimeSpan ClockTolerance = TimeSpan.FromSeconds(5);
+
     /// <summary>Returns whether the address is suppressed now.</summary>
     public async Task<bool> RecordAsync(DeliveryReport report)
     {
@@ -26,7 +31,9 @@ internal sealed class ReportRecorder(
             : parts.ElementAtOrDefault(1);
         if (readerId is null || await readers.FindAsync(readerId, default) is not { } reader)
             return false;
-        var sendingId = Secrets.AreEqual(MailChannel.CreateKey(parts[0], reader), key) ? parts[0] : null;
+        var successor = await store.FindSuccessorAsync(reader);
+        var token = successor?.Former.Last(address => address.Id == reader.Id).Token ?? reader.Token;
+        var sendingId = Secrets.AreEqual(MailChannel.CreateKey(parts[0], reader.Id, token), key) ? parts[0] : null;
         if (sendingId is null && report.Email is null)
             return false;
         var now = time.Now();
@@ -36,29 +43,42 @@ internal sealed class ReportRecorder(
                 ? report.Time.Value.ToUniversalTime().AddSeconds(1).TruncateToMilliseconds()
                 : now;
         var no = new Choice(Choice.All, false, ConsentOrigin.Provider, happened, now);
-        var isOutdated = happened < reader.Allowed;
-        if (report.Kind == ReportKind.Unsubscription || (report.Kind == ReportKind.Complaint && isOutdated))
-            await readers.ChangeAsync(reader.Id, known => known.Choose([no], now), default);
-        else if (report.Kind == ReportKind.Complaint)
+        if (report.Kind is ReportKind.HardBounce or ReportKind.Failure)
+            await BounceAsync(reader, sendingId, report, happened);
+        else
+            await readers.ChangeAsync((successor ?? reader).Id, known => known.Choose([no], now), default);
+        if (report.Kind == ReportKind.Complaint && !(happened < reader.Allowed))
             await readers.ChangeAsync(reader.Id, known => known.Suppress(Suppression.Complaint, now), default);
-        else if (!isOutdated)
-            await BounceAsync(reader, sendingId, report);
         return (await readers.FindAsync(reader.Id, default))?.Suppression is not null;
     }
 
-    private async Task BounceAsync(Reader reader, string? sendingId, DeliveryReport report)
+    private async Task BounceAsync(Reader reader, string? sendingId, DeliveryReport report, DateTimeOffset happened)
     {
         var reply = SmtpReply.HideAddresses(report.Reply ?? "", reader.Email ?? "");
-        if (sendingId is not null)
-            await bounces.ReturnAsync(reader.Id, sendingId, reply);
-        // The latest mail is only the likely one. That is enough to undo the suppression, but not to send it again.
-        sendingId ??= (await sendings.ListRecipientsAsync(reader))
-            .Where(row => row.State != RecipientState.Waiting)
-            .MaxBy(row => row.Time)
-            ?.SendingId;
+        var key = Secrets.Hash($"{report.Time:O} {reply}");
+        var mails = (await sendings.ListRecipientsAsync(reader)).Where(row => row.GetReaderId() == reader.Id).ToList();
+        var mail = sendingId is null
+            ? mails
+                .Where(row =>
+                    row.State != RecipientState.Waiting
+                    && (row.Time <= happened + ClockTolerance || row.BounceKey is not null)
+                )
+                .MaxBy(row => row.Time)
+            : mails.Find(row => row.SendingId == sendingId);
+        // The mail has been sent again since this bounce.
+        if (
+            mail is { State: not RecipientState.Refused, BounceKey: { } earlier }
+            && (earlier == key || happened < mail.Time)
+        )
+            return;
+        var isAboutMail = sendingId is not null || (report.MessageId is null && happened - mail?.Time < MaxDelay);
+        if (mail is not null && isAboutMail)
+            await bounces.ReturnAsync(reader.Id, mail.SendingId, reply, key);
+        if (happened < reader.Allowed)
+            return;
         // Providers also call it a hard bounce when a server blocks the sender.
         var isHard =
             report.Kind == ReportKind.HardBounce ? !EnhancedStatus.IsPolicy(reply) : EnhancedStatus.IsBadAddress(reply);
-        await bounces.RecordAsync(reader.Id, sendingId, new(reply, isHard));
+        await bounces.RecordAsync(reader.Id, sendingId ?? mail?.SendingId, new(reply, isHard));
     }
 }

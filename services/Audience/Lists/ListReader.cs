@@ -69,6 +69,21 @@ internal sealed class ListReader
                 ),
         ];
 
+    /// <summary>No list of names is complete, so these unread columns may be consent.</summary>
+    public List<string> ListDoubtfulColumns() =>
+        [
+            .. Enumerable
+                .Range(0, roles.Count)
+                .Where(IsDoubtful)
+                .Select(column => GetName(column) is "" ? $"{column + 1}" : Shorten(GetName(column))),
+        ];
+
+    private bool IsDoubtful(int column) =>
+        roles[column] == ColumnRole.Ignored
+        && csv.ListCells(column)
+            .Select(ListVocabulary.Normalise)
+            .Any(word => word is "no" or "false" || ListVocabulary.ReadWord(word) > RowStatus.Subscribed);
+
     private static string Shorten(string text) => string.Concat(text.EnumerateRunes().Take(MaxShownLength));
 
     private List<ListValue> ListValues(int column) =>
@@ -89,7 +104,7 @@ internal sealed class ListReader
             csv.AddressColumns.Contains(column) ? ColumnRole.Address : guess
         );
         roles.Add(role);
-        if (role is ColumnRole.OptInTime or ColumnRole.OptOutTime or ColumnRole.BounceTime)
+        if (role > ColumnRole.Status)
             times[column] = new(csv.ListCells(column));
         if (role != ColumnRole.Status)
             return;
@@ -154,14 +169,17 @@ internal sealed class ListReader
         if (status == RowStatus.Subscribed || said.Contains(RowStatus.OptedOut))
         {
             var isYes = status == RowStatus.Subscribed;
-            var time = ReadTime(isYes ? ColumnRole.OptInTime : ColumnRole.OptOutTime, cells);
+            var time = ReadTime(
+                isYes ? [ColumnRole.OptInTime, ColumnRole.ConfirmationTime] : [ColumnRole.OptOutTime],
+                cells
+            );
             entry = entry with
             {
                 Choices = [.. entry.Choices, new(newsletter, isYes, ConsentOrigin.Import, time, now)],
             };
         }
         if (ToSuppression(status) is { } reason && !(entry.Suppression > reason))
-            entry = entry with { Suppression = reason, SuppressionTime = ReadTime(ColumnRole.BounceTime, cells) };
+            entry = entry with { Suppression = reason, SuppressionTime = ReadTime([ColumnRole.BounceTime], cells) };
         Entries[email] = entry;
 
         string GetCell(int column) => cells.ElementAtOrDefault(column) ?? "";
@@ -171,15 +189,18 @@ internal sealed class ListReader
         roles[column] switch
         {
             ColumnRole.Status => values[column][ListVocabulary.Normalise(cell)].Status,
+            ColumnRole.ConfirmationTime when TimeColumn.IsEmpty(cell) => RowStatus.Unconfirmed,
             ColumnRole.OptOutTime when !TimeColumn.IsEmpty(cell) => RowStatus.OptedOut,
             ColumnRole.BounceTime when !TimeColumn.IsEmpty(cell) => RowStatus.Bounced,
             _ => RowStatus.Neutral,
         };
 
-    private DateTimeOffset? ReadTime(ColumnRole role, string[] cells)
+    private DateTimeOffset? ReadTime(ColumnRole[] wanted, string[] cells)
     {
         var columns = times
-            .Keys.Where(column => roles[column] == role && !TimeColumn.IsEmpty(cells.ElementAtOrDefault(column) ?? ""))
+            .Keys.Where(column =>
+                wanted.Contains(roles[column]) && !TimeColumn.IsEmpty(cells.ElementAtOrDefault(column) ?? "")
+            )
             .ToList();
         var clear = columns.Select(column => times[column].Read(cells[column])).Where(time => time <= now).ToList();
         UnclearTimes += columns.Count - clear.Count;

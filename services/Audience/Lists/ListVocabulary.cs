@@ -17,12 +17,34 @@ internal static class ListVocabulary
         "optin",
         "optedin",
         "acceptsemailmarketing",
+        "acceptsmarketing",
+        "emailconsent",
+        "marketingconsent",
+        "emailmarketingconsent",
     ];
     private static readonly string[] SayingNo = ["emaildisabled", "unsubscribed", "optout", "optedout", "donotemail"];
-    private static readonly string[] Statuses = ["status", "emailstatus", "emailmarketingstatus"];
+    private static readonly string[] Statuses =
+    [
+        "status",
+        "emailstatus",
+        "emailmarketingstatus",
+        "subscriberstatus",
+        "subscriptionstatus",
+        "suppressionreason",
+    ];
 
     // These count in any column, since a list may lack a header or name its columns in another language.
-    private static readonly string[] Unmistakable = ["unsubscribed", "cleaned", "bounced", "complained", "blocklisted"];
+    private static readonly string[] Unmistakable =
+    [
+        "unsubscribed",
+        "cleaned",
+        "bounced",
+        "complained",
+        "blocklisted",
+        "hardbounce",
+        "spamcomplaint",
+        "neversubscribed",
+    ];
 
     /// <summary>A name or a value in lower case, with only its letters and digits, if it has any.</summary>
     public static string Normalise(string text) =>
@@ -36,9 +58,10 @@ internal static class ListVocabulary
     public static RowStatus GuessFile(string fileName) =>
         string.Concat(fileName.ToLowerInvariant().TakeWhile(char.IsLetter)) switch
         {
-            "unsubscribed" or "unsubscribes" => RowStatus.OptedOut,
+            "unsubscribed" or "unsubscribes" or "suppressions" => RowStatus.OptedOut,
             "nonsubscribed" => RowStatus.Unconfirmed,
             "bounced" or "bounces" => RowStatus.Bounced,
+            "cleaned" when fileName.Contains("_export", StringComparison.Ordinal) => RowStatus.Bounced,
             "complaints" => RowStatus.Complained,
             _ => RowStatus.Subscribed,
         };
@@ -46,7 +69,8 @@ internal static class ListVocabulary
     public static ColumnRole GuessRole(string name, IEnumerable<string> values) =>
         name switch
         {
-            "optintime" or "confirmtime" or "subscribedat" or "confirmedat" => ColumnRole.OptInTime,
+            "optintime" or "confirmtime" or "subscribedat" => ColumnRole.OptInTime,
+            "confirmedat" => ColumnRole.ConfirmationTime,
             "unsubtime" or "deletedat" or "unsubscribedat" => ColumnRole.OptOutTime,
             "cleantime" => ColumnRole.BounceTime,
             _ when IsStatus(name, values) || values.Any(Unmistakable.Contains) => ColumnRole.Status,
@@ -58,8 +82,7 @@ internal static class ListVocabulary
     {
         if (SayingYes.Contains(name) || SayingNo.Contains(name) || Statuses.Contains(name))
             return true;
-        return name is "state" or "subscriberstatus" or "subscriptionstatus"
-            && values.Any(value => ReadWord(value) is not null);
+        return name is "state" or "reason" && values.Any(value => ReadWord(value) is not null);
     }
 
     /// <summary>The meaning of a value in a column that is about something else, such as notes.</summary>
@@ -78,7 +101,7 @@ internal static class ListVocabulary
                 ? RowStatus.Subscribed
                 : RowStatus.OptedOut,
             "" when IsConsent(name) => RowStatus.Unconfirmed,
-            "" when isInverted || isBesideConsent => RowStatus.Neutral,
+            "" when isInverted || isBesideConsent || name is "reason" or "suppressionreason" => RowStatus.Neutral,
             "free" or "paid" or "comped" or "gift" when isBesideConsent && !IsConsent(name) => RowStatus.Neutral,
             _ when isInverted && !Unmistakable.Contains(value) => RowStatus.Unknown,
             _ => ReadWord(value) ?? RowStatus.Unknown,
@@ -89,10 +112,17 @@ internal static class ListVocabulary
         value switch
         {
             "subscribed" or "active" or "enabled" or "confirmed" => RowStatus.Subscribed,
-            "nonsubscribed" or "pending" or "unconfirmed" or "transactional" => RowStatus.Unconfirmed,
-            "unsubscribed" or "inactive" or "cancelled" or "canceled" or "disabled" or "archived" => RowStatus.OptedOut,
-            "cleaned" or "bounced" or "bounce" or "unreachable" => RowStatus.Bounced,
-            "complained" or "complaint" => RowStatus.Complained,
+            "nonsubscribed" or "pending" or "unconfirmed" or "transactional" or "neversubscribed" or "notsubscribed" =>
+                RowStatus.Unconfirmed,
+            "unsubscribed"
+            or "inactive"
+            or "cancelled"
+            or "canceled"
+            or "disabled"
+            or "archived"
+            or "manualsuppression" => RowStatus.OptedOut,
+            "cleaned" or "bounced" or "bounce" or "unreachable" or "hardbounce" => RowStatus.Bounced,
+            "complained" or "complaint" or "spamcomplaint" => RowStatus.Complained,
             "blocklisted" or "blocked" => RowStatus.Blocked,
             _ => null,
         };

@@ -10,7 +10,12 @@ using Microsoft.Extensions.Options;
 namespace Broadsheet.Audience.Lists;
 
 /// <summary>Records what a list says about readers. It sends nothing, and can be repeated.</summary>
-internal sealed class ReaderImporter(DocumentCollection<Reader> readers, IOptions<SiteOptions> site, TimeProvider time)
+internal sealed class ReaderImporter(
+    DocumentCollection<Reader> readers,
+    ReaderStore store,
+    IOptions<SiteOptions> site,
+    TimeProvider time
+)
 {
     private const int BatchSize = 250;
 
@@ -34,10 +39,11 @@ internal sealed class ReaderImporter(DocumentCollection<Reader> readers, IOption
             ConsentColumns =
             [
                 .. columns
-                    .Where(column => column.Role is ColumnRole.Status or ColumnRole.OptOutTime or ColumnRole.BounceTime)
+                    .Where(column => column.Role is >= ColumnRole.Status and not ColumnRole.OptInTime)
                     .Select(column => column.Name),
             ],
             FileStatus = list.FileStatus,
+            DoubtfulColumns = list.ListDoubtfulColumns(),
             UnclearTimes = list.UnclearTimes,
             Rejected = list.Rejected,
             Overruled = overruled,
@@ -78,8 +84,20 @@ internal sealed class ReaderImporter(DocumentCollection<Reader> readers, IOption
             var after = entry.Apply(before, edition, time.Now());
             if (!isDryRun && !ReferenceEquals(after, before))
                 after = await readers.UpsertAsync(id, known => entry.Apply(known, edition, time.Now()), cancellation);
+            if (!isDryRun)
+                await ForwardOptOutsAsync(entry, before);
             return new(entry, before, after);
         }
+    }
+
+    // Another system may know a reader only by an earlier address.
+    private async Task ForwardOptOutsAsync(ReaderEntry entry, Reader? former)
+    {
+        var optOuts = entry.Choices.Where(choice => !choice.IsSubscribed).ToList();
+        if (entry.Suppression == Suppression.Complaint)
+            optOuts.Add(Choice.No(Choice.All, ConsentOrigin.Provider, time.Now()));
+        if (optOuts is not [] && await store.FindSuccessorAsync(former) is { } successor)
+            await readers.ChangeAsync(successor.Id, known => known.Choose(optOuts, time.Now()), default);
     }
 
     private static ReaderImportReport Count(ReaderImportReport report, Change change, string newsletter)

@@ -32,6 +32,14 @@ internal sealed class TimeColumn(IEnumerable<string> cells)
 
     private static DateTimeOffset? Parse(string cell, CultureInfo order)
     {
+        // Spreadsheets count days from 1900. The range is that of the years 1990 to 2099.
+        if (
+            double.TryParse(cell, NumberStyles.AllowDecimalPoint, order, out var days) && days is >= 32_874 and < 73_051
+        )
+            return new(DateTime.FromOADate(days), TimeSpan.Zero);
+        // With dots, the day always comes before the month.
+        if (cell.Split('.').Length > 2)
+            order = Orders[^1];
         var text = cell.Replace(" UTC", "Z", StringComparison.Ordinal);
         if (!DateTimeOffset.TryParse(text, order, DateTimeStyles.AssumeUniversal, out var time))
             return null;

@@ -21,8 +21,8 @@ internal sealed record Reader : ExtensibleRecord, IDocument
     public static readonly DocumentField<Reader, string?> BySuppressedIn = new(reader => reader.SuppressedIn);
     public static readonly DocumentField<Reader, DateTimeOffset?> ByLeft = new(reader => reader.Left);
     public static readonly DocumentField<Reader, DateTimeOffset?> ByMoved = new(reader => reader.Moved);
-    public static readonly ListIndex<Reader> ByFormerToken = new("former_token", reader =>
-        reader.Former.Select(address => address.Token)
+    public static readonly ListIndex<Reader> ByFormer = new("former", reader =>
+        reader.Former.SelectMany(address => new[] { address.Token, address.Id })
     );
     public static readonly ListIndex<Reader> ByNewsletter = new("newsletter", reader => reader.ListNewsletters());
 
@@ -40,7 +40,7 @@ internal sealed record Reader : ExtensibleRecord, IDocument
             [ByLeft],
             [ByMoved],
         ],
-        Lists = [ByNewsletter, ByMemberAddress, ByFormerToken],
+        Lists = [ByNewsletter, ByMemberAddress, ByFormer],
         Holds = HeldData.Person,
         // An older backup may have the account at an earlier address.
         People =

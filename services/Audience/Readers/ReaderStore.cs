@@ -21,9 +21,17 @@ internal sealed class ReaderStore(DocumentCollection<Reader> readers, TimeProvid
     {
         if (string.IsNullOrEmpty(token))
             return null;
-        var found = await readers.ListAsync(new(Reader.ByFormerToken.Has(token)), default);
-        return found.MaxBy(reader => reader.Moved);
+        var found = await readers.ListAsync(new(Reader.ByFormer.Has(token)), default);
+        return found
+            .Where(reader => reader.Former.Any(address => address.Token == token))
+            .MaxBy(reader => reader.Moved);
     }
+
+    /// <summary>The reader who has moved away from an address that nobody has taken since.</summary>
+    public async Task<Reader?> FindSuccessorAsync(Reader? former) =>
+        former?.IsErased == true
+            ? (await readers.ListAsync(new(Reader.ByFormer.Has(former.Id)), default)).MaxBy(reader => reader.Moved)
+            : null;
 
     /// <summary>The reader with exactly an address; null if there is none.</summary>
     public async Task<Reader?> FindByAddressAsync(string text, CancellationToken cancellation)

@@ -75,7 +75,7 @@ internal sealed class BounceRecorder(
     }
 
     /// <summary>Counts a mail as refused that the relay had taken, so that it can be sent again.</summary>
-    public async Task ReturnAsync(string readerId, string sendingId, string reply)
+    public async Task ReturnAsync(string readerId, string sendingId, string reply, string key)
     {
         var wasAccepted = false;
         await recipients.ChangeAsync(
@@ -83,7 +83,7 @@ internal sealed class BounceRecorder(
             row =>
             {
                 wasAccepted = row.State == RecipientState.Accepted;
-                return wasAccepted ? row with { State = RecipientState.Refused, Reply = reply } : row;
+                return wasAccepted ? row with { State = RecipientState.Refused, Reply = reply, BounceKey = key } : row;
             },
             default
         );

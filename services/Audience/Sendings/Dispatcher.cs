@@ -35,7 +35,6 @@ internal sealed partial class Dispatcher<TChannel>(
     where TChannel : IChannel
 {
     private const int BatchSize = 500;
-    private const int MaxRelayReplies = 10;
 
     // Long enough for a daily quota to return.
     private static readonly TimeSpan RelayPatience = TimeSpan.FromHours(30);
@@ -117,6 +116,13 @@ internal sealed partial class Dispatcher<TChannel>(
             return now => Obstruct(now, batch);
         var articles = string.Join(' ', sending.ListArticleIds().Union(message.ArticleIds));
         var total = await channel.CountAsync(sending, stopping);
+        if (sending.Kind == MessageKind.Correction)
+            total = Math.Min(
+                total,
+                (await store.ListWithStoryAsync(sending.Articles, stopping))
+                    .Where(source => source.IsPush == sending.IsPush)
+                    .Sum(source => source.Total)
+            );
         var due = new[] { sending.Due, time.Now() }.Min();
         return now => Advance(now) with { IsBegun = true, Due = due, Articles = articles, Total = total };
     }
@@ -150,7 +156,12 @@ internal sealed partial class Dispatcher<TChannel>(
         await retry.SendAsync(await channel.FindAllAsync(ids, stopping), isRetry: true, stopping);
         if (retry.IsStopped)
             return now => Obstruct(now, retry);
-        return now => retry.HasProgress ? Advance(now) : Advance(now) with { Moved = now.Moved };
+        return now =>
+            Advance(now) with
+            {
+                Moved = retry.HasProgress ? time.Now() : now.Moved,
+                RelayReplies = retry.RelayReplies,
+            };
     }
 
     private async Task<Func<Sending, Sending>> WaitAsync(
@@ -228,10 +239,7 @@ internal sealed partial class Dispatcher<TChannel>(
             Obstacle = batch.Obstacle,
             Reason = batch.Reason,
             Notice = null,
-            RelayReplies =
-            [
-                .. sending.RelayReplies.Union([RefusalJudge.GetSignature(batch.Reason)]).TakeLast(MaxRelayReplies),
-            ],
+            RelayReplies = batch.RelayReplies,
             NotBefore = time.Now().AddMinutes(minutes),
             Moved = moved,
         };

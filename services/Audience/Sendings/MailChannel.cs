@@ -51,8 +51,8 @@ internal sealed class MailChannel(
     /// <summary>
     /// The Message-ID of a reader's mail, before its domain. A bounce quotes it, and nobody can guess it.
     /// </summary>
-    public static string CreateKey(string sendingId, Reader reader) =>
-        $"{sendingId}.{reader.Id}.{Secrets.Sign(reader.Token, sendingId)}";
+    public static string CreateKey(string sendingId, string readerId, string token) =>
+        $"{sendingId}.{readerId}.{Secrets.Sign(token, sendingId)}";
 
     public Task<long> CountAsync(Sending sending, CancellationToken cancellation) =>
         readers.CountAsync(Reader.SelectSubscribers(sending.Newsletter), cancellation);
@@ -136,7 +136,7 @@ internal sealed class MailChannel(
         var mail = new OutgoingMail(reader.Email!, message.Subject, Personalise(message.Text))
         {
             Html = Personalise(message.Html),
-            Key = CreateKey(sending.Id, reader),
+            Key = CreateKey(sending.Id, reader.Id, reader.Token),
             UnsubscribeUrl = site.Value.AddressOf(AccountPaths.GetUnsubscribePath(reader.Token, newsletter)),
             Identity = site.Value.GetMailIdentity(sending.Language, newsletter),
         };

@@ -35,6 +35,15 @@ internal static class MailSchedule
         // The version also tells of an article that was stopped and published again since the last look.
         if (article.State == ArticleStates.Killed || article.StoppedVersion > sending.StoppedVersion)
             return Cancel(sending, now);
+        if (article.StoppedPlans.Contains(sending.PlanId))
+            return sending.State == SendingState.Active
+                ? sending.Halt(null) with
+                {
+                    Notice = SendingNotice.ChangeStopped,
+                }
+                : sending;
+        if (sending.Notice == SendingNotice.ChangeStopped)
+            sending = sending with { State = SendingState.Active, Notice = null };
         if (sending.PlanId is { } planId)
         {
             if (article.Plans.TryGetValue(planId, out var planned))

@@ -49,6 +49,9 @@ internal sealed record Recipient(string Id, string SendingId, RecipientState Sta
     /// <summary>Whether the relay took other readers' mail when it gave that reply.</summary>
     public bool? IsSingledOut { get; init; }
 
+    /// <summary>The hash of the last report of its bounce, which may arrive again after it was sent anew.</summary>
+    public string? BounceKey { get; init; }
+
     /// <summary>
     /// True if it was only written to a file. Its state is then <see cref="RecipientState.Refused"/>, because release
     /// 0.4 could not read a further one.

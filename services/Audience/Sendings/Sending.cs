@@ -73,7 +73,7 @@ internal sealed record Sending : ExtensibleRecord, IDocument
 
     public SendingNotice? Notice { get; init; }
 
-    /// <summary>The replies that the relay has given to everybody, see <see cref="RefusalJudge"/>.</summary>
+    /// <summary>See <see cref="RefusalJudge.PassingReplies"/>.</summary>
     public IReadOnlyList<string> RelayReplies { get; init; } = [];
 
     public bool HasMassBounce { get; init; }

@@ -25,6 +25,8 @@ internal sealed class SendingBatch(
     TimeProvider time
 )
 {
+    private const int MaxRelayReplies = 10;
+
     // A kill or a pause stops the messages within this time.
     private static readonly TimeSpan MaxAge = TimeSpan.FromMilliseconds(250);
 
@@ -36,12 +38,15 @@ internal sealed class SendingBatch(
     private readonly RefusalJudge judge = new(sending.RelayReplies);
     private MailResult? connectionFault;
     private int unknownInRow;
+    private bool hasSeveralDomains;
     private volatile bool isStopped;
 
     /// <summary>Whether some readers were left out, because of an <see cref="Obstacle"/> or a person's order.</summary>
     public bool IsStopped => isStopped;
 
     public bool HasProgress => judge.HasProgress;
+
+    public IReadOnlyList<string> RelayReplies => [.. judge.PassingReplies.TakeLast(MaxRelayReplies)];
 
     public SendingNotice? Notice { get; private set; }
 
@@ -63,6 +68,7 @@ internal sealed class SendingBatch(
             await DropAsync(served);
         using var limit = new CancellationTokenSource();
         await using var ending = stopping.Register(() => limit.CancelAfter(Grace));
+        hasSeveralDomains = due.DistinctBy(candidate => candidate.Domain).Count() > 1;
         var queue = new ConcurrentQueue<SendingCandidate>(due);
         await Task.WhenAll(
             Enumerable.Range(0, channel.Concurrency).Select(_ => Task.Run(WorkAsync, CancellationToken.None))
@@ -142,7 +148,8 @@ internal sealed class SendingBatch(
                     {
                         State = RecipientState.Refused,
                     };
-        var isConnected = channel.IsPush || Observe(claim, result, position);
+        var isConnected =
+            channel.IsPush || Observe(claim, result, position, hasSeveralDomains ? candidate.Domain : null);
         await recipients.SetAsync(row, CancellationToken.None);
         return isConnected;
     }
@@ -183,7 +190,7 @@ internal sealed class SendingBatch(
         return claim;
     }
 
-    private bool Observe(Recipient claim, MailResult result, int position)
+    private bool Observe(Recipient claim, MailResult result, int position, string? domain)
     {
         lock (gate)
         {
@@ -192,10 +199,10 @@ internal sealed class SendingBatch(
             else if (result.MayHaveLeft())
             {
                 unknownInRow = 0;
-                judge.Accept(position);
+                judge.Accept(claim, position);
             }
             else if (result.MayConcernRecipient)
-                judge.Refuse(claim, result);
+                judge.Refuse(claim, result, domain);
             else
             {
                 connectionFault = result;

@@ -10,6 +10,8 @@ internal sealed record SendingCandidate(string Id, Reader? Reader = null)
     /// <summary>The newsletter in whose name the message is sent.</summary>
     public string? Newsletter { get; init; }
 
+    public string? Domain => Reader?.Email?.Split('@')[1];
+
     /// <summary>The ids that its record in a sending may have, since a reader can change the address.</summary>
     public IEnumerable<string> ListRecipientIds(Sending sending) =>
         (Reader?.ListIds(sending.Due) ?? [Id]).Select(id => Recipient.CreateId(sending.Id, id));

@@ -23,6 +23,9 @@ public sealed record ArticleTimeline(string Id, string State, int Version)
     /// <summary>The times of the scheduled changes that are still to be made, by their ids.</summary>
     public Dictionary<string, DateTimeOffset> Plans { get; init; } = [];
 
+    /// <summary>Ids of those that another change has stopped. They wait for an editor.</summary>
+    public IReadOnlyList<string> StoppedPlans { get; init; } = [];
+
     /// <summary>Ids of the latest scheduled changes that were made.</summary>
     public IReadOnlyList<string> AppliedPlans { get; init; } = [];
 }

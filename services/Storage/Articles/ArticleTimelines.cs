@@ -36,6 +36,7 @@ internal static class ArticleTimelines
             BreakingSince = stored.BreakingSince,
             StoppedVersion = stored.StoppedVersion ?? 0,
             Plans = stored.Plans.ToDictionary(plan => plan.Id, plan => plan.Time),
+            StoppedPlans = [.. stored.Plans.Where(plan => plan.Problem is not null).Select(plan => plan.Id)],
             AppliedPlans = stored.AppliedPlans ?? [],
         };
 

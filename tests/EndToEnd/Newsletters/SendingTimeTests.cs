@@ -100,6 +100,7 @@ public sealed class SendingTimeTests(MailSite site) : MailTestBase(site)
     [Theory]
     [InlineData("cancelled", null)]
     [InlineData("moved", "Final score")]
+    [InlineData("stopped and moved", "Final score")]
     [InlineData("scheduled again", "After extra time")]
     [InlineData("published early", "Final score")]
     public async Task The_mail_of_a_scheduled_change_moves_and_ends_with_it(string fate, string? subject)
@@ -112,13 +113,18 @@ public sealed class SendingTimeTests(MailSite site) : MailTestBase(site)
         await draft.PublishAsync(new { time, newsletter = Letter.Id });
         var plan = "/plans/" + (await story.SendAsync("GET /plans"))["0.id"];
         var later = time.AddHours(8).UtcDateTime;
+        if (fate == "stopped and moved")
+        {
+            await story.SendAsync("PATCH", new { headline = "Abandoned" });
+            Assert.Contains("has stopped its scheduled change", await Letter.ReadRowAsync(story.Id));
+        }
         if (fate == "scheduled again")
             await draft.EditAsync("headline", subject);
         await (
             fate switch
             {
                 "cancelled" => story.SendAsync("DELETE " + plan),
-                "moved" => story.SendAsync($"PUT {plan}?time={later:O}"),
+                "moved" or "stopped and moved" => story.SendAsync($"PUT {plan}?time={later:O}"),
                 "scheduled again" => draft.PublishAsync(new { time = later }),
                 _ => draft.PublishAsync(new { liftsEmbargo = true }),
             }

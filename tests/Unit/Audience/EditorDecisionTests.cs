@@ -1,3 +1,5 @@
+using Broadsheet.Audience.Feedback;
+using Broadsheet.Audience.Readers;
 using Broadsheet.Clients.Audience;
 using Broadsheet.Contracts;
 using Broadsheet.Tests.Unit.Audience.Model;
@@ -115,5 +117,34 @@ public sealed class EditorDecisionTests : ModelTestBase
         Assert.All(addresses, address =>
             Assert.StartsWith("Correction", Site.Relay.ListTo("new-" + address)[^1].Subject)
         );
+    }
+
+    [Theory]
+    [InlineData("complaint by mail", false)]
+    [InlineData("provider's link", false)]
+    [InlineData("list", false)]
+    [InlineData("bounce", true)]
+    [InlineData("hash as a token", true)]
+    public async Task A_no_for_an_earlier_address_follows_the_reader_but_its_bounce_does_not(string way, bool stays)
+    {
+        var old = ModelSite.GetAddress(0);
+        await Site.AddReadersAsync(1);
+        await Site.SendAsync();
+        await Site.MoveAsync(old, "new@example.org");
+        var reports = Site.Get<ReportRecorder>();
+        await (
+            way switch
+            {
+                "complaint by mail" => reports.RecordAsync(
+                    new(ReportKind.Complaint, null, null, null, Site.Relay.Messages[0].MessageId)
+                ),
+                "provider's link" => reports.RecordAsync(new(ReportKind.Unsubscription, old, null)),
+                "bounce" => reports.RecordAsync(new(ReportKind.HardBounce, old, null)),
+                "list" => Site.ImportAsync($"email,subscribed\n{old},no"),
+                _ => Site.UnsubscribeAsync(Reader.DeriveId(old), null),
+            }
+        );
+
+        Assert.Equal(stays, (await Site.FindReaderAsync("new@example.org"))!.Gets("morning"));
     }
 }

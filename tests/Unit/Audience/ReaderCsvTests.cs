@@ -80,6 +80,12 @@ public sealed class ReaderCsvTests
     [InlineData("opt_in,status", "true,dormant", null)]
     [InlineData("state", "cancelled", "no")]
     [InlineData("state", "Ohio", "yes")]
+    [InlineData("subscription_status", "awaiting_confirmation", null)]
+    [InlineData("Email Marketing Consent", "NEVER_SUBSCRIBED", "")]
+    [InlineData("SuppressionReason", "SpamComplaint", "Complaint")]
+    [InlineData("Reason", "BOUNCE", "Bounce")]
+    [InlineData("Reason", "Likes the crossword", "yes")]
+    [InlineData("confirmed_at", "", "")]
     [InlineData("status", "archived", "no")]
     [InlineData("status", "complained", "Complaint")]
     [InlineData("status", "", null)]
@@ -100,6 +106,7 @@ public sealed class ReaderCsvTests
     [InlineData("unsubscribed_members_export.csv", "no")]
     [InlineData("nonsubscribed_email_audience_export_1.csv", "")]
     [InlineData("without-unsubscribed.csv", "yes")]
+    [InlineData("cleaned_members_export_1.csv", "Bounce")]
     [InlineData("cleaned-up.csv", "yes")]
     public void The_name_of_a_file_proposes_the_status_of_its_rows(string name, string reading) =>
         Assert.Equal(reading, Describe(Read("Ada Berg <a@x.org>", new() { FileName = name }).Entries["a@x.org"]));
@@ -109,6 +116,9 @@ public sealed class ReaderCsvTests
     [InlineData("01/02/2024", "25/12/2024", "2024-02-01")]
     [InlineData("01/02/2024", "12/25/2024", "2024-01-02")]
     [InlineData("01/02/2024", "", null)]
+    [InlineData("01.02.2024", "", "2024-02-01")]
+    [InlineData("45323.5", "", "2024-02-01")]
+    [InlineData("2024", "", null)]
     [InlineData("1 Feb", "", null)]
     [InlineData("2999-01-01", "", null)]
     public void The_time_of_consent_is_kept_unless_it_is_unclear(string cell, string other, string? day)
@@ -133,6 +143,10 @@ public sealed class ReaderCsvTests
             mapping.Values[value.Key] = value.Text == "ja" ? RowStatus.Subscribed : RowStatus.OptedOut;
         Assert.Equal(["yes", "no"], Read(Text, mapping).Entries.Values.Select(Describe));
     }
+
+    [Fact]
+    public void An_unread_column_with_a_no_is_pointed_out() =>
+        Assert.Equal(["Wants news"], Read("email,Name,Wants news\na@x.org,Noor,no").ListDoubtfulColumns());
 
     private static ListReader Read(string text, ListMapping? mapping = null) =>
         new(ReaderCsv.Read(text).Value!, mapping ?? new(), "daily", new(2100, 1, 1, 0, 0, 0, TimeSpan.Zero));

@@ -138,19 +138,31 @@ public sealed class RelayFaultTests : ModelTestBase
         Assert.Equal([new(First, "refused", "452 4.2.2 Mailbox full", null)], (await Site.ReadAsync(id)).Failures);
     }
 
-    [Fact]
-    public async Task A_relay_that_accepts_and_then_bounces_everything_suppresses_nobody()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_relay_that_accepts_and_then_bounces_everything_suppresses_nobody(bool quotesId)
     {
         await Site.AddReadersAsync(20);
         var id = await Site.SendAsync();
-        foreach (var mail in Site.Relay.Messages)
-            await Site.Get<ReportRecorder>()
-                .RecordAsync(new(ReportKind.Failure, null, null, "5.1.1 unknown", mail.MessageId));
+        var reports = Site
+            .Relay.Messages.Select(mail => new DeliveryReport(
+                ReportKind.Failure,
+                quotesId ? null : mail.To.ToString(),
+                null,
+                "5.1.1 unknown",
+                quotesId ? mail.MessageId : null
+            ))
+            .ToList();
+        foreach (var report in reports)
+            await Site.Get<ReportRecorder>().RecordAsync(report);
 
         Assert.Equal(0, await Site.CountSuppressedAsync());
         Assert.Equal(new(0, 0, 20, 0), (await Site.ReadAsync(id)).Sending.Counts);
         await Site.ActAsync(id, SendingAction.RetryRefused);
         AssertEachHas(2, 20);
+        await Site.Get<ReportRecorder>().RecordAsync(reports[0]);
+        Assert.Equal(new(20, 0, 0, 0), (await Site.ReadAsync(id)).Sending.Counts);
     }
 
     [Fact]
@@ -170,5 +182,38 @@ public sealed class RelayFaultTests : ModelTestBase
         }
 
         Assert.Equal([8, 17, 17, 25], totals);
+    }
+
+    [Fact]
+    public async Task A_large_mailbox_provider_that_defers_everybody_delays_nobody_else()
+    {
+        await Site.AddReadersAsync(5);
+        await Site.ImportAsync(string.Join('\n', Enumerable.Range(0, 100).Select(number => $"{number}@large.example")));
+        Site.Relay.Reply = (step, to) =>
+            Task.FromResult(step == "RCPT" && to.Contains("@large") ? "450 4.2.0 later" : null);
+        await Site.SendAsync();
+        AssertEachHas(1, 5);
+    }
+
+    [Fact]
+    public async Task A_rate_limit_that_refuses_most_mails_for_good_skips_nobody()
+    {
+        await Site.AddReadersAsync(30);
+        var attempts = 0;
+        Site.Relay.Reply = (step, _) =>
+            Task.FromResult(step == "RCPT" && ++attempts % 3 > 0 ? "550 5.7.0 Too fast" : null);
+        await Site.SendAsync();
+        for (var hour = 0; hour < 12; hour++)
+            await Site.RunAsync(61);
+        AssertEachHas(1, 30);
+    }
+
+    [Fact]
+    public async Task An_import_brings_back_a_reader_whom_a_list_had_as_bounced()
+    {
+        await Site.AddReadersAsync(1);
+        Assert.Equal(1, (await Site.ImportAsync($"email,CLEAN_TIME\n{First},2025-01-31")).Removed);
+        Assert.Equal(1, (await Site.ImportAsync(First)).Suppressed);
+        Assert.Equal(1, (await Site.ImportAsync(First, mapping: new() { RestoresBounced = true })).Added);
     }
 }

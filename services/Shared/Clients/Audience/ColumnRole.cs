@@ -12,6 +12,9 @@ public enum ColumnRole
     /// <summary>Each of its values has a <see cref="RowStatus"/>.</summary>
     Status,
     OptInTime,
+
+    /// <summary>A time of consent without which the reader has not confirmed.</summary>
+    ConfirmationTime,
     OptOutTime,
     BounceTime,
 }

@@ -42,4 +42,7 @@ public sealed record ReaderImportReport
     public RowStatus FileStatus { get; init; }
 
     public IReadOnlyList<ListColumn> Columns { get; init; } = [];
+
+    /// <summary>The columns that are not read, although they have a no or a status.</summary>
+    public IReadOnlyList<string> DoubtfulColumns { get; init; } = [];
 }

@@ -16,6 +16,9 @@ public enum SendingNotice
     /// <summary>Its time has come, but Storage has not confirmed that its article or change is out.</summary>
     AwaitingArticle,
 
+    /// <summary>Another edit has stopped its scheduled change. It goes on if that is scheduled again.</summary>
+    ChangeStopped,
+
     /// <summary>Connections kept breaking at the last moment, so each further attempt may lose a reader.</summary>
     Unconfirmed,
 }
