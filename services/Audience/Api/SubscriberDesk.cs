@@ -34,7 +34,7 @@ internal sealed class SubscriberDesk(
             return new Problem($"limit: give a number from 1 to {MaxLimit}.");
         if (newsletter is not null && site.Value.FindNewsletter(newsletter) is null)
             return SendingDesk.UnknownNewsletter;
-        var wanted = newsletter is null ? Reader.ByEmail.IsNot(null) : Reader.ByNewsletters.Contains($" {newsletter} ");
+        var wanted = newsletter is null ? Reader.ByEmail.IsNot(null) : Reader.IsSubscriberOf(newsletter);
         var page = await readers.ListAsync(
             new(Reader.ById.GreaterThan(after ?? ""), wanted) { Limit = limit + 1 },
             default

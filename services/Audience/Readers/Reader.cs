@@ -117,6 +117,10 @@ internal sealed record Reader : ExtensibleRecord, IDocument
     public static DocumentQuery<Reader> SelectSubscribers(string? newsletter) =>
         newsletter is null ? new(ByNewsletters.IsNot("")) { IsScan = true } : new(ByNewsletter.Has(newsletter));
 
+    /// <summary>The same as a filter, for reading them page by page in the order of their ids.</summary>
+    public static DocumentCondition<Reader> IsSubscriberOf(string? newsletter) =>
+        newsletter is null ? ByNewsletters.IsNot("") : ByNewsletters.Contains($" {newsletter} ");
+
     public static Reader Create(string email, string language, DateTimeOffset now) =>
         new()
         {

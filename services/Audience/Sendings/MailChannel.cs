@@ -13,7 +13,6 @@ namespace Broadsheet.Audience.Sendings;
 /// <summary>Sends to readers' addresses through the relay.</summary>
 internal sealed class MailChannel(
     DocumentCollection<Reader> readers,
-    ReaderStore store,
     MemberStore members,
     Mailer mailer,
     MailAllowance allowance,
@@ -63,7 +62,12 @@ internal sealed class MailChannel(
         CancellationToken cancellation
     )
     {
-        var page = await store.ListAsync(sending.Cursor, limit, cancellation);
+        // Only subscribers count, so that a small newsletter too has batches in which refusals can be compared.
+        var next = new DocumentQuery<Reader>(
+            Reader.ById.GreaterThan(sending.Cursor),
+            Reader.IsSubscriberOf(sending.Newsletter)
+        );
+        var page = await readers.ListAsync(next with { Limit = limit }, cancellation);
         return (SelectWanting(sending, page), page is [.., var last] ? last.Id : null);
     }
 

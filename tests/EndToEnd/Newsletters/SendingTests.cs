@@ -109,11 +109,20 @@ public sealed class SendingTests(MailSite site) : MailTestBase(site)
     {
         await Letter.AddReadersAsync(40);
         var first = "";
-        Site.Relay.Reply = (step, to) =>
+        var attempts = 0;
+        var nextMail = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        Site.Relay.Reply = async (step, to) =>
         {
-            if (step == "RCPT")
-                Interlocked.CompareExchange(ref first, to, "");
-            return Task.FromResult(step == "RCPT" && to == first ? "554 5.7.1 not this one" : null);
+            if (step != "RCPT")
+                return null;
+            Interlocked.CompareExchange(ref first, to, "");
+            if (to == first)
+                return "554 5.7.1 not this one";
+            // The other three connections wait, so that the refusal is not the last reply of the sending.
+            if (Interlocked.Increment(ref attempts) == 4)
+                nextMail.SetResult();
+            await nextMail.Task.WaitAsync(TestSite.DefaultTimeout);
+            return null;
         };
 
         var story = await Letter.SendAsync();

@@ -37,6 +37,7 @@ public sealed class SubscriberApiTests(MailSite site) : MailTestBase(site)
         await Letter.AddReadersAsync("bo");
         Assert.Equal(400, (await SendAsync("POST", "/unsubscribe", new { email, list = Letter.Id })).Status);
         Assert.Equal(200, (await SendAsync("POST", "/unsubscribe", new { email, time = Site.Now.AddDays(-2) })).Status);
+        await Site.SettleAsync();
         Assert.Contains("Unsubscriptions", await Letter.Desk.GetPageAsync(TestNewsletter.Url + "/readers"));
         var statuses = new List<int>();
         foreach (
