@@ -1,27 +1,30 @@
 #!/usr/bin/env node
 // Mails a second of a newsletter, beside a bare MailKit loop with the same message, signing, connections and sink.
 //
-//   tests/bench/run mail [--small 10000] [--large 100000] [--no-build]
+//   tests/bench/run mail [--small 10000] [--large 100000] [--baseline PROGRAM] [--no-build]
 //
 // An all-in-one site imports a list, restarts, and mails an article of 600 words to a sink on loopback. Meanwhile a
-// reader requests a cached page 100 times a second. Exits with 1 if a rate is below half the loop's.
+// reader requests a cached page 100 times a second. Exits with 1 if a rate is below half the loop's. Afterwards an
+// administrator finds an address and opens Newsletters. PROGRAM is Broadsheet.AllInOne.dll of another build.
 import { generateKeyPairSync } from 'node:crypto';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { folder, options, pause, resident, root, start, table, until, uptime } from '../edge/servers.mjs';
+import { cpu, folder, options, pause, resident, root, start, table, until, uptime } from '../edge/servers.mjs';
 import { article, launch, percentile, publish, ready } from '../edge/platform.mjs';
+import { measure as measureCpu } from '../growth/measure.mjs';
 import { post, signIn } from '../newsroom/session.mjs';
 
-const { small, large } = options(import.meta.url, { small: 10_000, large: 100_000 });
+const { small, large, baseline } = options(import.meta.url, { small: 10_000, large: 100_000, baseline: '' });
 const connections = 4,
   quietSeconds = 20,
   patienceSeconds = 1800;
 const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
 const dkimKey = privateKey.export({ type: 'pkcs8', format: 'der' }).toString('base64');
 
+const costs = [];
 let got;
 const sink = createServer({ noDelay: true }, socket => {
   let data = null;
@@ -63,7 +66,15 @@ async function importReaders(site, count, cookie) {
   await until('the import', isDone, patienceSeconds);
 }
 
-async function measure(count) {
+async function measurePage(site, request) {
+  const times = [];
+  const operation = { run: async () => (await request()).text() };
+  for (let round = 0; round < 40; round++) times.push((await measureCpu({ processes: [site.process] }, operation)).cpu);
+  return percentile(times.slice(20), 0.5);
+}
+
+async function measure(count, other) {
+  const how = { args: ['--no-samples'], command: other && ['dotnet', other] };
   const settings = {
     'ConnectionStrings:Smtp': `smtp://127.0.0.1:${sink.address().port}?tls=off`,
     'Mail:From': 'news@paper.example',
@@ -72,7 +83,7 @@ async function measure(count) {
     'Site:Newsletters:0:Id': 'bench',
     'Site:Newsletters:0:Name': 'Bench',
   };
-  let site = await launch('deploy/AllInOne', settings, { args: ['--no-samples'] });
+  let site = await launch('deploy/AllInOne', settings, how);
   await ready(site);
   const cookie = await signIn(site);
   const [id] = await publish(site, [article(1, { words: 600 })]);
@@ -80,19 +91,27 @@ async function measure(count) {
   // The memory of the import must not count.
   site.process.kill();
   await once(site.process, 'exit');
-  site = await launch('deploy/AllInOne', settings, { args: ['--no-samples'], own: site.own, port: site.port });
+  site = await launch('deploy/AllInOne', settings, { ...how, own: site.own, port: site.port });
   await ready(site);
   await measureReader(site.site, () => pause(quietSeconds * 1000));
   const quiet = await measureReader(site.site, () => pause(quietSeconds * 1000));
 
   got = { count: 0 };
   let memory = 0;
+  const cpuBefore = cpu(site.process);
   await post(site, '/newsroom/newsletters/send', new URLSearchParams({ article: id, newsletter: 'bench' }), cookie);
   const isSent = () => {
     memory = Math.max(memory, resident(site.process));
     return got.count >= count;
   };
   const busy = await measureReader(site.site, () => until('all mails', isSent, patienceSeconds, 1000));
+  const cpuPerMail = ((cpu(site.process) - cpuBefore) * 1000) / count;
+  const url = '/newsroom/newsletters';
+  const search = new URLSearchParams({ q: `${count - 1}@readers.example` });
+  const finding = await measurePage(site, () => post(site, url + '/readers', search, cookie));
+  const opening = await measurePage(site, () => fetch(site.site + url, { headers: cookie }));
+  costs.push([`${count}${other ? ', baseline' : ''}`, getRate(), cpuPerMail, memory, finding, opening]);
+  if (other) return site.process.kill();
   const [rate, sample] = [getRate(), join(folder('mail'), 'sample.eml')];
   writeFileSync(sample, got.sample.slice(0, -'.\r\n'.length), 'latin1');
 
@@ -106,10 +125,15 @@ async function measure(count) {
   return [count, rate, getRate(), rate / getRate(), memory, quiet, busy, beside];
 }
 
+const rates = [];
+for (const count of [small, large]) {
+  rates.push(await measure(count));
+  if (baseline) await measure(count, baseline);
+}
 table([
   ['readers', 'mails/s', 'bare loop', 'ratio', 'peak MiB', 'p99 ms: idle', 'sending', 'beside the loop'],
-  await measure(small),
-  await measure(large),
+  ...rates,
 ]);
+table([['readers', 'mails/s', 'CPU ms a mail', 'peak MiB', 'CPU ms: find an address', 'open Newsletters'], ...costs]);
 console.log('Load average: ' + uptime());
 process.exit();
