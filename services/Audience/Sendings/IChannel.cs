@@ -24,7 +24,7 @@ internal interface IChannel
         CancellationToken cancellation
     );
 
-    /// <summary>Those with some ids, for another attempt.</summary>
+    /// <summary>Reads the recipients with some ids, for another attempt.</summary>
     Task<List<SendingCandidate>> FindAllAsync(List<string> ids, CancellationToken cancellation) =>
         Task.FromResult(ids.ConvertAll(id => new SendingCandidate(id)));
 

@@ -80,7 +80,7 @@ public sealed class ScriptedRelay : IDisposable
             {
                 "DATA" => "354 go on",
                 "QUIT" => "221 bye",
-                "MAIL" when received >= MessagesPerConnection => "421 4.7.0 too many messages in this session",
+                "MAIL" when received >= MessagesPerConnection => "421 4.7.0 too many messages on one connection",
                 "MAIL" or "RCPT" => await Reply(line[..4], recipient) ?? "250 ok",
                 _ => "250 ok",
             };

@@ -4,7 +4,7 @@ using Xunit;
 
 namespace Broadsheet.Tests.Unit.Audience;
 
-/// <summary>Which of a reader's choices stands, also in records of release 0.4.</summary>
+/// <summary>The later of a reader's choices stands, also in records of release 0.4.</summary>
 public sealed class ConsentTests
 {
     private const string Email = "ada@example.org";
