@@ -234,13 +234,14 @@ internal sealed partial class Dispatcher<TChannel>(
         var moved = batch.HasProgress ? time.Now() : sending.Moved;
         // The longer a fault lasts, the less often the relay is bothered.
         var minutes = Math.Clamp((int)(time.Now() - moved).TotalMinutes / 4, 1, 15);
+        var retry = time.Now().AddMinutes(minutes);
         return sending with
         {
             Obstacle = batch.Obstacle,
             Reason = batch.Reason,
             Notice = null,
             RelayReplies = batch.RelayReplies,
-            NotBefore = time.Now().AddMinutes(minutes),
+            NotBefore = batch.Wait > retry ? batch.Wait.Value : retry,
             Moved = moved,
         };
     }

@@ -32,6 +32,9 @@ internal interface IChannel
     Task<List<SendingCandidate>> ListMovedAsync(Sending sending, CancellationToken cancellation) =>
         Task.FromResult(new List<SendingCandidate>());
 
+    /// <summary>Whether a reader wants the message, but the address is suppressed.</summary>
+    Task<bool> IsSuppressedAsync(Sending sending, string id) => Task.FromResult(false);
+
     /// <summary>Counts a message against the provider's limits, or returns the time at which to ask again.</summary>
     Task<DateTimeOffset?> TakeAllowanceAsync() => Task.FromResult<DateTimeOffset?>(null);
 

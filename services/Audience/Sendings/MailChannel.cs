@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Threading.RateLimiting;
 using Broadsheet.Audience.Members;
 using Broadsheet.Audience.Readers;
+using Broadsheet.Clients.Audience;
 using Broadsheet.Mail;
 using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;
@@ -82,6 +83,10 @@ internal sealed class MailChannel(
             sending,
             await readers.ListAsync(new(Reader.ByMoved.AtLeast(sending.Due)) { OrderBy = Reader.ByMoved }, cancellation)
         );
+
+    public async Task<bool> IsSuppressedAsync(Sending sending, string id) =>
+        await readers.FindAsync(id, default) is { Suppression: not null, Email: not null } reader
+        && reader.ListWanted().Any(wanted => sending.Newsletter is null || wanted == sending.Newsletter);
 
     public Task<DateTimeOffset?> TakeAllowanceAsync() => allowance.TakeAsync();
 

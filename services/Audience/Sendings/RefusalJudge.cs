@@ -31,6 +31,9 @@ internal sealed class RefusalJudge(IReadOnlyList<string> relayReplies)
     /// <summary>The reply that the relay gives to everybody; null while it works.</summary>
     public MailResult? RelayFault { get; private set; }
 
+    /// <summary>The last refusal that no accepted mail has followed; null if there is none.</summary>
+    public MailResult? LastRefusal => Run.LastOrDefault()?.Result;
+
     /// <summary>Read it before an attempt. A mail that was on its way says nothing about a later refusal.</summary>
     public int Position => refusals.Count;
 

@@ -77,6 +77,13 @@ internal sealed class SendingBatch(
         stopping.ThrowIfCancellationRequested();
         if (connectionFault is not null && (!queue.IsEmpty || !HasProgress))
             StopForRelay(connectionFault);
+        // A low limit ends each batch before a run of refusals is long enough to stop it.
+        if (Notice == SendingNotice.Throttled && !HasProgress && judge.LastRefusal is { } refusal)
+        {
+            Notice = null;
+            Obstacle = GetObstacle(refusal);
+            Reason = refusal.Reason;
+        }
 
         // A worker whose connection fails leaves the rest to the others, since relays limit the number of connections.
         async Task WorkAsync()
@@ -122,7 +129,7 @@ internal sealed class SendingBatch(
         if (message is null)
         {
             if (sending.IsListed)
-                await DropAsync(candidate);
+                await EndWaitAsync(candidate);
             return true;
         }
         if (await channel.TakeAllowanceAsync() is { } wait)
@@ -152,6 +159,21 @@ internal sealed class SendingBatch(
             channel.IsPush || Observe(claim, result, position, hasSeveralDomains ? candidate.Domain : null);
         await recipients.SetAsync(row, CancellationToken.None);
         return isConnected;
+    }
+
+    // A suppression can be undone, so that reader stays listed for a retry.
+    private async Task EndWaitAsync(SendingCandidate candidate)
+    {
+        if (!await channel.IsSuppressedAsync(sending, candidate.Id))
+        {
+            await DropAsync(candidate);
+            return;
+        }
+        await recipients.ChangeAsync(
+            Recipient.CreateId(sending.Id, candidate.Id),
+            row => row.State == RecipientState.Waiting ? row with { State = RecipientState.Refused } : row,
+            default
+        );
     }
 
     // A waiting reader has left since, has no story left, or has got the message another way.
@@ -244,11 +266,12 @@ internal sealed class SendingBatch(
             );
     }
 
-    private void StopForRelay(MailResult fault)
-    {
-        var isTemporary = fault.Outcome is MailOutcome.Deferred or MailOutcome.Unreachable;
-        Stop(isTemporary ? SendingObstacle.RelayDown : SendingObstacle.RelayRejects, fault.Reason);
-    }
+    private static SendingObstacle GetObstacle(MailResult fault) =>
+        fault.Outcome is MailOutcome.Deferred or MailOutcome.Unreachable
+            ? SendingObstacle.RelayDown
+            : SendingObstacle.RelayRejects;
+
+    private void StopForRelay(MailResult fault) => Stop(GetObstacle(fault), fault.Reason);
 
     private async Task<RenderedMessage?> RenderNowAsync(
         IReadOnlyList<string> articleIds,

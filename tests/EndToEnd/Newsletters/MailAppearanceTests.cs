@@ -42,6 +42,17 @@ public sealed class MailAppearanceTests(MailSite site) : MailTestBase(site), ICl
         }
     }
 
+    [Fact]
+    public async Task A_newsletter_has_its_own_logo()
+    {
+        await ReplaceNewsletterAsync(new { mail = new { logo = "https://paper.example/morning.png?size=2&cut" } });
+        await Letter.AddReadersAsync(1);
+
+        await Letter.SendAsync();
+
+        Assert.Contains("src=\"https://paper.example/morning.png?size=2&amp;cut\"", Mails[0].HtmlBody);
+    }
+
     [Theory]
     [InlineData("", false)]
     [InlineData("member", true)]

@@ -216,4 +216,43 @@ public sealed class RelayFaultTests : ModelTestBase
         Assert.Equal(1, (await Site.ImportAsync(First)).Suppressed);
         Assert.Equal(1, (await Site.ImportAsync(First, mapping: new() { RestoresBounced = true })).Added);
     }
+
+    [Fact]
+    public async Task A_waiting_reader_who_is_suppressed_meanwhile_is_listed_and_can_be_tried_again()
+    {
+        await Site.AddReadersAsync(3);
+        Site.Relay.Answer("RCPT", "452 4.2.2 Mailbox full", First);
+        var id = await Site.SendAsync();
+        await Site.ImportAsync($"email,CLEAN_TIME\n{First},2026-05-04");
+        Site.FixRelay();
+
+        await Site.RunAsync(61);
+
+        Assert.Equal(
+            [new(First, "refused", "452 4.2.2 Mailbox full", Suppression.Bounce)],
+            (await Site.ReadAsync(id)).Failures
+        );
+        await Site.ImportAsync(First, mapping: new() { RestoresBounced = true });
+        await Site.ActAsync(id, SendingAction.RetryRefused);
+        AssertEachHas(1, 3);
+    }
+
+    [Fact]
+    public async Task A_low_limit_per_minute_does_not_hide_a_relay_that_refuses_everybody()
+    {
+        const string Reply = "550 5.1.1 User unknown in relay recipient table";
+        Site.Limits.MailsPerMinute = 5;
+        await Site.AddReadersAsync(20);
+        Site.FailAfter(0, Reply);
+
+        var id = await Site.SendAsync();
+        await Site.RunAsync(2);
+
+        var report = (await Site.ReadAsync(id)).Sending;
+        Assert.Equal((SendingObstacle.RelayRejects, Reply), (report.Obstacle, report.Reason));
+        Site.FixRelay();
+        for (var round = 0; round < 8; round++)
+            await Site.RunAsync(2);
+        AssertEachHas(1, 20);
+    }
 }
