@@ -1,5 +1,6 @@
 using System.Globalization;
 using Broadsheet.Contracts;
+using Broadsheet.Gateway.Cdn;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
 
@@ -7,10 +8,11 @@ namespace Broadsheet.Gateway.Cache;
 
 /// <summary>
 /// Asks Storage for takedowns while the broker is down. Without it, their pages would be served stale if Rendering
-/// failed too.
+/// failed too, and a CDN would keep them.
 /// </summary>
 internal sealed class TakedownPoller(
     PageCache cache,
+    CdnPurger cdn,
     IHttpClientFactory clients,
     BusConnectionMonitor bus,
     TimeProvider time
@@ -38,8 +40,11 @@ internal sealed class TakedownPoller(
         await foreach (var (lines, _) in export.ReadBatchesAsync<ArticlePublished>(stopping))
         {
             var tags = lines.SelectMany(line => ListHiddenTags(line.Article)).ToHashSet();
-            if (tags.Count > 0)
-                cache.Evict(tags, tags);
+            if (tags.Count == 0)
+                continue;
+            cache.Evict(tags, tags);
+            // Each poll of the overlap repeats it, since Rendering may learn of the takedown later.
+            cdn.QueueTakedowns(tags);
         }
     }
 

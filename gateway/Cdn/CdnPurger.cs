@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
@@ -46,6 +47,7 @@ internal sealed partial class CdnPurger(
 
     private readonly CdnOptions options = options.Value;
     private readonly string release = HashRelease(configuration);
+    private readonly ConcurrentDictionary<string, long> takedowns = new();
     private int limit = options.Value.TagsPerPurge;
     private int failures;
     private int quietSteps;
@@ -67,6 +69,16 @@ internal sealed partial class CdnPurger(
     /// <summary>Has all pages purged, because this gateway may have given the CDN outdated ones.</summary>
     public void QueueAllPages() => Interlocked.Increment(ref gaps);
 
+    /// <summary>Has the pages of takedowns purged whose events cannot reach the queue.</summary>
+    public void QueueTakedowns(IEnumerable<string> tags)
+    {
+        if (string.IsNullOrEmpty(options.PurgeAddress))
+            return;
+        foreach (var tag in tags)
+            takedowns[tag] = time.GetTimestamp();
+        Hurry();
+    }
+
     public override async Task RunAsync(CancellationToken stopping)
     {
         NextPause = StepInterval;
@@ -84,14 +96,18 @@ internal sealed partial class CdnPurger(
         try
         {
             var knownGaps = Volatile.Read(ref gaps);
+            var reported = takedowns.ToArray();
             var poll = new PurgePoll(Process, release, limit, knownGaps != reportedGaps, outcome)
             {
                 IsFirst = !hasPolled,
+                Takedowns = [.. reported.Select(entry => entry.Key)],
             };
             using var response = await clients
                 .CreateClient(QueueClientName)
                 .PostAsJsonAsync(PurgePoll.Path, poll, JsonDefaults.Options, stopping);
             response.EnsureSuccessStatusCode();
+            foreach (var entry in reported)
+                takedowns.TryRemove(entry);
             batch = (await response.Content.ReadFromJsonAsync<PurgeBatch>(JsonDefaults.Options, stopping))!;
             (hasPolled, outcome, reportedGaps, Warning) = (true, null, knownGaps, batch.Warning);
             if (batch.Purges.Count > 0)

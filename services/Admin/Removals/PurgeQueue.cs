@@ -78,6 +78,8 @@ internal sealed class PurgeQueue(IPurgeStore store, IRemovalStore removals, Time
     {
         if (poll.Outcome is { } outcome)
             await RecordAsync(outcome, poll.Process, cancellation);
+        if (poll.Takedowns.Count > 0)
+            await store.AddAsync([.. poll.Takedowns.Select(tag => Create(tag, isUrgent: true))], cancellation);
         if (poll.HasGap)
             await store.AddAsync([Create(PurgePoll.AllPagesTag, isUrgent: false)], cancellation);
         if (poll.IsFirst)

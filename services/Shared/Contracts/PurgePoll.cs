@@ -22,4 +22,7 @@ public sealed record PurgePoll(
 
     /// <summary>Whether the gateway has just started.</summary>
     public bool IsFirst { get; init; }
+
+    /// <summary>Tags of the takedowns that the gateway has learnt of while the broker is down.</summary>
+    public IReadOnlyList<string> Takedowns { get; init; } = [];
 }

@@ -1,5 +1,6 @@
 using Broadsheet.Tests.EndToEnd.Members;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.Unit.Gateway.Cdn;
 using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Distributed;
@@ -46,6 +47,9 @@ public sealed class TakedownOutageTests(TakedownOutageTests.Site site) : IClassF
         foreach (var path in pages.Append("/sport/feed.xml"))
             await site.ExpectAsync($"{path} in the cache", async () => await ReadAsync(path) is (200, "hit", _));
 
+        foreach (var path in pages)
+            await site.Cdn.GetAsync(site.Reader, path);
+
         foreach (var service in services.Split())
             await site[service].KillAsync();
         try
@@ -64,6 +68,10 @@ public sealed class TakedownOutageTests(TakedownOutageTests.Site site) : IClassF
                     var page = await ReadAsync(path);
                     return page.Status == status && !hidden.Any(page.Text.Contains);
                 });
+            foreach (var (path, status) in pages.Zip(statuses))
+                await site.ExpectAsync($"{status} from the CDN at {path}", async () =>
+                    (int)await site.Cdn.GetAsync(site.Reader, path) == status
+                );
             Assert.Equal(200, (await ReadAsync("/sport/feed.xml")).Status);
             if (services != "search")
                 await site.ExpectAsync("a search without the withdrawn article", async () =>
@@ -109,11 +117,27 @@ public sealed class TakedownOutageTests(TakedownOutageTests.Site site) : IClassF
         return ((int)response.StatusCode, cache?.Single(), await response.Content.ReadAsStringAsync());
     }
 
-    /// <summary>A site with Audience, whose broker may be stopped.</summary>
+    /// <summary>A site with Audience and a CDN, whose broker may be stopped.</summary>
     public sealed class Site : DistributedSite
     {
         public Site() => AudienceProcesses = 1;
 
+        internal MockCdn Cdn { get; } = new(isFastly: true, TimeProvider.System) { Token = "" };
+
         protected override bool HasOwnServers => true;
+
+        public override async ValueTask DisposeAsync()
+        {
+            await base.DisposeAsync();
+            await Cdn.DisposeAsync();
+        }
+
+        protected override async Task StartAsync()
+        {
+            await Cdn.StartAsync();
+            Settings["Cdn__Life"] = "01:00:00";
+            Settings["Cdn__PurgeAddress"] = Cdn.Address;
+            await base.StartAsync();
+        }
     }
 }
