@@ -6,6 +6,7 @@ namespace Broadsheet.Audience.Lists;
 /// <summary>Turns the rows of a list into statements about readers. In doubt, it subscribes nobody.</summary>
 internal sealed class ListReader
 {
+    private const int MaxStatusValues = 6;
     private const int MaxShownLength = 60;
 
     private readonly ReaderCsv csv;
@@ -78,11 +79,16 @@ internal sealed class ListReader
                 .Select(column => GetName(column) is "" ? $"{column + 1}" : Shorten(GetName(column))),
         ];
 
-    private bool IsDoubtful(int column) =>
-        roles[column] == ColumnRole.Ignored
-        && csv.ListCells(column)
-            .Select(ListVocabulary.Normalise)
-            .Any(word => word is "no" or "false" || ListVocabulary.ReadWord(word) > RowStatus.Subscribed);
+    private bool IsDoubtful(int column)
+    {
+        if (roles[column] != ColumnRole.Ignored)
+            return false;
+        var words = csv.ListCells(column).Select(ListVocabulary.Normalise).Distinct().ToList();
+        // In any language, a status is one of a few values.
+        var mayBeStatus = words.Count is > 1 and <= MaxStatusValues && !roles.Contains(ColumnRole.Status);
+        return mayBeStatus
+            || words.Exists(word => word is "no" or "false" || ListVocabulary.ReadWord(word) > RowStatus.Subscribed);
+    }
 
     private static string Shorten(string text) => string.Concat(text.EnumerateRunes().Take(MaxShownLength));
 

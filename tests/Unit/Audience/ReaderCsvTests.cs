@@ -148,6 +148,15 @@ public sealed class ReaderCsvTests
     public void An_unread_column_with_a_no_is_pointed_out() =>
         Assert.Equal(["Wants news"], Read("email,Name,Wants news\na@x.org,Noor,no").ListDoubtfulColumns());
 
+    [Fact]
+    public void A_column_of_few_values_is_pointed_out_in_any_language_and_one_of_names_is_not()
+    {
+        string[] statuses = ["فعال", "لغو اشتراک"];
+        var rows = "abcdefgh".Select((name, at) => $"{name}@x.org,{name},{statuses[at % 2]}");
+
+        Assert.Equal(["وضعیت"], Read("email,نام,وضعیت\n" + string.Join('\n', rows)).ListDoubtfulColumns());
+    }
+
     private static ListReader Read(string text, ListMapping? mapping = null) =>
         new(ReaderCsv.Read(text).Value!, mapping ?? new(), "daily", new(2100, 1, 1, 0, 0, 0, TimeSpan.Zero));
 
