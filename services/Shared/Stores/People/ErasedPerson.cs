@@ -15,8 +15,13 @@ internal sealed record ErasedPerson(string Id, DataSubject Subject, DateTimeOffs
 {
     public static readonly DocumentField<ErasedPerson, bool> ByIsPending = new(erased => erased.IsPending);
 
+    public static readonly ListIndex<ErasedPerson> ByKey = new("subject", erased =>
+        [erased.Subject.Id, erased.Subject.AccountId]
+    );
+
     public static readonly DocumentSchema<ErasedPerson> Schema = new(BackupPartNames.ErasedPeople, [ByIsPending])
     {
+        Lists = [ByKey],
         Holds = HeldData.None,
     };
 

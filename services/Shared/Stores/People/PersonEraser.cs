@@ -29,6 +29,14 @@ public sealed class PersonEraser(string service, IServiceProvider services, Time
     public async Task<DateTimeOffset?> FindTimeAsync(DataSubject subject, CancellationToken cancellation) =>
         (await Records.FindAsync(ErasedPerson.GetId(subject), cancellation))?.Time;
 
+    /// <summary>The time of the last erasure of an address or an account, by its id; null if there was none.</summary>
+    public async Task<DateTimeOffset?> FindTimeAsync(string? id, CancellationToken cancellation) =>
+        id is null
+            ? null
+            : (await Records.ListAsync(new(ErasedPerson.ByKey.Has(id)), cancellation))
+                .MaxBy(erased => erased.Time)
+                ?.Time;
+
     public override async Task RunAsync(CancellationToken stopping)
     {
         var isComplete = true;
