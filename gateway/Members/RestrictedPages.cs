@@ -15,6 +15,7 @@ internal sealed class RestrictedPages(PageCache cache, AccessCache access, Clien
     public async ValueTask<CacheResult?> ChooseAsync(HttpContext context, string target, CacheResult teaser)
     {
         var isUnchecked = false;
+        var isSignedIn = false;
         foreach (var query in new[] { ReadSession(context.Request), ReadGift(context.Request) })
         {
             if (query is null)
@@ -27,6 +28,7 @@ internal sealed class RestrictedPages(PageCache cache, AccessCache access, Clien
                 held = await access.RenewAsync(query);
             }
             isUnchecked |= held is null;
+            isSignedIn |= query.Session is not null && held?.Levels is [_, ..];
             if (!Opens(held, teaser.Page))
                 continue;
             var whole = await GetAsync(context, PageVariant.Whole, target);
@@ -34,7 +36,10 @@ internal sealed class RestrictedPages(PageCache cache, AccessCache access, Clien
             if (whole is not { } found || Opens(held, found.Page))
                 return whole;
         }
-        return isUnchecked ? await GetAsync(context, PageVariant.Outage, target) : teaser;
+        if (isUnchecked)
+            return await GetAsync(context, PageVariant.Outage, target);
+        var offer = isSignedIn ? await GetAsync(context, PageVariant.SignedIn, target) : null;
+        return offer?.Page?.RestrictedTo is null ? teaser : offer;
     }
 
     /// <summary>Middleware. A reader who uses an account page may have signed out or cancelled.</summary>

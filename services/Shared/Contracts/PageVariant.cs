@@ -11,4 +11,7 @@ public enum PageVariant
 
     /// <summary>The teaser, with the notice that access cannot be checked. It is never cached.</summary>
     Outage,
+
+    /// <summary>The teaser for readers who are signed in, but lack the tier.</summary>
+    SignedIn,
 }

@@ -52,7 +52,7 @@ public sealed class RestrictedPageTests : IClassFixture<PaywallGatewayFixture>
     public async Task New_access_counts_at_once_and_ended_access_within_a_minute()
     {
         var reader = Add(new(AccessLevels.ForTiers([])));
-        Assert.EndsWith("Teaser", await GetAsync(Page, reader));
+        Assert.EndsWith("SignedIn", await GetAsync(Page, reader));
         gateway.Credentials[reader] = Gold;
         Assert.EndsWith("Whole", await GetAsync(Page, reader));
 
@@ -99,7 +99,7 @@ public sealed class RestrictedPageTests : IClassFixture<PaywallGatewayFixture>
     {
         await GetAsync(Page);
         gateway.Level = "platinum";
-        Assert.EndsWith("Teaser", await GetAsync(Page, Add(Gold)));
+        Assert.EndsWith("SignedIn", await GetAsync(Page, Add(Gold)));
     }
 
     [Fact]
