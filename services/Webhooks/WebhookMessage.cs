@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Site;
+using Broadsheet.Site.Members;
 
 namespace Broadsheet.Webhooks;
 
@@ -19,8 +20,10 @@ internal sealed record WebhookMessage(string Type, DateTimeOffset Timestamp, obj
     public const string PostUpdated = "post.updated";
     public const string PostWithdrawn = "post.withdrawn";
 
-    /// <summary>Types that a webhook gets only if it names them.</summary>
     public static readonly IReadOnlyList<string> PostTypes = [PostPublished, PostUpdated, PostWithdrawn];
+
+    /// <summary>Types that a webhook gets only if it names them.</summary>
+    public static readonly IReadOnlyList<string> OptionalTypes = [.. PostTypes, .. MembershipChange.Types];
 
     /// <summary>All types.</summary>
     public static readonly IReadOnlyList<string> Types =
@@ -30,7 +33,7 @@ internal sealed record WebhookMessage(string Type, DateTimeOffset Timestamp, obj
         Corrected,
         Withdrawn,
         Killed,
-        .. PostTypes,
+        .. OptionalTypes,
     ];
 
     /// <summary>Whether a type tells that an article or post is taken down.</summary>

@@ -88,7 +88,7 @@ internal static class WebhookPages
     private static SafeHtml List(OpsPage page, List<WebhookReport> webhooks, string? secret)
     {
         var types = WebhookMessage.Types.Select(type =>
-            page.Choice("type", type, type, !WebhookMessage.PostTypes.Contains(type))
+            page.Choice("type", type, type, !WebhookMessage.OptionalTypes.Contains(type))
         );
         var fields = SafeHtml.Format(
             $"""
@@ -126,7 +126,7 @@ internal static class WebhookPages
         return SafeHtml.Join([
             page.Heading(GetName(webhook), webhook.Address, page.Back("webhooks", "webhooks.all")),
             Notice(webhook.IsPaused ? page["webhooks.paused"] : null, bad: true),
-            Facts(webhook.Types ?? WebhookMessage.Types.Except(WebhookMessage.PostTypes)),
+            Facts(webhook.Types ?? WebhookMessage.Types.Except(WebhookMessage.OptionalTypes)),
             page.Form($"webhooks/{webhook.Id}/replay", "card", fields),
             page.Confirm($"webhooks/{webhook.Id}/remove", "webhooks.remove"),
             page.Entries(messages.Select(message => Message(page, message)), "webhooks.noMessages"),

@@ -61,6 +61,7 @@ public sealed class WebhooksModule() : SiteModule(ModuleManifest.Find("webhooks"
     {
         routes.GetOperatorApi().MapWebhooks();
         routes.MapHub();
+        routes.MapMemberChanges();
         routes.GetOpsPages().MapWebhookPages();
     }
 
