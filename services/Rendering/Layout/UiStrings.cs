@@ -184,6 +184,54 @@ internal sealed record UiStrings
 
     public required string Subscribed { get; init; }
 
+    public required string AmountUnclear { get; init; }
+
+    public required string ContinueToPayment { get; init; }
+
+    public required string ComparePlans { get; init; }
+
+    public required string ChangePlan { get; init; }
+
+    public required string ChangePlanText { get; init; }
+
+    public required string CurrentPlan { get; init; }
+
+    public required string YearlySaving { get; init; }
+
+    public required string FreeTrial { get; init; }
+
+    public required string PlusTax { get; init; }
+
+    public required string NotIncluded { get; init; }
+
+    public required string WrongTier { get; init; }
+
+    public required string NotForSale { get; init; }
+
+    public required string TierHeld { get; init; }
+
+    public required string PlanHeld { get; init; }
+
+    public required string CannotChange { get; init; }
+
+    public required string OtherCurrency { get; init; }
+
+    public required string Unmatched { get; init; }
+
+    public required string NoPayments { get; init; }
+
+    public required string PaymentFailed { get; init; }
+
+    public required string MemberWelcome { get; init; }
+
+    public required string SendCode { get; init; }
+
+    public required string ResendCode { get; init; }
+
+    public required string TooManyToday { get; init; }
+
+    public required string AddressChanged { get; init; }
+
     public required string Newsletters { get; init; }
 
     public required string EmailAddress { get; init; }
