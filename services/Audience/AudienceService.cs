@@ -62,7 +62,8 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
         builder.Services.AddSingleton<ReportRoutes>().AddSingleton<ReportRecorder>().AddSingleton<SubscriberDesk>();
         AddJobs(builder.Services);
         AddMembers(builder.Services);
-        AddPayments(builder);
+        builder.AddValidatedOptions<StripeOptions>("Stripe");
+        AddPayments(builder.Services);
         builder.AddOutsideChecks();
     }
 
@@ -108,7 +109,7 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
         services.AddJob<ConfirmationMailer>();
         services.AddJob<ScheduleFollower>();
         services.AddJob<Statistics>();
-        services.AddJob<MemberStatistics>();
+
         services.AddJob<Dispatcher<MailChannel>>();
         services.AddJob<Dispatcher<PushChannel>>();
         services.AddJob<DigestPlanner>(new("digests", TimeSpan.FromSeconds(30)), (planner, stopping) =>
@@ -123,7 +124,7 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
         );
     }
 
-    private static void AddMembers(IServiceCollection services)
+    internal static void AddMembers(IServiceCollection services)
     {
         services.AddDocuments(Name, Member.Schema, (provider, member, cancellation) =>
             provider.GetRequiredService<Reconciler>().RestoreAsync(member, cancellation)
@@ -132,19 +133,32 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
         services.AddPersonalRecords(Name, Session.Schema, provider => provider.OpenDocuments(Name, Session.Schema));
         services.AddJob<AccountMerger>();
         services.AddSingleton<MemberStore>().AddSingleton<ReaderSessions>().AddSingleton<GiftLinks>();
-        services.AddSingleton<MemberDesk>().AddSingleton<MemberImporter>();
+        services
+            .AddSingleton<MemberDesk>()
+            .AddSingleton<MemberImporter>()
+            .AddSingleton<MemberExport>()
+            .AddSingleton<MemberRowMatcher>();
+        services.AddSingleton<MemberDirectory>().AddSingleton<AddressChanger>().AddSingleton<CodeMailer>();
+        services.AddJob<MemberAnnouncer>();
+        services.AddJob<MemberStatistics>();
         services.AddScoped<Visitor>().AddScoped<CodeSignIn>().AddScoped<OwnAccount>().AddScoped<GiftForms>();
     }
 
-    private static void AddPayments(WebApplicationBuilder builder)
+    internal static void AddPayments(IServiceCollection services)
     {
-        builder.AddValidatedOptions<StripeOptions>("Stripe");
-        var services = builder.Services;
         services.AddSingleton(new OutageCause(exception => exception is Stripe.StripeException));
         services.AddDocuments(Name, Donation.Schema);
         services.AddDocuments(Name, StripeHint.Schema);
+        services.AddDocuments(Name, UnlinkedCustomer.Schema);
         services.AddSingleton<StripeApi>().AddSingleton<Billing>().AddSingleton<ReaderEraser>();
-        services.AddSingleton<StripeWebhook>().AddScoped<PaymentForms>();
+        services.AddSingleton<StripeLedger>().AddSingleton<StripeCatalog>().AddSingleton<StripePages>();
+        services.AddSingleton<CustomerMatcher>().AddSingleton<SubscriptionSeller>().AddSingleton<PaymentRecorder>();
+        services
+            .AddSingleton<StripeWebhook>()
+            .AddSingleton<AttentionDesk>()
+            .AddScoped<PaymentForms>()
+            .AddScoped<JoinForms>();
+        services.AddJob<StripeSetupCheck>();
         services.AddJob<StripeSync>();
         services.AddJob<Reconciler>();
     }

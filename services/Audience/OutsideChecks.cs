@@ -41,6 +41,13 @@ internal static class OutsideChecks
             Minute,
             FindUnreadEventsAsync
         );
+        builder.AddOutsideService(
+            new(
+                "stripe-setup",
+                services => services.GetRequiredService<StripeSetupCheck>().FindProblem(),
+                "Change that in Stripe's dashboard or under Members. Then compare again at /newsroom/members/attention."
+            )
+        );
     }
 
     private static async Task<string?> FindStuckSendingsAsync(IServiceProvider services, CancellationToken stopping)

@@ -29,7 +29,7 @@ public sealed class MemberPagesTests
             ("Id, such", "patron"),
             ("What readers get", "All articles, and our thanks."),
             ("Currency", "eur"),
-            ("Price of a month", "12.5")
+            ("Price of a month", "12,5")
         );
         await CheckAsync("tier");
         await PressAsync("Save");
@@ -37,9 +37,10 @@ public sealed class MemberPagesTests
 
         page = await browser.OpenAsync("/", 1280);
         await ClickAsync("Donate");
-        await FillAsync(("Amount", "20"));
+        await FillAsync(("Amount", "20,000"));
+        await PressAsync("Donate");
         await CheckAsync("donate");
-        await PressAsync("Donate", "Pay");
+        await PressAsync("€20", "Pay");
         await ClickAsync("Account");
         await FillAsync(("E-mail address", reader.Email));
         await CheckAsync("sign-in");
@@ -50,7 +51,7 @@ public sealed class MemberPagesTests
         await PressAsync("Sign in");
         await ClickAsync("Become a member");
         await CheckAsync("join");
-        await PressAsync("12.50 EUR a month", "Pay", "Manage or cancel payments", "Cancel");
+        await PressAsync("€12.50 a month", "Pay", "Manage or cancel payments", "Cancel");
         await page.GetByText("Ends on").WaitForAsync();
         await page.GotoAsync("/_account/gift?article=" + story.Id);
         await PressAsync("Give this article");
@@ -69,6 +70,15 @@ public sealed class MemberPagesTests
         await CheckAsync("member");
         await page.GotoAsync("/newsroom/members/import");
         await CheckAsync("import");
+
+        var own = stripe.List("subscription")[0];
+        stripe.Dispute(own);
+        stripe.AddSubscription(stripe.AddCustomer("bo@readers.example"), FakeStripe.GetId(stripe.List("product")[0]));
+        await stripe.DeliverAsync();
+        await page.GotoAsync("/newsroom/members/attention");
+        await CheckAsync("attention");
+        await PressAsync("Link to this member", "This is in order");
+        await page.GetByText("Nothing needs attention").WaitForAsync();
 
         Task ClickAsync(string name) =>
             page.GetByRole(AriaRole.Link, new() { Name = name, Exact = true }).ClickAndWaitAsync();

@@ -32,13 +32,12 @@ public sealed class PaywallJourneyTests
         await Expect(page.Locator(".body")).Not.ToContainTextAsync(Rest);
         var article = page.Url;
         await CheckAsync("teaser");
-        await page.GetByRole(AriaRole.Link, new() { Name = "Become a member" }).ClickAndWaitAsync();
-        await PressAsync(page, "a month");
+        await page.GetByRole(AriaRole.Link, new() { Name = "a month" }).ClickAndWaitAsync();
         await page.GetByLabel("E-mail address").FillAsync(reader.Email);
-        await PressAsync(page, "Sign in");
+        await PressAsync(page, "Send me a code");
         await page.GetByLabel("Six-digit").WaitForAsync();
         await page.GetByLabel("Six-digit").FillAsync(reader.Code);
-        await PressAsync(page, "Sign in", "a month", "Pay");
+        await PressAsync(page, "Continue to payment", "Pay");
         await Expect(page.Locator(".body")).ToContainTextAsync(Rest);
         await CheckAsync("whole");
 

@@ -2,12 +2,8 @@ using System.Security.Cryptography;
 using Broadsheet.Audience.Members;
 using Broadsheet.Audience.Payments;
 using Broadsheet.Audience.Readers;
-using Broadsheet.Audience.Sendings;
-using Broadsheet.Clients.Audience;
-using Broadsheet.Clients.Rendering;
 using Broadsheet.Contracts;
 using Broadsheet.Mail;
-using Broadsheet.Site;
 using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
 using Broadsheet.Stores.Documents;
@@ -20,28 +16,23 @@ namespace Broadsheet.Audience.Account;
 /// Proves an address by a mailed code or link, to sign in or to move an account there. Some scanners submit the forms
 /// behind a mail's links, so the link works only with a cookie of the browser that asked.
 /// </summary>
-internal sealed partial class CodeSignIn(
+internal sealed class CodeSignIn(
     DocumentCollection<SignInRequest> requests,
-    DocumentCollection<Reader> readers,
     Visitor visitor,
     OwnAccount account,
+    JoinForms offers,
     MemberStore members,
     ReaderSessions sessions,
     SignUpLimits limits,
+    CodeMailer mailer,
+    AddressChanger addresses,
+    CustomerMatcher matcher,
     StripeSync sync,
-    AccountPages pages,
-    Mailer mailer,
-    MailAllowance allowance,
-    RenderingServiceClient rendering,
-    IOptions<SiteOptions> site,
-    TimeProvider time,
-    ILogger<CodeSignIn> logger
+    TimeProvider time
 )
 {
     private const int CodeLength = 6;
     private const int MaxTries = 5;
-
-    private static readonly TimeSpan SendLimit = TimeSpan.FromSeconds(15);
 
     private HttpRequest Request => visitor.Context.Request;
 
@@ -51,8 +42,10 @@ internal sealed partial class CodeSignIn(
     {
         if (EmailAddress.Parse(form["email"])?.ToLowerInvariant() is not { } email)
             return await RejectAsync(AccountNotice.BadAddress);
-        if (!await limits.AllowsCodeAsync(email, visitor.Context.Connection.RemoteIpAddress))
-            return await RejectAsync(AccountNotice.TooMany);
+        // A bot or a blocked address gets the same pages, but no mail and nothing that can be redeemed.
+        var isDecoy = form[AccountPaths.TrapField].ToString() != "" || !await mailer.MayMailAsync(email);
+        if (await limits.CountCodeAsync(email, visitor.Context.Connection.RemoteIpAddress, isDecoy) is { } refusal)
+            return await RejectAsync(refusal);
         // The cookie stays, so that the link of an earlier mail still works.
         var browser = Request.Cookies[Cookie] ?? Tokens.Create();
         var (id, token, code) = (
@@ -63,17 +56,16 @@ internal sealed partial class CodeSignIn(
         var request = new SignInRequest(
             id,
             email,
-            Tokens.Hash(id + code),
-            HashLink(token, browser),
+            isDecoy ? "" : Tokens.Hash(id + code),
+            isDecoy ? "" : HashLink(token, browser),
             isMove ? visitor.Member!.Id : null,
             time.Now() + SignInRequest.Lifetime
-        );
-        await requests.SetAsync(request, default);
-        if (
-            form[AccountPaths.TrapField].ToString() == ""
-            && await MayMailAsync(email)
-            && !await TrySendAsync(request, code, token)
         )
+        {
+            SeriesKey = Tokens.Hash($"{email} {isMove} {browser}"),
+        };
+        await requests.SetAsync(request, default);
+        if (!isDecoy && !await mailer.TrySendAsync(visitor.Visit, request, code, token))
         {
             await requests.RemoveAsync(id, default);
             await limits.RefundCodeAsync(email);
@@ -113,21 +105,13 @@ internal sealed partial class CodeSignIn(
 
     public async Task<IResult> RedeemAsync(IFormCollection form)
     {
-        if (await ClaimAsync(form) is not { } request)
+        if (await ClaimAnyAsync(form) is not { } request)
             return await AskAsync(null, AccountNotice.BadCode);
         await requests.RemoveAsync(request.Id, default);
         if (request.MemberId is null)
-        {
-            await sessions.StartAsync(
-                await members.EnsureAsync(request.Email, visitor.Visit.Language),
-                visitor.Context
-            );
-            return Results.Redirect(visitor.Visit.GetDestination());
-        }
-        if (!await members.MoveAsync(visitor.Member!, visitor.Reader!, request.Email))
+            return await SignInAsync(request.Email);
+        if (!await addresses.MoveAsync(visitor.Member!, visitor.Reader!, request.Email))
             return await account.ShowAsync(AccountNotice.AddressTaken);
-        if (visitor.Member!.CustomerId is { } customer)
-            await sync.QueueAsync(customer);
         return visitor.Redirect(AccountPaths.Me, "&done=saved");
     }
 
@@ -140,8 +124,38 @@ internal sealed partial class CodeSignIn(
     private bool IsOwnLink(SignInRequest request, string? token) =>
         HashLink(token, Request.Cookies[Cookie]) == request.LinkHash;
 
+    private async Task<IResult> SignInAsync(string email)
+    {
+        var member = await members.EnsureAsync(email, visitor.Visit.Language);
+        // Somebody who pays and had no account gets the membership, and with it the way to cancel.
+        foreach (var customer in await matcher.ListRecordedAsync(member.ReaderId!))
+            if (await sync.FetchAsync(customer, default) is not null)
+                await sync.QueueAsync(customer);
+        await visitor.IdentifyAsync(visitor.Context, await sessions.StartAsync(member, visitor.Context));
+        return visitor.Visit.Plan is null
+            ? Results.Redirect(visitor.Visit.GetDestination())
+            : await offers.ResumeAsync();
+    }
+
+    // The mail that arrives first need not be the last one asked for. Each code still has only its own tries.
+    private async Task<SignInRequest?> ClaimAnyAsync(IFormCollection form)
+    {
+        var id = Request.Query["id"].ToString();
+        var claimed = await ClaimAsync(id, form);
+        if (claimed is not null || (await requests.FindAsync(id, default))?.SeriesKey is not { } series)
+            return claimed;
+        DocumentQuery<SignInRequest> others = new(
+            SignInRequest.ByExpires.GreaterThan(time.Now()),
+            SignInRequest.BySeriesKey.Is(series),
+            SignInRequest.ById.IsNot(id)
+        );
+        foreach (var other in await requests.ListAsync(others, default))
+            claimed ??= await ClaimAsync(other.Id, form);
+        return claimed;
+    }
+
     // One atomic write checks and counts, so parallel guesses get no more tries. Guesses never spoil the link.
-    private async Task<SignInRequest?> ClaimAsync(IFormCollection form)
+    private async Task<SignInRequest?> ClaimAsync(string id, IFormCollection form)
     {
         // Persian and Arabic keyboards have digits of their own.
         var code = string.Concat(
@@ -149,7 +163,7 @@ internal sealed partial class CodeSignIn(
         );
         SignInRequest? claimed = null;
         await requests.ChangeAsync(
-            Request.Query["id"].ToString(),
+            id,
             known =>
             {
                 claimed = null;
@@ -163,46 +177,5 @@ internal sealed partial class CodeSignIn(
             default
         );
         return claimed;
-    }
-
-    // A bounce locks nobody out, and a spam report must not lock out a member who needs to sign in to cancel.
-    private async Task<bool> MayMailAsync(string email)
-    {
-        var reader = await readers.FindAsync(Reader.DeriveId(email), default);
-        return reader?.Suppression is null or Suppression.Bounce
-            || (reader.Suppression != Suppression.Blocked && (await members.FindAsync(reader))?.IsSupporter() == true);
-    }
-
-    // It is not queued: the reader waits for it, and should learn of an outage at once.
-    private async Task<bool> TrySendAsync(SignInRequest request, string code, string token)
-    {
-        var language = visitor.Visit.Language;
-        var url = site.Value.AddressOf($"{visitor.Visit.GetUrl(AccountPaths.Code)}&id={request.Id}&token={token}");
-        var name = site.Value.EditionFor(language)?.Name ?? site.Value.Name;
-        var purpose = pages.GetText(language, request.MemberId is null ? "signIn" : "changeAddress");
-        var order = new MessageOrder(MessageKind.Code, language, [], [], "") { Content = new(purpose, code, url, []) };
-        var mail = new OutgoingMail(
-            request.Email,
-            $"{name}: {purpose}",
-            $"{code}\n\n{pages.GetText(language, "codeMail")}\n\n<{url}>\n"
-        )
-        {
-            // Without Rendering, the text part is enough.
-            Html = (await rendering.RenderMessageAsync(order, default)).Value?.Html,
-            Identity = site.Value.GetMailIdentity(language),
-        };
-        using var limit = new CancellationTokenSource(SendLimit, time);
-        var result = await mailer.SendAsync(mail, limit.Token);
-        await allowance.CountAsync(result);
-        if (result.MayHaveLeft())
-            return true;
-        Log.NotSent(logger, result.Outcome);
-        return false;
-    }
-
-    private static partial class Log
-    {
-        [LoggerMessage(Level = LogLevel.Warning, Message = "The mail relay did not take a sign-in code: {Outcome}")]
-        public static partial void NotSent(ILogger logger, MailOutcome outcome);
     }
 }

@@ -1,11 +1,10 @@
 using Broadsheet.Audience.Members;
-using Broadsheet.Clients.Rendering;
 using Broadsheet.Site.Newsletters;
 
 namespace Broadsheet.Audience.Account;
 
 /// <summary>The page on which a member makes a gift link.</summary>
-internal sealed class GiftForms(Visitor visitor, GiftLinks gifts, RenderingServiceClient rendering)
+internal sealed class GiftForms(Visitor visitor, GiftLinks gifts)
 {
     public Task<IResult> ShowAsync(AccountNotice? notice = null) =>
         visitor.Visit.Article is { } id
@@ -21,17 +20,15 @@ internal sealed class GiftForms(Visitor visitor, GiftLinks gifts, RenderingServi
     {
         if (visitor.Visit.Article is not { } id)
             return await visitor.ShowMissingAsync();
-        // Rendering makes a message only of a published article.
-        var story = await rendering.RenderMessageAsync(
-            new(MessageKind.Article, visitor.Visit.Language, [], [id], null),
-            default
-        );
+        var story = await visitor.FindStoryAsync();
         if (story.Problem is { } problem)
             return await (
                 problem.Status == StatusCodes.Status404NotFound
                     ? visitor.ShowMissingAsync()
                     : ShowAsync(AccountNotice.TryLater)
             );
+        if (!visitor.MayRead(story.Value!))
+            return await visitor.ShowAsync(AccountStep.Join, AccountNotice.NotIncluded);
         return await gifts.GiveAsync(visitor.Member!.Id, id)
             ? visitor.Redirect(AccountPaths.Gift)
             : await ShowAsync(AccountNotice.GiftLimit);

@@ -19,19 +19,23 @@ internal static class MemberRoutes
             )
             .ExcludeFromDescription();
 
-        var donations = routes.MapPages(site => site.HasDonations());
+        var donations = routes.MapPages((site, _) => site.HasDonations());
         donations.MapGet(AccountPaths.Donate, (string? thanks, Visitor visitor) =>
             visitor.ShowAsync(AccountStep.Donate, thanks is null ? null : AccountNotice.PaymentThanks)
         );
         donations.MapForm<PaymentForms>(AccountPaths.Donate, (payments, form) => payments.DonateAsync(form));
 
-        var open = routes.MapPages(site => site.HasAccounts());
-        open.MapGet(AccountPaths.SignIn, (Visitor visitor) => visitor.ShowAsync(AccountStep.SignIn));
+        var open = routes.MapPages((_, visitor) => visitor.HasAccounts);
+        open.MapGet(AccountPaths.SignIn, async (Visitor visitor) =>
+            visitor.Member is null
+                ? await visitor.ShowAsync(AccountStep.SignIn)
+                : Results.Redirect(visitor.Visit.GetDestination())
+        );
         open.MapForm<CodeSignIn>(AccountPaths.SignIn, (codes, form) => codes.RequestAsync(form, isMove: false));
         open.MapGet(AccountPaths.Code, (string? token, CodeSignIn codes) => codes.AskAsync(token));
         open.MapForm<CodeSignIn>(AccountPaths.Code, (codes, form) => codes.RedeemAsync(form));
-        open.MapGet(AccountPaths.Join, (PaymentForms payments) => payments.OfferAsync());
-        open.MapForm<PaymentForms>(AccountPaths.Join, (payments, form) => payments.JoinAsync(form));
+        open.MapGet(AccountPaths.Join, (JoinForms offers) => offers.OfferAsync());
+        open.MapForm<JoinForms>(AccountPaths.Join, (offers, form) => offers.JoinAsync(form));
 
         var own = open.MapGroup("").AddEndpointFilter(RequireSessionAsync);
         own.MapGet(AccountPaths.Me, (string? done, OwnAccount account) => account.ShowAsync(
@@ -47,7 +51,9 @@ internal static class MemberRoutes
         own.MapForm<CodeSignIn>(AccountPaths.OwnAddress, (codes, form) => codes.RequestAsync(form, isMove: true));
         own.MapGet(AccountPaths.OwnExport, (OwnAccount account) => account.ExportAsync());
         own.MapPost(AccountPaths.OwnErasure, (OwnAccount account) => account.EraseAsync());
-        own.MapPost(AccountPaths.Portal, (PaymentForms payments) => payments.OpenPortalAsync());
+        own.MapPost(AccountPaths.Portal, (string? customer, PaymentForms payments) =>
+            payments.OpenPortalAsync(customer)
+        );
         own.MapGet(AccountPaths.Return, (string? paid, PaymentForms payments) =>
             payments.ReturnAsync(paid is not null)
         );
@@ -56,7 +62,10 @@ internal static class MemberRoutes
         own.MapForm<GiftForms>(AccountPaths.RevokeGift, (gifts, form) => gifts.RevokeAsync(form["id"].ToString()));
     }
 
-    private static RouteGroupBuilder MapPages(this IEndpointRouteBuilder routes, Func<SiteOptions, bool> isOffered) =>
+    private static RouteGroupBuilder MapPages(
+        this IEndpointRouteBuilder routes,
+        Func<SiteOptions, Visitor, bool> isOffered
+    ) =>
         routes
             .MapGroup("")
             .ExcludeFromDescription()
@@ -66,7 +75,7 @@ internal static class MemberRoutes
                     var services = call.HttpContext.RequestServices;
                     var visitor = services.GetRequiredService<Visitor>();
                     await visitor.IdentifyAsync(call.HttpContext);
-                    if (!isOffered(services.GetRequiredService<IOptions<SiteOptions>>().Value))
+                    if (!isOffered(services.GetRequiredService<IOptions<SiteOptions>>().Value, visitor))
                         return await visitor.ShowMissingAsync();
                     return RequestOrigin.IsSafeOrSameOrigin(call.HttpContext.Request)
                         ? await next(call)

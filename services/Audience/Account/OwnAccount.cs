@@ -25,6 +25,8 @@ internal sealed class OwnAccount(
 
     public async Task<IResult> ShowAsync(AccountNotice? notice)
     {
+        // Its forms must not carry on a purchase that was refused.
+        visitor.Choose(null);
         var own = await sessions.Store.ListAsync(Member.Id, default);
         return await visitor.ShowAsync(
             visitor.CreateView(AccountStep.Me, notice) with
@@ -91,8 +93,8 @@ internal sealed class OwnAccount(
 
     public async Task<IResult> EraseAsync()
     {
-        if (await eraser.EraseAsync(Reader.Id) is not null)
-            return await ShowAsync(AccountNotice.TryLater);
+        if (await eraser.EraseAsync(Reader.Id) is { } problem)
+            return await ShowAsync(problem == Billing.Unmatched ? AccountNotice.Unmatched : AccountNotice.TryLater);
         ReaderSessions.DeleteCookie(visitor.Context);
         return await visitor.ShowAsync(AccountStep.Outcome, AccountNotice.DataErased);
     }

@@ -11,7 +11,9 @@ internal sealed class PaymentForms(
     Visitor visitor,
     OwnAccount account,
     Billing billing,
+    SubscriptionSeller seller,
     StripeApi stripe,
+    StripePages stripePages,
     StripeSync sync,
     SignUpLimits limits,
     AccountPages pages,
@@ -20,69 +22,59 @@ internal sealed class PaymentForms(
 {
     private AccountVisit Visit => visitor.Visit;
 
-    private string PaidPath => Visit.GetUrl(AccountPaths.Return) + "&paid";
-
-    // Without tiers, signing in is all that joining takes.
-    public async Task<IResult> OfferAsync() =>
-        site.Value.Tiers is [] ? visitor.Redirect(AccountPaths.Me) : await visitor.ShowAsync(AccountStep.Join);
-
-    public async Task<IResult> JoinAsync(IFormCollection form)
-    {
-        var (tier, interval) = (site.Value.FindTier(form["tier"]), form["interval"].ToString());
-        var amount = interval switch
-        {
-            "month" => tier?.MonthlyPrice,
-            "year" => tier?.YearlyPrice,
-            _ => null,
-        };
-        if (tier is null || amount is null)
-            return await visitor.ShowMissingAsync();
-        if (visitor.Member is null)
-            return visitor.AskToSignIn("join");
-        return await CheckOutAsync(
-            AccountStep.Join,
-            new(
-                tier.Name,
-                tier.Id,
-                new(amount.Value, tier.Currency!),
-                interval,
-                PaidPath,
-                Visit.GetUrl(AccountPaths.Join)
-            )
-        );
-    }
+    public string PaidPath => (Visit with { Plan = null }).GetUrl(AccountPaths.Return) + "&paid";
 
     public async Task<IResult> DonateAsync(IFormCollection form)
     {
-        if (
-            Money.Parse(form["amount"], site.Value.DonationCurrency!) is not { } amount
-            || amount.Amount < Money.GetScale(amount.Currency)
-        )
-            return await visitor.ShowAsync(AccountStep.Donate, AccountNotice.BadAmount);
+        var text = form["amount"].FirstOrDefault();
+        var isMonthly = form["interval"] == "month";
+        var typed = TypedAmount.Read(text, site.Value.DonationCurrency!);
+        if (typed.Value is not { } amount)
+            return await RejectAsync(typed.Readings is [] ? AccountNotice.BadAmount : AccountNotice.AmountUnclear);
+        if (amount.Amount < Money.GetScale(amount.Currency) || Currencies.FindProblem(amount) is not null)
+            return await RejectAsync(AccountNotice.BadAmount);
         var page = Visit.GetUrl(AccountPaths.Donate);
-        if (form["interval"] != "month")
-            return await CheckOutAsync(
-                AccountStep.Donate,
-                new(site.Value.Name, null, amount, null, page + "&thanks", page)
-            );
+        if (!isMonthly)
+            return await CheckOutAsync(new(site.Value.Name, null, amount, null, page + "&thanks", page), RejectAsync);
         // A recurring donation needs an account, where it can be cancelled.
         if (visitor.Member is null)
             return visitor.AskToSignIn("donate");
         var name = pages.GetText(Visit.Language, "monthlyDonation");
-        return await CheckOutAsync(AccountStep.Donate, new(name, null, amount, "month", PaidPath, page));
+        return await CheckOutAsync(new(name, null, amount, "month", PaidPath, page), RejectAsync);
+
+        Task<IResult> RejectAsync(AccountNotice notice) =>
+            visitor.ShowAsync(
+                visitor.CreateView(AccountStep.Donate, notice) with
+                {
+                    Amount = text,
+                    IsMonthly = isMonthly,
+                }
+            );
     }
 
-    public async Task<IResult> OpenPortalAsync()
+    /// <summary>Opens the portal of one of the member's customers, by default of one that is billed.</summary>
+    public async Task<IResult> OpenPortalAsync(string? chosen)
     {
-        if (visitor.Member!.CustomerId is not { } customer)
+        var member = visitor.Member!;
+        var customer = chosen ?? member.ListCustomers().MaxBy(id => member.ListSubscriptions(id).Any());
+        if (customer is null || !member.ListCustomers().Contains(customer))
             return await visitor.ShowMissingAsync();
-        if (!await limits.AllowsStripeVisitAsync(visitor.Member.Id))
+        if (!await limits.AllowsStripeVisitAsync(member.Id))
             return await account.ShowAsync(AccountNotice.TooMany);
-        var url = await stripe.TryAsync<string>(
-            async limit => await stripe.CreatePortalAsync(customer, Visit.GetUrl(AccountPaths.Return), limit),
+        var outcome = await stripe.TryAsync<SaleOutcome>(
+            async limit =>
+                await stripe.FindCustomerAsync(customer, limit) is null
+                    ? new SaleOutcome(null, AccountNotice.NoPayments)
+                    : new SaleOutcome(
+                        await stripePages.CreatePortalAsync(customer, Visit.GetUrl(AccountPaths.Return), limit)
+                    ),
             default
         );
-        return url.Ok ? Results.Redirect(url.Value) : await account.ShowAsync(AccountNotice.TryLater);
+        if (outcome.Value?.Url is { } url)
+            return Results.Redirect(url);
+        if (outcome.Ok)
+            await RefreshAsync();
+        return await account.ShowAsync(outcome.Value?.Refusal ?? AccountNotice.TryLater);
     }
 
     /// <summary>
@@ -90,44 +82,47 @@ internal sealed class PaymentForms(
     /// </summary>
     public async Task<IResult> ReturnAsync(bool isFromCheckout)
     {
-        var member = visitor.Member!;
-        if (member.CustomerId is { } customer && await limits.AllowsStripeVisitAsync(member.Id))
-        {
-            if ((await billing.SyncAsync(member.Id, default)).Value is { } current)
-                member = current;
-            else
-                await sync.QueueAsync(customer);
-        }
-        if (
-            isFromCheckout
-            && Visit.Article is not null
-            && member.Subscriptions.Any(paid => paid.Tier is not null && paid.GivesAccess())
-        )
-            return Results.Redirect(Visit.GetDestination());
-        return visitor.Redirect(AccountPaths.Me, isFromCheckout ? "&done=paid" : "");
+        await RefreshAsync();
+        if (!isFromCheckout)
+            return visitor.Redirect(AccountPaths.Me);
+        var story = (await visitor.FindStoryAsync()).Value;
+        return story is not null && visitor.MayRead(story)
+            ? Results.Redirect($"{Visit.GetDestination()}#{AccountVisit.WelcomeId}")
+            : visitor.Redirect(AccountPaths.Me, "&done=paid");
     }
 
-    private async Task<IResult> CheckOutAsync(AccountStep step, CheckoutOrder order)
+    /// <summary>Sends the reader to Stripe, or back to the form with <paramref name="reject"/>.</summary>
+    public async Task<IResult> CheckOutAsync(CheckoutOrder order, Func<AccountNotice, Task<IResult>> reject)
     {
         if (!await limits.AllowsCheckoutAsync(visitor.Context.Connection.RemoteIpAddress))
-            return await visitor.ShowAsync(step, AccountNotice.TooMany);
-        var url = order.Interval is null
-            ? await stripe.TryAsync<string>(
-                async limit => await stripe.CreateCheckoutAsync(order, null, limit),
+            return await reject(AccountNotice.TooMany);
+        var outcome = order.Interval is null
+            ? await stripe.TryAsync<SaleOutcome>(
+                async limit => new SaleOutcome(
+                    await stripePages.CreateCheckoutAsync(order, null, hasTrial: false, limit)
+                ),
                 default
             )
-            : await billing.SubscribeAsync(visitor.Member!.Id, visitor.Reader!.Email!, order);
-        if (url.Ok)
-            return Results.Redirect(url.Value);
-        if (url.Problem == Billing.Subscribed)
+            : await seller.SellAsync(visitor.Member!.Id, visitor.Reader!.Email!, order);
+        if (!outcome.Ok)
         {
-            // The subscription may have become known only now.
-            await visitor.IdentifyAsync(visitor.Context);
-            return await (
-                visitor.Member is null ? visitor.ShowMissingAsync() : account.ShowAsync(AccountNotice.Subscribed)
-            );
+            var isBadAmount = order.Plan is null && outcome.Problem.Status == StatusCodes.Status400BadRequest;
+            return await reject(isBadAmount ? AccountNotice.BadAmount : AccountNotice.TryLater);
         }
-        var isBadAmount = order.Tier is null && url.Problem.Status == StatusCodes.Status400BadRequest;
-        return await visitor.ShowAsync(step, isBadAmount ? AccountNotice.BadAmount : AccountNotice.TryLater);
+        if (outcome.Value.Refusal is not { } refusal)
+            return Results.Redirect(outcome.Value.Url!);
+        // The subscription may have become known only now.
+        await visitor.ReloadAsync();
+        return refusal == AccountNotice.TierHeld ? await reject(refusal) : await account.ShowAsync(refusal);
+    }
+
+    private async Task RefreshAsync()
+    {
+        var member = visitor.Member!;
+        if (member.CustomerId is not { } customer || !await limits.AllowsStripeVisitAsync(member.Id))
+            return;
+        if (!(await billing.SyncAsync(member.Id, default)).Ok)
+            await sync.QueueAsync(customer);
+        await visitor.ReloadAsync();
     }
 }

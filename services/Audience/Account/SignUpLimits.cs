@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using Broadsheet.Audience.Readers;
 using Broadsheet.Contracts;
+using Broadsheet.Site.Newsletters;
 using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Options;
 
@@ -45,22 +46,24 @@ internal sealed class SignUpLimits(
 
     public Task<bool> AllowsSiteAsync() => TryCountAsync("site", options.Value.SignUpsPerHour, Hour);
 
-    public async Task<bool> AllowsCodeAsync(string email, IPAddress? client) =>
-        await AllowsClientAsync("code", client)
-        && await TryCountAsync("code hour " + GetMailbox(email), CodesPerHour, Hour)
-        && await TryCountAsync("code day " + GetMailbox(email), CodesPerDay, TimeSpan.FromDays(1))
-        && await TryCountAsync("code site", options.Value.SignUpsPerHour, Hour);
+    /// <summary>Counts a code, or returns the limit that it meets. Decoys have counters of their own.</summary>
+    public async Task<AccountNotice?> CountCodeAsync(string email, IPAddress? client, bool isDecoy)
+    {
+        if (!await AllowsClientAsync("code", client))
+            return AccountNotice.TooMany;
+        var limits = ListCodeLimits(isDecoy ? "decoy" : "code", email);
+        foreach (var limit in limits)
+        {
+            if (await TryCountAsync(limit.Name, limit.Most, limit.Window))
+                continue;
+            await RefundAsync(limits.TakeWhile(counted => counted != limit));
+            return limit.Window > Hour ? AccountNotice.TooManyToday : AccountNotice.TooMany;
+        }
+        return null;
+    }
 
     /// <summary>Takes back the count of a code that has certainly not left. The client's own limit stays.</summary>
-    public async Task RefundCodeAsync(string email)
-    {
-        foreach (var name in new[] { "code hour " + GetMailbox(email), "code day " + GetMailbox(email), "code site" })
-            await counts.ChangeAsync(
-                Secrets.Hash(name),
-                known => known with { Count = Math.Max(known.Count - 1, 0) },
-                default
-            );
-    }
+    public Task RefundCodeAsync(string email) => RefundAsync(ListCodeLimits("code", email));
 
     public async Task<bool> AllowsCheckoutAsync(IPAddress? client) =>
         await AllowsClientAsync("checkout", client, options.Value.CheckoutsPerClient)
@@ -88,4 +91,23 @@ internal sealed class SignUpLimits(
         );
         return isAllowed;
     }
+
+    private CodeLimit[] ListCodeLimits(string kind, string email) =>
+        [
+            new($"{kind} day {GetMailbox(email)}", CodesPerDay, TimeSpan.FromDays(1)),
+            new($"{kind} hour {GetMailbox(email)}", CodesPerHour, Hour),
+            new($"{kind} site", options.Value.SignUpsPerHour, Hour),
+        ];
+
+    private async Task RefundAsync(IEnumerable<CodeLimit> limits)
+    {
+        foreach (var limit in limits)
+            await counts.ChangeAsync(
+                Secrets.Hash(limit.Name),
+                known => known with { Count = Math.Max(known.Count - 1, 0) },
+                default
+            );
+    }
+
+    private sealed record CodeLimit(string Name, int Most, TimeSpan Window);
 }

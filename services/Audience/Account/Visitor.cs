@@ -1,6 +1,8 @@
 using Broadsheet.Audience.Members;
 using Broadsheet.Audience.Payments;
 using Broadsheet.Audience.Readers;
+using Broadsheet.Clients.Rendering;
+using Broadsheet.Contracts;
 using Broadsheet.Site;
 using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
@@ -16,7 +18,9 @@ internal sealed class Visitor(
     AccountPages pages,
     StripeApi stripe,
     IOptions<StripeOptions> options,
-    IOptions<SiteOptions> site
+    RenderingServiceClient rendering,
+    IOptions<SiteOptions> site,
+    TimeProvider time
 )
 {
     private const int MaxArticleId = 40;
@@ -32,10 +36,17 @@ internal sealed class Visitor(
 
     public Reader? Reader { get; private set; }
 
-    public async Task IdentifyAsync(HttpContext context)
+    /// <summary>Whether readers can sign in.</summary>
+    public bool HasAccounts { get; private set; }
+
+    /// <summary>Reads the request, or reads it again after a sign-in.</summary>
+    /// <param name="context">The request.</param>
+    /// <param name="started">A session that the request has no cookie for yet.</param>
+    public async Task IdentifyAsync(HttpContext context, Session? started = null)
     {
         Context = context;
-        var session = site.Value.HasAccounts() ? await sessions.ResumeAsync(context.Request) : null;
+        HasAccounts = await members.HasAccountsAsync(site.Value);
+        var session = started ?? (HasAccounts ? await sessions.ResumeAsync(context.Request) : null);
         var member = await members.FindAsync(session?.PersonId);
         if (await members.FindReaderAsync(member) is { } reader)
             (Session, Member, Reader) = (session, member, reader);
@@ -46,8 +57,24 @@ internal sealed class Visitor(
                 ? id
                 : null,
             query["next"] is [("join" or "gift" or "donate") and var next] ? next : null
-        );
+        )
+        {
+            Plan = MemberPlan.Find(site.Value.Tiers, query["plan"])?.Id,
+        };
     }
+
+    public async Task ReloadAsync() => Member = await members.FindAsync(Member?.Id) ?? Member;
+
+    public void Choose(MemberPlan? plan) => Visit = Visit with { Plan = plan?.Id, Next = null };
+
+    /// <summary>The article of the visit. Status 404: there is none, or it is not published.</summary>
+    public async Task<Result<RenderedMessage>> FindStoryAsync() =>
+        Visit.Article is { } id
+            ? await rendering.RenderMessageAsync(new(MessageKind.Article, Visit.Language, [], [id], null), default)
+            : new Problem("The visit has no article.", StatusCodes.Status404NotFound);
+
+    public bool MayRead(RenderedMessage story) =>
+        story.RestrictedTo is null || AccessLevels.Admit(story.RestrictedTo, members.ListLevels(Member));
 
     public AccountView CreateView(AccountStep step, AccountNotice? notice = null) =>
         new(step, Visit.Language, notice)
@@ -55,6 +82,8 @@ internal sealed class Visitor(
             Visit = Visit,
             Member = Member is null ? null : members.Report(Member, Reader!),
             TakesPayments = stripe.IsConfigured,
+            HasSubscribed = Member?.HasSubscribed == true,
+            Membership = Member?.FindMembership(time.Now()),
         };
 
     public Task<IResult> ShowAsync(AccountStep step, AccountNotice? notice = null) =>
@@ -63,18 +92,33 @@ internal sealed class Visitor(
     /// <summary>The page, with the status that its notice stands for.</summary>
     public Task<IResult> ShowAsync(AccountView view)
     {
-        if (view is { TakesPayments: true, Step: AccountStep.Join or AccountStep.Donate or AccountStep.Me })
+        var leadsToStripe =
+            view
+            is { Step: AccountStep.Join or AccountStep.Donate or AccountStep.Me }
+                or { Step: AccountStep.Code, Visit.Plan: not null };
+        if (view.TakesPayments && leadsToStripe)
             Context.Response.Headers[AccountPaths.FormTargetsHeader] = options.Value.PageOrigins;
         return pages.ShowAsync(
             view,
             view.Notice switch
             {
-                AccountNotice.BadAddress or AccountNotice.BadCode or AccountNotice.BadAmount =>
-                    StatusCodes.Status400BadRequest,
-                AccountNotice.SignInFirst => StatusCodes.Status403Forbidden,
+                AccountNotice.BadAddress
+                or AccountNotice.BadCode
+                or AccountNotice.BadAmount
+                or AccountNotice.AmountUnclear => StatusCodes.Status400BadRequest,
+                AccountNotice.SignInFirst or AccountNotice.NotIncluded => StatusCodes.Status403Forbidden,
                 AccountNotice.MissingText => StatusCodes.Status404NotFound,
-                AccountNotice.AddressTaken or AccountNotice.Subscribed => StatusCodes.Status409Conflict,
-                AccountNotice.TooMany or AccountNotice.GiftLimit => StatusCodes.Status429TooManyRequests,
+                AccountNotice.AddressTaken
+                or AccountNotice.Subscribed
+                or AccountNotice.WrongTier
+                or AccountNotice.TierHeld
+                or AccountNotice.PlanHeld
+                or AccountNotice.CannotChange
+                or AccountNotice.OtherCurrency
+                or AccountNotice.Unmatched
+                or AccountNotice.NoPayments => StatusCodes.Status409Conflict,
+                AccountNotice.TooMany or AccountNotice.TooManyToday or AccountNotice.GiftLimit =>
+                    StatusCodes.Status429TooManyRequests,
                 AccountNotice.TryLater => StatusCodes.Status503ServiceUnavailable,
                 _ => StatusCodes.Status200OK,
             }

@@ -19,13 +19,24 @@ internal static class MembersApi
             .RequireScope(KeyScope.Members)
             .ProducesProblem(404)
             .ProducesProblem(503);
+        api.MapGet("/members", async (string? tier, string? status, string? after, MemberDirectory members) =>
+                Respond(await members.ListAsync(new(null, tier, status, after)))
+            )
+            .WithSummary("List members, the newest first, by tier or by the status paying, granted or free")
+            .ProducesProblem(400);
+        api.MapGet("/members/export", (MemberExport export, CancellationToken cancellation) =>
+                export.Respond(cancellation)
+            )
+            .Audit("members.exported")
+            .WithSummary("Download all members as CSV, with their tiers and Stripe customers")
+            .Produces<string>(200, "text/csv");
         api.MapPost("/members", (HttpRequest request, MemberDesk desk) =>
                 HandleAsync(request, (MemberAddress body) => desk.AddAsync(body.Email ?? ""))
             )
             .Accepts<MemberAddress>("application/json")
             .WithSummary("Find or create the account of an e-mail address; sends no mail")
             .ProducesProblem(400);
-        api.MapPost("/members/search", (HttpRequest request, MemberStore members) =>
+        api.MapPost("/members/search", (HttpRequest request, MemberDirectory members) =>
                 HandleAsync(request, async (MemberAddress body) =>
                     Result.Success(await members.SearchAsync(body.Email ?? ""))
                 )

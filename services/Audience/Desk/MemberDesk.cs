@@ -1,3 +1,4 @@
+using Broadsheet.Audience.Account;
 using Broadsheet.Audience.Members;
 using Broadsheet.Audience.Payments;
 using Broadsheet.Contracts;
@@ -14,6 +15,7 @@ internal sealed class MemberDesk(
     ReaderSessions sessions,
     GiftLinks gifts,
     ReaderEraser eraser,
+    AddressChanger addresses,
     IOptions<SiteOptions> site,
     TimeProvider time
 )
@@ -23,7 +25,7 @@ internal sealed class MemberDesk(
     /// <summary>Reads at most two records by their ids, however many members there are.</summary>
     public async Task<ReaderAccess> FindAccessAsync(AccessQuery query)
     {
-        if (!site.Value.HasAccounts())
+        if (!await members.HasAccountsAsync(site.Value))
             return ReaderAccess.None;
         if (query.Gift is { } token)
             return await gifts.OpenAsync(token);
@@ -70,6 +72,21 @@ internal sealed class MemberDesk(
                 StatusCodes.Status404NotFound
             );
         return await ReportAsync(members.ChangeAsync(id, known => known.Revoke(tier, origin)));
+    }
+
+    public async Task<Result<MemberReport>> MoveAsync(string id, string address)
+    {
+        if (EmailAddress.Parse(address) is not { } email)
+            return new Problem("Give an e-mail address like ada@example.org.");
+        var member = await members.FindAsync(id);
+        if (await members.FindReaderAsync(member) is not { } reader)
+            return Unknown;
+        return await addresses.MoveAsync(member!, reader, email)
+            ? await FindAsync(id)
+            : new Problem(
+                "This address has an account. Erase that one, or link the Stripe customer to it.",
+                StatusCodes.Status409Conflict
+            );
     }
 
     public async Task<Problem?> EraseAsync(string id)

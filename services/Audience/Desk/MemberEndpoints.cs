@@ -1,4 +1,5 @@
 using Broadsheet.Audience.Members;
+using Broadsheet.Audience.Payments;
 using Broadsheet.Clients.Audience;
 using Broadsheet.Site.Members;
 using Microsoft.AspNetCore.Mvc;
@@ -20,7 +21,15 @@ internal static class MemberEndpoints
             figures.ReadOverviewAsync(cancellation)
         );
         group.MapPost("", ([FromBody] string email, MemberDesk desk) => NewsroomApi.RespondAsync(desk.AddAsync(email)));
-        group.MapPost("/search", ([FromBody] string text, MemberStore members) => members.SearchAsync(text));
+        group.MapPost("/search", ([FromBody] string text, MemberDirectory members) => members.SearchAsync(text));
+        group.MapPost("/list", (MemberQuery query, MemberDirectory members) =>
+            NewsroomApi.RespondAsync(members.ListAsync(query))
+        );
+        group.MapGet("/csv", (MemberExport export, CancellationToken cancellation) => export.Respond(cancellation));
+        group.MapGroup("/attention").MapAttention();
+        group.MapPost("/{id}/address", (string id, [FromBody] string email, MemberDesk desk) =>
+            NewsroomApi.RespondAsync(desk.MoveAsync(id, email))
+        );
         group.MapPost("/import", (MemberImportOrder order, MemberImporter importer) =>
             NewsroomApi.RespondAsync(importer.ImportAsync(order))
         );
@@ -31,6 +40,25 @@ internal static class MemberEndpoints
         );
         group.MapDelete("/{id}/grants", (string id, string tier, GrantOrigin origin, MemberDesk desk) =>
             NewsroomApi.RespondAsync(desk.RevokeAsync(id, tier, origin))
+        );
+    }
+
+    private static void MapAttention(this RouteGroupBuilder group)
+    {
+        group.MapGet("", (int skip, AttentionDesk desk) => desk.ListAsync(skip));
+        group.MapPost("", (Reconciler reconciler, StripeSetupCheck setup) =>
+        {
+            setup.Wake();
+            return reconciler.RequestAsync();
+        });
+        group.MapPost("/link", (string customer, [FromBody] string email, AttentionDesk desk) =>
+            NewsroomApi.RespondAsync(desk.LinkAsync(customer, email))
+        );
+        group.MapPost("/cancel", async (string customer, [FromBody] string subscription, AttentionDesk desk) =>
+            NewsroomApi.Respond(await desk.CancelAsync(customer, subscription))
+        );
+        group.MapPost("/dismiss", async (string customer, [FromBody] string key, AttentionDesk desk) =>
+            NewsroomApi.Respond(await desk.DismissAsync(customer, key))
         );
     }
 }

@@ -6,7 +6,6 @@ using Broadsheet.Clients.Audience;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Site;
-using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
 using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Options;
@@ -14,11 +13,10 @@ using Microsoft.Extensions.Options;
 namespace Broadsheet.Audience.Desk;
 
 /// <summary>
-/// Gives Ghost's members their accounts. It sends nothing, only reads from Stripe, and can be repeated.
+/// Gives the members of a list their accounts. It sends no mail, and a later list applies what has changed.
 /// </summary>
 internal sealed class MemberImporter(
-    DocumentCollection<Reader> readers,
-    DocumentCollection<Member> records,
+    MemberRowMatcher matcher,
     ReaderImporter lists,
     MemberStore members,
     StripeApi stripe,
@@ -52,36 +50,39 @@ internal sealed class MemberImporter(
                 ));
         if ((bounced.Problem?.Detail ?? (bounced.Value?.Rejected is [var first, ..] ? first : null)) is { } fault)
             return new Problem($"The list of bounced addresses cannot be read. {fault}");
-        var (added, skipped, remaining) = (new List<GhostMember>(), 0, list.Members.Count);
+        var hasReadAll = list.Rejected is [];
+        var matches = new List<MemberRowMatcher.Match>();
+        var remarks = new List<string>();
         foreach (var batch in list.Members.Chunk(BatchSize).TakeWhile(_ => time.GetElapsedTime(started) < TimeLimit))
         {
-            var rejectedBefore = list.Rejected.Count;
-            var fresh = await SelectNewAsync(batch, list.Rejected);
-            if (!order.IsDryRun)
-            {
-                var entries = batch.Select(row =>
-                    CreateEntry(row, order.Newsletter, fresh.Contains(row), bounced.Value)
-                );
-                await lists.ApplyAsync(
-                    [.. entries],
-                    site.Value.FindNewsletter(order.Newsletter)?.Language,
-                    isDryRun: false,
-                    default
-                );
-                await Task.WhenAll(fresh.Select(AddAsync));
-            }
-            added.AddRange(fresh);
-            skipped += batch.Length - fresh.Count - (list.Rejected.Count - rejectedBefore);
-            remaining -= batch.Length;
+            var matched = await matcher.MatchAsync(batch);
+            remarks.AddRange(await ApplyAsync(matched, order, bounced.Value));
+            matches.AddRange(matched);
         }
+        list.Rejected.AddRange(
+            matches.Where(match => match.Fault is not null).Select(match => $"Line {match.Row.Line}: {match.Fault}")
+        );
+        var remaining = list.Members.Count - matches.Count;
+        var missing = remaining == 0 ? await ListMissingAsync(matches) : [];
+        if (order.IsFinal && missing is not [] && (!hasReadAll || matches is []))
+            remarks.Insert(0, "Missing members keep their tiers, because the file is empty or has unreadable rows.");
+        else if (order is { IsFinal: true, IsDryRun: false })
+            foreach (var batch in missing.Chunk(BatchSize))
+                await Task.WhenAll(batch.Select(member => RemoveAsync(member, order.Newsletter)));
+        var added = matches.FindAll(match => match.IsNew);
         return new MemberImportReport(
             added.Count,
-            added.Count(row => row.CustomerId is not null),
-            added.Count(row => row.GivenTiers.Count > 0),
-            skipped,
+            added.Count(match => match.Row.Customers.Count > 0),
+            added.Count(match => match.Row.Terms.Grants.Count > 0),
+            matches.Count(match => match is { IsChanged: false, Fault: null }),
             remaining,
             list.Rejected
-        );
+        )
+        {
+            Updated = matches.Count(match => match is { IsChanged: true, IsNew: false }),
+            Missing = missing.Count,
+            Remarks = remarks,
+        };
     }
 
     private Problem? FindObstacle(MemberImportOrder order, GhostMemberCsv list)
@@ -90,89 +91,105 @@ internal sealed class MemberImporter(
             return new("This site has no accounts. Import Ghost's tiers first.", StatusCodes.Status409Conflict);
         if (order.Newsletter is not null && site.Value.FindNewsletter(order.Newsletter) is null)
             return SendingDesk.UnknownNewsletter;
-        if (list.Members.TrueForAll(row => row.CustomerId is null))
-            return null;
-        if (!stripe.IsConfigured)
-            return new("Some members pay through Stripe. Set Stripe__SecretKey first.", StatusCodes.Status409Conflict);
-        return site.Value.Tiers.TrueForAll(tier => tier.StripeProducts is [])
-            ? new(
-                "Some members pay through Stripe, but no tier names its Stripe products. Import Ghost's tiers first.",
-                StatusCodes.Status409Conflict
-            )
-            : null;
+        return stripe.IsConfigured || list.Members.TrueForAll(row => row.Customers is [])
+            ? null
+            : new("Some members pay through Stripe. Set Stripe__SecretKey first.", StatusCodes.Status409Conflict);
     }
 
-    private async Task<List<GhostMember>> SelectNewAsync(GhostMember[] batch, List<string> rejected)
+    // Returns the remarks.
+    private async Task<List<string>> ApplyAsync(
+        List<MemberRowMatcher.Match> batch,
+        MemberImportOrder order,
+        ListReader? bounced
+    )
     {
-        var known = await readers.ListAsync(
-            new(Reader.ById.In(batch.Select(row => Reader.DeriveId(row.Email)))),
+        foreach (var match in batch.Where(match => match.HasMoved && !order.IsDryRun))
+            if (await members.FindReaderAsync(match.Account) is { } former)
+                await members.MoveAsync(match.Account!, former, match.Row.Email);
+        var entries = batch.ConvertAll(match => CreateEntry(match, order, bounced));
+        var changes = await lists.ApplyAsync(
+            entries,
+            site.Value.FindNewsletter(order.Newsletter)?.Language,
+            order.IsDryRun,
             default
         );
-        var accounts = await records.ListAsync(
-            new(Member.ById.In(known.Select(reader => reader.MemberId).OfType<string>())),
-            default
-        );
-        var payers = await records.ListAsync(
-            new(Member.ByCustomerId.In(batch.Select(row => row.CustomerId).OfType<string>()))
-            {
-                OrderBy = Member.ByCustomerId,
-            },
-            default
-        );
-        var fresh = new List<GhostMember>();
-        foreach (var row in batch)
+        if (!order.IsDryRun)
+            await Task.WhenAll(batch.Where(match => match.IsChanged).Select(SaveAsync));
+        return
+        [
+            .. batch
+                .Zip(changes, (match, change) =>
+                    ListRemarks(match, change).Select(remark => $"Line {match.Row.Line}: {remark}")
+                )
+                .SelectMany(remarks => remarks),
+        ];
+    }
+
+    private static IEnumerable<string> ListRemarks(MemberRowMatcher.Match match, ReaderImporter.Change change)
+    {
+        if (match is { IsChanged: true, Row.IsUnexplained: true })
+            yield return "its tier is neither complimentary nor paid at Stripe, and is given without an end.";
+        if (match.HasMoved)
+            yield return "the member's account moves to this new address.";
+        if (
+            change.Entry.Choices is [{ IsSubscribed: true } choice]
+            && change.After?.ListWanted().Contains(choice.Newsletter) != true
+        )
+            yield return "it is subscribed in the file, but an opt-out here or in an earlier list stands.";
+    }
+
+    // Opt-outs and bounces count also for rows that are left out, and if the site has no newsletter yet.
+    private ReaderEntry CreateEntry(MemberRowMatcher.Match match, MemberImportOrder order, ListReader? bounced)
+    {
+        var row = match.Row;
+        var choice = new Choice(order.Newsletter ?? Choice.All, row.WantsMail, ConsentOrigin.Import, null, time.Now());
+        var isCurrentAddress = match.Account is null || match.HasMoved || match.Account.ReaderId == row.Terms.ReaderId;
+        var counts = !row.WantsMail || (match.IsTaken && isCurrentAddress && order.Newsletter is not null);
+        return new(row.Email, counts ? [choice] : [], bounced?.Entries.GetValueOrDefault(row.Email)?.Suppression)
         {
-            var id = Reader.DeriveId(row.Email);
-            var account = accounts.FirstOrDefault(member => member.ReaderId == id);
-            var payer = payers.FirstOrDefault(member => member.CustomerId == row.CustomerId);
-            var isErased = known.Any(reader => reader.Id == id && reader.IsErased);
-            var isLinked = row.CustomerId is null || payer is not null;
-            if (isErased && !isLinked)
-                rejected.Add(
-                    $"Line {row.Line}: this reader was erased here. Check in Stripe that the payments have ended."
-                );
-            else if (isErased)
-                continue;
-            else if (row.CustomerId is not null && (payer is null ? KeepsCustomer(account) : payer.Id != account?.Id))
-                rejected.Add(
-                    $"Line {row.Line}: the member has another Stripe customer here, or the customer another member."
-                );
-            // A later export may have the customer of somebody who has begun to pay since.
-            else if (account?.IsImported != true || !isLinked)
-                fresh.Add(row);
-        }
-        return fresh;
+            ReplacesLists = order.IsFinal,
+        };
     }
 
-    // The customer that an abandoned checkout has left gives way to Ghost's.
-    private static bool KeepsCustomer(Member? member) =>
-        member is { CustomerId: not null } and ({ IsImported: true } or { Subscriptions: [_, ..] });
-
-    // Opt-outs and bounces count also for those who were imported before, and if the site has no newsletter yet.
-    private ReaderEntry CreateEntry(GhostMember row, string? newsletter, bool isNew, ListReader? bounced)
+    private async Task SaveAsync(MemberRowMatcher.Match match)
     {
-        var choice = new Choice(newsletter ?? Choice.All, row.WantsMail, ConsentOrigin.Import, null, time.Now());
-        var counts = !row.WantsMail || (isNew && newsletter is not null);
-        return new(row.Email, counts ? [choice] : [], bounced?.Entries.GetValueOrDefault(row.Email)?.Suppression);
-    }
-
-    private async Task AddAsync(GhostMember row)
-    {
-        var member = await members.EnsureAsync(row.Email, site.Value.Language);
-        // The file lacks the end of a gift, so it gets the longest period that a tier is sold for.
-        DateTimeOffset? end = row.IsGift ? time.Now().AddYears(1) : null;
-        await members.ChangeAsync(member.Id, known =>
-            row.GivenTiers.Aggregate(
-                known with
-                {
-                    IsImported = true,
-                    CustomerId = KeepsCustomer(known) ? known.CustomerId : row.CustomerId ?? known.CustomerId,
-                    Joined = row.Joined ?? known.Joined,
-                },
-                (changed, tier) => changed.Grant(new(tier, end, GrantOrigin.Import))
-            )
+        var row = match.Row;
+        var member = match.Account ?? await members.EnsureAsync(row.Email, site.Value.Language);
+        var saved = await members.ChangeAsync(member.Id, known =>
+            row.Customers.Aggregate(row.Terms.ApplyTo(known, time.Now()), (linked, id) => linked.Link(id)) with
+            {
+                Joined = row.Joined ?? known.Joined,
+            }
         );
-        if (row.CustomerId is not null)
-            await sync.QueueAsync(row.CustomerId);
+        if (saved?.CustomerId is { } customer)
+            await sync.QueueAsync(customer);
+        if (stripe.IsConfigured)
+            await sync.QueueUnlinkedAsync(member);
+    }
+
+    private async Task<List<Member>> ListMissingAsync(List<MemberRowMatcher.Match> matches)
+    {
+        var seen = matches.SelectMany(match => new[] { match.Account?.Id, match.Row.Terms.ReaderId }).ToHashSet();
+        return await members
+            .ScanAsync(default)
+            .Where(member =>
+                member.IsImported
+                && member.Import?.IsRemoved != true
+                && !seen.Contains(member.Id)
+                && !seen.Contains(member.ReaderId)
+            )
+            .ToListAsync();
+    }
+
+    // The account stays, with its payments and all that it has got here.
+    private async Task RemoveAsync(Member member, string? newsletter)
+    {
+        if (newsletter is not null && await members.FindReaderAsync(member) is { } reader)
+        {
+            var choice = new Choice(newsletter, false, ConsentOrigin.Import, null, time.Now());
+            await lists.ApplyAsync([new(reader.Email!, [choice])], null, isDryRun: false, default);
+        }
+        var row = ImportedRow.Find(member) with { Grants = [], PaidTier = null, IsRemoved = true };
+        await members.ChangeAsync(member.Id, known => row.ApplyTo(known, time.Now()));
     }
 }

@@ -127,6 +127,7 @@ internal sealed record ReaderCsv(string[] Names, List<(long Line, string[] Cells
         return EmailAddress.Parse(cell is ['\'', var next, ..] && FormulaSigns.Contains(next) ? cell[1..] : cell);
     }
 
-    private static string Defuse(string cell) =>
+    /// <summary>Keeps a spreadsheet from running a cell as a formula.</summary>
+    public static string Defuse(string cell) =>
         cell is [var sign, ..] && FormulaSigns.Contains(sign) ? "'" + cell : cell;
 }

@@ -1,11 +1,12 @@
 using System.Globalization;
 using Broadsheet.Audience.Lists;
+using Broadsheet.Audience.Readers;
 using Broadsheet.Contracts;
 using Broadsheet.Site.Members;
 
 namespace Broadsheet.Audience.Members;
 
-/// <summary>The list that Ghost exports under Members.</summary>
+/// <summary>The list that Ghost exports under Members, or a <see cref="MemberExport"/>, which extends it.</summary>
 /// <param name="Members">The readable rows, without deleted members.</param>
 /// <param name="Rejected">One sentence for each unreadable row.</param>
 internal sealed record GhostMemberCsv(List<GhostMember> Members, List<string> Rejected)
@@ -26,7 +27,7 @@ internal sealed record GhostMemberCsv(List<GhostMember> Members, List<string> Re
         var header = Array.ConvertAll(rows.FirstOrDefault().Cells ?? [], name => name.ToLowerInvariant());
         if (Columns.Except(header).FirstOrDefault() is { } missing)
             return new Problem(
-                $"The first row has no column {missing}. Upload the file that Ghost exports under Members."
+                $"The first row has no column {missing}. Upload the file that Ghost or Broadsheet exports."
             );
         var (list, seen) = (new GhostMemberCsv([], []), new HashSet<string>());
         foreach (var (line, cells) in rows.Skip(1))
@@ -37,7 +38,7 @@ internal sealed record GhostMemberCsv(List<GhostMember> Members, List<string> Re
                 cells.Length == header.Length
                     ? ReadRow(line, GetCell, tiers)
                     : new Problem($"it has {cells.Length} cells, but the first row has {header.Length}.");
-            if (row.Ok && (!seen.Add(row.Value.Email) || (row.Value.CustomerId is { } id && !seen.Add(id))))
+            if (row.Ok && (!seen.Add(row.Value.Email) || !row.Value.Customers.All(seen.Add)))
                 row = new Problem("an earlier line has the same address or Stripe customer.");
             if (row.Ok)
                 list.Members.Add(row.Value);
@@ -60,11 +61,38 @@ internal sealed record GhostMemberCsv(List<GhostMember> Members, List<string> Re
             return new Problem("subscribed_to_emails and complimentary_plan must be true, false or empty.");
         if (cell("deleted_at") != "")
             return new Problem("deleted_at must be a time or empty.");
-        var customer = cell("stripe_customer_id") is { Length: > 0 } id ? id : null;
-        if (customer is not null && !StripeIds.IsCustomer(customer))
+        var customers = SplitWords($"{cell("stripe_customer_id")} {cell("other_stripe_customer_ids")}");
+        if (!customers.All(StripeIds.IsCustomer))
             return new Problem("stripe_customer_id must be an id like cus_123, or empty.");
         var isGift = cell("gift_id") != "";
-        if (FindTiers(cell("tiers"), tiers) is not { } own)
+        var isOwnExport = cell("grants") != "";
+        var grants = isOwnExport
+            ? ReadGrants(cell("grants"), tiers)
+            : DeriveGrants(cell("tiers"), isFree, isPaid: !isFree && !isGift && customers is not [], tiers);
+        if (!grants.Ok)
+            return grants.Problem;
+        var given = grants.Value.FindAll(grant => grant.Origin != GrantOrigin.Stripe);
+        var terms = new ImportedRow(
+            cell("id") == "" ? null : Secrets.Hash(cell("id")),
+            Reader.DeriveId(email),
+            given,
+            isGift && !isFree,
+            grants.Value.Except(given).FirstOrDefault()?.Tier
+        );
+        return new GhostMember(line, email, wantsMail, customers, terms, GetTime(cell("created_at")))
+        {
+            IsUnexplained = given is not [] && !isFree && !isGift && !isOwnExport,
+        };
+    }
+
+    private static Result<List<TierGrant>> DeriveGrants(
+        string names,
+        bool isFree,
+        bool isPaid,
+        IReadOnlyList<TierOptions> tiers
+    )
+    {
+        if (FindTiers(names, tiers) is not { } own)
             return new Problem("the site has no tier of that name. Import Ghost's tiers first.");
         if (own is [] && isFree)
         {
@@ -72,16 +100,28 @@ internal sealed record GhostMemberCsv(List<GhostMember> Members, List<string> Re
                 return new Problem("name the complimentary member's tier in the column tiers.");
             own = [only.Id];
         }
-        return new GhostMember(
-            line,
-            email,
-            wantsMail,
-            customer,
-            isFree || isGift || customer is null ? own : [],
-            isGift && !isFree,
-            GetTime(cell("created_at"))
-        );
+        return own.ConvertAll(id => new TierGrant(id, null, isPaid ? GrantOrigin.Stripe : GrantOrigin.Import));
     }
+
+    private static Result<List<TierGrant>> ReadGrants(string cell, IReadOnlyList<TierOptions> tiers)
+    {
+        var grants = new List<TierGrant>();
+        foreach (var word in SplitWords(cell))
+        {
+            if (
+                word.Split('/') is not [var origin, var tier, var end]
+                || !Enum.GetNames<GrantOrigin>().Contains(origin)
+                || (end != "" && GetTime(end) is null)
+            )
+                return new Problem("each of its grants must be like Api/supporter/2030-12-31T00:00:00Z.");
+            if (!tiers.Any(known => known.Id == tier))
+                return new Problem("the site has no tier with the id in its grants. Create the tier first.");
+            grants.Add(new(tier, GetTime(end), Enum.Parse<GrantOrigin>(origin)));
+        }
+        return grants;
+    }
+
+    private static string[] SplitWords(string cell) => cell.Split(' ', StringSplitOptions.RemoveEmptyEntries);
 
     // Ghost joins names with commas, and a name may have one itself.
     private static List<string>? FindTiers(string cell, IReadOnlyList<TierOptions> tiers)

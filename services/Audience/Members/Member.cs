@@ -1,3 +1,4 @@
+using Broadsheet.Clients.Audience;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.People;
 using Broadsheet.Site.Members;
@@ -15,12 +16,19 @@ internal sealed record Member : ExtensibleRecord, IDocument
     public static readonly DocumentField<Member, string?> ByCustomerId = new(member => member.CustomerId);
     public static readonly DocumentField<Member, DateTimeOffset?> ByGiftsExpire = new(member => member.GiftsExpire);
 
+    public static readonly DocumentField<Member, DateTimeOffset> ByJoined = new(member => member.Joined);
+    public static readonly DocumentField<Member, DateTimeOffset?> ByAnnounceAt = new(member => member.AnnounceAt);
+    public static readonly ListIndex<Member> ByLabel = new("label", MemberLabels.List);
+
     public static readonly DocumentSchema<Member> Schema = new("members", [ByCustomerId], [ByGiftsExpire])
     {
         AddedIndexes =
         [
             [ByReaderId],
+            [ByJoined, Member.ById],
+            [ByAnnounceAt],
         ],
+        Lists = [ByLabel],
         Holds = HeldData.Person,
         People =
         [
@@ -34,6 +42,9 @@ internal sealed record Member : ExtensibleRecord, IDocument
                     member.Id,
                     member.Joined,
                     member.CustomerId,
+                    member.OtherCustomerIds,
+                    member.Findings,
+                    member.Import,
                 }
             )
             {
@@ -59,16 +70,37 @@ internal sealed record Member : ExtensibleRecord, IDocument
     /// <summary>The grants that do not follow from <see cref="Subscriptions"/>.</summary>
     public IReadOnlyList<TierGrant> Grants { get; init; } = [];
 
-    /// <summary>Id of its customer at Stripe.</summary>
+    /// <summary>Id of its first customer at Stripe.</summary>
     public string? CustomerId { get; init; }
+
+    /// <summary>Further customers. Ghost makes several for one member, and each currency needs its own.</summary>
+    public IReadOnlyList<string> OtherCustomerIds { get; init; } = [];
 
     public IReadOnlyList<PaidSubscription> Subscriptions { get; init; } = [];
 
+    /// <summary>Whether it has ever had a subscription to a tier; null until Stripe has been asked.</summary>
+    public bool? HasSubscribed { get; init; }
+
+    /// <summary>The discrepancies that only Stripe's records show. <see cref="MemberAudit"/> lists all.</summary>
+    public IReadOnlyList<Discrepancy> Findings { get; init; } = [];
+
+    /// <summary>Keys of the discrepancies that an administrator has accepted.</summary>
+    public IReadOnlyList<string> Dismissed { get; init; } = [];
+
+    /// <summary>The tier for which it pays according to an import, until Stripe has shown a membership.</summary>
+    public string? ClaimedTier { get; init; }
+
+    /// <summary>Its row in the last import; null if there was none, or release 0.4 made it.</summary>
+    public ImportedRow? Import { get; init; }
+
+    /// <summary>The state that webhooks were told last.</summary>
+    public MemberAnnouncement? Announced { get; init; }
+
+    /// <summary>The next end of a grant, which changes the member without a write.</summary>
+    public DateTimeOffset? AnnounceAt { get; init; }
+
     /// <summary>Whether Stripe still has an earlier address.</summary>
     public bool HasNewAddress { get; init; }
-
-    /// <summary>Whether Stripe did not know the customer, as with the key of another account or mode.</summary>
-    public bool IsUnknownAtStripe { get; init; }
 
     public bool IsImported { get; init; }
 
@@ -92,14 +124,54 @@ internal sealed record Member : ExtensibleRecord, IDocument
     /// <summary>Whether it has or had more than a free account.</summary>
     public bool IsSupporter() => CustomerId is not null || Grants.Count > 0;
 
+    public List<string> ListCustomers() => CustomerId is null ? [] : [CustomerId, .. OtherCustomerIds];
+
+    public IEnumerable<PaidSubscription> ListSubscriptions(string customerId) =>
+        Subscriptions.Where(paid => (paid.Customer ?? CustomerId) == customerId);
+
+    /// <summary>The subscription to a tier that a change of plan applies to; null if there is none.</summary>
+    public PaidSubscription? FindMembership(DateTimeOffset now) =>
+        Subscriptions
+            .Where(paid => paid.Tier is not null && !paid.IsLapsed(now))
+            .MaxBy(paid => (paid.Price.Amount > 0, paid.CancelAt is null, paid.GetEnd()));
+
     public List<TierGrant> ListGrants(DateTimeOffset now) =>
         [
             .. Subscriptions
-                .Where(paid => paid.Tier is not null && paid.GivesAccess())
-                .Select(paid => new TierGrant(paid.Tier!, paid.GetEnd(), GrantOrigin.Stripe))
+                .SelectMany(paid => paid.ListGrants())
                 .Concat(Grants)
                 .Where(grant => grant.End is null || grant.End > now),
         ];
+
+    public List<string> ListTiers(DateTimeOffset now) =>
+        [.. ListGrants(now).Select(grant => grant.Tier).Distinct().Order(StringComparer.Ordinal)];
+
+    public Member Link(string customerId)
+    {
+        if (ListCustomers().Contains(customerId))
+            return this;
+        return CustomerId is null
+            ? this with
+            {
+                CustomerId = customerId,
+            }
+            : this with
+            {
+                OtherCustomerIds = [.. OtherCustomerIds, customerId],
+            };
+    }
+
+    public Member Unlink(string customerId)
+    {
+        var rest = ListCustomers().FindAll(id => id != customerId);
+        return this with
+        {
+            CustomerId = rest.FirstOrDefault(),
+            OtherCustomerIds = [.. rest.Skip(1)],
+            Subscriptions = [.. Subscriptions.Except(ListSubscriptions(customerId))],
+            Findings = [.. Findings.Where(finding => finding.Customer != customerId)],
+        };
+    }
 
     public Member Revoke(string tier, GrantOrigin origin) =>
         this with

@@ -1,9 +1,9 @@
 using System.Security.Cryptography;
 using Broadsheet.Audience.Readers;
-using Broadsheet.Clients.Audience;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Hosting.People;
+using Broadsheet.Site;
 using Broadsheet.Site.Members;
 using Broadsheet.Stores.Documents;
 
@@ -30,7 +30,19 @@ internal sealed class MemberStore(
     public async Task<string> ResolveIdAsync(string id) => (await members.FindAsync(id, default))?.MergedInto ?? id;
 
     public async Task<Member?> FindByCustomerAsync(string id) =>
-        await members.ListAsync(new(Member.ByCustomerId.Is(id)), default) is [var found, ..] ? found : null;
+        await members.ListAsync(new(Member.ByCustomerId.Is(id)), default) is [var found, ..]
+            ? found
+            : await FindByLabelAsync(id);
+
+    public async Task<Member?> FindByLabelAsync(string label) =>
+        (await members.ListAsync(new(Member.ByLabel.Has(label)) { Limit = 1 }, default)).SingleOrDefault();
+
+    public async Task<Member?> FindByReaderAsync(string? readerId) =>
+        readerId is null ? null : await FindAsync(await readers.FindAsync(readerId, default));
+
+    /// <summary>Whether readers can sign in. Those who are billed must be able to, whatever the settings say.</summary>
+    public async Task<bool> HasAccountsAsync(SiteOptions site) =>
+        site.HasAccounts() || await FindByLabelAsync(MemberLabels.Billed) is not null;
 
     /// <summary>
     /// The accounts that name an address, the oldest first. Only a restore can make it more than one.
@@ -44,26 +56,8 @@ internal sealed class MemberStore(
     public IAsyncEnumerable<Member> ScanAsync(CancellationToken cancellation) =>
         members.ScanPagesAsync(cancellation).Where(member => member.ReaderId is not null);
 
-    /// <summary>The newest members whose address has a text.</summary>
-    public async Task<List<MemberReport>> SearchAsync(string text)
-    {
-        var part = text.Trim().ToLowerInvariant();
-        DocumentQuery<Reader> newest = new(Reader.ByMemberId.IsNot(null), Reader.ByEmail.Contains(part))
-        {
-            OrderBy = Reader.ByJoined,
-            IsDescending = true,
-            Limit = AudienceClient.PageSize,
-        };
-        var query = await readers.NarrowAsync(newest, Reader.ByMemberAddress, [part], default);
-        var found = new List<MemberReport>();
-        foreach (var reader in await readers.ListAsync(query, default))
-            if (await FindAsync(reader) is { } member)
-                found.Add(Report(member, reader));
-        return found;
-    }
-
     public IReadOnlyList<string> ListLevels(Member? member) =>
-        member is null ? [] : AccessLevels.ForTiers(member.ListGrants(time.Now()).Select(grant => grant.Tier));
+        member is null ? [] : AccessLevels.ForTiers(member.ListTiers(time.Now()));
 
     public MemberReport Report(Member member, Reader reader) =>
         new(
@@ -73,7 +67,10 @@ internal sealed class MemberStore(
             member.ListGrants(time.Now()),
             member.Subscriptions,
             member.CustomerId
-        );
+        )
+        {
+            StripeCustomers = member.ListCustomers(),
+        };
 
     public async Task<MemberReport?> ReportAsync(Member? member) =>
         await FindReaderAsync(member) is { } reader ? Report(member!, reader) : null;

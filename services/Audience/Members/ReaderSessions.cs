@@ -24,15 +24,17 @@ internal sealed class ReaderSessions(IServiceProvider services, TimeProvider tim
     public Task<Session?> ResumeAsync(HttpRequest request) =>
         Store.ResumeAsync(request.Cookies[ReaderCookie.GetName(request.IsHttps)], default);
 
-    /// <summary>Signs a member in, in place of the request's session.</summary>
-    public async Task StartAsync(Member member, HttpContext context)
+    /// <summary>Signs a member in, in place of the request's session. Returns the new one.</summary>
+    public async Task<Session?> StartAsync(Member member, HttpContext context)
     {
         if (await ResumeAsync(context.Request) is { } earlier)
             await Store.EndAsync(earlier.PersonId, earlier.Id);
+        var token = await Store.StartAsync(member.Id, stamp: null, context.Request, address: null);
         context.Response.Cookies.Append(
             ReaderCookie.GetName(context.Request.IsHttps),
-            await Store.StartAsync(member.Id, stamp: null, context.Request, address: null),
+            token,
             SessionStore.CreateCookieOptions(context.Request, "/", Store.Lifetime)
         );
+        return await Store.ResumeAsync(token, default);
     }
 }

@@ -4,6 +4,7 @@ using Broadsheet.Audience.Sendings;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Stores.Documents;
+using Broadsheet.Stores.People;
 
 namespace Broadsheet.Audience.Payments;
 
@@ -16,6 +17,7 @@ internal sealed partial class AccountMerger(
     MemberStore members,
     ReaderSessions sessions,
     RestoreHold hold,
+    [FromKeyedServices(AudienceService.Name)] PersonEraser eraser,
     TimeProvider time,
     ILogger<AccountMerger> logger
 ) : Job(new("account-check", TimeSpan.FromHours(6)))
@@ -33,6 +35,11 @@ internal sealed partial class AccountMerger(
     public async Task RestoreAsync(Reader restored, CancellationToken cancellation)
     {
         await hold.BeginAsync(cancellation);
+        // Once it is combined with a later sign-up, the repeated erasure could not tell the two apart.
+        var erased = await eraser.FindTimeAsync(restored.MemberId, cancellation)
+            ?? await eraser.FindTimeAsync(restored.Id, cancellation);
+        if (!restored.IsErased && restored.Changed <= erased)
+            restored = restored.Erase(erased.Value) with { IsErased = true };
         var stored = await readers.UpsertAsync(
             restored.Id,
             known => known is null ? restored : ReaderMerge.Merge(known, restored),
@@ -95,8 +102,7 @@ internal sealed partial class AccountMerger(
         {
             var merged = await members.ChangeAsync(oldest.Id, known => Absorb(known, other));
             await sessions.Store.TransferAsync(other.Id, oldest.Id);
-            // With subscriptions of two customers, a person must decide which to cancel.
-            if (merged is not null && (other.Subscriptions is [] || merged.CustomerId == other.CustomerId))
+            if (merged is not null)
                 await members.ChangeAsync(other.Id, known => known.Changed == other.Changed
                         ? new()
                         {
@@ -108,24 +114,21 @@ internal sealed partial class AccountMerger(
         }
     }
 
-    private Member Absorb(Member member, Member other)
+    private static Member Absorb(Member member, Member other)
     {
-        var hasBetterCustomer =
-            other.CustomerId is not null
-            && (member.CustomerId is null || (member.Subscriptions is [] && other.Subscriptions is not []));
-        if (hasBetterCustomer)
-            member = member with { CustomerId = other.CustomerId, Subscriptions = other.Subscriptions };
-
-        var offered = member.CustomerId == other.CustomerId ? other.Grants : other.ListGrants(time.Now());
-        var gained = offered.Except(member.Grants).ToList();
-        return gained.Count == 0 ? member : member with { Grants = [.. member.Grants, .. gained] };
+        var brought = other.Subscriptions.Select(paid => paid with { Customer = paid.Customer ?? other.CustomerId });
+        return other.ListCustomers().Aggregate(member, (linked, id) => linked.Link(id)) with
+        {
+            Subscriptions = [.. member.Subscriptions.UnionBy(brought, paid => paid.Id)],
+            Grants = [.. member.Grants.Union(other.Grants)],
+        };
     }
 
     private static partial class Log
     {
         [LoggerMessage(
             Level = LogLevel.Warning,
-            Message = "No address leads to the account {Id}. If it pays twice, DELETE /api/members/ID cancels it"
+            Message = "No address leads to the account {Id}. If it still pays, DELETE /api/members/ID cancels it"
         )]
         public static partial void Unreachable(ILogger logger, string id);
     }

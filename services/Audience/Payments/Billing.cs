@@ -1,8 +1,10 @@
 using Broadsheet.Audience.Members;
 using Broadsheet.Audience.Sendings;
+using Broadsheet.Clients.Audience;
 using Broadsheet.Contracts;
-using Broadsheet.Site.Members;
+using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
+using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Audience.Payments;
 
@@ -15,6 +17,10 @@ internal sealed class Billing(
     DocumentCollection<Marker> markers,
     MemberStore members,
     StripeApi stripe,
+    StripeLedger ledger,
+    StripePages pages,
+    CustomerMatcher matcher,
+    IOptions<SiteOptions> site,
     RestoreHold hold,
     TimeProvider time,
     ILogger<Billing> logger
@@ -31,59 +37,39 @@ internal sealed class Billing(
         IsWanted = member => member.ReaderId is not null,
     };
 
-    public static Problem Subscribed { get; } =
-        new("The member has a subscription already.", StatusCodes.Status409Conflict);
+    public static Problem Unmatched { get; } =
+        new(
+            "The member pays for a Stripe product that no tier names. Decide on it under Members, Needs attention.",
+            StatusCodes.Status409Conflict
+        );
 
     public Task<Result<Member>> SyncAsync(string memberId, CancellationToken stopping) =>
         RunAsync<Member>(
             memberId,
             async lease =>
             {
+                var before = lease.Record.FindMembership(time.Now());
                 await FetchAsync(lease);
+                if (await hold.IsOnAsync(lease.Token))
+                    return lease.Record;
+                // The membership may have come from an import while the reader was at the checkout.
+                if (before is null && lease.Record.FindMembership(time.Now()) is not null)
+                    foreach (var id in lease.Record.ListCustomers())
+                        await pages.ExpireCheckoutsAsync(id, sparesDonations: true, lease.Token);
                 await SendAddressAsync(lease);
                 return lease.Record;
             },
             stopping
         );
 
-    /// <summary>Returns the URL of a checkout for a subscription, or <see cref="Subscribed"/>.</summary>
-    public Task<Result<string>> SubscribeAsync(string memberId, string email, CheckoutOrder order) =>
-        RunAsync<string>(
-            memberId,
-            async lease =>
-            {
-                if (lease.Record.CustomerId is null && await IsRecoveringAsync(lease.Token))
-                    return new Problem("The site is on hold after a restore.", StatusCodes.Status503ServiceUnavailable);
-                await CloseCheckoutsAsync(lease);
-                if (lease.Record.Subscriptions.Any(paid => Overlaps(paid, order)))
-                    return Subscribed;
-                if (lease.Record.CustomerId is not { } id || await stripe.FindCustomerAsync(id, lease.Token) is null)
-                {
-                    id = await stripe.CreateCustomerAsync($"{memberId} {lease.Record.CustomerId}", email, lease.Token);
-                    await lease.ChangeAsync(known =>
-                        known with
-                        {
-                            CustomerId = id,
-                            IsUnknownAtStripe = false,
-                            Changed = time.Now(),
-                        }
-                    );
-                }
-                return await stripe.CreateCheckoutAsync(order, id, lease.Token);
-            },
-            default
-        );
-
     /// <summary>Cancels at Stripe, then empties the account. After a problem the account is still there.</summary>
     public async Task<Problem?> CloseAsync(Member member)
     {
         var empty = new Member { Id = member.Id, Changed = time.Now() };
+        var mayPayUnseen = stripe.IsConfigured && await MayPayUnseenAsync(member);
         var stored = await records.ChangeAsync(
             member.Id,
-            known =>
-                known.CustomerId is null || (!stripe.IsConfigured && !known.Subscriptions.Any(IsRunning))
-                    ? empty
-                    : known,
+            known => mayPayUnseen || NeedsStripe(known) ? known : empty,
             default
         );
         if (stored?.ReaderId is null)
@@ -92,14 +78,12 @@ internal sealed class Billing(
             member.Id,
             async lease =>
             {
+                await matcher.AdoptAsync(lease);
                 await CloseCheckoutsAsync(lease);
-                if (lease.Record is { IsUnknownAtStripe: true, Subscriptions: [_, ..] })
-                    return new Problem(
-                        "Stripe does not know this customer, so nothing can be cancelled. Check Stripe__SecretKey.",
-                        StatusCodes.Status409Conflict
-                    );
+                if (FindObstacle(lease.Record) is { } obstacle)
+                    return obstacle;
                 foreach (var paid in lease.Record.Subscriptions)
-                    await stripe.CancelAsync(paid.Id, lease.Token);
+                    await ledger.CancelAsync(paid.Customer!, paid.Id, lease.Token);
                 await records.SetAsync(empty, CancellationToken.None);
                 return empty;
             },
@@ -108,55 +92,37 @@ internal sealed class Billing(
         return closed.Problem;
     }
 
-    // A member who has cancelled may take another tier, or donate another amount, at once.
-    private static bool Overlaps(PaidSubscription paid, CheckoutOrder order) =>
-        order.Tier is null
-            ? paid is { Tier: null, CancelAt: null }
-            : paid.Tier == order.Tier || paid is { Tier: not null, CancelAt: null };
-
-    private bool IsRunning(PaidSubscription paid) => paid.GetEnd() > time.Now();
-
-    // Until then the site does not know who has subscribed since the backup, and would charge them twice.
-    private async Task<bool> IsRecoveringAsync(CancellationToken cancellation) =>
+    /// <summary>Whether the site does not know yet who has subscribed since its backup.</summary>
+    public async Task<bool> IsRecoveringAsync(CancellationToken cancellation) =>
         await hold.IsOnAsync(cancellation) || await markers.FindAsync(Reconciler.RecoveryId, cancellation) is not null;
 
-    // In this order, no subscription can begin after the fetch.
-    private async Task CloseCheckoutsAsync(RecordLease<Member> lease)
+    /// <summary>Closes a member's checkouts and then reads the subscriptions, so that none can begin unseen.</summary>
+    public async Task CloseCheckoutsAsync(RecordLease<Member> lease)
     {
-        if (lease.Record.CustomerId is { } id)
-            await stripe.ExpireCheckoutsAsync(id, lease.Token);
+        foreach (var id in lease.Record.ListCustomers())
+            await pages.ExpireCheckoutsAsync(id, sparesDonations: false, lease.Token);
         await FetchAsync(lease);
     }
 
-    private async Task FetchAsync(RecordLease<Member> lease)
+    public async Task FetchAsync(RecordLease<Member> lease)
     {
-        if (lease.Record.CustomerId is not { } id)
-            return;
-        var found = await stripe.ListSubscriptionsAsync(id, lease.Token);
-        // A wrong key must not end the time that members have paid for. Changed stays, because a mere copy of Stripe's
-        // state must not outweigh a backup's newer grants.
+        var statements = new Dictionary<string, CustomerStatement>();
+        foreach (var id in lease.Record.ListCustomers())
+        {
+            statements[id] = await ledger.ReadAsync(lease.Record, id, lease.Token);
+            await matcher.ForgetAsync(id);
+        }
+        // An administrator may have given a customer to another member meanwhile.
         await lease.ChangeAsync(known =>
-            known with
-            {
-                Subscriptions = found ?? [.. known.Subscriptions.Where(IsRunning)],
-                IsUnknownAtStripe = found is null,
-            }
+            CustomerStatement.Apply(
+                known,
+                [.. known.ListCustomers().Select(statements.GetValueOrDefault).OfType<CustomerStatement>()]
+            )
         );
     }
 
-    private async Task SendAddressAsync(RecordLease<Member> lease)
-    {
-        if (
-            lease.Record is not { HasNewAddress: true, IsUnknownAtStripe: false, CustomerId: { } id }
-            || await hold.IsOnAsync(lease.Token)
-            || await members.FindReaderAsync(lease.Record) is not { } reader
-        )
-            return;
-        await stripe.ChangeAddressAsync(id, reader.Email!, lease.Token);
-        await lease.ChangeAsync(known => known with { HasNewAddress = known.ReaderId != reader.Id });
-    }
-
-    private Task<Result<T>> RunAsync<T>(
+    /// <summary>Runs requests to Stripe under a member's lease.</summary>
+    public Task<Result<T>> RunAsync<T>(
         string memberId,
         Func<RecordLease<Member>, Task<Result<T>>> work,
         CancellationToken stopping
@@ -177,4 +143,41 @@ internal sealed class Billing(
             },
             stopping
         );
+
+    private bool NeedsStripe(Member member) =>
+        member.CustomerId is not null
+        && (stripe.IsConfigured || member.Subscriptions.Any(paid => paid.GetEnd() > time.Now()));
+
+    // Otherwise the address of a free reader is none of Stripe's business.
+    private async Task<bool> MayPayUnseenAsync(Member member) =>
+        site.Value.Tiers.Exists(tier => tier.StripeProducts.Count > 0)
+        || await matcher.ListRecordedAsync(member.ReaderId!) is not []
+        || await IsRecoveringAsync(default);
+
+    private Problem? FindObstacle(Member member)
+    {
+        if (
+            member.Findings.Any(found =>
+                found.Kind == DiscrepancyKind.UnknownCustomer && member.ListSubscriptions(found.Customer).Any()
+            )
+        )
+            return new(
+                "Stripe does not know this customer, so nothing can be cancelled. Check Stripe__SecretKey.",
+                StatusCodes.Status409Conflict
+            );
+        return MemberAudit.HasUnmatchedPayment(member, time.Now()) ? Unmatched : null;
+    }
+
+    private async Task SendAddressAsync(RecordLease<Member> lease)
+    {
+        if (!lease.Record.HasNewAddress || await members.FindReaderAsync(lease.Record) is not { } reader)
+            return;
+        var unknown = lease
+            .Record.Findings.Where(found => found.Kind == DiscrepancyKind.UnknownCustomer)
+            .Select(found => found.Customer);
+        var customers = lease.Record.ListCustomers().Except(unknown).ToList();
+        foreach (var id in customers)
+            await stripe.ChangeAddressAsync(id, reader.Email!, lease.Token);
+        await lease.ChangeAsync(known => known with { HasNewAddress = customers is [] || known.ReaderId != reader.Id });
+    }
 }

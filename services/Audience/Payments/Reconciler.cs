@@ -6,6 +6,7 @@ using Broadsheet.Mail;
 using Broadsheet.Site;
 using Broadsheet.Site.Members;
 using Broadsheet.Stores.Documents;
+using Broadsheet.Stores.People;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Audience.Payments;
@@ -16,12 +17,15 @@ namespace Broadsheet.Audience.Payments;
 /// </summary>
 internal sealed class Reconciler(
     DocumentCollection<Member> records,
-    DocumentCollection<Donation> donations,
+    DocumentCollection<UnlinkedCustomer> unlinked,
     DocumentCollection<Marker> markers,
     MemberStore members,
     StripeApi stripe,
+    StripeLedger ledger,
+    PaymentRecorder payments,
     StripeSync sync,
     RestoreHold hold,
+    [FromKeyedServices(AudienceService.Name)] PersonEraser eraser,
     IOptions<StripeOptions> options,
     IOptions<SiteOptions> site,
     TimeProvider time
@@ -41,11 +45,12 @@ internal sealed class Reconciler(
 
     private const string DoneId = "stripe reconciled";
 
-    private static readonly TimeSpan DonationPeriod = TimeSpan.FromDays(60);
-
     public async Task RestoreAsync(Member restored, CancellationToken cancellation)
     {
         await hold.BeginAsync(cancellation);
+        // Otherwise a new account of its address would be merged into it, and erased with it.
+        if (restored.ReaderId is not null && await eraser.FindTimeAsync(restored.Id, cancellation) is { } erased)
+            restored = new() { Id = restored.Id, Changed = erased };
         var stored = await records.UpsertAsync(
             restored.Id,
             known => known is null ? restored : Member.Schema.Merge!(known, restored),
@@ -65,12 +70,21 @@ internal sealed class Reconciler(
         Wake();
     }
 
+    /// <summary>Time of the last comparison; null while one that a person has asked for is due.</summary>
+    public async Task<DateTimeOffset?> FindLastTimeAsync() => (await markers.FindAsync(DoneId, default))?.Time;
+
+    public async Task RequestAsync()
+    {
+        await markers.RemoveAsync(DoneId, default);
+        Wake();
+    }
+
     public override async Task RunAsync(CancellationToken stopping)
     {
-        // A change of the tiers' products changes what subscriptions mean.
+        // A change of the tiers or their products changes what subscriptions mean.
         var products = string.Join(
             ' ',
-            site.Value.Tiers.SelectMany(tier => tier.StripeProducts, (tier, id) => $"{tier.Id}={id}")
+            site.Value.Tiers.Select(tier => $"{tier.Id}:{string.Join(',', tier.StripeProducts)}")
         );
         var (now, done) = (time.Now(), await markers.FindAsync(DoneId, stopping));
         var isRecovery = await markers.FindAsync(RecoveryId, stopping) is not null;
@@ -81,10 +95,8 @@ internal sealed class Reconciler(
         )
             return;
         await CompareSubscriptionsAsync(isRecovery, stopping);
-        if (site.Value.HasDonations())
-            await foreach (var donation in stripe.ListDonationsAsync(now - DonationPeriod, stopping))
-                if (await donations.FindAsync(donation.Id, stopping) != donation)
-                    await sync.QueueAsync(donation.Id);
+        foreach (var id in await payments.ListDoubtfulAsync(stopping))
+            await sync.QueueAsync(id);
         await markers.SetAsync(new(DoneId, products, now), stopping);
         if (isRecovery)
             await markers.RemoveAsync(RecoveryId, stopping);
@@ -92,29 +104,57 @@ internal sealed class Reconciler(
 
     private async Task CompareSubscriptionsAsync(bool isRecovery, CancellationToken stopping)
     {
-        var listed = new List<(string Customer, PaidSubscription Paid)>();
-        await foreach (var subscription in stripe.ListAsync(null, stopping))
+        var listed = new List<PaidSubscription>();
+        var unpaid = new HashSet<string>();
+        var payers = new HashSet<string>();
+        await foreach (var subscription in ledger.ListAllAsync(stopping))
         {
-            if (StripeRecords.Read(subscription, site.Value) is not { } paid)
+            if (StripeRecords.HasEnded(subscription) || StripeRecords.Read(subscription, site.Value) is not { } paid)
                 continue;
-            listed.Add((subscription.CustomerId, paid));
+            listed.Add(paid);
+            if (!StripeRecords.IsPaidUp(subscription))
+                unpaid.Add(paid.Id);
+            if (StripeRecords.IsForSite(subscription, site.Value))
+                payers.Add(subscription.CustomerId);
             if (isRecovery && StripeRecords.IsOwn(subscription, site.Value))
                 await RecoverAsync(subscription.CustomerId, stopping);
         }
-        var current = listed.ToLookup(entry => entry.Customer, entry => entry.Paid);
+        var current = listed.ToLookup(paid => paid.Customer!);
         await foreach (var member in members.ScanAsync(stopping))
-            if (
-                member.CustomerId is { } id
-                && (
-                    member.HasNewAddress
-                    || member.IsUnknownAtStripe
-                    || !current[id].ToHashSet().SetEquals(member.Subscriptions)
-                )
-            )
-                await sync.QueueAsync(id);
+        {
+            var own = member.ListCustomers().SelectMany(id => current[id]).ToHashSet();
+            payers.ExceptWith(member.ListCustomers());
+            var isDoubtful = own.Any(paid => unpaid.Contains(paid.Id)) || IsDoubtful(member);
+            if (member.CustomerId is { } first && (isDoubtful || !own.SetEquals(member.Subscriptions)))
+                await sync.QueueAsync(first);
+        }
+        await CompareUnlinkedAsync(payers, current, stopping);
     }
 
-    // The one match by address: the site has lost the id, and gave Stripe this address itself.
+    // A list of running subscriptions cannot confirm these.
+    private bool IsDoubtful(Member member) =>
+        member.HasNewAddress
+        || MemberAudit.List(member, time.Now()).Any()
+        || member.Subscriptions.Any(paid => paid.Tier is not null && site.Value.FindTier(paid.Tier) is null)
+        || (member.IsImported && member.HasSubscribed is null);
+
+    private async Task CompareUnlinkedAsync(
+        HashSet<string> payers,
+        ILookup<string, PaidSubscription> current,
+        CancellationToken stopping
+    )
+    {
+        await foreach (var known in unlinked.ScanPagesAsync(stopping))
+        {
+            var isUnchanged = payers.Remove(known.Id) && current[known.Id].ToHashSet().SetEquals(known.Subscriptions);
+            if (!isUnchanged || await members.FindByReaderAsync(known.ReaderId) is not null)
+                await sync.QueueAsync(known.Id);
+        }
+        foreach (var id in payers)
+            await sync.QueueAsync(id);
+    }
+
+    // The site has lost the account, and gave Stripe this address itself.
     private async Task RecoverAsync(string customerId, CancellationToken stopping)
     {
         if (
@@ -123,6 +163,6 @@ internal sealed class Reconciler(
         )
             return;
         var member = await members.EnsureAsync(email, site.Value.Language);
-        await members.ChangeAsync(member.Id, known => known with { CustomerId = known.CustomerId ?? customerId });
+        await members.ChangeAsync(member.Id, known => known.Link(customerId));
     }
 }

@@ -2,24 +2,21 @@ using System.Net;
 using Broadsheet.Audience.Readers;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Outside;
-using Broadsheet.Site;
-using Broadsheet.Site.Members;
 using Microsoft.Extensions.Options;
 using Stripe;
 using Stripe.Checkout;
 
 namespace Broadsheet.Audience.Payments;
 
-/// <summary>All requests to Stripe. The version of Stripe.net pins that of the API.</summary>
+/// <summary>The connection to Stripe, and its customers. The version of Stripe.net pins that of the API.</summary>
 internal sealed partial class StripeApi(
     IOptions<StripeOptions> options,
-    IOptions<SiteOptions> site,
     TimeProvider time,
     ILogger<StripeApi> logger,
     [FromKeyedServices(OutsideChecks.Stripe)] OutsideMonitor? monitor = null
 ) : IDisposable
 {
-    private const int PageSize = 100;
+    public const int PageSize = 100;
 
     // The newsroom waits 25 s, and the gateway 30 s.
     private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(20);
@@ -35,7 +32,7 @@ internal sealed partial class StripeApi(
 
     public bool IsConfigured => !string.IsNullOrEmpty(options.Value.SecretKey);
 
-    private V1Services V1 =>
+    public V1Services V1 =>
         (
             client ??= new(
                 options.Value.SecretKey,
@@ -76,7 +73,10 @@ internal sealed partial class StripeApi(
                 error?.Code is "amount_too_small" or "amount_too_large"
                     ? StatusCodes.Status400BadRequest
                     : StatusCodes.Status502BadGateway
-            );
+            )
+            {
+                RemoteStatus = (int?)(exception as StripeException)?.HttpStatusCode,
+            };
         }
     }
 
@@ -113,115 +113,31 @@ internal sealed partial class StripeApi(
     public Task ChangeAddressAsync(string id, string email, CancellationToken cancellation) =>
         OrNullAsync(V1.Customers.UpdateAsync(id, new() { Email = email }, cancellationToken: cancellation));
 
-    /// <summary>A customer's subscriptions to this site, by id; null if Stripe does not know the customer.</summary>
-    public async Task<List<PaidSubscription>?> ListSubscriptionsAsync(string customerId, CancellationToken cancellation)
+    /// <summary>Ids of the customers with an address. Stripe's list minds its case, and its search lags.</summary>
+    public async Task<List<string>> ListCustomersAsync(string email, CancellationToken cancellation)
     {
-        var found = await OrNullAsync(ListAsync(customerId, cancellation).ToListAsync(cancellation).AsTask());
-        // Deleting a customer cancels its subscriptions. Stripe then still returns the customer itself.
-        if (found is null)
-            return await OrNullAsync(V1.Customers.GetAsync(customerId, cancellationToken: cancellation)) is null
-                ? null
-                : [];
+        var found = (
+            await V1.Customers.ListAsync(new() { Email = email, Limit = PageSize }, cancellationToken: cancellation)
+        ).Data
+            ?? [];
+        try
+        {
+            var search = new CustomerSearchOptions { Query = $"email:\"{email}\"", Limit = PageSize };
+            found.AddRange((await V1.Customers.SearchAsync(search, cancellationToken: cancellation)).Data ?? []);
+        }
+        catch (StripeException exception)
+            when (exception.HttpStatusCode is HttpStatusCode.BadRequest or HttpStatusCode.NotFound)
+        {
+            // Accounts in India cannot search.
+        }
+        // The search also finds longer addresses that contain this one.
         return
         [
             .. found
-                .Select(one => StripeRecords.Read(one, site.Value))
-                .OfType<PaidSubscription>()
-                .OrderBy(paid => paid.Id, StringComparer.Ordinal),
+                .Where(customer => email.Equals(customer.Email, StringComparison.OrdinalIgnoreCase))
+                .Select(customer => customer.Id),
         ];
     }
-
-    /// <summary>The subscriptions that are not cancelled, of one customer or of all.</summary>
-    public IAsyncEnumerable<Subscription> ListAsync(string? customerId, CancellationToken cancellation)
-    {
-        var query = new SubscriptionListOptions { Limit = PageSize };
-        if (customerId is not null)
-            query.Customer = customerId;
-        return V1.Subscriptions.ListAutoPagingAsync(query, cancellationToken: cancellation);
-    }
-
-    public Task CancelAsync(string subscriptionId, CancellationToken cancellation) =>
-        V1.Subscriptions.CancelAsync(subscriptionId, cancellationToken: cancellation);
-
-    /// <summary>Closes the checkouts that a customer has open in other tabs.</summary>
-    public async Task ExpireCheckoutsAsync(string customerId, CancellationToken cancellation)
-    {
-        var query = new SessionListOptions
-        {
-            Customer = customerId,
-            Status = "open",
-            Limit = PageSize,
-        };
-        var open = await OrNullAsync(V1.Checkout.Sessions.ListAsync(query, cancellationToken: cancellation));
-        foreach (var session in (open?.Data ?? []).Where(session => StripeRecords.IsOwn(session, site.Value)))
-            await V1.Checkout.Sessions.ExpireAsync(session.Id, cancellationToken: cancellation);
-    }
-
-    /// <summary>Returns the URL of a new checkout. Prices are sent with it, so Stripe needs no catalogue.</summary>
-    public async Task<string> CreateCheckoutAsync(
-        CheckoutOrder order,
-        string? customerId,
-        CancellationToken cancellation
-    )
-    {
-        var metadata = StripeRecords.CreateMetadata(site.Value, order.Tier);
-        var price = new SessionLineItemPriceDataOptions
-        {
-            Currency = order.Price.Currency.ToLowerInvariant(),
-            UnitAmount = order.Price.Amount,
-            ProductData = new() { Name = order.Name },
-        };
-        var session = new SessionCreateOptions
-        {
-            Mode = order.Interval is null ? "payment" : "subscription",
-            SubmitType = order.Tier is null ? "donate" : "subscribe",
-            AllowPromotionCodes = order.Tier is not null,
-            LineItems = [new() { PriceData = price, Quantity = 1 }],
-            Metadata = metadata,
-            SuccessUrl = site.Value.AddressOf(order.SuccessPath),
-            CancelUrl = site.Value.AddressOf(order.CancelPath),
-        };
-        if (order.Interval is null)
-            session.PaymentIntentData = new() { Metadata = metadata };
-        else
-        {
-            price.Recurring = new() { Interval = order.Interval };
-            session.Customer = customerId;
-            session.SubscriptionData = new() { Metadata = metadata };
-        }
-        return (await V1.Checkout.Sessions.CreateAsync(session, cancellationToken: cancellation)).Url;
-    }
-
-    public async Task<string> CreatePortalAsync(string customerId, string returnPath, CancellationToken cancellation)
-    {
-        var session = await V1.BillingPortal.Sessions.CreateAsync(
-            new() { Customer = customerId, ReturnUrl = site.Value.AddressOf(returnPath) },
-            cancellationToken: cancellation
-        );
-        return session.Url;
-    }
-
-    public async Task<Donation?> FindDonationAsync(string paymentId, CancellationToken cancellation)
-    {
-        var payment = await OrNullAsync(
-            V1.PaymentIntents.GetAsync(paymentId, new() { Expand = ["latest_charge"] }, cancellationToken: cancellation)
-        );
-        return payment is null ? null : StripeRecords.Read(payment, site.Value);
-    }
-
-    public IAsyncEnumerable<Donation> ListDonationsAsync(DateTimeOffset since, CancellationToken cancellation) =>
-        V1
-            .PaymentIntents.ListAutoPagingAsync(
-                new()
-                {
-                    Created = new DateRangeOptions { GreaterThanOrEqual = since.UtcDateTime },
-                    Expand = ["data.latest_charge"],
-                    Limit = PageSize,
-                },
-                cancellationToken: cancellation
-            )
-            .Select(payment => StripeRecords.Read(payment, site.Value))
-            .OfType<Donation>();
 
     public void Dispose() => http.Dispose();
 
@@ -240,7 +156,8 @@ internal sealed partial class StripeApi(
             _ => $"Requests to Stripe fail ({Describe(exception)}).",
         };
 
-    private static async Task<T?> OrNullAsync<T>(Task<T> request)
+    /// <summary>The response to a request; null if Stripe has no such object.</summary>
+    public static async Task<T?> OrNullAsync<T>(Task<T> request)
         where T : class
     {
         try

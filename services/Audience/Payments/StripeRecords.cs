@@ -1,3 +1,4 @@
+using Broadsheet.Audience.Readers;
 using Broadsheet.Site;
 using Broadsheet.Site.Members;
 using Stripe;
@@ -9,6 +10,10 @@ internal static class StripeRecords
 {
     private const string SiteKey = "broadsheet_site";
     private const string TierKey = "broadsheet_tier";
+    private const string ProductPrefix = "broadsheet";
+
+    // A bank debit can take three weeks, and Stripe retries a card for two.
+    private static readonly TimeSpan PaymentTerm = TimeSpan.FromDays(21);
 
     public static Dictionary<string, string> CreateMetadata(SiteOptions site, string? tier)
     {
@@ -21,18 +26,55 @@ internal static class StripeRecords
     public static bool IsOwn(IHasMetadata record, SiteOptions site) =>
         record.Metadata?.GetValueOrDefault(SiteKey) == new Uri(site.Address).IdnHost;
 
-    /// <summary>Reads a subscription of a member's customer. Null if it has ended, or is for another product.</summary>
-    public static PaidSubscription? Read(Subscription subscription, SiteOptions site)
+    public static bool IsMembership(IHasMetadata record) => record.Metadata?.ContainsKey(TierKey) == true;
+
+    /// <summary>The id of a tier's product. It names the tier, so no record of it can get lost.</summary>
+    public static string GetProductId(SiteOptions site, string tier) =>
+        $"{ProductPrefix}_{Secrets.Hash(new Uri(site.Address).IdnHost)[..8]}_{tier}";
+
+    // The host is not compared, so that a member's subscriptions outlast a change of the site's domain.
+    public static string? FindTier(string? productId, SiteOptions site)
     {
-        if (subscription.Status is "canceled" or "incomplete_expired")
-            return null;
-        var items = subscription.Items.Data;
-        // The host is not compared, so that subscriptions outlast a change of the site's domain.
-        var item = items.Find(one => FindTier(one) is not null)
-            ?? (subscription.Metadata?.ContainsKey(SiteKey) == true ? items.FirstOrDefault() : null);
-        if (item is null)
-            return null;
-        var (price, periodEnd) = (item.Price, ToTime(item.CurrentPeriodEnd));
+        if (site.Tiers.Find(tier => tier.StripeProducts.Contains(productId!)) is { } listed)
+            return listed.Id;
+        return productId?.Split('_') is [ProductPrefix, _, var id] ? id : null;
+    }
+
+    /// <summary>Whether a subscription is to this site, and not to another one with the same Stripe account.</summary>
+    public static bool IsForSite(Subscription subscription, SiteOptions site)
+    {
+        var products = site.Tiers.SelectMany(tier => tier.StripeProducts.Append(GetProductId(site, tier.Id)));
+        return IsOwn(subscription, site)
+            || subscription.Items.Data.Exists(item => products.Contains(item.Price.ProductId));
+    }
+
+    public static bool HasEnded(Subscription subscription) => subscription.Status is "canceled" or "incomplete_expired";
+
+    public static bool IsPaidUp(Subscription subscription) => subscription.LatestInvoice?.Status is null or "paid";
+
+    public static SubscriptionItem GetItem(Subscription subscription, SiteOptions site) =>
+        subscription.Items.Data.Find(item => FindTier(item.Price.ProductId, site) is not null)
+        ?? subscription.Items.Data[0];
+
+    /// <summary>Reads a subscription of a member's customer. Null if it is for another product.</summary>
+    /// <param name="subscription">The subscription.</param>
+    /// <param name="site">The site.</param>
+    /// <param name="known">The copy so far, whose tier stays if the site has removed it with its products.</param>
+    public static PaidSubscription? Read(Subscription subscription, SiteOptions site, PaidSubscription? known = null)
+    {
+        var item = GetItem(subscription, site);
+        var removedTier = site.FindTier(known?.Tier) is null ? known?.Tier : null;
+        var tier = FindTier(item.Price.ProductId, site)
+            ?? subscription.Metadata?.GetValueOrDefault(TierKey)
+            ?? removedTier;
+        return tier is not null || subscription.Metadata?.ContainsKey(SiteKey) == true
+            ? Describe(subscription, item, tier)
+            : null;
+    }
+
+    public static PaidSubscription Describe(Subscription subscription, SubscriptionItem item, string? tier)
+    {
+        var price = item.Price;
         var intervals = price.Recurring.Interval switch
         {
             "day" => 365.0,
@@ -44,30 +86,69 @@ internal static class StripeRecords
         var cancelAt = subscription.CancelAt ?? (subscription.CancelAtPeriodEnd ? item.CurrentPeriodEnd : null);
         return new(
             subscription.Id,
-            FindTier(item) ?? subscription.Metadata?.GetValueOrDefault(TierKey),
+            tier,
             subscription.Status,
             new((price.UnitAmount ?? 0) * item.Quantity, price.Currency.ToUpperInvariant()),
             intervals / Math.Max(1, price.Recurring.IntervalCount),
-            periodEnd,
+            ToTime(item.CurrentPeriodEnd),
             cancelAt is { } end ? ToTime(end) : null
-        );
-
-        string? FindTier(SubscriptionItem one) =>
-            site.Tiers.Find(tier => tier.StripeProducts.Contains(one.Price.ProductId))?.Id;
+        )
+        {
+            Customer = subscription.CustomerId,
+            IsCollectionPaused = subscription.PauseCollection is not null,
+        };
     }
 
-    /// <summary>Reads a payment with its charge. Null unless it is a donation to this site that has arrived.</summary>
-    public static Donation? Read(PaymentIntent payment, SiteOptions site) =>
-        IsOwn(payment, site) && payment is { Status: "succeeded", LatestCharge: { } charge }
-            ? new(
-                payment.Id,
-                new(
-                    charge.Disputed ? 0 : payment.AmountReceived - charge.AmountRefunded,
-                    payment.Currency.ToUpperInvariant()
-                ),
-                ToTime(payment.Created)
+    /// <summary>Limits a subscription to what its invoices, the newest first, have paid for.</summary>
+    public static PaidSubscription ApplyInvoices(
+        PaidSubscription paid,
+        Subscription subscription,
+        List<Invoice> invoices,
+        SiteOptions site
+    )
+    {
+        var priceId = GetItem(subscription, site).Price.Id;
+        // A change of plan that waits for its payment has not happened, and leaves an unpaid invoice if it never does.
+        var unpaid = invoices
+            .TakeWhile(invoice => invoice.Status != "paid")
+            .Where(invoice =>
+                invoice.BillingReason != "subscription_update"
+                || FindCharge(invoice)?.Pricing?.PriceDetails?.PriceId == priceId
             )
-            : null;
+            .ToList();
+        if (unpaid is [])
+            return paid;
+        var line = FindCharge(invoices.Find(invoice => invoice.Status == "paid"));
+        var tier = FindTier(line?.Pricing?.PriceDetails?.Product, site)
+            ?? subscription.Metadata?.GetValueOrDefault(TierKey);
+        return paid with
+        {
+            PayBy = unpaid.Min(GetDeadline),
+            HasFailedPayment = HasFailed(unpaid[0]),
+            LastPaid = line is null || tier is null ? null : new(tier, ToTime(line.Period.End), GrantOrigin.Stripe),
+        };
+    }
+
+    /// <summary>Whether a dispute is open or lost.</summary>
+    public static bool IsStanding(Dispute dispute) => dispute.Status is not ("won" or "warning_closed");
+
+    /// <summary>Reads a payment with its charge. Null unless it is a donation to this site that has arrived.</summary>
+    public static Donation? Read(PaymentIntent payment, SiteOptions site, bool isDisputed)
+    {
+        if (!IsOwn(payment, site) || payment is not { Status: "succeeded", LatestCharge: { } charge })
+            return null;
+        var kept = isDisputed ? 0 : payment.AmountReceived - charge.AmountRefunded;
+        return new(payment.Id, new(kept, payment.Currency.ToUpperInvariant()), ToTime(payment.Created));
+    }
+
+    private static bool HasFailed(Invoice invoice) => invoice.Status is "void" or "uncollectible";
+
+    private static DateTimeOffset GetDeadline(Invoice invoice) =>
+        HasFailed(invoice) ? ToTime(invoice.Created) : ToTime(invoice.DueDate ?? invoice.Created) + PaymentTerm;
+
+    // The other lines of a proration are credits.
+    private static InvoiceLineItem? FindCharge(Invoice? invoice) =>
+        invoice?.Lines?.Data.FindLast(line => line.Amount > 0);
 
     private static DateTimeOffset ToTime(DateTime utc) => new(utc.Ticks, TimeSpan.Zero);
 }

@@ -12,7 +12,8 @@ namespace Broadsheet.Audience.Payments;
 /// <summary>Fetches the current state of each customer and payment that a hint names.</summary>
 internal sealed class StripeSync(
     DocumentCollection<StripeHint> hints,
-    DocumentCollection<Donation> donations,
+    PaymentRecorder payments,
+    CustomerMatcher matcher,
     MemberStore members,
     Billing billing,
     StripeApi stripe,
@@ -38,6 +39,37 @@ internal sealed class StripeSync(
     {
         await hints.SetAsync(new(id, Secrets.CreateToken(), time.Now()), CancellationToken.None);
         Wake();
+    }
+
+    /// <summary>Queues the customers without a member that have the address of an account.</summary>
+    public async Task QueueUnlinkedAsync(Member member)
+    {
+        foreach (var id in await matcher.ListRecordedAsync(member.ReaderId!))
+            await QueueAsync(id);
+    }
+
+    /// <summary>Reads a customer or a payment now.</summary>
+    public async Task<Problem?> FetchAsync(string id, CancellationToken stopping)
+    {
+        var member = StripeIds.IsPayment(id) ? null : await members.FindByCustomerAsync(id);
+        if (member is null)
+        {
+            var fetched = await stripe.TryAsync<string>(
+                async limit =>
+                {
+                    if (StripeIds.IsPayment(id))
+                        await payments.FetchAsync(id, limit);
+                    else
+                        member = await matcher.MatchAsync(id, limit);
+                    return id;
+                },
+                stopping
+            );
+            if (member is null)
+                return fetched.Problem;
+        }
+        var problem = (await billing.SyncAsync(member.Id, stopping)).Problem;
+        return problem?.Status == StatusCodes.Status404NotFound ? null : problem;
     }
 
     public override async Task RunAsync(CancellationToken stopping)
@@ -69,28 +101,4 @@ internal sealed class StripeSync(
 
     private static DocumentQuery<StripeHint> SelectNext(DateTimeOffset until) =>
         new(StripeHint.ByDue.AtMost(until)) { OrderBy = StripeHint.ByDue, Limit = 1 };
-
-    private async Task<Problem?> FetchAsync(string id, CancellationToken stopping)
-    {
-        if (!StripeIds.IsPayment(id))
-        {
-            if (await members.FindByCustomerAsync(id) is not { } member)
-                return null;
-            return
-                (await billing.SyncAsync(member.Id, stopping)).Problem
-                    is { Status: not StatusCodes.Status404NotFound } problem
-                ? problem
-                : null;
-        }
-        var fetched = await stripe.TryAsync<string>(
-            async limit =>
-            {
-                if (await stripe.FindDonationAsync(id, limit) is { } donation)
-                    await donations.SetAsync(donation, limit);
-                return id;
-            },
-            stopping
-        );
-        return fetched.Problem;
-    }
 }

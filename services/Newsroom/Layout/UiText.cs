@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Site;
+using Broadsheet.Site.Members;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Newsroom.Layout;
@@ -60,11 +61,13 @@ public sealed class UiText(HttpContext context, IOptions<SiteOptions> site)
         FormatTime(time, FormatTime(time, "yyyy") == FormatTime(now, "yyyy") ? "d MMM, HH:mm" : "d MMM yyyy");
 
     /// <summary>A whole number with the language's digits and group separator.</summary>
-    public string FormatNumber(long number) =>
+    public string FormatNumber(long number) => Localise(number.ToString("N0", Culture));
+
+    public string FormatMoney(Money amount) => Localise(amount.Format(Language));
+
+    private string Localise(string number) =>
         string.Concat(
-            number
-                .ToString("N0", Culture)
-                .Select(sign => char.IsAsciiDigit(sign) ? Culture.NumberFormat.NativeDigits[sign - '0'] : $"{sign}")
+            number.Select(sign => char.IsAsciiDigit(sign) ? Culture.NumberFormat.NativeDigits[sign - '0'] : $"{sign}")
         );
 
     private static Dictionary<string, Dictionary<string, string>> ReadCatalogues() =>

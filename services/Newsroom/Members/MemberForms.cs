@@ -20,9 +20,11 @@ internal sealed class MemberForms(
     IOptions<SiteOptions> site
 )
 {
-    public async Task<IResult> ListAsync(string search = "", string? done = null, Problem? problem = null)
+    public async Task<IResult> ListAsync(MemberQuery? query = null, string? done = null, Problem? problem = null)
     {
-        var (overview, found) = (await members.ReadOverviewAsync(), await members.SearchAsync(search));
+        query ??= new();
+        var overview = await members.ReadOverviewAsync();
+        var found = await members.ListAsync(query with { Email = query.Email == "" ? null : query.Email });
         return (overview.Problem ?? found.Problem) is { } outage
             ? PageResults.Error(outage)
             : PageResults.Render<MembersPage>(
@@ -30,7 +32,7 @@ internal sealed class MemberForms(
                 {
                     Overview = overview.Value,
                     Found = found.Value,
-                    search,
+                    query,
                     done,
                     Error = problem?.Detail,
                 },
@@ -81,6 +83,25 @@ internal sealed class MemberForms(
 
     public async Task<IResult> RevokeAsync(string id, string tier, GrantOrigin origin) =>
         await FinishAsync(id, await members.RevokeAsync(id, tier, origin), "members.revoked");
+
+    public async Task<IResult> MoveAsync(string id, string email) =>
+        await FinishAsync(id, await members.MoveAsync(id, email), "members.moved");
+
+    public async Task<IResult> LinkAsync(string id, string customer)
+    {
+        var member = await members.FindAsync(id);
+        return await FinishAsync(
+            id,
+            member.Ok ? await members.LinkAsync(customer, member.Value.Email) : member,
+            "members.linked"
+        );
+    }
+
+    public async Task ExportAsync(AudienceClient audience, HttpContext context)
+    {
+        await audit.RecordAsync(actor, "members.exported", url: MembershipRoutes.Url);
+        await audience.ExportAsync(context, PageResults.Error, "members");
+    }
 
     public async Task<IResult> EraseAsync(string id)
     {

@@ -39,7 +39,10 @@ internal sealed class MemberImportForms(
             await ReadAsync(form.Files["bounced"]),
             form.GetText("newsletter") is { Length: > 0 } newsletter ? newsletter : null,
             IsDryRun: !form.ContainsKey("import")
-        );
+        )
+        {
+            IsFinal = form.ContainsKey("final"),
+        };
         var report = await members.ImportAsync(order);
         if (!report.Ok)
             return Reject(report.Problem);

@@ -1,3 +1,4 @@
+using Broadsheet.Clients.Audience;
 using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
@@ -12,13 +13,23 @@ internal static class MembershipRoutes
     public const string Url = "/newsroom/members";
 
     public static void AddMembers(this WebApplicationBuilder builder) =>
-        builder.Services.AddScoped<MemberForms>().AddScoped<TierForms>().AddScoped<MemberImportForms>();
+        builder
+            .Services.AddScoped<MemberForms>()
+            .AddScoped<TierForms>()
+            .AddScoped<MemberImportForms>()
+            .AddScoped<AttentionForms>();
 
     public static void MapMembers(this RouteGroupBuilder pages)
     {
         var group = pages.MapGroup("/members").Require(Permissions.Administer).AddEndpointFilter(RequireAudienceAsync);
         group.MapGet("", (string? done, MemberForms forms) => forms.ListAsync(done: done));
-        group.MapPost("", (IFormCollection form, MemberForms forms) => forms.ListAsync(form.GetText("q")));
+        group.MapPost("", (IFormCollection form, MemberForms forms) =>
+            forms.ListAsync(new(form.GetText("q"), form["tier"], form["status"], form["after"]))
+        );
+        group.MapGet("/csv", (MemberForms forms, AudienceClient audience, HttpContext context) =>
+            forms.ExportAsync(audience, context)
+        );
+        AttentionForms.Map(group.MapGroup("/attention"));
         group.MapPost("/add", (IFormCollection form, MemberForms forms) => forms.AddAsync(form.GetText("email")));
         group.MapGet("/tier", (string? id, TierForms forms) => forms.ShowAsync(id));
         group.MapPost("/tier", (IFormCollection form, TierForms forms) => forms.SaveAsync(form));
@@ -32,6 +43,12 @@ internal static class MembershipRoutes
         );
         group.MapPost("/{id}/revoke", (string id, string tier, GrantOrigin origin, MemberForms forms) =>
             forms.RevokeAsync(id, tier, origin)
+        );
+        group.MapPost("/{id}/address", (string id, IFormCollection form, MemberForms forms) =>
+            forms.MoveAsync(id, form.GetText("email"))
+        );
+        group.MapPost("/{id}/link", (string id, IFormCollection form, MemberForms forms) =>
+            forms.LinkAsync(id, form.GetText("customer"))
         );
         group.MapPost("/{id}/erase", (string id, MemberForms forms) => forms.EraseAsync(id));
     }

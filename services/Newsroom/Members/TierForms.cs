@@ -1,4 +1,6 @@
+using System.Globalization;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Broadsheet.Clients.Audience;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
@@ -52,8 +54,17 @@ internal sealed class TierForms(
     {
         var currency = form.GetText("donationCurrency").ToUpperInvariant();
         var problem = currency == "" ? null : await RequireAsync(overview => overview.HasStripe, "members.needsStripe");
+        // Null leaves a setting alone, as a form without these fields should.
+        var tax = (string?)form["tax"];
+        bool? promotionCodes = tax is null ? null : form.ContainsKey("promotionCodes");
         problem ??= await ChangeAsync(
-            new { Accounts = form.ContainsKey("accounts"), DonationCurrency = currency },
+            new
+            {
+                Accounts = form.ContainsKey("accounts"),
+                DonationCurrency = currency,
+                promotionCodes,
+                tax,
+            },
             version: 0
         );
         return problem is null ? Results.Redirect(SavedUrl) : await list.ListAsync(problem: problem);
@@ -74,6 +85,9 @@ internal sealed class TierForms(
         return await ChangeAsync(new { tiers }, current.Value.Version);
     }
 
+    public Task<Problem?> AddProductAsync(string tier, string product) =>
+        MergeAsync([new() { Id = tier, StripeProducts = [product] }]);
+
     private async Task<Problem?> TrySaveAsync(IFormCollection form)
     {
         var basis = await api.Settings.FindVersionAsync(SettingsForm.ReadVersion(form));
@@ -85,27 +99,57 @@ internal sealed class TierForms(
             tiers.RemoveAt(at);
         if (form.ContainsKey("delete"))
             return await RequireAsync(overview => !overview.Tiers.ContainsKey(id), "members.tierInUse")
+                ?? (form.ContainsKey("confirmed") ? null : await WarnAsync(new { tiers }))
                 ?? await ChangeAsync(new { tiers }, basis.Value.Version);
-        if (Read(form, id == "" ? form.GetText("id") : id) is not { } edited)
-            return new(text["members.badPrice"]);
-        tiers.Insert(at < 0 ? tiers.Count : at, edited);
+        var edited = Read(form, id == "" ? form.GetText("id") : id);
+        if (!edited.Ok)
+            return edited.Problem;
+        tiers.Insert(at < 0 ? tiers.Count : at, edited.Value);
         return await ChangeAsync(new { tiers }, basis.Value.Version);
     }
 
-    private static TierOptions? Read(IFormCollection form, string id)
+    private static JsonObject ToPatch(object fields) =>
+        JsonSerializer.SerializeToNode(fields, JsonDefaults.Options)!.AsObject();
+
+    private async Task<Problem?> WarnAsync(object fields)
+    {
+        var preview = await api.Settings.PreviewAsync(ToPatch(fields), "/");
+        return preview.Value?.Warnings is { } warnings
+            ? new($"{string.Join(' ', warnings)} {text["members.confirmDelete"]}", StatusCodes.Status409Conflict)
+            : preview.Problem;
+    }
+
+    private Problem? CheckPrice(string typed, TypedAmount amount)
+    {
+        if (typed == "" || amount.Value is not null)
+            return null;
+        var readings = string.Join(" / ", amount.Readings.Select(reading => reading.FormatNumber()));
+        return new(readings == "" ? text["members.badPrice"] : text["members.unclearPrice", typed, readings]);
+    }
+
+    private Result<TierOptions> Read(IFormCollection form, string id)
     {
         var currency = form.GetText("currency").ToUpperInvariant();
-        var (monthly, yearly) = (Money.Parse(form["monthly"], currency), Money.Parse(form["yearly"], currency));
-        if ((monthly is null && form.GetText("monthly") != "") || (yearly is null && form.GetText("yearly") != ""))
-            return null;
-        return new()
+        var monthly = TypedAmount.Read(form["monthly"], currency);
+        var yearly = TypedAmount.Read(form["yearly"], currency);
+        if ((CheckPrice(form.GetText("monthly"), monthly) ?? CheckPrice(form.GetText("yearly"), yearly)) is { } problem)
+            return problem;
+        var hasTrial = int.TryParse(form["trial"], CultureInfo.InvariantCulture, out var trialDays);
+        if (!hasTrial && form.GetText("trial") != "")
+            return new Problem(text["members.badTrial"]);
+        var benefits = form["benefits"]
+            .ToString()
+            .Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+        return new TierOptions
         {
             Id = id,
             Name = form.GetText("name"),
             Description = form.GetText("description") is { Length: > 0 } description ? description : null,
             Currency = currency == "" ? null : currency,
-            MonthlyPrice = monthly?.Amount,
-            YearlyPrice = yearly?.Amount,
+            MonthlyPrice = monthly.Value?.Amount,
+            YearlyPrice = yearly.Value?.Amount,
+            TrialDays = hasTrial ? trialDays : null,
+            Benefits = benefits is [] ? null : [.. benefits],
             StripeProducts = [.. form.GetList("products") ?? []],
         };
     }
@@ -120,7 +164,7 @@ internal sealed class TierForms(
 
     private async Task<Problem?> ChangeAsync(object fields, int version)
     {
-        var patch = JsonSerializer.SerializeToNode(fields, JsonDefaults.Options)!.AsObject();
+        var patch = ToPatch(fields);
         if ((await api.Settings.ChangeAsync(patch, version)).Problem is { } problem)
             return SettingsForm.Translate(problem, text);
         await audit.RecordAsync(

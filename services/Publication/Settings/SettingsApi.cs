@@ -24,7 +24,7 @@ internal static class SettingsApi
             services.GetRequiredService<FixedSettings>(),
             !string.IsNullOrWhiteSpace(builder.Configuration["Site:NewsroomAddress"])
         ));
-        builder.Services.AddSingleton<LogoStore>().AddSingleton<SettingsEditor>();
+        builder.Services.AddSingleton<LogoStore>().AddSingleton<SettingsEditor>().AddSingleton<MembershipCheck>();
     }
 
     public static void MapSiteSettings(this RouteGroupBuilder operators)
@@ -130,6 +130,7 @@ internal static class SettingsApi
         HttpContext context,
         SettingsEditor editor,
         RenderingServiceClient rendering,
+        MembershipCheck memberships,
         string path = "/"
     )
     {
@@ -144,7 +145,13 @@ internal static class SettingsApi
                 "Rendering did not write the page. Repeat the request in a few seconds.",
                 503
             ).ToHttpResult();
-        return TypedResults.Ok(page);
+        var current = await editor.ReadAsync(context.RequestAborted);
+        var warnings = await memberships.ListWarningsAsync(
+            current.Settings,
+            settings.Value.Values,
+            context.RequestAborted
+        );
+        return TypedResults.Ok(page with { Warnings = warnings is [] ? null : warnings });
     }
 
     private static async Task<Result<JsonObject>> ReadPatchAsync(HttpRequest request) =>

@@ -14,7 +14,8 @@ internal sealed class SettingsEditor(
     SiteRecordStore records,
     DocumentCollection<EarlierSettings> history,
     LogoStore logos,
-    SettingsRules rules
+    SettingsRules rules,
+    MembershipCheck memberships
 )
 {
     private static readonly State First = new(1, null, new(new()));
@@ -108,21 +109,26 @@ internal sealed class SettingsEditor(
             var (before, values) = (current.Stored.Values, change(current.Stored.Values));
             if (!values.Ok)
                 return values.Problem;
-            if (JsonNode.DeepEquals(SettingsRules.ToJson(before), SettingsRules.ToJson(values.Value)))
-                return Describe(current);
-            var pictured = await AddPicturesAsync(values.Value, keep: true, cancellation);
+            var after = values.Value;
+            var effective = rules.GetEffective(after);
+            var warnings = await memberships.ListWarningsAsync(rules.GetEffective(before), effective, cancellation);
+            if (await memberships.NeedsAccountsAsync(rules.GetEffective(before), effective))
+            {
+                after = after with { Accounts = true };
+                warnings.Add(MembershipCheck.AccountsKept);
+            }
+            if (JsonNode.DeepEquals(SettingsRules.ToJson(before), SettingsRules.ToJson(after)))
+                return Describe(current, warnings);
+            var pictured = await AddPicturesAsync(after, keep: true, cancellation);
             if (!pictured.Ok)
                 return pictured.Problem;
             var next = pictured.Value with
             {
-                MovedLanguages =
-                [
-                    .. current.Stored.MovedLanguages.Union(rules.ListMovedLanguages(before, values.Value)),
-                ],
+                MovedLanguages = [.. current.Stored.MovedLanguages.Union(rules.ListMovedLanguages(before, after))],
                 FormerNames = [.. current.Stored.FormerNames.Union([rules.GetEffective(before).Name!])],
                 ChangedBy = by,
                 RestoredFrom = restoredFrom,
-                Changes = rules.ListChanges(before, values.Value),
+                Changes = rules.ListChanges(before, after),
             };
             await history.SetAsync(ToEarlier(current), cancellation);
             var saved = await records.ChangeAsync<StoredSettings>(
@@ -133,7 +139,7 @@ internal sealed class SettingsEditor(
                 cancellation
             );
             if (saved.Problem?.Status != StatusCodes.Status412PreconditionFailed)
-                return saved.Then<SettingsVersion>(record => Describe(ToState(record)));
+                return saved.Then<SettingsVersion>(record => Describe(ToState(record), warnings));
         }
     }
 
@@ -174,6 +180,12 @@ internal sealed class SettingsEditor(
             ? ToState(earlier)
             : new Problem($"The settings have no version {version}. GET /api/site/settings/versions lists them.", 404);
     }
+
+    private SettingsVersion Describe(State state, List<string> warnings) =>
+        Describe(state) with
+        {
+            Warnings = warnings is [] ? null : warnings,
+        };
 
     private SettingsVersion Describe(State state) =>
         new(state.Version, rules.GetEffective(state.Stored.Values))

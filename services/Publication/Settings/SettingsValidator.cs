@@ -44,6 +44,7 @@ internal static class SettingsValidator
             "donationCurrency",
             own.DonationCurrency is null or "" || Money.IsCurrency(own.DonationCurrency) ? null : Money.CurrencyAdvice
         )
+        ?? Label("tax", Enum.IsDefined(own.Tax ?? TaxMode.None) ? null : "give None, Inclusive or Exclusive.")
         ?? CheckList("editions", own.Editions, CheckEdition)
         ?? Label("editions", CheckDistinct(effective));
 

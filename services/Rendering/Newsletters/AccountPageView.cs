@@ -1,6 +1,5 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
-using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;
 
@@ -73,6 +72,16 @@ internal sealed class AccountPageView(PageContext context, AccountView view, IRe
             AccountNotice.GiftLimit => Strings.GiftLimit,
             AccountNotice.PaymentThanks => Strings.PaymentThanks,
             AccountNotice.SignInFirst => Strings.SignInFirst,
+            AccountNotice.TooManyToday => Strings.TooManyToday,
+            AccountNotice.AmountUnclear => Strings.AmountUnclear,
+            AccountNotice.NotIncluded => Strings.NotIncluded,
+            AccountNotice.WrongTier => Strings.WrongTier,
+            AccountNotice.TierHeld => Strings.TierHeld,
+            AccountNotice.PlanHeld => Strings.PlanHeld,
+            AccountNotice.CannotChange => Strings.CannotChange,
+            AccountNotice.OtherCurrency => Strings.OtherCurrency,
+            AccountNotice.Unmatched => Strings.Unmatched,
+            AccountNotice.NoPayments => Strings.NoPayments,
             _ => Strings.MissingText,
         };
 

@@ -3,6 +3,7 @@ using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Site;
+using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
 using Microsoft.Extensions.Options;
 
@@ -30,6 +31,7 @@ internal sealed class AudienceRoutes(
         group.MapPost(MessageOrder.RenderPath, (MessageOrder order, HttpContext context) =>
             Find(context).RenderMessageAsync(order, context.RequestAborted)
         );
+        group.MapPost(TierUsage.Path, TierCounter.CountAsync);
         group.MapPost(NewStoryQuery.Path, (NewStoryQuery query, HttpContext context) =>
             Find(context).ListStoriesAsync(query, context.RequestAborted)
         );
@@ -46,7 +48,7 @@ internal sealed class AudienceRoutes(
         var shared = await contexts.BuildAsync(FindEdition(view.Language), cancellation);
         var context = shared with { IsPrivate = true, Breaking = null };
         var ids = view.Issues.SelectMany(issue => issue.ArticleIds).Concat(view.Gifts.Select(gift => gift.ArticleId));
-        if (view is { Step: AccountStep.Gift, Visit.Article: { } given })
+        if (view is { Step: AccountStep.Gift or AccountStep.Join, Visit.Article: { } given })
             ids = [given];
         var stories = await messages.FindPublicAsync(ids, cancellation);
         return PageResponse.FromPage(context, new AccountPageView(context, view, stories).Render());

@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Views;
 using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
 
@@ -8,6 +9,12 @@ namespace Broadsheet.Rendering.Newsletters;
 /// <summary>The pages for signing in, the account, tiers, gifts and donations. None needs a script.</summary>
 internal sealed class MemberPageView(PageContext context, AccountView view, IReadOnlyList<Article> stories)
 {
+    private readonly OfferView offer = new(
+        context,
+        view,
+        stories.FirstOrDefault(story => story.Id == view.Visit?.Article)
+    );
+
     private UiStrings Strings => context.Strings;
 
     private AccountVisit Visit => view.Visit ?? new(view.Language);
@@ -16,14 +23,20 @@ internal sealed class MemberPageView(PageContext context, AccountView view, IRea
     public (string Title, SafeHtml Content) Render(Func<string, SafeHtml> renderChoices) =>
         view.Step switch
         {
-            AccountStep.SignIn => (Strings.SignIn, RenderSignIn()),
-            AccountStep.Code => RenderCode(view.Member is null ? Strings.SignIn : Strings.ChangeAddress),
+            AccountStep.SignIn when offer.Chosen is not null => (offer.Title, RenderSignIn(Strings.SendCode)),
+            AccountStep.SignIn => (Strings.SignIn, RenderSignIn(Strings.SignIn)),
+            AccountStep.Code when view.Member is not null => (
+                Strings.ChangeAddress,
+                RenderCode(Strings.ChangeAddress, AccountPaths.OwnAddress)
+            ),
+            AccountStep.Code when offer.Chosen is not null => (offer.Title, RenderCode(Strings.ContinueToPayment)),
+            AccountStep.Code => (Strings.SignIn, RenderCode(Strings.SignIn)),
             AccountStep.Me => (Strings.Account, RenderAccount(view.Member!, renderChoices)),
-            AccountStep.Join => (Strings.BecomeMember, RenderOffers()),
+            AccountStep.Join => (offer.Title, offer.Render()),
             AccountStep.Gift => (Strings.GiveArticle, RenderGiftOffer()),
             AccountStep.Donate => (
                 Strings.Donate,
-                view.Notice == AccountNotice.PaymentThanks ? RenderWayHome() : RenderDonation()
+                view.Notice == AccountNotice.PaymentThanks ? RenderWayHome() : new DonationView(context, view).Render()
             ),
             _ => (Strings.Account, RenderWayHome()),
         };
@@ -55,10 +68,12 @@ internal sealed class MemberPageView(PageContext context, AccountView view, IRea
             """
         );
 
-    private SafeHtml RenderSignIn() =>
-        SafeHtml.Format($"<p>{Strings.SignInText}</p>{RenderAddressForm(AccountPaths.SignIn, Strings.SignIn)}");
+    private SafeHtml RenderSignIn(string button) =>
+        SafeHtml.Format(
+            $"{offer.RenderChoice()}<p>{Strings.SignInText}</p>{RenderAddressForm(AccountPaths.SignIn, button)}"
+        );
 
-    private (string, SafeHtml) RenderCode(string title)
+    private SafeHtml RenderCode(string button, string resendPath = AccountPaths.SignIn)
     {
         var proof = view.Token is { } token
             ? SafeHtml.Format($"<input type=\"hidden\" name=\"token\" value=\"{token}\">")
@@ -68,14 +83,14 @@ internal sealed class MemberPageView(PageContext context, AccountView view, IRea
                 maxlength="12" dir="ltr" required></label>
                 """
             );
-        var form = SafeHtml.Format(
+        return SafeHtml.Format(
             $"""
-            <p><bdi>{view.Email}</bdi></p>
+            {offer.RenderChoice()}<p><bdi>{view.Email}</bdi></p>
             <form method="post" action="{Visit.GetUrl(AccountPaths.Code)}&amp;id={view.RequestId}">
-            <div class="address">{proof}<button>{title}</button></div></form>
+            <div class="address">{proof}<button>{button}</button></div></form>
+            <details><summary>{Strings.ResendCode}</summary>{RenderAddressForm(resendPath, Strings.SendCode)}</details>
             """
         );
-        return (title, form);
     }
 
     private SafeHtml RenderAccount(MemberReport member, Func<string, SafeHtml> renderChoices)
@@ -103,27 +118,54 @@ internal sealed class MemberPageView(PageContext context, AccountView view, IRea
     private IEnumerable<SafeHtml> ListMembership(MemberReport member)
     {
         foreach (var grant in member.Grants.Where(grant => grant.Origin != GrantOrigin.Stripe))
-            yield return RenderTier(grant.Tier, grant.End is { } end ? FillDate(Strings.EndsOn, end) : "");
-        foreach (var paid in member.Subscriptions)
-            yield return RenderTier(
-                paid.Tier,
-                $"{FormatPrice(paid.Price, paid.PeriodsPerYear)} · {DescribeTerm(paid)}"
-            );
-        if (member.StripeCustomer is not null && view.TakesPayments)
-            yield return RenderButton(AccountPaths.Portal, Strings.ManagePayments);
-        if (member.Grants.Count == 0 && context.Site.Tiers.Count > 0)
-            yield return RenderLink(Visit.GetUrl(AccountPaths.Join), Strings.BecomeMember);
+        {
+            var term = grant.End is { } end ? FillDate(Strings.EndsOn, end) : "";
+            yield return RenderTier(grant.Tier, SafeHtml.Format($"{term}"));
+        }
+        var prices = new PriceText(Strings, view.Language);
+        var byCustomer = member.Subscriptions.ToLookup(paid => paid.Customer ?? member.StripeCustomer);
+        // A customer without a subscription still has invoices, or a product that the site does not know.
+        foreach (
+            var customer in member
+                .StripeCustomers.Union([member.StripeCustomer])
+                .OfType<string>()
+                .OrderByDescending(byCustomer.Contains)
+        )
+        {
+            foreach (var paid in byCustomer[customer])
+                yield return RenderTier(
+                    paid.Tier,
+                    SafeHtml.Format($"{prices.RenderPrice(paid.Price, paid.PeriodsPerYear)} · {DescribeTerm(paid)}")
+                );
+            if (view.TakesPayments)
+                yield return RenderPortalButton(customer);
+        }
+        if (context.Site.Tiers.Exists(tier => tier.IsSold() || member.Grants.Count == 0))
+        {
+            var label = view.Membership is null && member.Grants.Count > 0 ? Strings.ComparePlans : offer.Title;
+            yield return RenderLink(Visit.GetUrl(AccountPaths.Join), label);
+        }
     }
+
+    private SafeHtml RenderPortalButton(string customer) =>
+        SafeHtml.Format(
+            $"""
+            <form method="post" action="{Visit.GetUrl(AccountPaths.Portal)}&amp;customer={customer}">
+            <button>{Strings.ManagePayments}</button></form>
+            """
+        );
 
     private string DescribeTerm(PaidSubscription paid) =>
         paid switch
         {
+            { HasFailedPayment: true, IsCollectionPaused: false } => Strings.PaymentFailed,
             { Status: not ("active" or "trialing") } => Strings.PaymentDue,
             { CancelAt: { } end } => FillDate(Strings.EndsOn, end),
+            { PayBy: not null } => Strings.PaymentDue,
             _ => FillDate(Strings.RenewsOn, paid.PeriodEnd),
         };
 
-    private SafeHtml RenderTier(string? id, string terms)
+    private SafeHtml RenderTier(string? id, SafeHtml terms)
     {
         var name = context.Site.FindTier(id)?.Name ?? id ?? Strings.MonthlyDonation;
         return SafeHtml.Format($"<p><b><bdi>{name}</bdi></b><br><span class=\"small\">{terms}</span></p>");
@@ -161,66 +203,6 @@ internal sealed class MemberPageView(PageContext context, AccountView view, IRea
             ? RenderGift(gift)
             : SafeHtml.Join([RenderHeadline(Visit.Article), RenderButton(AccountPaths.Gift, Strings.GiveArticle)]);
         return SafeHtml.Format($"<p>{Strings.GiftText}</p>{content}");
-    }
-
-    private SafeHtml RenderOffers()
-    {
-        var signIn = SafeHtml.If(view.Member is null, () =>
-            RenderLink(Visit.GetUrl(AccountPaths.SignIn), Strings.SignIn)
-        );
-        // A site that sells no tier lists them all, since their descriptions may say how to join.
-        var sold = context.Site.Tiers.FindAll(tier => (tier.MonthlyPrice ?? tier.YearlyPrice) is not null);
-        return SafeHtml.Join([.. (sold is [] ? context.Site.Tiers : sold).Select(RenderOffer), signIn]);
-    }
-
-    private SafeHtml RenderOffer(TierOptions tier)
-    {
-        SafeHtml[] prices = [RenderPrice("month", tier.MonthlyPrice, 12), RenderPrice("year", tier.YearlyPrice, 1)];
-        return SafeHtml.Format(
-            $"""
-            <form class="offer" method="post" action="{Visit.GetUrl(AccountPaths.Join)}">
-            <h2><bdi>{tier.Name}</bdi></h2><p><bdi>{tier.Description}</bdi></p>
-            <input type="hidden" name="tier" value="{tier.Id}"><div class="address">{prices}</div></form>
-            """
-        );
-
-        SafeHtml RenderPrice(string interval, long? amount, int periodsPerYear)
-        {
-            if (amount is null || !view.TakesPayments)
-                return SafeHtml.None;
-            var label = FormatPrice(new(amount.Value, tier.Currency!), periodsPerYear);
-            return SafeHtml.Format($"<button name=\"interval\" value=\"{interval}\">{label}</button>");
-        }
-    }
-
-    private SafeHtml RenderDonation()
-    {
-        var signIn = (Visit with { Next = "donate" }).GetUrl(AccountPaths.SignIn);
-        var link = SafeHtml.If(view.Member is null && context.Site.HasAccounts(), () =>
-            RenderLink(signIn, Strings.MonthlyDonation)
-        );
-        var monthly = SafeHtml.If(view.Member is not null, () =>
-            SignUpView.RenderChoice("interval", "month", SafeHtml.Format($"{Strings.MonthlyDonation}"), false)
-        );
-        return SafeHtml.Format(
-            $"""
-            <form method="post" action="{Visit.GetUrl(AccountPaths.Donate)}">
-            <div class="address"><label>{Strings.Amount} ({context.Site.DonationCurrency})
-            <input type="number" name="amount" min="1" step="any" required></label></div>
-            {monthly}<button>{Strings.Donate}</button></form>{link}
-            """
-        );
-    }
-
-    private string FormatPrice(Money price, double periodsPerYear)
-    {
-        var text = periodsPerYear switch
-        {
-            12 => Strings.PerMonth,
-            1 => Strings.PerYear,
-            _ => "{price}",
-        };
-        return text.Replace("{price}", Strings.FormatNumber(price.ToString()), StringComparison.Ordinal);
     }
 
     private string FillDate(string text, DateTimeOffset time) =>

@@ -67,7 +67,10 @@ internal sealed class MessageRenderer(
             BodyView.Truncate(FeedContent.SummaryOf(article), SummaryLength),
             site.Value.AddressOf(article.Path!),
             [article.Id]
-        );
+        )
+        {
+            RestrictedTo = article.RestrictedTo,
+        };
 
     private RenderedMessage? CreateDigest(MailView view, List<Article> stories)
     {

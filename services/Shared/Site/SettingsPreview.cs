@@ -10,4 +10,8 @@ public sealed record SettingsPreview(
     IReadOnlyList<string> Styles,
     IReadOnlyList<string> Scripts,
     IReadOnlyList<string> Frames
-);
+)
+{
+    /// <summary>Doubts about the change, one sentence each; null if there are none.</summary>
+    public IReadOnlyList<string>? Warnings { get; init; }
+}

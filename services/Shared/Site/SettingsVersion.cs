@@ -22,4 +22,7 @@ public sealed record SettingsVersion(int Version, SiteSettings Settings)
 
     /// <summary>Differences from the version before.</summary>
     public IReadOnlyList<SettingChange> Changes { get; init; } = [];
+
+    /// <summary>Doubts about the change, one sentence each; null if there are none.</summary>
+    public IReadOnlyList<string>? Warnings { get; init; }
 }

@@ -169,6 +169,12 @@ public sealed partial class SiteOptions : IValidatableObject
     /// <summary>The currency in which readers can donate, such as <c>EUR</c>. It needs Audience and Stripe.</summary>
     public string? DonationCurrency { get; set; }
 
+    /// <summary>Whether the checkout of a membership takes Stripe's promotion codes.</summary>
+    public bool PromotionCodes { get; set; } = true;
+
+    /// <summary>Stripe's automatic tax on memberships: <c>None</c>, <c>Inclusive</c> or <c>Exclusive</c>.</summary>
+    public TaxMode Tax { get; set; }
+
     internal (SitePicture? Logo, SitePicture? Icon) Uploads { get; set; }
 
     internal IReadOnlyList<string> FormerNames { get; set; } = [];

@@ -94,6 +94,12 @@ public sealed record SiteSettings
     /// <summary>The currency in which readers can donate, such as <c>EUR</c>. It needs Audience and Stripe.</summary>
     public string? DonationCurrency { get; init; }
 
+    /// <summary>Whether the checkout of a membership takes Stripe's promotion codes.</summary>
+    public bool? PromotionCodes { get; init; }
+
+    /// <summary>Stripe's automatic tax on memberships: <c>None</c>, <c>Inclusive</c> or <c>Exclusive</c>.</summary>
+    public TaxMode? Tax { get; init; }
+
     /// <summary>The values of options, none of them null.</summary>
     public static SiteSettings FromOptions(SiteOptions site) =>
         new()
@@ -125,5 +131,7 @@ public sealed record SiteSettings
             Accounts = site.Accounts,
             Tiers = site.Tiers,
             DonationCurrency = site.DonationCurrency ?? "",
+            PromotionCodes = site.PromotionCodes,
+            Tax = site.Tax,
         };
 }

@@ -54,6 +54,8 @@ public sealed record StoredSettings(SiteSettings Values)
         site.Accounts = values.Accounts ?? site.Accounts;
         site.Tiers = values.Tiers?.ToList() ?? site.Tiers;
         site.DonationCurrency = ChooseText(values.DonationCurrency, site.DonationCurrency);
+        site.PromotionCodes = values.PromotionCodes ?? site.PromotionCodes;
+        site.Tax = values.Tax ?? site.Tax;
         site.Notifications = values.Notifications ?? site.Notifications;
         site.Menu = values.Menu?.Select(CopyLink).ToList() ?? site.Menu;
         site.Links = values.Links?.Select(CopyLink).ToList() ?? site.Links;

@@ -93,6 +93,29 @@ public sealed class RestoredPeopleTests
     }
 
     [Fact]
+    public async Task An_erased_reader_who_signs_in_before_an_older_restore_keeps_the_new_account_and_gets_no_mail()
+    {
+        await using var origin = await StartAsync();
+        await using var copy = await StartAsync();
+        using var letter = await TestNewsletter.CreateAsync(origin);
+        using var member = new TestMember(origin, origin.Relay, letter.GetAddress("ada"));
+        await letter.AddReadersAsync("ada");
+        await member.SignInAsync();
+        var folder = Path.Combine(origin.Folder, "backup");
+        await RunAsync(origin, "backup", folder);
+        var first = (await RunAsync(origin, "backup", "list", folder)).Split(' ')[0];
+        await member.Browser.SendFormAsync("/_account/me/erase");
+        await RunAsync(origin, "backup", folder);
+        using var returned = new TestMember(copy, copy.Relay, member.Email);
+        await returned.SignInAsync();
+
+        await RunAsync(copy, "restore", folder, "--generation", first, "--continue");
+
+        Assert.Equal("members", await returned.ReadLevelsAsync());
+        Assert.DoesNotContain(letter.Id, await returned.Browser.GetPageAsync("/_account/me/export"));
+    }
+
+    [Fact]
     public async Task Doctor_reports_a_members_account_that_no_address_leads_to()
     {
         await using var site = await StartAsync();

@@ -112,7 +112,7 @@ public sealed class MemberJourneyTests : IAsyncDisposable
         using var back = await reader.Browser.Http.GetAsync(await reader.Browser.SubmitAsync(checkout));
         await site.Stripe.DeliverAsync();
 
-        Assert.Equal($"/articles/{articleId}", back.Headers.Location!.OriginalString);
+        Assert.Equal($"/articles/{articleId}#member-welcome", back.Headers.Location!.OriginalString);
         Assert.Single(site.Stripe.List("subscription", "status", "active"));
         Assert.Contains(Secret, await reader.Browser.GetPageAsync(path));
         AssertTeaser(await site.GetTextAsync(path));

@@ -1,6 +1,5 @@
 using Broadsheet.Tests.EndToEnd.Guarantees;
 using Broadsheet.Tests.EndToEnd.Newsletters;
-using Broadsheet.Tests.EndToEnd.Shapes;
 using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Members;
@@ -17,7 +16,7 @@ public sealed class GhostMemberImportTests(MemberSite site) : MemberTestBase(sit
         """;
 
     [Fact]
-    public async Task An_import_keeps_opt_outs_paid_time_tiers_and_gifts_and_neither_mails_nor_writes_to_Stripe()
+    public async Task An_import_keeps_opt_outs_paid_time_tiers_and_gifts_and_sends_no_mail()
     {
         using var letter = await TestNewsletter.CreateAsync(Site);
         var (desk, at) = (letter.Desk, letter.GetAddress(""));
@@ -38,13 +37,13 @@ public sealed class GhostMemberImportTests(MemberSite site) : MemberTestBase(sit
         // Invoices precede their members, and the site has imported the list as a newsletter's before.
         await Site.Stripe.DeliverAsync();
         await letter.ImportAsync($"email,subscribed\nquiet{at},false");
-        await (await SignInAsync("leaves" + at)).CheckOutAsync();
+        var checkout = await (await SignInAsync("leaves" + at)).CheckOutAsync();
         var (writes, mails) = (Site.Stripe.Writes, Site.Relay.Messages.Count);
         Assert.Contains("not Ghost's content export", await UploadAsync("/tiers", ("export", "[]")));
         await UploadAsync("/tiers", ("export", Export));
         var offers = await Site.GetTextAsync("/_account/join");
-        Assert.Contains("9 USD a month", offers);
-        Assert.DoesNotMatch("3 USD|>Old<", offers);
+        Assert.Contains("$9 a month", ToWords(offers));
+        Assert.DoesNotMatch(@"\$3|>Old<", offers);
         const string Counts = "Added: 8. With a Stripe customer: 5. With a free tier or gift: 2. Known already: 0.";
         Assert.Contains(Counts + " Left out: 0. You gave no list of disabled addresses", await UploadAsync("", list));
         Assert.Empty(Collections.FindWord(Site.Data, "pays" + at));
@@ -54,7 +53,9 @@ public sealed class GhostMemberImportTests(MemberSite site) : MemberTestBase(sit
             await UploadAsync("", list, ("bounced", $"email\ndead{at}"), ("import", "true"), ("newsletter", letter.Id))
         );
 
-        Assert.Equal((writes, mails), (Site.Stripe.Writes, Site.Relay.Messages.Count));
+        // The one write closes the checkout of a member who pays already.
+        Assert.Null(Site.Stripe.Pay(checkout));
+        Assert.Equal((writes + 1, mails), (Site.Stripe.Writes, Site.Relay.Messages.Count));
         var found = await Task.WhenAll(
             "pays quiet leaves owes lost friend gifted dead".Split().Select(name => CreateReader(name + at).ReadAsync())
         );
@@ -68,9 +69,9 @@ public sealed class GhostMemberImportTests(MemberSite site) : MemberTestBase(sit
         Assert.Contains(",true,", await letter.FindReaderAsync("pays"));
         Assert.Contains(",false,", await letter.FindReaderAsync("quiet"));
         Assert.Contains(",false,,Bounce", await letter.FindReaderAsync("dead"));
-        var overview = ToWords(await desk.GetPageAsync(Desk));
-        Assert.Contains("no access: owes@", overview);
-        Assert.Contains("account and mode: lost@", overview);
+        var overview = ToWords(await desk.GetPageAsync(Desk + "/attention"));
+        Assert.Matches("Overdue [^@]* owes@", overview);
+        Assert.Contains("account and mode. lost@", overview);
         Assert.Equal("members paid gold", await (await SignInAsync("quiet" + at)).ReadLevelsAsync());
 
         await desk.SubmitAsync($"{Desk}/{found[5]["id"]}/revoke?tier=paid-tier&origin=Import");

@@ -111,16 +111,19 @@ public sealed class ReaderAccountTests(MemberSite site) : MemberTestBase(site)
     [Fact]
     public async Task A_site_without_accounts_has_no_link_no_page_and_no_cookie()
     {
-        Assert.Contains(Me, await Site.GetTextAsync("/"));
+        await using var empty = new MemberSite();
+        await empty.InitializeAsync();
+        await MemberSite.AddOffersAsync(empty);
+        Assert.Contains(Me, await empty.GetTextAsync("/"));
         await ApiCall.SendAsync(
-            Site,
+            empty,
             "PATCH /api/site/settings",
             new { tiers = Array.Empty<object>(), donationCurrency = "" }
         );
 
-        var reader = CreateReader();
+        using var reader = new TestMember(empty, empty.Relay);
         foreach (var path in "me sign-in join gift donate".Split())
-            Assert.Equal(404, await ApiCall.GetStatusAsync(Site, "/_account/" + path));
+            Assert.Equal(404, await ApiCall.GetStatusAsync(empty, "/_account/" + path));
         Assert.Equal(404, await PostAsync(reader, SignIn, ("email", reader.Email)));
         Assert.DoesNotContain("class=\"reader-links", await reader.Browser.GetPageAsync("/"));
         Assert.Empty(reader.Browser.Cookies.GetAllCookies());

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Broadsheet.Tests.EndToEnd.Backups;
 using Broadsheet.Tests.EndToEnd.Guarantees;
+using Broadsheet.Tests.EndToEnd.Paywalls;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Xunit;
 
@@ -19,19 +20,17 @@ public sealed class StripePaymentTests(MemberSite site) : MemberTestBase(site)
     [Fact]
     public async Task A_reader_returns_from_checkout_to_the_article_before_any_event_but_not_without_paying()
     {
-        var (reader, before) = (CreateReader(), await ReadFigureAsync("Recurring revenue a month"));
-        var signIn = await reader.CheckOutAsync(query: "?article=abc234");
-        Assert.Equal(
-            "/_account/join?language=en&article=abc234",
-            await reader.SignInAsync(signIn[signIn.IndexOf('?')..])
-        );
-        var checkout = await reader.CheckOutAsync("year", "?article=abc234");
+        var reader = CreateReader();
+        var before = await ReadFigureAsync("Recurring revenue a month");
+        var paid = await PaidStory.PublishAsync(Site);
+        var signIn = await reader.CheckOutAsync("year", "?article=" + paid.Story.Id);
+        var checkout = await reader.SignInAsync(signIn[signIn.IndexOf('?')..]);
         await reader.Browser.Http.GetAsync(Me + "/return?paid");
         Assert.Equal(Free, await reader.ReadLevelsAsync());
 
         using var back = await reader.Browser.Http.GetAsync(await reader.Browser.SubmitAsync(checkout));
 
-        Assert.Equal("/articles/abc234", back.Headers.Location!.OriginalString);
+        Assert.Equal($"/articles/{paid.Story.Id}#member-welcome", back.Headers.Location!.OriginalString);
         Assert.Equal(Paid, await reader.ReadLevelsAsync());
         Assert.Equal(before + 4, await ReadFigureAsync("Recurring revenue a month"));
     }
@@ -106,7 +105,8 @@ public sealed class StripePaymentTests(MemberSite site) : MemberTestBase(site)
         var tabs = await Task.WhenAll(reader.CheckOutAsync(), reader.CheckOutAsync("year"));
 
         Assert.Single(tabs.Select(tab => Fake.Pay(tab)).OfType<string>().ToList());
-        Assert.Equal(409, await PostAsync(reader, "/_account/join", ("tier", MemberSite.Tier), ("interval", "month")));
+        var bought = (string)FakeStripe.GetItem(FindSubscription(reader))["price"]!["recurring"]!["interval"]!;
+        Assert.Equal(409, await PostAsync(reader, "/_account/join", ("tier", MemberSite.Tier), ("interval", bought)));
         Assert.Equal("active", (string?)FindSubscription(reader)["status"]);
     }
 
@@ -138,7 +138,7 @@ public sealed class StripePaymentTests(MemberSite site) : MemberTestBase(site)
 
         Assert.Equal(Free, await reader.ReadLevelsAsync());
         Assert.Empty(Collections.FindWord(Site.Data, stranger.Email));
-        Assert.Contains("Monthly donation 7.50 EUR a month", ToWords(await reader.Browser.GetPageAsync(Me)));
+        Assert.Contains("Monthly donation €7.50 a month", ToWords(await reader.Browser.GetPageAsync(Me)));
         Assert.Equal(7.5m, await ReadFigureAsync("Recurring donations a month"));
     }
 
@@ -159,9 +159,12 @@ public sealed class StripePaymentTests(MemberSite site) : MemberTestBase(site)
         Fake.Change(charge, "charge.refunded", new { amount_refunded = 500 });
         await Fake.DeliverAsync();
         Assert.Equal(15, await ReadFigureAsync(Total));
-        charge["disputed"] = true;
+        var dispute = Fake.Dispute(Fake[charge["payment_intent"]]);
         await Site.AdvanceAsync(TimeSpan.FromHours(25));
         Assert.Equal(0, await ReadFigureAsync(Total));
+        Fake.Change(dispute, "charge.dispute.closed", new { status = "won" });
+        await Fake.DeliverAsync();
+        Assert.Equal(15, await ReadFigureAsync(Total));
         Assert.Empty(donor.Browser.Cookies.GetAllCookies());
     }
 
@@ -294,6 +297,7 @@ public sealed class StripePaymentTests(MemberSite site) : MemberTestBase(site)
         using var desk = await NewsroomClient.CreateAsync(mongo, "administrator");
 
         await reader.GiveAsync(await store.PublishAsync("ferry"));
+        await ApiCall.SendAsync(mongo, $"DELETE /api/members/{(await reader.ReadAsync())["id"]}/grants/supporter");
         foreach (
             var tab in await Task.WhenAll(
                 reader.CheckOutAsync(),
@@ -304,10 +308,14 @@ public sealed class StripePaymentTests(MemberSite site) : MemberTestBase(site)
             mongo.Stripe.Pay(tab);
         await mongo.Stripe.DeliverAsync();
 
-        Assert.Matches(
-            "revenue a month 5 EUR .* in all 20 EUR .*" + reader.Email,
-            ToWords(await desk.GetPageAsync(Desk))
+        Assert.Matches("revenue a month €5 .* in all €20 .*" + reader.Email, ToWords(await desk.GetPageAsync(Desk)));
+        Assert.Equal(
+            reader.Email,
+            (await ApiCall.SendAsync(mongo, "GET /api/members?tier=supporter&status=paying"))["members.0.email"]
         );
+        mongo.Stripe.Dispute(mongo.Stripe.List("subscription")[0]);
+        await mongo.Stripe.DeliverAsync();
+        Assert.Matches("Disputed.*" + reader.Email, ToWords(await desk.GetPageAsync(Desk + "/attention")));
         Assert.Equal(200, await PostAsync(reader, Me + "/erase"));
         Assert.Single(mongo.Stripe.List("subscription", "status", "canceled"));
     }
@@ -330,7 +338,7 @@ public sealed class StripePaymentTests(MemberSite site) : MemberTestBase(site)
     {
         using var desk = await OpenDeskAsync();
         return decimal.Parse(
-            Regex.Match(ToWords(await desk.GetPageAsync(Desk)), label + @" ([\d.]+)").Groups[1].Value,
+            Regex.Match(ToWords(await desk.GetPageAsync(Desk)), label + @" €?([\d.]+)").Groups[1].Value,
             CultureInfo.InvariantCulture
         );
     }

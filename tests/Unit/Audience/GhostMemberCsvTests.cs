@@ -19,7 +19,10 @@ public sealed class GhostMemberCsvTests
     [InlineData("a@b.example,true,true,cus_1,,gold", "gold")]
     [InlineData("a@b.example,true,,cus_1,,Gold", "")]
     public void Only_a_tier_that_is_not_paid_at_Stripe_is_given(string row, string tiers) =>
-        Assert.Equal(tiers, string.Join(' ', Assert.Single(Read(row).Members).GivenTiers));
+        Assert.Equal(
+            tiers,
+            string.Join(' ', Assert.Single(Read(row).Members).Terms.Grants.Select(grant => grant.Tier))
+        );
 
     [Theory]
     [InlineData("nobody,true,,,,", "e-mail address")]

@@ -99,10 +99,10 @@ public sealed class AudienceClient(IHttpClientFactory clients, ServiceForwarder 
     public Task<Result<ReaderImportReport>> ImportAsync(ReaderImportOrder order) =>
         PostAsync<ReaderImportReport>($"{Root}/readers/import", order, default);
 
-    /// <summary>Responds with all readers as CSV, or with the result of <paramref name="fail"/>.</summary>
-    public async Task ExportAsync(HttpContext context, Func<Problem, IResult> fail)
+    /// <summary>Responds with all readers or members as CSV, or with the result of <paramref name="fail"/>.</summary>
+    public async Task ExportAsync(HttpContext context, Func<Problem, IResult> fail, string list = "readers")
     {
-        var request = new ForwardedRequest(nameof(AudienceClient), $"{Root}/readers/csv")
+        var request = new ForwardedRequest(nameof(AudienceClient), $"{Root}/{list}/csv")
         {
             Intercept = response => Task.FromResult(response.IsSuccessStatusCode ? null : fail(Unavailable)),
         };

@@ -11,9 +11,28 @@ public sealed class MemberClient(IHttpClientFactory clients)
 
     public Task<Result<MemberOverview>> ReadOverviewAsync() => GetAsync<MemberOverview>(Root, default);
 
-    /// <summary>The newest members whose address has a text.</summary>
-    public Task<Result<List<MemberReport>>> SearchAsync(string text) =>
-        PostAsync<List<MemberReport>>($"{Root}/search", JsonContent.Create(text), default);
+    public Task<Result<MemberList>> ListAsync(MemberQuery query) =>
+        PostAsync<MemberList>($"{Root}/list", query, default);
+
+    public Task<Result<AttentionList>> ListAttentionAsync(int skip) =>
+        GetAsync<AttentionList>($"{Root}/attention?skip={skip}", default);
+
+    /// <summary>Has Audience compare all subscriptions with Stripe, and check the account's setup.</summary>
+    public Task<Problem?> RequestComparisonAsync() => ExecuteAsync(new(HttpMethod.Post, $"{Root}/attention"), default);
+
+    /// <summary>Gives a customer to the account of an address, by default of the one that Stripe has.</summary>
+    public Task<Result<MemberReport>> LinkAsync(string customer, string email) =>
+        SendAsync<MemberReport>(CreateRemedy("link", customer, email), default);
+
+    public Task<Problem?> CancelAsync(string customer, string subscription) =>
+        ExecuteAsync(CreateRemedy("cancel", customer, subscription), default);
+
+    public Task<Problem?> DismissAsync(string customer, string key) =>
+        ExecuteAsync(CreateRemedy("dismiss", customer, key), default);
+
+    /// <summary>Moves an account to another address, and tells the old one.</summary>
+    public Task<Result<MemberReport>> MoveAsync(string id, string email) =>
+        PostAsync<MemberReport>($"{GetPath(id)}/address", JsonContent.Create(email), default);
 
     /// <summary>The account of an address, which is created if there is none.</summary>
     public Task<Result<MemberReport>> AddAsync(string email) =>
@@ -42,4 +61,14 @@ public sealed class MemberClient(IHttpClientFactory clients)
         PostAsync<MemberImportReport>($"{Root}/import", order, default);
 
     private static string GetPath(string id) => $"{Root}/{Uri.EscapeDataString(id)}";
+
+    private static ServiceRequest CreateRemedy(string action, string customer, string value) =>
+        new(
+            HttpMethod.Post,
+            $"{Root}/attention/{action}?customer={Uri.EscapeDataString(customer)}",
+            JsonContent.Create(value)
+        )
+        {
+            ExplainedStatuses = [StatusCodes.Status502BadGateway],
+        };
 }

@@ -20,11 +20,17 @@ public sealed record MemberOverview
 
     public required IReadOnlyList<Money> AllDonations { get; init; }
 
-    /// <summary>The first members whose subscription is unpaid.</summary>
-    public required IReadOnlyList<MemberReport> Unpaid { get; init; }
+    /// <summary>The members who have a subscription or a recurring donation.</summary>
+    public int Billed { get; init; }
 
-    /// <summary>The first members whose customer Stripe does not know.</summary>
-    public required IReadOnlyList<MemberReport> Unknown { get; init; }
+    /// <summary>The number of discrepancies.</summary>
+    public int Attention { get; init; }
+
+    /// <summary>Always empty. The newsroom of release 0.4 requires it during an upgrade.</summary>
+    public IReadOnlyList<MemberReport> Unpaid { get; init; } = [];
+
+    /// <inheritdoc cref="Unpaid"/>
+    public IReadOnlyList<MemberReport> Unknown { get; init; } = [];
 
     /// <summary>The customers and payments that are still to be read from Stripe.</summary>
     public long Pending { get; init; }

@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Site;
 using Broadsheet.Site.Fronts;
+using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
 
 namespace Broadsheet.Clients.Rendering;
@@ -73,6 +74,9 @@ public sealed class RenderingServiceClient(IHttpClientFactory clients)
             },
             cancellation
         );
+
+    public Task<Result<TierUsage>> CountTiersAsync(CancellationToken cancellation) =>
+        PostAsync<TierUsage>(TierUsage.Path, new { }, cancellation);
 
     /// <summary>The terms that published articles use.</summary>
     public Task<Result<TermUsage[]>> CountTermsAsync(TermUsageQuery query, CancellationToken cancellation) =>

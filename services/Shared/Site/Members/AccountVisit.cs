@@ -10,10 +10,17 @@ namespace Broadsheet.Site.Members;
 /// <param name="Next">The page that has asked for a sign-in: <c>join</c>, <c>gift</c> or <c>donate</c>.</param>
 public sealed record AccountVisit(string Language, string? Article = null, string? Next = null)
 {
+    /// <summary>The fragment of an article's URL that shows the thanks for a payment.</summary>
+    public const string WelcomeId = "member-welcome";
+
+    /// <summary>Id of the <see cref="MemberPlan"/> that the reader has chosen.</summary>
+    public string? Plan { get; init; }
+
     public string GetUrl(string path) =>
         $"{path}?language={Uri.EscapeDataString(Language)}"
         + (Article is null ? "" : "&article=" + Article)
-        + (Next is null ? "" : "&next=" + Next);
+        + (Next is null ? "" : "&next=" + Next)
+        + (Plan is null ? "" : "&plan=" + Plan);
 
     /// <summary>The page to show after a sign-in or a checkout.</summary>
     public string GetDestination()

@@ -14,4 +14,8 @@ public sealed record MemberReport(
     IReadOnlyList<TierGrant> Grants,
     IReadOnlyList<PaidSubscription> Subscriptions,
     string? StripeCustomer
-);
+)
+{
+    /// <summary>Ids of all its customers at Stripe, with <see cref="StripeCustomer"/> first.</summary>
+    public IReadOnlyList<string> StripeCustomers { get; init; } = [];
+}

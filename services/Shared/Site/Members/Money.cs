@@ -8,23 +8,9 @@ namespace Broadsheet.Site.Members;
 /// <param name="Currency">An ISO 4217 code in capitals.</param>
 public sealed record Money(long Amount, string Currency) : ExtensibleRecord
 {
-    /// <summary>Stripe takes eight digits with most payment methods.</summary>
-    public const long MaxAmount = 99_999_999;
-
     public const string CurrencyAdvice = "give the currency as three capital letters, such as EUR.";
 
     public static bool IsCurrency(string? code) => code is { Length: 3 } && code.All(char.IsAsciiLetterUpper);
-
-    /// <summary>
-    /// Reads a number like <c>5</c> or <c>4.50</c>. Null unless the currency has that positive amount.
-    /// </summary>
-    public static Money? Parse(string? text, string currency) =>
-        decimal.TryParse(text?.Trim(), NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number)
-        && number <= MaxAmount
-        && number * GetScale(currency) is > 0 and <= MaxAmount and var units
-        && decimal.IsInteger(units)
-            ? new((long)units, currency)
-            : null;
 
     /// <summary>The number of smallest units in a whole one.</summary>
     public static int GetScale(string currency) =>
@@ -36,12 +22,46 @@ public sealed record Money(long Amount, string Currency) : ExtensibleRecord
             _ => 100,
         };
 
-    /// <summary>The number as <see cref="Parse"/> reads it.</summary>
-    public string FormatNumber() =>
-        ((decimal)Amount / GetScale(Currency)).ToString(
-            Amount % GetScale(Currency) == 0 ? "0" : "0.00#",
-            CultureInfo.InvariantCulture
-        );
+    /// <summary>The number for a form, which <see cref="TypedAmount"/> reads without a question.</summary>
+    public string FormatNumber()
+    {
+        // Three decimals look like thousands.
+        var decimals = CountDecimals() == 3 ? 4 : CountDecimals();
+        return ToUnits().ToString("F" + decimals, CultureInfo.InvariantCulture);
+    }
+
+    /// <summary>The amount as a language writes it, such as <c>1.050,50 €</c>, in ASCII digits.</summary>
+    public string Format(string language)
+    {
+        var culture = FindCulture(language);
+        var format = (NumberFormatInfo)culture.NumberFormat.Clone();
+        format.CurrencySymbol = Currencies.GetSymbol(Currency, culture);
+        // Patterns 2 and 3 are 0 and 1 with a space, which a symbol of letters needs.
+        if (format.CurrencyPositivePattern < 2 && format.CurrencySymbol.All(char.IsLetter))
+            format.CurrencyPositivePattern += 2;
+        return ToUnits().ToString("C" + CountDecimals(), format).Replace(' ', '\u00A0');
+    }
 
     public override string ToString() => $"{FormatNumber()} {Currency}";
+
+    private static CultureInfo FindCulture(string language)
+    {
+        try
+        {
+            return CultureInfo.CreateSpecificCulture(language);
+        }
+        catch (CultureNotFoundException)
+        {
+            return CultureInfo.InvariantCulture;
+        }
+    }
+
+    private decimal ToUnits() => (decimal)Amount / GetScale(Currency);
+
+    private int CountDecimals()
+    {
+        if (decimal.IsInteger(ToUnits()))
+            return 0;
+        return decimal.IsInteger(ToUnits() * 100) ? 2 : 3;
+    }
 }

@@ -23,8 +23,39 @@ public sealed record PaidSubscription(
     // News of a renewal may be late, and nobody who has paid should be locked out meanwhile.
     private static readonly TimeSpan Grace = TimeSpan.FromDays(7);
 
+    /// <summary>Id of its customer at Stripe; null if release 0.4 read it last.</summary>
+    public string? Customer { get; init; }
+
+    /// <summary>Time at which access ends unless an invoice is paid; null if all are.</summary>
+    public DateTimeOffset? PayBy { get; init; }
+
+    /// <summary>Whether Stripe has given up on its last invoice. The status may still be <c>active</c>.</summary>
+    public bool HasFailedPayment { get; init; }
+
+    /// <summary>Whether Stripe was told not to collect its payments.</summary>
+    public bool IsCollectionPaused { get; init; }
+
+    /// <summary>The tier and period of the last paid invoice, while a later one is unpaid.</summary>
+    public TierGrant? LastPaid { get; init; }
+
     public bool GivesAccess() => Status is "active" or "trialing" or "past_due";
 
-    /// <summary>The time at which it ends unless Stripe reports a renewal.</summary>
-    public DateTimeOffset GetEnd() => CancelAt < PeriodEnd + Grace ? CancelAt.Value : PeriodEnd + Grace;
+    /// <summary>The time at which it ends unless Stripe reports a renewal or a payment.</summary>
+    public DateTimeOffset GetEnd() => new[] { PeriodEnd + Grace, CancelAt, PayBy }.Min()!.Value;
+
+    /// <summary>Whether a payment is missing. A bank debit that is on its way is not.</summary>
+    public bool IsOverdue(DateTimeOffset now) =>
+        Status is not ("active" or "trialing") || HasFailedPayment || PayBy <= now;
+
+    /// <summary>Whether it gives nothing and has nothing left to pay, so that a new one may replace it.</summary>
+    public bool IsLapsed(DateTimeOffset now) => HasFailedPayment && PayBy <= now && !(LastPaid?.End > now);
+
+    /// <summary>Its grants, ended ones included.</summary>
+    public IEnumerable<TierGrant> ListGrants()
+    {
+        if (Tier is not null && GivesAccess())
+            yield return new(Tier, GetEnd(), GrantOrigin.Stripe);
+        if (LastPaid is not null)
+            yield return LastPaid;
+    }
 }

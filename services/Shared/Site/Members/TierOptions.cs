@@ -6,6 +6,10 @@ namespace Broadsheet.Site.Members;
 /// <summary>A kind of membership, to which articles can be restricted.</summary>
 public sealed class TierOptions
 {
+    private const int MaxBenefits = 20;
+    private const int MaxBenefitLength = 200;
+    private const int MaxTrialDays = 730;
+
     /// <summary>
     /// Names it in grants and articles, so it must never change: lower-case letters, digits and hyphens.
     /// </summary>
@@ -16,6 +20,12 @@ public sealed class TierOptions
 
     /// <summary>One sentence that says what members get.</summary>
     public string? Description { get; set; }
+
+    /// <summary>The lines of its offer, each with one thing that members get.</summary>
+    public List<string>? Benefits { get; set; }
+
+    /// <summary>The free days of a reader's first subscription; by default none.</summary>
+    public int? TrialDays { get; set; }
 
     /// <summary>The ISO 4217 code of its prices, such as <c>EUR</c>.</summary>
     public string? Currency { get; set; }
@@ -45,6 +55,20 @@ public sealed class TierOptions
             .Select((tier, at) => Check(tier, tiers.Take(at)) is { } problem ? $"number {at + 1}: {problem}" : null)
             .FirstOrDefault(problem => problem is not null);
 
+    public bool IsSold() => ListPlans().Any();
+
+    public IEnumerable<MemberPlan> ListPlans()
+    {
+        if (MonthlyPrice is { } monthly)
+            yield return new(this, "month", new(monthly, Currency!));
+        if (YearlyPrice is { } yearly)
+            yield return new(this, "year", new(yearly, Currency!));
+    }
+
+    /// <summary>Whether its members may read an article with a restriction, or with none.</summary>
+    public bool Opens(IReadOnlyList<string>? restrictedTo) =>
+        restrictedTo is null or [] || AccessLevels.Admit(restrictedTo, AccessLevels.ForTiers([Id]));
+
     private static string? Check(TierOptions? tier, IEnumerable<TierOptions> earlier)
     {
         if (tier is null)
@@ -55,8 +79,19 @@ public sealed class TierOptions
             return $"the id {tier.Id} is reserved. Choose another.";
         if (earlier.Any(other => other.Id == tier.Id))
             return $"another tier has the id {tier.Id}.";
-        if (tier.MonthlyPrice is < 1 or > Money.MaxAmount || tier.YearlyPrice is < 1 or > Money.MaxAmount)
-            return $"give each price as 1 to {Money.MaxAmount} of the currency's smallest unit, or leave it out.";
+        var maximum = Currencies.GetMaximum(tier.Currency);
+        if (tier.ListPlans().Any(plan => plan.Price.Amount < 1 || plan.Price.Amount > maximum))
+            return $"give each price as 1 to {maximum} of the currency's smallest unit, or leave it out.";
+        if (tier.TrialDays is < 0 or > MaxTrialDays)
+            return $"give a trial of at most {MaxTrialDays} days.";
+        if (
+            tier.Benefits is { } benefits
+            && (
+                benefits.Count > MaxBenefits
+                || benefits.Exists(line => line is not { Length: > 0 and <= MaxBenefitLength })
+            )
+        )
+            return $"give at most {MaxBenefits} benefits of 1 to {MaxBenefitLength} characters.";
         if (tier is not { Currency: null, MonthlyPrice: null, YearlyPrice: null } && !Money.IsCurrency(tier.Currency))
             return Money.CurrencyAdvice;
         return

@@ -45,4 +45,15 @@ public sealed record AccountView(AccountStep Step, string Language, AccountNotic
 
     /// <summary>Whether the site is connected to Stripe.</summary>
     public bool TakesPayments { get; init; }
+
+    /// <summary>Whether the reader has had a subscription, and so gets no trial.</summary>
+    public bool HasSubscribed { get; init; }
+
+    /// <summary>The subscription that another plan would change; null if that would be a new one.</summary>
+    public PaidSubscription? Membership { get; init; }
+
+    /// <summary>The donation as the reader has typed it.</summary>
+    public string? Amount { get; init; }
+
+    public bool IsMonthly { get; init; }
 }

@@ -12,4 +12,7 @@ public sealed record RenderedMessage(string Subject, string Summary, string Url,
 
     /// <summary>The text part of a mail.</summary>
     public string Text { get; init; } = "";
+
+    /// <summary>The access levels that its first story admits; null if that is free.</summary>
+    public IReadOnlyList<string>? RestrictedTo { get; init; }
 }

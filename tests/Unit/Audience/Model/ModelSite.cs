@@ -5,7 +5,6 @@ using Broadsheet.Audience.Desk;
 using Broadsheet.Audience.Feedback;
 using Broadsheet.Audience.Lists;
 using Broadsheet.Audience.Members;
-using Broadsheet.Audience.Payments;
 using Broadsheet.Audience.Push;
 using Broadsheet.Audience.Readers;
 using Broadsheet.Audience.Sendings;
@@ -16,10 +15,12 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Mail;
+using Broadsheet.Newsroom.Members;
 using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;
 using Broadsheet.Stores;
 using Broadsheet.Stores.Documents;
+using Broadsheet.Stores.People;
 using Broadsheet.Tests.EndToEnd.Mail;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -52,7 +53,7 @@ internal sealed class ModelSite : IAsyncDisposable
         typeof(FailureDesk),
         typeof(ReaderStore),
         typeof(ReaderImporter),
-        typeof(MemberStore),
+        typeof(RestoreHold),
         typeof(SignUp),
         typeof(SignUpLimits),
         typeof(ConfirmationMailer),
@@ -79,6 +80,8 @@ internal sealed class ModelSite : IAsyncDisposable
 
     /// <summary>With one connection, a seed repeats the order of the mails too.</summary>
     public AudienceOptions Limits { get; } = new() { Connections = 1 };
+
+    public StripeOptions StripeSettings { get; } = new();
 
     public ScriptedRelay Relay { get; } = new();
 
@@ -139,9 +142,7 @@ internal sealed class ModelSite : IAsyncDisposable
     }
 
     public Task UnsubscribeAsync(string token, string? newsletter) =>
-        ActivatorUtilities
-            .CreateInstance<Preferences>(services, new ReaderEraser(null!, null!, null!, null!))
-            .UnsubscribeAsync(token, newsletter);
+        ActivatorUtilities.CreateInstance<Preferences>(services).UnsubscribeAsync(token, newsletter);
 
     public async Task MoveAsync(string from, string to)
     {
@@ -207,7 +208,12 @@ internal sealed class ModelSite : IAsyncDisposable
         );
         all.AddSingleton<SiteModule, AudienceService>().AddSingleton<ModuleCatalog>();
         AudienceService.AddCollections(all);
-        all.AddDocuments(AudienceService.Name, Member.Schema);
+        AudienceService.AddMembers(all);
+        AudienceService.AddPayments(all);
+        all.AddSingleton(Options.Create(StripeSettings));
+        all.AddKeyedSingleton(AudienceService.Name, (provider, _) =>
+            new PersonEraser(AudienceService.Name, provider, Time)
+        );
         foreach (var part in Parts)
             all.AddSingleton(part);
         return all.BuildServiceProvider();

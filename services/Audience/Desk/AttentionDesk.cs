@@ -1,0 +1,152 @@
+using Broadsheet.Audience.Members;
+using Broadsheet.Audience.Payments;
+using Broadsheet.Clients.Audience;
+using Broadsheet.Contracts;
+using Broadsheet.Mail;
+using Broadsheet.Site;
+using Broadsheet.Site.Members;
+using Broadsheet.Stores.Documents;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Audience.Desk;
+
+/// <summary>Lists the discrepancies between the site and Stripe, and carries out their remedies.</summary>
+internal sealed class AttentionDesk(
+    DocumentCollection<Member> records,
+    DocumentCollection<UnlinkedCustomer> unlinked,
+    MemberStore members,
+    CustomerMatcher matcher,
+    StripeApi stripe,
+    StripeLedger ledger,
+    StripeSync sync,
+    Reconciler reconciler,
+    IOptions<SiteOptions> site,
+    TimeProvider time
+)
+{
+    private static readonly Problem Settled = new(
+        "This has been settled in the meantime.",
+        StatusCodes.Status409Conflict
+    );
+    private static readonly Problem NoCustomer = new(
+        "Stripe has no such customer. Give an id like cus_123.",
+        StatusCodes.Status404NotFound
+    );
+
+    public async Task<AttentionList> ListAsync(int skip)
+    {
+        var doubtful = await records.ListAsync(new(Member.ByLabel.Has(MemberLabels.Doubtful)), default);
+        var all = doubtful
+            .SelectMany(
+                member => MemberAudit.List(member, time.Now()),
+                (member, found) => new AttentionItem(found, member.Id)
+            )
+            .ToList();
+        await foreach (var customer in unlinked.ScanPagesAsync(default))
+            all.AddRange(
+                customer.Subscriptions.Select(paid => new AttentionItem(
+                    Discrepancy.Create(DiscrepancyKind.NoMember, paid)
+                ))
+            );
+        var page = all.OrderBy(item => item.Discrepancy.Kind).Skip(skip).Take(AudienceClient.PageSize);
+        return new(await Task.WhenAll(page.Select(AddAddressAsync)), all.Count, await reconciler.FindLastTimeAsync());
+    }
+
+    /// <summary>Gives a customer to the account of an address, also if another member has it.</summary>
+    public async Task<Result<MemberReport>> LinkAsync(string customerId, string address)
+    {
+        if (!StripeIds.IsCustomer(customerId))
+            return NoCustomer;
+        var atStripe = await stripe.TryAsync<string>(
+            async limit =>
+                await stripe.FindCustomerAsync(customerId, limit) is { } customer ? customer.Email ?? "" : NoCustomer,
+            default
+        );
+        if (!atStripe.Ok)
+            return atStripe.Problem;
+        if (EmailAddress.Parse(address == "" ? atStripe.Value : address) is not { } email)
+            return new Problem("Give the member's e-mail address.");
+        var member = await members.EnsureAsync(email, site.Value.Language);
+        var former = await members.FindByCustomerAsync(customerId);
+        var isTransfer = former is not null && former.Id != member.Id;
+        await members.ChangeAsync(member.Id, known =>
+            known.Link(customerId) with
+            {
+                HasNewAddress = known.HasNewAddress || isTransfer,
+            }
+        );
+        if (isTransfer)
+            await members.ChangeAsync(former!.Id, known => known.Unlink(customerId));
+        await RefreshAsync(customerId);
+        return await members.ReportAsync(await members.FindAsync(member.Id)) is { } report ? report : Settled;
+    }
+
+    /// <summary>Cancels a subscription that is still listed, so that an old page cannot end a member's last one.</summary>
+    public async Task<Problem?> CancelAsync(string customerId, string subscriptionId)
+    {
+        if (!StripeIds.IsCustomer(customerId))
+            return NoCustomer;
+        if (await sync.FetchAsync(customerId, default) is { } outage)
+            return outage;
+        var member = await members.FindByCustomerAsync(customerId);
+        var cancelled = await stripe.TryAsync<string>(
+            async limit =>
+            {
+                var isListed = member is null
+                    ? (await matcher.ListOwnAsync(customerId, limit)).Exists(paid => paid.Id == subscriptionId)
+                    : MemberAudit
+                        .List(member, time.Now())
+                        .Any(found =>
+                            found.Customer == customerId
+                            && found.Subscription == subscriptionId
+                            && found.IsCancellable()
+                        );
+                if (!isListed)
+                    return Settled;
+                await ledger.CancelAsync(customerId, subscriptionId, limit);
+                return subscriptionId;
+            },
+            default
+        );
+        if (!cancelled.Ok)
+            return cancelled.Problem;
+        if (member is not null)
+        {
+            var ended = new Discrepancy(DiscrepancyKind.EndedEarly, customerId) { Subscription = subscriptionId };
+            await AcceptAsync(member, [ended, .. member.Findings.Where(found => found.Subscription == subscriptionId)]);
+        }
+        await RefreshAsync(customerId);
+        return null;
+    }
+
+    public async Task<Problem?> DismissAsync(string customerId, string key)
+    {
+        if (!StripeIds.IsCustomer(customerId) || await members.FindByCustomerAsync(customerId) is not { } member)
+            return Settled;
+        var listed = MemberAudit
+            .List(member, time.Now())
+            .Where(found => found.GetKey() == key && found.IsDismissible())
+            .ToList();
+        return listed is [] || await AcceptAsync(member, listed) is null ? Settled : null;
+    }
+
+    private Task<Member?> AcceptAsync(Member member, List<Discrepancy> accepted) =>
+        members.ChangeAsync(member.Id, known =>
+            known with
+            {
+                Dismissed = [.. known.Dismissed.Union(accepted.Select(found => found.GetKey()))],
+            }
+        );
+
+    private async Task RefreshAsync(string customerId)
+    {
+        if (await sync.FetchAsync(customerId, default) is not null)
+            await sync.QueueAsync(customerId);
+    }
+
+    private async Task<AttentionItem> AddAddressAsync(AttentionItem item) =>
+        item with
+        {
+            Email = (await members.FindReaderAsync(await members.FindAsync(item.MemberId)))?.Email,
+        };
+}

@@ -1,0 +1,42 @@
+using Broadsheet.Clients.Audience;
+
+namespace Broadsheet.Audience.Members;
+
+/// <summary>Finds the discrepancies of a member, as a pure function.</summary>
+internal static class MemberAudit
+{
+    public static IEnumerable<Discrepancy> List(Member member, DateTimeOffset now) =>
+        ListOfSubscriptions(member, now)
+            .Concat(member.Findings.Where(finding => IsOpen(finding, member)))
+            .Where(found => !member.Dismissed.Contains(found.GetKey()));
+
+    /// <summary>Whether the member may be paying for a tier through a product that the site does not know.</summary>
+    public static bool HasUnmatchedPayment(Member member, DateTimeOffset now) =>
+        member.ClaimedTier is not null
+        && List(member, now).Any(found => found is { Kind: DiscrepancyKind.UnlistedProduct, Until: null });
+
+    private static IEnumerable<Discrepancy> ListOfSubscriptions(Member member, DateTimeOffset now)
+    {
+        var all = member
+            .Subscriptions.Select(paid => paid with { Customer = paid.Customer ?? member.CustomerId })
+            .ToList();
+        var renewing = all.FindAll(paid => paid is { Tier: not null, CancelAt: null, Price.Amount: > 0 });
+        foreach (var paid in all)
+        {
+            if (renewing.Count > 1 && renewing.Contains(paid))
+                yield return Discrepancy.Create(DiscrepancyKind.PayingTwice, paid);
+            if (paid.IsCollectionPaused || paid.Status == "paused")
+                yield return Discrepancy.Create(DiscrepancyKind.Paused, paid);
+            else if (paid.IsOverdue(now))
+                yield return Discrepancy.Create(DiscrepancyKind.Overdue, paid) with
+                {
+                    Until = paid.ListGrants().Max(grant => grant.End),
+                };
+        }
+    }
+
+    // Giving the tier is the remedy for these two.
+    private static bool IsOpen(Discrepancy finding, Member member) =>
+        finding.Kind is not (DiscrepancyKind.EndedEarly or DiscrepancyKind.NoSubscription)
+        || !member.Grants.Any(grant => grant.Tier == finding.Tier && !(grant.End < finding.Until));
+}

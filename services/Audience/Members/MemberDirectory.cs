@@ -1,0 +1,140 @@
+using System.Globalization;
+using Broadsheet.Audience.Readers;
+using Broadsheet.Clients.Audience;
+using Broadsheet.Contracts;
+using Broadsheet.Site.Members;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Audience.Members;
+
+/// <summary>Lists members page by page, the newest first.</summary>
+internal sealed class MemberDirectory(
+    DocumentCollection<Member> records,
+    DocumentCollection<Reader> readers,
+    MemberStore members,
+    TimeProvider time
+)
+{
+    private const int PageSize = AudienceClient.PageSize;
+
+    public async Task<Result<MemberList>> ListAsync(MemberQuery query)
+    {
+        if (query.Status is { Length: > 0 } status && !MemberQuery.Statuses.Contains(status))
+            return new Problem($"status: give one of {string.Join(", ", MemberQuery.Statuses)}.");
+        var after = Position.Parse(query.After);
+        if (after is null && !string.IsNullOrEmpty(query.After))
+            return new Problem("after: give the value of next from the page before.");
+        var entries = query.Email is null ? ListByLabelAsync(query, after) : ListByAddressAsync(query.Email, after);
+        var found = await entries.Where(entry => Matches(entry.Member, query)).Take(PageSize + 1).ToListAsync();
+        var next = found.Count > PageSize ? found[PageSize - 1].Position.ToString() : null;
+        var page = await JoinReadersAsync([.. found.Take(PageSize).Select(entry => entry.Member)]);
+        return new MemberList(page.ConvertAll(pair => members.Report(pair.Member, pair.Reader)), next);
+    }
+
+    /// <summary>The first page of the members whose address has a text.</summary>
+    public async Task<List<MemberReport>> SearchAsync(string text) => [.. (await ListAsync(new(text))).Value!.Members];
+
+    /// <summary>Pairs members with their addresses, in one query.</summary>
+    public async Task<List<(Member Member, Reader Reader)>> JoinReadersAsync(IReadOnlyList<Member> page)
+    {
+        var found = await readers.ListAsync(new(Reader.ById.In(page.Select(member => member.ReaderId!))), default);
+        return
+        [
+            .. page.Join(
+                found.Where(reader => reader.Email is not null),
+                member => member.ReaderId,
+                reader => reader.Id,
+                (member, reader) => (member, reader)
+            ),
+        ];
+    }
+
+    private bool Matches(Member member, MemberQuery query)
+    {
+        var all = member.ListGrants(time.Now());
+        var grants = all.FindAll(grant => string.IsNullOrEmpty(query.Tier) || grant.Tier == query.Tier);
+        return query.Status switch
+        {
+            MemberQuery.Paying => grants.Exists(grant => grant.Origin == GrantOrigin.Stripe),
+            MemberQuery.Granted => grants.Exists(grant => grant.Origin != GrantOrigin.Stripe),
+            MemberQuery.Free => all is [] && string.IsNullOrEmpty(query.Tier),
+            _ => grants is not [] || string.IsNullOrEmpty(query.Tier),
+        };
+    }
+
+    private IAsyncEnumerable<Entry> ListByLabelAsync(MemberQuery query, Position? after)
+    {
+        DocumentQuery<Member> candidates = query switch
+        {
+            { Tier: { Length: > 0 } tier } => new(Member.ByLabel.Has(MemberLabels.ForTier(tier))),
+            { Status: MemberQuery.Paying } => new(Member.ByLabel.Has(MemberLabels.Billed)),
+            { Status: MemberQuery.Granted } => new(Member.ByLabel.Has(MemberQuery.Granted)),
+            _ => new() { IsScan = true },
+        };
+        return ReadNewestAsync(records, candidates, Member.ByJoined, Locate, after)
+            .Where(member => member.ReaderId is not null)
+            .Select(member => new Entry(member, Locate(member)));
+
+        static Position Locate(Member member) => new(member.Joined, member.Id);
+    }
+
+    private async IAsyncEnumerable<Entry> ListByAddressAsync(string text, Position? after)
+    {
+        var part = text.Trim().ToLowerInvariant();
+        DocumentQuery<Reader> all = new(Reader.ByMemberId.IsNot(null), Reader.ByEmail.Contains(part));
+        var candidates = await readers.NarrowAsync(all, Reader.ByMemberAddress, [part], default);
+        await foreach (var reader in ReadNewestAsync(readers, candidates, Reader.ByJoined, Locate, after))
+            if (await members.FindAsync(reader) is { } member)
+                yield return new(member, Locate(reader));
+
+        static Position Locate(Reader reader) => new(reader.Joined, reader.Id);
+    }
+
+    // An import gives thousands the same time, so the rest of a tie is read before older records.
+    private static async IAsyncEnumerable<T> ReadNewestAsync<T>(
+        DocumentCollection<T> collection,
+        DocumentQuery<T> query,
+        DocumentField<T, DateTimeOffset> joined,
+        Func<T, Position> locate,
+        Position? after
+    )
+        where T : class, IDocument
+    {
+        var newest = query with { OrderBy = joined, IsDescending = true, Limit = PageSize + 1 };
+        while (true)
+        {
+            var next = after is null
+                ? newest
+                : newest.And(joined.Is(after.Time), DocumentFields.GetId<T>().GreaterThan(after.Id));
+            var page = await collection.ListAsync(next, default);
+            if (page is [] && after is not null)
+                page = await collection.ListAsync(newest.And(joined.LessThan(after.Time)), default);
+            if (page is [])
+                yield break;
+            foreach (var record in page)
+                yield return record;
+            after = locate(page[^1]);
+        }
+    }
+
+    private sealed record Entry(Member Member, Position Position);
+
+    private sealed record Position(DateTimeOffset Time, string Id)
+    {
+        private const string Format = "yyyyMMddHHmmssfffffff";
+
+        public static Position? Parse(string? text) =>
+            text?.Split('-') is [var digits, var id]
+            && DateTimeOffset.TryParseExact(
+                digits,
+                Format,
+                CultureInfo.InvariantCulture,
+                DateTimeStyles.AssumeUniversal,
+                out var time
+            )
+                ? new(time, id)
+                : null;
+
+        public override string ToString() => $"{Time.UtcDateTime.ToString(Format, CultureInfo.InvariantCulture)}-{Id}";
+    }
+}

@@ -1,0 +1,144 @@
+using Broadsheet.Audience.Members;
+using Broadsheet.Clients.Audience;
+using Broadsheet.Contracts;
+using Broadsheet.Site;
+using Broadsheet.Site.Members;
+using Microsoft.Extensions.Options;
+using Stripe;
+
+namespace Broadsheet.Audience.Payments;
+
+/// <summary>Reads subscriptions with their invoices, and ends them.</summary>
+internal sealed class StripeLedger(StripeApi stripe, IOptions<SiteOptions> site, TimeProvider time)
+{
+    /// <summary>The subscriptions of the whole account that are not cancelled.</summary>
+    public IAsyncEnumerable<Subscription> ListAllAsync(CancellationToken cancellation) =>
+        stripe.V1.Subscriptions.ListAutoPagingAsync(CreateQuery(), cancellationToken: cancellation);
+
+    /// <summary>A customer's subscriptions that have not ended.</summary>
+    public async Task<List<Subscription>> ListRunningAsync(string customerId, CancellationToken cancellation) =>
+        (await ListAsync(customerId, cancellation) ?? []).FindAll(subscription =>
+            !StripeRecords.HasEnded(subscription)
+        );
+
+    public async Task<CustomerStatement> ReadAsync(Member member, string customerId, CancellationToken cancellation)
+    {
+        var statement = new CustomerStatement();
+        var found = await ListAsync(customerId, cancellation);
+        // Deleting a customer cancels its subscriptions. Stripe then still returns the customer itself.
+        if (
+            found is null
+            && await StripeApi.OrNullAsync(stripe.V1.Customers.GetAsync(customerId, cancellationToken: cancellation))
+                is null
+        )
+        {
+            // A wrong key must not end the time that members have paid for.
+            statement.Running.AddRange(member.ListSubscriptions(customerId).Where(paid => paid.GetEnd() > time.Now()));
+            statement.Findings.Add(new(DiscrepancyKind.UnknownCustomer, customerId));
+        }
+        foreach (var subscription in found ?? [])
+        {
+            var paid = StripeRecords.Read(
+                subscription,
+                site.Value,
+                member.Subscriptions.FirstOrDefault(known => known.Id == subscription.Id)
+            );
+            statement.HasSubscribed |= paid?.Tier is not null && subscription.Status != "incomplete_expired";
+            if (paid is not null && FindDiscrepancy(subscription, paid) is { } finding)
+                statement.Findings.Add(finding);
+            if (StripeRecords.HasEnded(subscription))
+                continue;
+            var product = StripeRecords.GetItem(subscription, site.Value).Price.ProductId;
+            statement.HasListedProduct |= site.Value.Tiers.Exists(tier => tier.StripeProducts.Contains(product));
+            if (paid is null)
+                statement.Foreign.Add(DescribeUnlisted(subscription, tier: null));
+            else
+                statement.Running.Add(await AddInvoicesAsync(paid, subscription, cancellation));
+        }
+        return statement;
+    }
+
+    /// <summary>Ends a subscription at once, without a refund. Other products on the same one go on.</summary>
+    public async Task CancelAsync(string customerId, string subscriptionId, CancellationToken cancellation)
+    {
+        var running = await ListRunningAsync(customerId, cancellation);
+        if (running.Find(subscription => subscription.Id == subscriptionId)?.Items.Data is not { } items)
+            return;
+        var own = items.FindAll(item => StripeRecords.FindTier(item.Price.ProductId, site.Value) is not null);
+        if (own is [] || own.Count == items.Count)
+        {
+            await stripe.V1.Subscriptions.CancelAsync(subscriptionId, cancellationToken: cancellation);
+            return;
+        }
+        var change = new SubscriptionUpdateOptions
+        {
+            Items = own.ConvertAll(item => new SubscriptionItemOptions { Id = item.Id, Deleted = true }),
+            ProrationBehavior = "none",
+            // An empty value removes a key.
+            Metadata = StripeRecords.CreateMetadata(site.Value, tier: "").ToDictionary(entry => entry.Key, _ => ""),
+        };
+        await stripe.V1.Subscriptions.UpdateAsync(subscriptionId, change, cancellationToken: cancellation);
+    }
+
+    private static SubscriptionListOptions CreateQuery() =>
+        new() { Limit = StripeApi.PageSize, Expand = ["data.latest_invoice"] };
+
+    private Task<List<Subscription>?> ListAsync(string customerId, CancellationToken cancellation)
+    {
+        var query = CreateQuery();
+        query.Customer = customerId;
+        query.Status = "all";
+        var all = stripe.V1.Subscriptions.ListAutoPagingAsync(query, cancellationToken: cancellation);
+        return StripeApi.OrNullAsync(all.ToListAsync(cancellation).AsTask());
+    }
+
+    private async Task<PaidSubscription> AddInvoicesAsync(
+        PaidSubscription paid,
+        Subscription subscription,
+        CancellationToken cancellation
+    )
+    {
+        if (StripeRecords.IsPaidUp(subscription))
+            return paid;
+        var query = new InvoiceListOptions { Subscription = subscription.Id, Limit = StripeApi.PageSize };
+        var invoices = await stripe
+            .V1.Invoices.ListAutoPagingAsync(query, cancellationToken: cancellation)
+            .ToListAsync(cancellation);
+        return StripeRecords.ApplyInvoices(paid, subscription, invoices, site.Value);
+    }
+
+    private Discrepancy? FindDiscrepancy(Subscription subscription, PaidSubscription paid)
+    {
+        if (paid.Tier is null)
+            return null;
+        if (StripeRecords.HasEnded(subscription))
+        {
+            var isPaidAhead =
+                subscription.LatestInvoice is { Status: "paid", Total: not 0 } && paid.PeriodEnd > time.Now();
+            return isPaidAhead
+                ? Discrepancy.Create(DiscrepancyKind.EndedEarly, paid) with
+                {
+                    Until = paid.PeriodEnd,
+                }
+                : null;
+        }
+        if (site.Value.FindTier(paid.Tier) is null)
+            return Discrepancy.Create(DiscrepancyKind.RemovedTier, paid);
+        // Release 0.4 sent each price with its checkout, and Stripe archives those. An active one was put there later.
+        var price = StripeRecords.GetItem(subscription, site.Value).Price;
+        return price.Active && StripeRecords.FindTier(price.ProductId, site.Value) is null
+            ? DescribeUnlisted(subscription, paid.Tier)
+            : null;
+    }
+
+    private static Discrepancy DescribeUnlisted(Subscription subscription, string? tier)
+    {
+        var item = subscription.Items.Data[0];
+        var paid = StripeRecords.Describe(subscription, item, tier);
+        return Discrepancy.Create(DiscrepancyKind.UnlistedProduct, paid) with
+        {
+            Product = item.Price.ProductId,
+            Until = paid.CancelAt,
+        };
+    }
+}

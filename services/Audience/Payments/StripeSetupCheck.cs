@@ -1,0 +1,116 @@
+using System.Net;
+using Broadsheet.Hosting.Jobs;
+using Broadsheet.Site;
+using Broadsheet.Site.Members;
+using Broadsheet.Site.Newsletters;
+using Microsoft.Extensions.Options;
+using Stripe;
+
+namespace Broadsheet.Audience.Payments;
+
+/// <summary>Checks that the Stripe account is set up as the site needs it. It only reads.</summary>
+internal sealed class StripeSetupCheck(StripeApi stripe, StripeCatalog catalog, IOptions<SiteOptions> site)
+    : Job(new("check-stripe-setup", TimeSpan.FromHours(12)) { IsMonitor = true, IsEnabled = stripe.IsConfigured })
+{
+    // Stripe allows an account few reads a month beside those that its payments earn.
+    private static readonly TimeSpan IntervalWhileFailing = TimeSpan.FromHours(2);
+
+    private static readonly string[] Events =
+    [
+        "checkout.session.completed",
+        "checkout.session.async_payment_succeeded",
+        "checkout.session.async_payment_failed",
+        "customer.subscription.created",
+        "customer.subscription.updated",
+        "customer.subscription.deleted",
+        "invoice.paid",
+        "invoice.payment_failed",
+        "invoice.voided",
+        "charge.refunded",
+        "charge.dispute.created",
+        "charge.dispute.closed",
+    ];
+
+    private volatile List<string> faults = [];
+    private volatile List<string>? currencies;
+
+    /// <summary>The faults as of the last run, with those of the current prices; null if there are none.</summary>
+    public string? FindProblem()
+    {
+        var unsupported = PriceWarnings
+            .ListCurrencies(site.Value.Tiers, site.Value.DonationCurrency)
+            .Where(code => currencies?.Contains(code, StringComparer.OrdinalIgnoreCase) == false)
+            .Select(code => $"The Stripe account cannot charge {code}.");
+        List<string> all = [.. faults, .. unsupported, .. PriceWarnings.ListUnchargeable(site.Value.Tiers)];
+        return all is [] ? null : string.Join(' ', all);
+    }
+
+    public override async Task RunAsync(CancellationToken stopping)
+    {
+        var found = new List<string>();
+        var api = stripe.V1;
+        NextPause = IntervalWhileFailing;
+        try
+        {
+            await ReadAsync("webhook endpoints", CheckWebhooksAsync(found, stopping));
+            await ReadAsync("the customer portal", CheckPortalAsync(found, stopping));
+            await ReadAsync("the account", ReadCurrenciesAsync(stopping));
+            await ReadAsync("invoices", api.Invoices.ListAsync(new() { Limit = 1 }, cancellationToken: stopping));
+            await ReadAsync("disputes", api.Disputes.ListAsync(new() { Limit = 1 }, cancellationToken: stopping));
+            await ReadAsync("products", api.Products.ListAsync(new() { Limit = 1 }, cancellationToken: stopping));
+            await ReadAsync("prices", api.Prices.ListAsync(new() { Limit = 1 }, cancellationToken: stopping));
+        }
+        catch (Exception exception) when (exception is StripeException or HttpRequestException)
+        {
+            // The check "stripe" reports an outage or a wrong key.
+            return;
+        }
+        faults = found;
+        if (found is [])
+            NextPause = null;
+
+        async Task ReadAsync(string subject, Task request)
+        {
+            try
+            {
+                await request;
+            }
+            catch (StripeException exception) when (exception.HttpStatusCode == HttpStatusCode.Forbidden)
+            {
+                found.Add($"The key may not read {subject}.");
+            }
+        }
+    }
+
+    private async Task CheckWebhooksAsync(List<string> found, CancellationToken stopping)
+    {
+        var enabled = await stripe
+            .V1.WebhookEndpoints.ListAutoPagingAsync(new() { Limit = StripeApi.PageSize }, cancellationToken: stopping)
+            .Where(endpoint => endpoint.Status == "enabled")
+            .ToListAsync(stopping);
+        var url = site.Value.AddressOf(AccountPaths.StripeEvents);
+        var sent = enabled
+            .Where(endpoint => endpoint.Url.StartsWith(url, StringComparison.OrdinalIgnoreCase))
+            .SelectMany(endpoint => endpoint.EnabledEvents)
+            .ToList();
+        if (sent is [])
+            found.Add($"No enabled webhook endpoint has the URL {url}.");
+        else if (!sent.Contains("*") && Events.Except(sent).Any())
+            found.Add($"The webhook endpoint lacks the events {string.Join(", ", Events.Except(sent))}.");
+        if (enabled.Exists(endpoint => endpoint.Url.Contains("/members/webhooks/stripe", StringComparison.Ordinal)))
+            found.Add("Ghost's webhook endpoint is enabled, so Ghost also signs up this site's new members.");
+    }
+
+    private async Task CheckPortalAsync(List<string> found, CancellationToken stopping)
+    {
+        if (!await catalog.HasPortalAsync(stopping))
+            found.Add("The customer portal is not set up for cancelling, so members get one without your terms.");
+    }
+
+    private async Task ReadCurrenciesAsync(CancellationToken stopping)
+    {
+        var account = await stripe.V1.Accounts.GetSelfAsync(cancellationToken: stopping);
+        var country = await stripe.V1.CountrySpecs.GetAsync(account.Country, cancellationToken: stopping);
+        currencies = country.SupportedPaymentCurrencies;
+    }
+}

@@ -1,0 +1,30 @@
+using System.Text.Json.Serialization;
+
+namespace Broadsheet.Clients.Audience;
+
+/// <summary>The ways in which payments and access can disagree, the most urgent first.</summary>
+[JsonConverter(typeof(JsonStringEnumConverter<DiscrepancyKind>))]
+public enum DiscrepancyKind
+{
+    PayingTwice,
+
+    /// <summary>A member pays for a product that no tier names.</summary>
+    UnlistedProduct,
+
+    Disputed,
+    Overdue,
+    Paused,
+
+    /// <summary>A subscription was cancelled with paid time left.</summary>
+    EndedEarly,
+
+    /// <summary>An import says that the member pays, and Stripe has no such subscription.</summary>
+    NoSubscription,
+
+    UnknownCustomer,
+
+    /// <summary>A subscription to this site belongs to no member.</summary>
+    NoMember,
+
+    RemovedTier,
+}
