@@ -60,6 +60,9 @@ internal sealed record IndexedArticle
     /// <summary>The name of its source.</summary>
     public required string Source { get; init; }
 
+    /// <inheritdoc cref="Article.SponsoredBy"/>
+    public string? SponsoredBy { get; init; }
+
     /// <summary>The keys of its topics.</summary>
     public IReadOnlyList<string> Topics { get; init; } = [];
 
@@ -116,6 +119,7 @@ internal sealed record IndexedArticle
             FirstPublished = article.FirstPublished,
             Updated = article.Updated,
             Source = article.Source.Name,
+            SponsoredBy = article.SponsoredBy,
             Topics = [.. article.Topics.Select(NameKey.Create).Where(topic => topic.Length > 0).Distinct()],
             Story = article.Story is { Length: > 0 } name ? name : null,
         };

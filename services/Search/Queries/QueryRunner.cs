@@ -205,6 +205,7 @@ internal static class QueryRunner
             FirstPublished = article.FirstPublished,
             Updated = article.Updated,
             Source = article.Source,
+            SponsoredBy = article.SponsoredBy,
         };
 
         static int CountTerms(IEnumerable<TextMatch> matches) => matches.DistinctBy(match => match.Term).Count();

@@ -37,4 +37,7 @@ public sealed record ArticleHit
 
     /// <summary>The name of its source.</summary>
     public required string Source { get; init; }
+
+    /// <summary>Name of the sponsor who paid for the article; null for editorial content.</summary>
+    public string? SponsoredBy { get; init; }
 }
