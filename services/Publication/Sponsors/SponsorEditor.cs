@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using Broadsheet.Contracts;
 using Broadsheet.Publication.Fronts;
 using Broadsheet.Publication.Reads;
+using Broadsheet.Publication.Terms;
 using Broadsheet.Site;
 using Broadsheet.Site.Sponsors;
 using Broadsheet.Text;
@@ -14,6 +15,7 @@ internal sealed class SponsorEditor(
     SiteRecordStore store,
     FrontSlotChecker pictures,
     ReadStore reads,
+    TermCatalog terms,
     IOptions<SiteOptions> site
 )
 {
@@ -116,17 +118,24 @@ internal sealed class SponsorEditor(
             .SelectMany(day => day.Shares)
             .SelectMany(share => share.Sponsors ?? [])
             .ToLookup(count => count.SponsorId);
+        var hasSections = records.Any(record => record.Read<Sponsor>()!.Sections.Count > 0);
+        var known = hasSections ? (await terms.LoadAsync(TermKind.Section, null, cancellation)).Value : null;
         return from record in records
             let sponsor = record.Read<Sponsor>()!
+            let sections = sponsor.Sections.Select(taxonomy.ResolveSectionPath).ToList()
+            let unknown = sections.FindAll(path => known is not null && known.Find(path) is null)
             select new SponsorReport(
                 sponsor with
                 {
-                    Sections = [.. sponsor.Sections.Select(taxonomy.ResolveSectionPath)],
+                    Sections = sections,
                 },
                 record.Version,
                 sponsor.RunsOn(today),
                 counts[sponsor.Id].Sum(count => count.Views),
                 counts[sponsor.Id].Sum(count => count.Clicks)
-            );
+            )
+            {
+                UnknownSections = unknown is [] ? null : unknown,
+            };
     }
 }

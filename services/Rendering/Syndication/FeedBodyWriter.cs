@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
 
@@ -73,7 +74,10 @@ internal static class FeedBodyWriter
         article
             .Pictures.Where(picture => PictureView.HasOwnCopy(picture) && PictureView.IsInText(picture, article))
             .Aggregate(
-                FigureView.ForFeed(Paywall.RemoveMarker(WithAbsoluteNoteLinks(site, article)), article.Pictures),
+                FigureView.ForFeed(
+                    Paywall.RemoveMarker(PaidLinks.Mark(WithAbsoluteNoteLinks(site, article), article, site)),
+                    article.Pictures
+                ),
                 (body, picture) =>
                     body.Replace(
                         $"<img src=\"{picture.Address!.Replace("&", "&amp;", StringComparison.Ordinal)}\"",

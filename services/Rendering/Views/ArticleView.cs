@@ -59,6 +59,7 @@ internal static class ArticleView
             ),
             MediaView.Videos(article, strings, embeds, leadsWithVideo, still)
         );
+        body = PaidLinks.Mark(body, article, context.Site);
         var end = article.RestrictedTo is null
             ? FullStory(article, strings)
             : PaywallView.Render(context, article, variant, strings);

@@ -3,6 +3,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.ReadModel;
+using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Site;
 
 namespace Broadsheet.Rendering.Views;
@@ -81,7 +82,7 @@ internal static class LivePostsView
                 mark is null ? SafeHtml.None : SafeHtml.Format($"<b class=\"kind\">{mark}</b> ")
             )}<a href="{GetPath(article, post)}">{CardView.Time(post.Published, strings, exact: true)}</a></p>
             {title}<div class="body">{BodyView.Render(
-                BodyView.WithRelativeLinks(post.Body, site),
+                BodyView.WithRelativeLinks(PaidLinks.Mark(post.Body, article, site), site),
                 strings,
                 post.Pictures,
                 article.Language,

@@ -93,6 +93,40 @@ public sealed class SponsorTests(MailSite site) : MailTestBase(site), IClassFixt
         Assert.DoesNotContain(other, await ReadAsync(path));
     }
 
+    [Theory]
+    [InlineData("Harbour Bank", " rel=\"sponsored\"", "nofollow sponsored")]
+    [InlineData(null, "", "nofollow")]
+    public async Task Only_a_sponsored_article_is_marked_in_its_outside_links_and_in_search(
+        string? sponsoredBy,
+        string added,
+        string merged
+    )
+    {
+        var body =
+            "<p><a href=\"https://bank.invalid/\">Bank</a>, <a href=\"/latest\">ours</a> and "
+            + "<a rel=\"nofollow\" href=\"https://bank.invalid/loans\">loans</a></p>";
+        var story = await Letter.PublishAsync(new { sponsoredBy, body });
+        var page = await ReadAsync(await Site.WaitForPathAsync(story.Id));
+
+        foreach (var html in new[] { page, System.Net.WebUtility.HtmlDecode(await ReadAsync("/feed.xml")) })
+            Assert.Matches($"bank.invalid/\"{added}>Bank.*/latest\">ours.*loans\" rel=\"{merged}\">", html);
+        Assert.Equal(sponsoredBy, (string?)(await Site.SearchAsync("q=" + story.Marker))["hits"]![0]!["sponsoredBy"]);
+    }
+
+    [Fact]
+    public async Task A_mistyped_section_is_accepted_with_a_warning()
+    {
+        await Letter.PublishAsync(new { section = "Arts / Film" });
+        await Site.SettleAsync();
+        var url = $"{Api}/{await ReplaceAllAsync(new { sections = "Arts arts/film".Split() })}";
+        Assert.Null((await ApiCall.SendAsync(Site, "GET " + url))["notice"]);
+
+        var reply = await ApiCall.SendAsync(Site, "PUT " + url, Create(new { sections = "arts nwes".Split() }));
+        Assert.Equal(200, reply.Status);
+        Assert.Contains("has no nwes.", reply["notice"]);
+        Assert.Matches("does not have: .*nwes", await Letter.Desk.GetPageAsync("/newsroom/sponsors"));
+    }
+
     [Fact]
     public async Task Only_administrators_manage_sponsors_and_a_mistake_loses_no_typed_text()
     {
