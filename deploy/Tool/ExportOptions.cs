@@ -40,9 +40,15 @@ internal sealed class ExportOptions
         HelpName = "FILE",
     };
 
+    private readonly Option<string?> restrictTo = new("--restrict-to")
+    {
+        Description = "Readers of WordPress's paid posts: members, paid or a tier's id. Without it, they are held",
+        HelpName = "LEVEL",
+    };
+
     public void AddTo(Command command)
     {
-        foreach (var option in new Option[] { dryRun, media, download, oldSite, harmless, routes })
+        foreach (var option in new Option[] { dryRun, media, download, oldSite, harmless, routes, restrictTo })
             command.Options.Add(option);
     }
 
@@ -55,7 +61,8 @@ internal sealed class ExportOptions
                 parsed.GetValue(download),
                 parsed.GetValue(oldSite),
                 parsed.GetValue(harmless),
-                parsed.GetValue(routes) is { } given ? ReadRoutes(given) : null
+                parsed.GetValue(routes) is { } given ? ReadRoutes(given) : null,
+                parsed.GetValue(restrictTo)
             );
 
     private static string ReadRoutes(string given)
@@ -76,10 +83,11 @@ internal sealed class ExportOptions
         bool? Downloads,
         string? OldSite,
         string? Harmless,
-        string? Routes = null
+        string? Routes = null,
+        string? RestrictTo = null
     )
     {
         public bool IsAnyGiven =>
-            IsDryRun || Downloads is not null || (Media ?? OldSite ?? Harmless ?? Routes) is not null;
+            IsDryRun || Downloads is not null || (Media ?? OldSite ?? Harmless ?? Routes ?? RestrictTo) is not null;
     }
 }

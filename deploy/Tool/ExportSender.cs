@@ -89,6 +89,7 @@ internal sealed class ExportSender(SiteClient site, ExportOptions.Choices choice
         var sending = site.PostAsync(
             $"/api/imports?dryRun=true&name={Uri.EscapeDataString(Path.GetFileName(path))}"
                 + $"&siteUrl={Uri.EscapeDataString(choices.OldSite ?? "")}"
+                + $"&restrictTo={Uri.EscapeDataString(choices.RestrictTo ?? "")}"
                 + $"&harmless={Uri.EscapeDataString(choices.Harmless ?? "")}"
                 + (choices.Routes is null ? "" : $"&routes={Uri.EscapeDataString(choices.Routes)}")
                 + (upload is null ? "" : $"&upload={upload}"),

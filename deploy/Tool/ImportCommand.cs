@@ -74,8 +74,8 @@ internal static class ImportCommand
             exports.Clear();
         if (exports.Count == 0 && choices.IsAnyGiven || exports.Count < files.Count && choices.IsDryRun)
             throw new CommandException(
-                "--dry-run, --media, --download, --old-site and --harmless are for exports of WordPress and Ghost "
-                    + "only. Nothing was imported."
+                "--dry-run, --media, --download, --old-site, --restrict-to and --harmless are for exports of "
+                    + "WordPress and Ghost only. Nothing was imported."
             );
         // Exports need no journal: the site remembers what it has imported.
         var isComplete = true;

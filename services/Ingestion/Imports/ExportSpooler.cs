@@ -43,6 +43,7 @@ internal sealed class ExportSpooler(
                 TimeZone = options.FindZone(),
                 HarmlessNames = order.HarmlessNames,
                 AccessLevels = await restrictions.ListLevelsAsync(),
+                RestrictTo = order.RestrictTo,
                 GetTierId = TierOptions.DeriveId,
             },
             lease.Token

@@ -24,6 +24,9 @@ internal sealed record ImportOrder(string By) : ExtensibleRecord
     /// <summary>Unknown shortcodes, blocks and fields that guard no text.</summary>
     public IReadOnlyList<string> HarmlessNames { get; init; } = [];
 
+    /// <summary>The access level for the paid posts of WordPress; null to hold them for review.</summary>
+    public string? RestrictTo { get; init; }
+
     /// <summary>Whether the sender may add articles, but no pages, redirects, sections or drafts.</summary>
     public bool IsArticlesOnly { get; init; }
 

@@ -6,6 +6,7 @@ using Broadsheet.Formats.Archives;
 using Broadsheet.Formats.Archives.Ghost;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Ingestion.Intake;
+using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Text;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
@@ -38,6 +39,7 @@ internal static class ImportsApi
                     + "not export. download=false fetches no media. harmless names unknown shortcodes and blocks "
                     + "that guard no text, with commas between them. name is the file's name, for lists. "
                     + "routes is the text of Ghost's routes.yaml, or a pattern like /blog/{slug}/. "
+                    + "restrictTo is members, paid or the id of a tier, for the paid posts of WordPress. "
                     + "upload takes a file from /api/uploads instead of the body."
             )
             .ProducesProblem(400)
@@ -84,6 +86,22 @@ internal static class ImportsApi
             .ProducesProblem(409);
     }
 
+    private static async Task<Problem?> CheckLevelAsync(
+        string? level,
+        ArchiveFormat? format,
+        RestrictionCheck restrictions
+    )
+    {
+        if (level is null)
+            return null;
+        if (format == ArchiveFormat.Ghost)
+            return new("restrictTo: leave it out. An export of Ghost names the readers of its posts.");
+        var levels = await restrictions.ListLevelsAsync();
+        if (levels is [])
+            return new("restrictTo: this site cannot restrict articles. Switch on accounts or add a tier first.");
+        return levels.Contains(level) ? null : new($"restrictTo: give one of {string.Join(", ", levels)}.");
+    }
+
     private static async Task<Results<Accepted<ArchiveImport>, ProblemHttpResult>> PostAsync(
         HttpRequest request,
         bool? dryRun,
@@ -91,9 +109,11 @@ internal static class ImportsApi
         bool? download,
         string? harmless,
         string? routes,
+        string? restrictTo,
         string? name,
         string? upload,
         UploadClient uploads,
+        RestrictionCheck restrictions,
         ImportWorker worker,
         DataFolder data,
         IOptions<IngestionOptions> options
@@ -120,6 +140,8 @@ internal static class ImportsApi
             : format != ArchiveFormat.Ghost && !string.IsNullOrWhiteSpace(routes)
                 ? new("routes: leave it out. An export of WordPress has its permalinks.")
             : permalinks.Problem;
+        var level = PlainText.ToLine(restrictTo);
+        problem ??= await CheckLevelAsync(level, format, restrictions);
         if (problem is not null)
         {
             await file.Value.DisposeAsync();
@@ -134,6 +156,7 @@ internal static class ImportsApi
             IsDryRun = dryRun ?? false,
             Downloads = download ?? true,
             HarmlessNames = SplitNames(harmless),
+            RestrictTo = level,
             ReviewsAll = reviewsAll,
             IsArticlesOnly = reviewsAll,
         };

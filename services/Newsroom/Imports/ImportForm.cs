@@ -17,6 +17,7 @@ public sealed record ImportForm
     public string? SiteUrl { get; init; }
     public string? Harmless { get; init; }
     public string? Routes { get; init; }
+    public string? RestrictTo { get; init; }
 
     public string? FileName { get; init; }
 
@@ -51,6 +52,7 @@ public sealed record ImportForm
                     "siteUrl" => form with { SiteUrl = value },
                     "harmless" => form with { Harmless = value },
                     "routes" => form with { Routes = value },
+                    "restrictTo" => form with { RestrictTo = value },
                     "upload" => form with { Upload = value },
                     _ => form,
                 };

@@ -95,7 +95,8 @@ internal static class ImportRoutes
                 form.SiteUrl,
                 form.Harmless,
                 routes.Value,
-                form.Upload
+                form.Upload,
+                form.RestrictTo
             )
             : routes.Problem;
         if (!job.Ok)

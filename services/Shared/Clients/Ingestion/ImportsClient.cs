@@ -19,12 +19,13 @@ public sealed class ImportsClient(IngestionClient api)
         string? siteUrl,
         string? harmless,
         string? routes,
-        string? upload
+        string? upload,
+        string? restrictTo
     ) =>
         api.Within(UploadTimeout)
             .PostAsync<ArchiveImport>(
                 $"/api/imports?dryRun=true{name:name}{siteUrl:siteUrl}{harmless:harmless}{routes:routes}"
-                    + $"{upload:upload}",
+                    + $"{upload:upload}{restrictTo:restrictTo}",
                 new StreamContent(file)
             );
 

@@ -23,6 +23,9 @@ public sealed record ArchiveOptions
     /// <summary>The access levels of the new site. A post for other readers is held for review.</summary>
     public IReadOnlyCollection<string> AccessLevels { get; init; } = [];
 
+    /// <summary>The level for posts that a membership plugin of WordPress guards. Null holds them for review.</summary>
+    public string? RestrictTo { get; init; }
+
     /// <summary>Gives the id that a tier with this slug has on the new site.</summary>
     public Func<string, string> GetTierId { get; init; } = slug => slug;
 }

@@ -26,6 +26,12 @@ internal sealed class PostReport
     /// <summary>The names that have caused doubts.</summary>
     public List<UnknownName> UnknownNames { get; } = [];
 
+    /// <summary>The access level that takes the place of a membership plugin; null to hold such a post.</summary>
+    public string? RestrictTo { get; init; }
+
+    /// <summary>The shortcodes, blocks and fields for which it is restricted to that level.</summary>
+    public HashSet<string> Guards { get; } = new(StringComparer.OrdinalIgnoreCase);
+
     /// <summary>Ids of attachments that the post shows, and that the export lacks.</summary>
     public HashSet<long> MissingAttachments { get; } = [];
 

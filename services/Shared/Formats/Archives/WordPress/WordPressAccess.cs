@@ -57,7 +57,7 @@ internal sealed partial class WordPressAccess(IEnumerable<string> harmlessNames)
     )
     {
         if (WordPressPlugins.Guards.IsMatch(name))
-            report.Hold(ArchiveState.Restricted, $"The {label} keeps text from the public.");
+            WordPressPaywall.AddGuard(report, name, $"The {label} keeps text from the public.");
         else if (setting is not null)
             report.Doubt(setting, sample, $"The setting “{Cut(setting)}” of the {label} may hide text.");
         else if ((isUnknownWrapper || SuggestsGuard(name)) && !IsHarmless(name))
@@ -75,7 +75,7 @@ internal sealed partial class WordPressAccess(IEnumerable<string> harmlessNames)
             if (WordPressPlugins.GuardFields.IsMatch(key))
             {
                 if (post.ListValues(key).Any(value => !IsOff(value) && !OpenValue().IsMatch(value)))
-                    report.Hold(ArchiveState.Restricted, $"The custom field “{key}” limits it to members.");
+                    WordPressPaywall.AddGuard(report, key, $"The custom field “{key}” limits it to members.");
             }
             else if (!IsHarmless(key) && IsAccessName(key) && post.ListValues(key).Any(value => IsClosed(key, value)))
                 report.Doubt(key, null, $"The custom field “{Cut(key)}” may limit who reads it.");

@@ -43,7 +43,8 @@ internal sealed class WordPressArchive : Archive
             index,
             Site,
             DateParser.Parse(index.Channel.GetValueOrDefault("pubDate")),
-            new WordPressAccess(options.HarmlessNames)
+            new WordPressAccess(options.HarmlessNames),
+            options.RestrictTo
         );
         Notes = [.. ListNotes()];
     }

@@ -11,7 +11,8 @@ internal sealed class WordPressPosts(
     WordPressIndex index,
     ArchiveSite site,
     DateTimeOffset? exported,
-    WordPressAccess access
+    WordPressAccess access,
+    string? restrictTo
 )
 {
     private const int MaxPageDepth = 20;
@@ -28,11 +29,14 @@ internal sealed class WordPressPosts(
         && !WordPressAuthors.NameFields.Contains(name);
 
     /// <summary>A converter for which more names are harmless.</summary>
-    public WordPressPosts Allow(IEnumerable<string> names) => new(index, site, exported, access.Allow(names));
+    public WordPressPosts Allow(IEnumerable<string> names) =>
+        new(index, site, exported, access.Allow(names), restrictTo);
 
     public ArchivePost Read(FileRange range, bool withBody)
     {
-        var (item, report) = (index.Read(range), new PostReport());
+        var item = index.Read(range);
+        // Static pages cannot be restricted.
+        var report = new PostReport { RestrictTo = item.Type == "page" ? null : restrictTo };
         var published = FindTime(item, "wp:post_date", item.Element.Find("pubDate"));
         JudgeState(item, published, report);
         if (item.Element.FindNumber("wp:is_sticky") == 1)
@@ -92,6 +96,7 @@ internal sealed class WordPressPosts(
                 index.Media.FindOriginal,
                 report
             );
+        draft = WordPressPaywall.Apply(draft, report);
         return PostAssembler.Finish(guid ?? link?.AbsoluteUri ?? $"item {range.Start}", draft, report) with
         {
             IsPage = item.Type == "page",
