@@ -75,6 +75,7 @@ public sealed class PaywallTests
     [InlineData($"<p>A</p><hr><p>B</p>{Marker}<p>C</p>", "<p>A</p>\n<hr>\n<p>B</p>")]
     [InlineData("<p>A</p><hr><p>B</p>", "")]
     [InlineData($"<blockquote><p>A</p>{Marker}<p>B</p></blockquote>", "")]
+    [InlineData($"<blockquote><p>A</p>{Marker}<p>B</p></blockquote>{Marker}<p>C</p>", "")]
     [InlineData("<p>A &lt;hr id=\"paywall\"&gt; B</p>", "")]
     [InlineData($"<p>A<sup><a href=\"#n\">1</a></sup></p>{Marker}<p id=\"n\">Note</p>", "<p>A<sup>1</sup></p>")]
     [InlineData(
@@ -85,6 +86,14 @@ public sealed class PaywallTests
         string sent,
         string teaser
     ) => Assert.Equal(teaser, Paywall.Split(Whole with { Body = HtmlCleaner.Clean(sent, null).Value!.Html }).Body);
+
+    [Theory]
+    [InlineData($"<blockquote><p>A</p>{Marker}<p>B</p></blockquote>", true)]
+    [InlineData($"<ul><li>A{Marker}B</li></ul>", true)]
+    [InlineData($"<div><p>A</p>{Marker}<p>B</p></div>", false)]
+    [InlineData("<blockquote><p>A</p><hr><p>B</p></blockquote>", false)]
+    public void A_marker_inside_another_block_is_reported(string sent, bool isReported) =>
+        Assert.Equal(isReported, HtmlCleaner.Clean(sent, null).Value!.Changes.Any(one => one.Contains("paywall")));
 
     [Theory]
     [InlineData("all-in-one=0.4.0", null)]

@@ -14,6 +14,7 @@ internal class HtmlBlockWriter
     private readonly StringBuilder body = new();
     private readonly HtmlInlineWriter inline;
     private readonly HtmlStructure structure;
+    private readonly Omissions omissions;
     private bool isInAside;
     private bool isInFigure;
     private bool takesPaywall;
@@ -21,6 +22,7 @@ internal class HtmlBlockWriter
 
     protected HtmlBlockWriter(IElement root, Uri? page, Omissions omissions, bool isForId)
     {
+        this.omissions = omissions;
         takesPaywall = !isForId;
         structure = new HtmlStructure(root);
         inline = new HtmlInlineWriter(page, structure, omissions, isForId);
@@ -180,6 +182,12 @@ internal class HtmlBlockWriter
             case "HR" when takesPaywall && depth == 0 && element.Id == Paywall.MarkerId:
                 body.Append(Paywall.Marker).Append('\n');
                 takesPaywall = false;
+                break;
+            // A later marker must not count in its place, or the text between them would be public.
+            case "HR" when takesPaywall && element.Id == Paywall.MarkerId:
+                omissions.HasNestedPaywall = true;
+                takesPaywall = false;
+                WriteRule();
                 break;
             case "HR":
                 WriteRule();

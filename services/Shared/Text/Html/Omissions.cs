@@ -12,6 +12,10 @@ internal sealed class Omissions
     // Scripts that load pictures lazily put a blank GIF or SVG in their place first.
     private const int MaxPlaceholder = 500;
 
+    private const string NestedPaywall =
+        "The paywall marker was left out: it is inside a quotation, list, table or box. "
+        + "Move it between two paragraphs, or the teaser has no text.";
+
     private readonly List<string> media = [];
 
     public int Comments { get; set; }
@@ -19,6 +23,8 @@ internal sealed class Omissions
     public int Deletions { get; set; }
 
     public int HiddenTexts { get; set; }
+
+    public bool HasNestedPaywall { get; set; }
 
     /// <summary>Notes a picture without a URL that can be fetched.</summary>
     public void AddPicture(IElement image)
@@ -59,6 +65,7 @@ internal sealed class Omissions
             .. Count(Comments, "comment of a word processor", "comments of a word processor"),
             .. Count(Deletions, "passage deleted with tracked changes", "passages deleted with tracked changes"),
             .. Count(HiddenTexts, "passage of hidden text", "passages of hidden text"),
+            .. HasNestedPaywall ? [NestedPaywall] : Array.Empty<string>(),
             .. media.Take(MaxMedia),
             .. Count(media.Count - MaxMedia, "more picture or frame", "more pictures or frames"),
         ];
