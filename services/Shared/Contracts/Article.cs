@@ -52,7 +52,7 @@ public sealed record Article : ExtensibleRecord
 
     /// <summary>
     /// Pictures, the lead picture first. Pictures in the body are listed here too if the site has copies of them. The
-    /// body keeps the original addresses.
+    /// body keeps the original addresses. A restricted article may begin with an <see cref="EmptyLead"/>.
     /// </summary>
     public IReadOnlyList<Picture> Pictures { get; init; } = [];
 

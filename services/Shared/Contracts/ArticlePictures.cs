@@ -32,7 +32,7 @@ public static class ArticlePictures
         var hasStill = article.Videos.Any(video => video.Still is { } still && isRemoved(still));
         if (removed.Count == 0 && !hasStill)
             return article;
-        return article with
+        var rest = article with
         {
             Body = removed.Aggregate(article.Body, (body, picture) => BodyPictures.Remove(body, picture.Address)),
             Pictures = [.. article.Pictures.Except(removed)],
@@ -43,5 +43,6 @@ public static class ArticlePictures
                 ),
             ],
         };
+        return article.Pictures.Take(1).Any(isRemoved) ? EmptyLead.AddTo(rest) : rest;
     }
 }

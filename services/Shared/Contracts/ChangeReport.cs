@@ -15,6 +15,9 @@ public sealed record ChangeReport
     /// <summary>Effects that the sender may not expect, in sentences; null if there are none.</summary>
     public string? Notice { get; init; }
 
+    /// <summary>The ways in which the stored article differs from the sent one; null if there are none.</summary>
+    public IReadOnlyList<string>? Changes { get; init; }
+
     /// <summary>The notice about a plan that a change has stopped.</summary>
     public static string DescribeStopped(string planId, DateTimeOffset time, string reason) =>
         $"The plan {planId} for {time:u} is stopped. {reason}";

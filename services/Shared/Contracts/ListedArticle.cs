@@ -46,7 +46,10 @@ public sealed record ListedArticle(
     /// <summary>Id of the article that it translates.</summary>
     public string? TranslationOf { get; init; }
 
-    /// <summary>Whether its original was <c>corrected</c>, <c>withdrawn</c> or <c>killed</c>.</summary>
+    /// <summary>The readers who get more than the teaser; null if it is free.</summary>
+    public IReadOnlyList<string>? RestrictedTo { get; init; }
+
+    /// <summary>Its original was <c>corrected</c>, <c>withdrawn</c>, <c>killed</c> or <c>restricted</c>.</summary>
     public string? OriginalChange { get; init; }
 
     /// <summary>Time at which it will be unpublished.</summary>
@@ -71,6 +74,7 @@ public sealed record ListedArticle(
             Pin = article.Pin,
             LiveEnded = article.LiveEnded,
             TranslationOf = article.TranslationOf?.Id,
+            RestrictedTo = article.RestrictedTo is [] ? null : article.RestrictedTo,
             UnpublishAt = article.UnpublishAt,
         };
 }

@@ -6,11 +6,20 @@ public sealed record OriginalLink : ExtensibleRecord
     /// <summary>The <c>originalChange</c> of a translation whose original has other words, or a new note.</summary>
     public const string Corrected = "corrected";
 
+    /// <summary>The <c>originalChange</c> of a free translation whose original is restricted.</summary>
+    public const string Restricted = "restricted";
+
     /// <summary>Id of the article.</summary>
     public required string Id { get; init; }
 
     /// <summary>The version that the translation follows.</summary>
     public required int Version { get; init; }
+
+    /// <summary><see cref="Restricted"/> if a translation gives away its original's text, otherwise null.</summary>
+    public static string? FindRestriction(Article translation, Article? original) =>
+        translation is { RestrictedTo: null, Status: ArticleStatus.Published } && original?.RestrictedTo is not null
+            ? Restricted
+            : null;
 
     /// <summary>What has become of it since: <c>corrected</c>, <c>withdrawn</c>, <c>killed</c>, or null.</summary>
     /// <param name="state">Its state now; null if it is gone.</param>

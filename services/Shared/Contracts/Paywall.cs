@@ -32,7 +32,11 @@ public static partial class Paywall
                 .. article.Pictures.Where(
                     (picture, place) =>
                         BodyPictures.Contains(teaser, picture.Address)
-                        || (place == 0 && !BodyPictures.Contains(article.Body, picture.Address))
+                        || (
+                            place == 0
+                            && !EmptyLead.Matches(picture)
+                            && !BodyPictures.Contains(article.Body, picture.Address)
+                        )
                 ),
             ],
             Videos = [],

@@ -26,12 +26,16 @@ public sealed class ArticleFilter
         (authors, topics) = (ListSpellings(Read(query, "author")), ListSpellings(Read(query, "topic")));
         (language, maker) = (Read(query, "language"), Read(query, "by"));
         originalId = Read(query, "translationOf");
+        Story = Read(query, "story");
         sectionNames = section?.Split('/', StringSplitOptions.TrimEntries) ?? [];
         sectionSlugs = SectionLimit.ToPath(sectionNames);
     }
 
     /// <summary>Whether the list begins with the newest change.</summary>
     public bool IsNewestFirst { get; private init; }
+
+    /// <summary>The exact name of a story; null for all.</summary>
+    public string? Story { get; }
 
     public ArticleKind? Kind { get; private init; }
 
@@ -77,6 +81,7 @@ public sealed class ArticleFilter
         (Kind is null || article.Kind == Kind)
         && !(article.FirstPublished < PublishedSince || article.FirstPublished >= PublishedBefore)
         && (originalId is null || article.TranslationOf?.Id == originalId)
+        && (Story is null || article.Story == Story)
         && (maker is null || IsSame(by, maker))
         && (source is null || IsSame(article.Source.Name, source))
         && (authors is [] || article.Bylines.Any(byline => authors.Any(author => IsSame(byline.Name, author))))

@@ -12,6 +12,9 @@ internal abstract record ArticleCommand
     /// <summary>The sections to which the sender's key is limited, with spaces between them; null for all.</summary>
     public string? Sections { get; init; }
 
+    /// <summary>The article that the changed one translates; null if there is none.</summary>
+    public Article? Original { get; init; }
+
     /// <summary>A whole copy has arrived from a source or by <c>POST</c>.</summary>
     public sealed record Receive(ArticleReceived Copy) : ArticleCommand;
 
@@ -43,6 +46,10 @@ internal abstract record ArticleCommand
     /// <param name="From">Its embargo so far. A translation with an earlier one was meant to be first.</param>
     /// <param name="Until">Its new embargo; null if it does not come out.</param>
     public sealed record HoldTranslation(DateTimeOffset? From, DateTimeOffset? Until) : ArticleCommand;
+
+    /// <summary>The original of this translation has a new restriction. An empty list means that it was free.</summary>
+    public sealed record FollowRestriction(string OriginalId, IReadOnlyList<string> From, IReadOnlyList<string> To)
+        : ArticleCommand;
 
     /// <summary>Another article was pinned at this place.</summary>
     public sealed record DisplacePin(int Place) : ArticleCommand;

@@ -34,19 +34,22 @@ internal static class ArticleDecision
                     null,
                     EditedReleases.CreateArticle(copy, edit, now),
                     site,
-                    now
+                    now,
+                    original: command.Original
                 ),
                 Receive(var copy) => ArticleVersioning.Complete(
                     null,
                     ReceivedCopies.CreateArticle(copy, now),
                     site,
-                    now
+                    now,
+                    original: command.Original
                 ),
                 SplitOff(var copy) => ArticleVersioning.Complete(
                     null,
                     ReceivedCopies.CreateArticle(copy, now),
                     site,
-                    now
+                    now,
+                    original: command.Original
                 ),
                 Erase unknown => Tombstones.Create(null, unknown, now),
                 _ => new Problem("There is no such article. GET /api/articles lists them.", 404),
@@ -81,7 +84,8 @@ internal static class ArticleDecision
                             : wanted,
                         site,
                         now,
-                        (command as Edit)?.EarlierText
+                        (command as Edit)?.EarlierText,
+                        command.Original
                     )
             );
     }
@@ -126,6 +130,7 @@ internal static class ArticleDecision
                 "Linked to near copies or translations of the same report"
             ),
             HoldTranslation hold => TranslationHold.Apply(stored, hold),
+            FollowRestriction follow => RestrictionRules.Follow(stored, follow),
             DisplacePin(var place) => ArticleOrders.DisplacePin(stored, place),
             ApplyDue => ArticleSchedule.ApplyDue(stored, now),
             _ => throw new ArgumentException($"{command.GetType().Name} needs a new article.", nameof(command)),

@@ -52,6 +52,20 @@ internal sealed partial class ArticleEditor(
         return decision;
     }
 
+    /// <summary>Decides a command that may make or change a translation, which depends on its original.</summary>
+    public async ValueTask<Result<StoredArticle>> DecideAsync(
+        StoredArticle? current,
+        ArticleCommand command,
+        CancellationToken cancellation
+    )
+    {
+        var decision = Decide(current, command);
+        if (decision.Value?.Article.TranslationOf is not { } link)
+            return decision;
+        var original = (await store.FindAsync(link.Id, cancellation))?.Article;
+        return original?.RestrictedTo is null ? decision : Decide(current, command with { Original = original });
+    }
+
     /// <summary>Executes a command. If another writer is first, it is decided again on the newer article.</summary>
     public async Task<Result<Transition>> ExecuteAsync(
         string id,
@@ -62,7 +76,7 @@ internal sealed partial class ArticleEditor(
         while (true)
         {
             var current = await FindAsync(id, cancellation);
-            var decision = Decide(current, command);
+            var decision = await DecideAsync(current, command, cancellation);
             if (!decision.Ok)
                 return decision.Problem;
             if (ReferenceEquals(decision.Value, current))
@@ -104,16 +118,34 @@ internal sealed partial class ArticleEditor(
             Log.PlanStopped(logger, plan.Id, next.Id, plan.Problem);
         if (current is { IsKeptByDesk: true, StatusBeforeOrder: null } && next.StatusBeforeOrder is not null)
             Log.WithdrawnBySource(logger, next.Id);
+        // Afterwards, because articles may name each other as originals. It must finish if the sender goes away.
+        if (RestrictionRules.CreateCommand(current?.Article, next.Article) is { } follow)
+            foreach (var translation in await ListTranslationsAsync(next.Id, CancellationToken.None))
+                await ExecuteAsync(translation.Id, follow, CancellationToken.None);
         return next;
+    }
+
+    /// <summary>Restricts a new translation whose original was stored or restricted at the same moment.</summary>
+    public async Task<StoredArticle> FollowOriginalAsync(StoredArticle translation, CancellationToken cancellation)
+    {
+        var original = await store.FindAsync(translation.Article.TranslationOf!.Id, cancellation);
+        if (original is null || RestrictionRules.CreateCommand(null, original.Article) is not { } follow)
+            return translation;
+        return (await ExecuteAsync(translation.Id, follow, cancellation)).Value?.After ?? translation;
+    }
+
+    private Task<IReadOnlyList<StoredArticle>> ListTranslationsAsync(string id, CancellationToken cancellation)
+    {
+        var key = FilterKey.ForTerms(["original:" + id])[0];
+        var newest = new ListPosition(DateTimeOffset.MaxValue, "", IsNewestFirst: true);
+        return store.FilterIndex.ListAsync(key, newest, MaxTranslations, cancellation);
     }
 
     // Writes to the store itself, because articles may name each other as their originals. Readers have none of these
     // translations, so their announcement can wait for the sweep.
     private async Task HoldTranslationsAsync(string id, ArticleCommand hold, CancellationToken cancellation)
     {
-        var key = FilterKey.ForTerms(["original:" + id])[0];
-        var newest = new ListPosition(DateTimeOffset.MaxValue, "", IsNewestFirst: true);
-        foreach (var listed in await store.FilterIndex.ListAsync(key, newest, MaxTranslations, cancellation))
+        foreach (var listed in await ListTranslationsAsync(id, cancellation))
         {
             var current = listed.Id == id ? null : listed;
             while (

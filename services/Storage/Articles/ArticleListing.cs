@@ -58,7 +58,9 @@ internal static class ArticleListing
             (scanned, count) = (scanned + count, MaxLimit)
         )
         {
-            var page = await ReadAsync(store, subsets, keys, position, count, now, cancellation);
+            var page = filter.Story is { } story
+                ? await ReadStoryAsync(store, story, position, count, cancellation)
+                : await ReadAsync(store, subsets, keys, position, count, now, cancellation);
             var originals = await FindOriginalsAsync(store, page, cancellation);
             foreach (var stored in page)
             {
@@ -124,6 +126,28 @@ internal static class ArticleListing
         return [.. (after.IsNewestFirst ? sorted.Reverse() : sorted).Take(count)];
     }
 
+    // A story has its own index, which is not in the order of the list.
+    private static async Task<List<StoredArticle>> ReadStoryAsync(
+        IArticleStore store,
+        string story,
+        ListPosition after,
+        int count,
+        CancellationToken cancellation
+    )
+    {
+        var direction = after.IsNewestFirst ? -1 : 1;
+        var sorted = (await store.FindByStoryAsync(story, MaxScanned, cancellation))
+            .Where(stored => direction * Compare(stored) > 0)
+            .OrderBy(stored => stored.StoredAt)
+            .ThenBy(stored => stored.Id, StringComparer.Ordinal);
+        return [.. (after.IsNewestFirst ? sorted.Reverse() : sorted).Take(count)];
+
+        int Compare(StoredArticle stored) =>
+            stored.StoredAt == after.StoredAt
+                ? string.CompareOrdinal(stored.Id, after.Id)
+                : stored.StoredAt.CompareTo(after.StoredAt);
+    }
+
     private static bool Matches(StoredArticle stored, string? state, ArticleFilter filter, DateTimeOffset now) =>
         !stored.Article.IsErased()
         && (state, DeskRoutes.GetStateName(stored, now)) switch
@@ -159,7 +183,8 @@ internal static class ArticleListing
         if (stored.Article.TranslationOf is not { } link)
             return null;
         var original = originals.FirstOrDefault(one => one.Id == link.Id);
-        return link.FindChange(original is null ? null : DeskRoutes.GetStateName(original, now), original?.TextVersion);
+        return link.FindChange(original is null ? null : DeskRoutes.GetStateName(original, now), original?.TextVersion)
+            ?? OriginalLink.FindRestriction(stored.Article, original?.Article);
     }
 
     private static DateTimeOffset? FindNextPlan(StoredArticle stored) =>

@@ -13,12 +13,14 @@ internal static class ArticleVersioning
     /// <param name="site">The site's settings, for the URL.</param>
     /// <param name="now">The current time.</param>
     /// <param name="earlierText">The text before the last change, for a note that follows its correction.</param>
+    /// <param name="original">The article that it translates.</param>
     public static StoredArticle Complete(
         StoredArticle? current,
         StoredArticle wanted,
         SiteOptions site,
         DateTimeOffset now,
-        Article? earlierText = null
+        Article? earlierText = null,
+        Article? original = null
     )
     {
         if (wanted.Article.Status == ArticleStatus.Published && wanted.Article.UnpublishAt <= now)
@@ -27,14 +29,11 @@ internal static class ArticleVersioning
                 Article = wanted.Article with { Status = ArticleStatus.Withdrawn, UnpublishAt = null },
             };
         var next = DateByRelease(current, SourceOrders.ApplyExpiry(wanted, now), now).Mask(now);
-        var article = UpdateAddress(next.Article, current?.Article, site) with
+        var permitted = RestrictionRules.Apply(current?.Article, next.Article, original);
+        var article = UpdateAddress(permitted, current?.Article, site) with
         {
             Version = (current?.Article.Version ?? 0) + 1,
             Notes = CompleteNotes(current, next.Article, earlierText),
-            // A source or a program that knows nothing of the paywall must not lift it by sending the article again.
-            RestrictedTo = (next.Article.RestrictedTo ?? current?.Article.RestrictedTo) is [_, ..] levels
-                ? levels
-                : null,
             Documents = LinkedDocument.ListIds(next.Article.Body).ToList() is [_, ..] ids
                 ? ids.ConvertAll(id => new LinkedDocument { MediaId = id })
                 : null,

@@ -119,7 +119,10 @@ internal static class DeskRoutes
             {
                 Cleared = report.Cleared,
                 Plan = report.Plan,
-                Notice = report.Notice,
+                Notice = ChangeReport.JoinNotices([
+                    report.Notice,
+                    .. RestrictionRules.Describe(before.Article, after.Article, edit.Article),
+                ]),
             }
         );
     }
@@ -156,7 +159,19 @@ internal static class DeskRoutes
         var killed = new Queue<StoredArticle?>(
             await duplicates.FindKilledAsync([.. copies.Where((_, index) => known[index] is null)], cancellation)
         );
-        return [.. copies.Zip(known, (copy, stored) => Preview(copy, stored ?? killed.Dequeue()))];
+        return await Task.WhenAll(copies.Zip(known, (copy, stored) => DescribeAsync(copy, stored ?? killed.Dequeue())));
+
+        async Task<ChangeReport> DescribeAsync(ArticleReceived copy, StoredArticle? current)
+        {
+            var report = Preview(copy, current);
+            if (copy.Article.TranslationOf is null && current?.Article.RestrictedTo is null)
+                return report;
+            var next = (await editor.DecideAsync(current, new ArticleCommand.Receive(copy), cancellation)).Value;
+            var changes = next is null
+                ? []
+                : RestrictionRules.Describe(current?.Article, next.Article, copy.Article).ToList();
+            return report with { Changes = changes is [] ? null : changes };
+        }
 
         ChangeReport Preview(ArticleReceived copy, StoredArticle? current) =>
             current?.Article.IsErased() == true ? new() { Refusal = ArticleDecision.DescribeErased(current) }

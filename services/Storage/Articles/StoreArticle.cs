@@ -29,8 +29,16 @@ internal sealed class StoreArticle(
             await bus.PublishCancellableAsync(order, cancellation);
         var received = messages
             .Where(message => orders.TrueForAll(order => order.ReceiptId != message.ReceiptId))
+            .OrderBy(message => message.Article.TranslationOf is not null)
             .ToList();
-        var storeTasks = received.Select(article => StoreAsync(article, cancellation)).ToList();
+        var storeTasks = new List<Task<StoreResult?>>();
+        // Originals are stored first, because their translations take their restrictions.
+        foreach (var group in received.GroupBy(message => message.Article.TranslationOf is not null))
+        {
+            Task earlier = Task.WhenAll(storeTasks);
+            await earlier.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            storeTasks.AddRange(group.Select(article => StoreAsync(article, cancellation)));
+        }
         Task allStored = Task.WhenAll(storeTasks);
         await allStored.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var completed = received
@@ -77,7 +85,8 @@ internal sealed class StoreArticle(
                 ? await duplicates.FindExistingAsync(received, signature, cancellation)
                 : (known, null);
             // A copy is refused if its article has left the sections of the sender's key since it was accepted.
-            var next = editor.Decide(current, new ArticleCommand.Receive(received)).Value ?? current!;
+            var decision = await editor.DecideAsync(current, new ArticleCommand.Receive(received), cancellation);
+            var next = decision.Value ?? current!;
             // The process that stored this version may have stopped before it linked the story.
             if (ReferenceEquals(next, current))
                 return new StoreResult(await storyLinker.LinkAsync(current, cancellation), conflict, []);
@@ -94,6 +103,11 @@ internal sealed class StoreArticle(
             next = await saveTask;
             if (next is null)
                 continue;
+            if (
+                received.Article.RestrictedTo is null
+                && RestrictionRules.IsNewTranslation(current?.Article, next.Article)
+            )
+                next = await editor.FollowOriginalAsync(next, cancellation);
             if (!next.Has(received.Article.Id))
             {
                 // The received copy no longer matches the article. Announce the article without it, then store the copy
@@ -135,7 +149,7 @@ internal sealed class StoreArticle(
         foreach (var copy in original.Parted)
         {
             var signature = TextSignature.FromArticle(copy.Article);
-            var stored = editor.Decide(null, new ArticleCommand.SplitOff(copy)).Value!;
+            var stored = (await editor.DecideAsync(null, new ArticleCommand.SplitOff(copy), cancellation)).Value!;
             splitArticles.Add(
                 await editor.SaveAsync(stored, null, cancellation)
                     ?? await editor.FindAsync(copy.Article.Id, cancellation)

@@ -16,6 +16,8 @@ public sealed record ArticleListQuery(int Limit, string? State = null, string? A
 
     public string? TranslationOf { get; init; }
 
+    public string? Story { get; init; }
+
     /// <summary>A date in the publication's zone, or a time.</summary>
     public string? PublishedSince { get; init; }
 

@@ -15,7 +15,7 @@ public sealed class ArticlesClient(IngestionClient api)
     public Task<Result<ArticleListPage>> ListAsync(ArticleListQuery query) =>
         api.GetAsync<ArticleListPage>(
             $"/api/articles{(query.IsOldestFirst ? "oldest" : "newest"):order}{query.Limit:limit}{query.State:state}"
-                + $"{query.After:after}{query.Text:text}{query.TranslationOf:translationOf}"
+                + $"{query.After:after}{query.Text:text}{query.TranslationOf:translationOf}{query.Story:story}"
                 + $"{query.PublishedSince:publishedSince}{query.PublishedBefore:publishedBefore}"
                 + $"{query.Section:section}{query.Author:author}{query.Kind:kind}{query.Language:language}"
                 + $"{(query.HasProposals ? "proposals" : query.HasOriginalChange ? "originalChange" : null):has}"

@@ -144,7 +144,9 @@ public static class ArticleNormalizer
             KeyPoints = CleanLines(draft.KeyPoints, MaxLine, MaxKeyPoints) is { Count: > 0 } points ? points : null,
             Source = CreateSource(draft, defaults, address),
         };
-        return ArticleMetadata.AddTo(article, draft, changes);
+        article = ArticleMetadata.AddTo(article, draft, changes);
+        var hasLostLead = draft.Pictures is [var lead, ..] && CleanPicture(lead, page, draft.IsVerbatim) is null;
+        return hasLostLead ? EmptyLead.AddTo(article) : article;
     }
 
     /// <summary>Whether a time is still to come. The sender's clock may be a little fast.</summary>

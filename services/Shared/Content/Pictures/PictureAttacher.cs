@@ -185,15 +185,9 @@ public sealed partial class PictureAttacher(
         var inText = AddressesIn(article.Body)
             .Where(address => !named.Contains(address) && media.ContainsKey(address))
             .Select(address => WithMedia(new Picture { Address = address }, media[address]));
-        return article with
+        var illustrated = article with
         {
-            Pictures =
-            [
-                .. own.Where(picture =>
-                    picture.Address is not null || picture.MediaId is not null || picture.Caption is not null
-                ),
-                .. inText,
-            ],
+            Pictures = [.. own.Where(picture => !EmptyLead.Matches(picture)), .. inText],
             SharePicture =
                 article.SharePicture is { MediaId: { } id } shared && media.TryGetValue(id, out var found)
                     ? WithMedia(shared, found)
@@ -210,6 +204,7 @@ public sealed partial class PictureAttacher(
                 ),
             ],
         };
+        return own.Take(1).Any(EmptyLead.Matches) ? EmptyLead.AddTo(illustrated) : illustrated;
     }
 
     private static Picture WithMedia(Picture picture, Medium medium) =>
