@@ -25,6 +25,17 @@ internal sealed record PendingArticle(
     /// <summary>Whether its times are those of its arrival, because it came without any.</summary>
     public bool IsUndated { get; init; }
 
+    /// <summary>Whether its restriction comes from another system's field, and so rejects no request.</summary>
+    [JsonIgnore]
+    public bool IsRestrictionImplied { get; init; }
+
+    /// <summary>The article with the changes that Storage will make among its own.</summary>
+    public PendingArticle AddChanges(ChangeReport report) =>
+        this with
+        {
+            Changes = [.. Changes, .. report.Changes ?? []],
+        };
+
     /// <summary>The article with the section limit of its sender's key, which Storage enforces.</summary>
     public PendingArticle LimitTo(string? sections) =>
         sections is null ? this : this with { Origin = (Origin ?? new()) with { Sections = sections } };

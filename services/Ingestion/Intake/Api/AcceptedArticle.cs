@@ -37,13 +37,16 @@ internal sealed record AcceptedArticle(string Id, string Page, string Receipts)
     public IReadOnlyList<string>? Changes { get; init; }
 
     /// <summary>The response with the changes of the sent article, and with its review if it has one.</summary>
-    public AcceptedArticle AddOutcome(PendingArticle sent, ReviewItem? review) =>
-        this with
+    public AcceptedArticle AddOutcome(PendingArticle sent, ReviewItem? review)
+    {
+        var changes = sent.Changes.Union(review?.Pending?.Changes ?? []).ToList();
+        return this with
         {
-            Changes = sent.Changes is [] ? null : sent.Changes,
+            Changes = changes is [] ? null : changes,
             State = review?.State,
             Review = ReviewReport.Create(review),
             Notice = review is null ? Notice : ReviewReport.Describe(review),
             Plan = review is null ? Plan : null,
         };
+    }
 }

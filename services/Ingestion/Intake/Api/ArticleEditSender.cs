@@ -86,6 +86,11 @@ internal sealed class ArticleEditSender(
             );
             if (!edit.Ok)
                 return edit.Problem.ToHttpResult();
+            // An edit cannot wait in review, so an implied restriction holds even if no reader can pass it yet.
+            var isImplied = whole is not null && ImpliedRestriction.Find(whole) is not null;
+            var accepted = isImplied ? edit.Value.Article : current.Value!.Article;
+            if (await restrictions.FindProblemAsync(edit.Value.Article, accepted) is { } unkept)
+                return ResponseRedactor.RedactProblem(request, unkept).ToHttpResult();
             var edited = await StoreAsync(
                 current.Value!.Article,
                 edit.Value with
@@ -130,8 +135,6 @@ internal sealed class ArticleEditSender(
     )
     {
         var next = edit.Article;
-        if (await restrictions.FindProblemAsync(next, current) is { } unkept)
-            return unkept;
         var added = next.FormerUrls?.Except(current.FormerUrls ?? []);
         if (await rendering.CheckFormerUrlsAsync(added, edit.Sections, cancellation) is { } taken)
             return taken;

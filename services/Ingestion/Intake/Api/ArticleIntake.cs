@@ -51,6 +51,8 @@ internal sealed class ArticleIntake(
                 CheckRestrictionAsync(KeepRestriction(pending, known.GetValueOrDefault(pending.Article.Id)))
             )
         );
+        var batch = articles;
+        articles = await Task.WhenAll(batch.Select(pending => CheckOriginalAsync(pending, batch, cancellation)));
         var clear = articles
             .Where(pending => pending.Doubts.Count == 0)
             .Select(pending => KeepReleaseTime(pending, known.GetValueOrDefault(pending.Article.Id)))
@@ -106,6 +108,36 @@ internal sealed class ArticleIntake(
                 Doubts = [.. pending.Doubts, problem.Detail],
             }
             : pending;
+
+    // Storage gives a new translation the restriction of its original, but only of one that it gets.
+    private async Task<PendingArticle> CheckOriginalAsync(
+        PendingArticle pending,
+        IReadOnlyCollection<PendingArticle> batch,
+        CancellationToken cancellation
+    )
+    {
+        if (pending.Article is not { TranslationOf: { } link, RestrictedTo: null, Status: ArticleStatus.Published })
+            return pending;
+        var original = batch.LastOrDefault(other => other.Article.Id == link.Id);
+        if (
+            original is { Doubts: [] }
+            || await acceptances.FindAsync(link.Id, cancellation) is not null
+            || await acceptances.FindAsync(pending.Article.Id, cancellation) is not null
+        )
+            return pending;
+        original ??= (await reviews.FindAsync(link.Id, cancellation))?.Pending;
+        var mayBeRestricted = original is null ? restrictions.HasLevels : original.Article.RestrictedTo is [_, ..];
+        const string Reason =
+            "translationOf: the original is not published and may be restricted, so the translation waits in review. "
+            + "Publish the original first, or give restrictedTo.";
+        return mayBeRestricted
+            ? pending with
+            {
+                Doubts = [.. pending.Doubts, Reason],
+                Changes = [.. pending.Changes, Reason],
+            }
+            : pending;
+    }
 
     private async Task<IReadOnlyList<ReviewItem>> ListAsync(
         IReadOnlyCollection<PendingArticle> articles,

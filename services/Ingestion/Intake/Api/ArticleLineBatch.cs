@@ -81,13 +81,13 @@ internal sealed class ArticleLineBatch(
             else
             {
                 // The last of several lines with the same article counts.
-                fresh[id] = incoming;
+                fresh[id] = incoming.AddChanges(report);
                 results.Add(
                     accepted with
                     {
                         Cleared = report.Cleared,
                         Notice = report.Notice,
-                        Changes = incoming.Changes is [] ? null : incoming.Changes,
+                        Changes = fresh[id].Changes is [] ? null : fresh[id].Changes,
                     }
                 );
             }

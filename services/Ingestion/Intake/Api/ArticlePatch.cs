@@ -100,7 +100,10 @@ internal static class ArticlePatch
         List<string>? changes = null
     )
     {
-        if (sent.ToDraft().Doubts is [var doubt, ..])
+        sent = sent with { RestrictedTo = ChooseRestriction(current, sent, changes) };
+        // An edit cannot wait in review, and only an unreadable time rejects it.
+        var doubts = (sent with { RestrictedTo = [] }).ToDraft().Doubts;
+        if (doubts is [var doubt, ..])
             return new Problem($"{doubt} Give it like 2030-01-31T09:00:00Z.");
 
         // A coming date is an embargo, as in POST. An article that was read and sent back only repeats the date that
@@ -113,13 +116,28 @@ internal static class ArticlePatch
             FirstPublished = sent.FirstPublished ?? current.FirstPublished,
             FormerUrls = sent.FormerUrls ?? current.FormerUrls,
             TranslationOf = sent.TranslationOf ?? current.TranslationOf,
-            RestrictedTo = sent.RestrictedTo ?? current.RestrictedTo,
             Unknown = null,
         };
         var (before, after) = (ToJson(ArticleDocument.FromArticle(current)), ToJson(sent));
         var fields = Members.Keys.Where(name => !JsonNode.DeepEquals(before[name], after[name])).ToList();
         return CreateEdit(current, sent, fields, ArticleNotes.Add(current, sent.Notes, now), site, now, changes)
             .Then<ArticleEdit>(edit => edit with { IsWhole = true });
+    }
+
+    private static IReadOnlyList<string>? ChooseRestriction(Article current, ArticleRequest sent, List<string>? changes)
+    {
+        if (ImpliedRestriction.Find(sent) is not { } implied)
+            return sent.RestrictedTo ?? current.RestrictedTo;
+        // The field cannot name tiers, so it must not open the article to more of them.
+        if (current.RestrictedTo?.Contains(AccessLevels.Members) == false)
+            return current.RestrictedTo;
+        if (sent.Kind == ArticleKind.Live)
+        {
+            changes?.Add($"{implied.Field}: ignored, because a live blog cannot be restricted.");
+            return current.RestrictedTo;
+        }
+        changes?.Add(implied.Change);
+        return [implied.Level];
     }
 
     private static Result<ArticleEdit> CreateEdit(

@@ -45,6 +45,9 @@ internal sealed class ArticlePreviewer(
         var isLimited = articles.Any(article => article.Origin?.Sections is not null);
         if (isLimited && isLate)
             return [.. articles.Select(_ => new ChangeReport { Refusal = IIntake.Late })];
+        // A translation takes the restriction of its original, which may have been sent a moment ago.
+        var originals = articles.Select(article => article.Article.TranslationOf?.Id).OfType<string>().Distinct();
+        await Task.WhenAll(originals.Select(id => pending.WaitForArticleAsync(id, cancellation)));
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         if (knownIds.Count == 0 && !isLimited)
             timeout.CancelAfter(TimeoutForNew);
@@ -59,7 +62,7 @@ internal sealed class ArticlePreviewer(
                         {
                             Refusal = report.Refusal
                                 ?? pictures.Refusal
-                                ?? await restrictions.FindProblemAsync(article.Article)
+                                ?? await CheckRestrictionAsync(article)
                                 ?? await CheckReviewAsync(article, cancellation)
                                 ?? await rendering.CheckFormerUrlsAsync(
                                     article.Article.FormerUrls,
@@ -113,6 +116,10 @@ internal sealed class ArticlePreviewer(
             notices.Add("A picture has no alt, so screen readers skip it as decoration.");
         return new() { Notice = ChangeReport.JoinNotices(notices) };
     }
+
+    // An implied restriction that the site cannot keep sends the article to review instead.
+    private async Task<Problem?> CheckRestrictionAsync(PendingArticle article) =>
+        article.IsRestrictionImplied ? null : await restrictions.FindProblemAsync(article.Article);
 
     // Storage does not know the items in review, and a new version would replace one.
     private async Task<Problem?> CheckReviewAsync(PendingArticle article, CancellationToken cancellation) =>

@@ -29,6 +29,7 @@ internal static class ArticleReadApi
                 new ApiParameter("state", "published, embargoed, scheduled, withdrawn, killed; or review, rejected."),
                 new ApiParameter("has", "One of proposals, plans, pin, originalChange."),
                 new ApiParameter("translationOf", "Id of an article, for its translations."),
+                new ApiParameter("story", "Name of a story, for its near copies and translations."),
                 new ApiParameter("publishedSince", "The earliest time of first publication: a date, or RFC 3339."),
                 new ApiParameter("publishedBefore", "A date or a time before which articles were first published."),
                 new ApiParameter("section", "A section with its subsections: news/local or News / Local."),

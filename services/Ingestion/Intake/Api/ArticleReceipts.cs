@@ -64,7 +64,7 @@ internal sealed record ArticleReceipts(
     /// <summary>The last version that changed the words or the notes; null if none did.</summary>
     public int? TextVersion { get; init; }
 
-    /// <summary>Whether a translation's original was <c>corrected</c>, <c>withdrawn</c> or <c>killed</c>.</summary>
+    /// <inheritdoc cref="ListedArticle.OriginalChange"/>
     public string? OriginalChange { get; init; }
 
     /// <summary>Its pinned place at the top of the home page, from 1.</summary>

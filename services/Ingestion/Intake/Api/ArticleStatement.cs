@@ -41,6 +41,7 @@ internal static class ArticleStatement
         var report = (await previewer.PreviewAsync([pending], receipts is null ? [] : [article.Id], cancellation))[0];
         if (report.Refusal is not null)
             return report.Refusal.ToHttpResult();
+        pending = pending.AddChanges(report);
         var reviews = await services.GetRequiredService<ArticleIntake>().AcceptAsync([pending], cancellation);
         var accepted = ArticlesApi.ToAcceptedArticle(
             article.Id,
@@ -74,8 +75,10 @@ internal static class ArticleStatement
     }
 
     /// <summary>Names of members that were not read; null if there are none.</summary>
-    internal static IReadOnlyList<string>? FindIgnored(ArticleRequest sent) =>
-        sent.Unknown is { Count: > 0 } unknown
-            ? [.. unknown.Keys.Take(MaxIgnored).Select(name => PlainText.ToLine(name, MaxName) ?? "")]
-            : null;
+    internal static IReadOnlyList<string>? FindIgnored(ArticleRequest sent)
+    {
+        var applied = ImpliedRestriction.Find(sent)?.Field;
+        var names = (sent.Unknown ?? []).Keys.Where(name => name != applied).Take(MaxIgnored).ToList();
+        return names is [] ? null : names.ConvertAll(name => PlainText.ToLine(name, MaxName) ?? "");
+    }
 }

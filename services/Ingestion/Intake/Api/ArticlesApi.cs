@@ -162,6 +162,7 @@ internal static class ArticlesApi
                     && await storage.FindStateAsync(original.Id, cancellation) is var found
                     && found.Problem?.Status is null or StatusCodes.Status404NotFound
                         ? original.FindChange(found.Value?.State, found.Value?.TextVersion)
+                            ?? OriginalLink.FindRestriction(state.Article, found.Value?.Article)
                         : null,
                 Pin = state?.Article.Pin,
                 PinnedUntil = state?.Article.PinnedUntil,

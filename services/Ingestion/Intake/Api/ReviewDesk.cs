@@ -122,6 +122,7 @@ internal sealed partial class ReviewDesk(
         var report = (await previewer.PreviewAsync([pending], [id], cancellation))[0];
         if (report.Refusal is { } refusal)
             return refusal;
+        pending = pending.AddChanges(report);
         if (await ChangeAsync(item, known => known with { IsReleasing = true }, cancellation) is { } conflict)
             return conflict;
         // From here on the release must finish, even if the client goes away.

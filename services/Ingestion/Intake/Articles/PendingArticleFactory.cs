@@ -43,6 +43,7 @@ internal static class PendingArticleFactory
                     {
                         Notes = ArticleNotes.Clean(sent.Notes, [], pending.Article.Language, now),
                     },
+                    IsRestrictionImplied = ImpliedRestriction.Find(sent) is not null,
                     Origin = new CopyOrigin
                     {
                         By = by,

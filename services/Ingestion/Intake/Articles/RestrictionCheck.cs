@@ -19,6 +19,9 @@ internal sealed class RestrictionCheck(
 
     private IReadOnlyList<string> Levels => configuration.HasAudience() ? site.Value.ListAccessLevels() : [];
 
+    /// <summary>Whether readers can sign in, so that the site may have restricted articles.</summary>
+    public bool HasLevels => Levels.Count > 0;
+
     /// <summary>The levels to which articles can be restricted now.</summary>
     public async Task<IReadOnlyList<string>> ListLevelsAsync() =>
         Levels.Count > 0 && await versions.RequireAsync(FirstWithPaywall) is null ? Levels : [];

@@ -194,7 +194,9 @@ public sealed record ArticleRequest
             );
 
     /// <summary>Converts the request for normalising.</summary>
-    public ArticleDraft ToDraft() =>
+    public ArticleDraft ToDraft() => ImpliedRestriction.Find(this)?.AddTo(CopyFields()) ?? CopyFields();
+
+    private ArticleDraft CopyFields() =>
         new()
         {
             Guid = Guid,
