@@ -11,6 +11,27 @@ public sealed class ArticleMetadataTests(OneProcessSite site)
     private readonly TestStory story = new(site);
 
     [Fact]
+    public async Task The_checklist_quotes_the_terms_of_the_lead_and_of_pictures_in_the_text()
+    {
+        var lead = await TestPicture.UploadAsync(site);
+        var inText = await TestPicture.UploadAsync(site);
+        var article = story.Create(
+            new
+            {
+                pictures = new[] { new { mediaId = lead.Id, alt = "" } },
+                body = $"<img src=\"/media/{inText.Id}\" alt=\"\">",
+            }
+        );
+        var draft = await TestDraft.CreateAsync(site, new { article });
+        Assert.DoesNotContain("Check the terms", (await draft.SendAsync("GET /check")).Text);
+
+        await lead.SendAsync("PATCH", new { rights = "NORWAY OUT" });
+        await inText.SendAsync("PATCH", new { rights = "NO ARCHIVE" });
+        Assert.Matches("IMG_0042.jpg: NO ARCHIVE.*NORWAY OUT", (await draft.SendAsync("GET /check")).Text);
+        await draft.PublishAsync();
+    }
+
+    [Fact]
     public async Task Search_and_sharing_have_their_own_title_description_and_picture()
     {
         var picture = await TestPicture.UploadAsync(site);

@@ -25,6 +25,7 @@ internal sealed class DraftChecker(
             [
                 .. DraftChecklist.Check(draft, actor, text),
                 .. siteChecklist.Check(draft),
+                .. await siteChecklist.CheckTermsAsync(draft),
                 .. await siteChecklist.CheckCopyAsync(draft),
                 .. await siteChecklist.CheckTranslationsAsync(draft),
             ],
@@ -59,6 +60,11 @@ internal sealed class DraftChecker(
                 result["restrictedTo"] = new JsonArray();
                 check = check with { Checklist = [new(text["check.becomesFree"], null, false), .. check.Checklist] };
             }
+            if (check.Patch["restrictedTo"] is not null && check.Current.Article!["restrictedTo"] is null)
+                check = check with
+                {
+                    Checklist = [.. await siteChecklist.CheckRestrictingAsync(check.Current), .. check.Checklist],
+                };
             if (draft.IsQuickFix && check.Current.Plans > 0)
                 check = check with
                 {
@@ -139,6 +145,8 @@ internal sealed class DraftChecker(
         );
         if (dryRun.Problem is { Status: >= StatusCodes.Status500InternalServerError } outage)
             return outage;
+        if (dryRun.Value?.Article is { RestrictedTo: not null } shown && EmptyLead.IsIn(shown))
+            check = check with { Checklist = [new(text["check.noLead"], "lead", false), .. check.Checklist] };
         return dryRun.Ok
             ? check with
             {

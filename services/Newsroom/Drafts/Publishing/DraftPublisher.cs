@@ -145,6 +145,13 @@ internal sealed class DraftPublisher(
             ? stored
             : null;
         var hashes = after is null ? [] : DraftArticle.Hash(after.Article!);
+        // A translation may have taken its original's restriction. An outdated hash brings that into the draft.
+        if (
+            planId is null
+            && after?.Article!["restrictedTo"] is not null
+            && DraftArticle.Parse(draft.Article)["restrictedTo"] is null
+        )
+            hashes["restrictedTo"] = "";
         var origin =
             planId is not null && before?.Article is { } live
                 ? new DraftOrigin(

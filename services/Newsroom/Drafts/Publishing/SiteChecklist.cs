@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
@@ -11,7 +12,7 @@ using Microsoft.Extensions.Options;
 namespace Broadsheet.Newsroom.Drafts.Publishing;
 
 /// <summary>Finds what publishing a draft means for the site's fronts, sections, rights and translations.</summary>
-internal sealed class SiteChecklist(
+internal sealed partial class SiteChecklist(
     SiteRecords records,
     PictureRules rules,
     KnownSections sections,
@@ -22,6 +23,8 @@ internal sealed class SiteChecklist(
 )
 {
     private const int MaxTranslations = 30;
+    private const int MaxRelated = 100;
+    private const int MaxFiles = 100;
 
     public IEnumerable<ChecklistItem> Check(Draft draft)
     {
@@ -93,6 +96,17 @@ internal sealed class SiteChecklist(
                 original.Problem?.Status == StatusCodes.Status404NotFound || original.Value?.State is not null
                     ? link.FindChange(original.Value?.State, original.Value?.TextVersion)
                     : null;
+            if (
+                original.Value?.Article?["restrictedTo"] is not null
+                && DraftArticle.Parse(draft.Article)["restrictedTo"] is null
+            )
+                items.Add(
+                    new(
+                        text[draft.ArticleId is null ? "translate.inherits" : "translate.change.restricted"],
+                        null,
+                        false
+                    )
+                );
             // A translation that is out must stay open to corrections.
             if (change is not null)
                 items.Add(
@@ -128,6 +142,44 @@ internal sealed class SiteChecklist(
         }
         return items;
     }
+
+    /// <summary>Names the free translations and near copies of an article that is about to be restricted.</summary>
+    public async Task<List<ChecklistItem>> CheckRestrictingAsync(ArticleDetails current)
+    {
+        var related = await ListAsync(new(MaxRelated) { TranslationOf = current.Id });
+        if (DraftArticle.GetText(current.Article!["story"]) is { } story)
+            related = related.UnionBy(await ListAsync(new(MaxRelated) { Story = story }), other => other.Id);
+        return
+        [
+            .. from other in related
+            where
+                other.Id != current.Id
+                && other is { RestrictedTo: null, State: ArticleStates.Published or ArticleStates.Embargoed }
+            let follows = other.TranslationOf == current.Id && other.Kind != ArticleKind.Live
+            select new ChecklistItem(
+                text[follows ? "translate.restricts" : "check.staysFree", other.Headline],
+                null,
+                false
+            ),
+        ];
+
+        async Task<IEnumerable<ListedArticle>> ListAsync(ArticleListQuery query) =>
+            (await api.Articles.ListAsync(query)).Value?.Articles ?? [];
+    }
+
+    /// <summary>Quotes the terms of the draft's files, which begin with an agency's instructions.</summary>
+    public async Task<IEnumerable<ChecklistItem>> CheckTermsAsync(Draft draft)
+    {
+        var ids = MediumId().Matches(draft.Article).Select(match => match.Groups[1].Value).Distinct().Take(MaxFiles);
+        var found = await Task.WhenAll(ids.Select(api.Library.FindAsync));
+        return from file in found.Select(result => result.Value).OfType<MediaItem>()
+            where !string.IsNullOrWhiteSpace(file.Rights)
+            group file.FileName ?? file.Id by file.Rights into names
+            select new ChecklistItem(text["check.terms", string.Join(", ", names), names.Key], null, false);
+    }
+
+    [GeneratedRegex("(?:/media/|\"mediaId\":\")([0-9a-f]{32})", RegexOptions.None, RegexTimeout.Milliseconds)]
+    private static partial Regex MediumId();
 
     private IEnumerable<string> ListOwnHeadlines(Front front, string articleId)
     {
