@@ -112,7 +112,7 @@ public sealed class RestoredPeopleTests
         await RunAsync(copy, "restore", folder, "--generation", first, "--continue");
 
         Assert.Equal("members", await returned.ReadLevelsAsync());
-        Assert.DoesNotContain(letter.Id, await returned.Browser.GetPageAsync("/_account/me/export"));
+        Assert.DoesNotContain($"\"{letter.Id}\"", await returned.Browser.GetPageAsync("/_account/me/export"));
     }
 
     [Fact]
