@@ -171,10 +171,18 @@ public sealed class PictureCacheTests(PictureGatewayFixture edge) : IClassFixtur
         Hold(context =>
             context.Request.Headers["X-Forwarded-For"] == "203.0.113.1"
                 ? Results.Problem(statusCode: 429)
-                : CreateRendition(context, content)
+                : Results.NotFound()
         );
         var limited = GetStatusAsync(("X-Forwarded-For", "203.0.113.1"));
         await arrived.Task.WaitAsync(WaitLimit);
+        edge.Pictures[id] = async context =>
+        {
+            // Once the picture is cached, the limited reader may have it too.
+            await limited;
+            return context.Request.Headers["X-Forwarded-For"] == "203.0.113.2"
+                ? CreateRendition(context, content)
+                : Results.NotFound();
+        };
         var other = Cache.GetPageAsync(Path, CancellationToken.None, IPAddress.Parse("203.0.113.2"));
         released.SetResult();
         Assert.Equal((429, 200), (await limited, (await other.WaitAsync(WaitLimit)).Page!.Status));
