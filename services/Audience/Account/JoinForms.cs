@@ -57,6 +57,12 @@ internal sealed class JoinForms(
         visitor.Choose(plan);
         if (visitor.Member is null)
             return visitor.AskToSignIn("join");
+        // The reader may have come for that article alone.
+        if (!found.Ok && visitor.Visit.Article is not null)
+        {
+            var view = visitor.CreateView(AccountStep.Join, AccountNotice.NoticeGone);
+            return await visitor.ShowAsync(view with { Visit = visitor.Visit with { Article = null } });
+        }
         var offers = (visitor.Visit with { Plan = null }).GetUrl(AccountPaths.Join);
         var order = new CheckoutOrder(plan.Tier.Name, plan, plan.Price, plan.Interval, payments.PaidPath, offers);
         return await payments.CheckOutAsync(order with { IsConfirmed = isConfirmed }, notice =>

@@ -113,7 +113,9 @@ internal sealed class PaymentForms(
             return Results.Redirect(outcome.Value.Url!);
         // The subscription may have become known only now.
         await visitor.ReloadAsync();
-        return refusal == AccountNotice.TierHeld ? await reject(refusal) : await account.ShowAsync(refusal);
+        return refusal is AccountNotice.TierHeld or AccountNotice.EndsEarlier
+            ? await reject(refusal)
+            : await account.ShowAsync(refusal);
     }
 
     private async Task RefreshAsync()

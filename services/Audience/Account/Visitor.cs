@@ -116,7 +116,9 @@ internal sealed class Visitor(
                 or AccountNotice.CannotChange
                 or AccountNotice.OtherCurrency
                 or AccountNotice.Unmatched
-                or AccountNotice.NoPayments => StatusCodes.Status409Conflict,
+                or AccountNotice.NoPayments
+                or AccountNotice.NoticeGone
+                or AccountNotice.EndsEarlier => StatusCodes.Status409Conflict,
                 AccountNotice.TooMany or AccountNotice.TooManyToday or AccountNotice.GiftLimit =>
                     StatusCodes.Status429TooManyRequests,
                 AccountNotice.TryLater => StatusCodes.Status503ServiceUnavailable,

@@ -35,7 +35,7 @@ internal sealed class AttentionDesk(
 
     public async Task<AttentionList> ListAsync(int skip)
     {
-        var doubtful = await records.ListAsync(new(Member.ByLabel.Has(MemberLabels.Doubtful)), default);
+        var doubtful = await ListDoubtfulAsync();
         var all = doubtful
             .SelectMany(
                 member => MemberAudit.List(member, time.Now()),
@@ -121,14 +121,20 @@ internal sealed class AttentionDesk(
 
     public async Task<Problem?> DismissAsync(string customerId, string key)
     {
-        if (!StripeIds.IsCustomer(customerId) || await members.FindByCustomerAsync(customerId) is not { } member)
-            return Settled;
-        var listed = MemberAudit
-            .List(member, time.Now())
-            .Where(found => found.GetKey() == key && found.IsDismissible())
-            .ToList();
-        return listed is [] || await AcceptAsync(member, listed) is null ? Settled : null;
+        foreach (var member in await ListDoubtfulAsync())
+        {
+            var listed = MemberAudit
+                .List(member, time.Now())
+                .Where(found => found.Customer == customerId && found.GetKey() == key && found.IsDismissible())
+                .ToList();
+            if (listed is not [] && await AcceptAsync(member, listed) is not null)
+                return null;
+        }
+        return Settled;
     }
+
+    private Task<IReadOnlyList<Member>> ListDoubtfulAsync() =>
+        records.ListAsync(new(Member.ByLabel.Has(MemberLabels.Doubtful)), default);
 
     private Task<Member?> AcceptAsync(Member member, List<Discrepancy> accepted) =>
         members.ChangeAsync(member.Id, known =>

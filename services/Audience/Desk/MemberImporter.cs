@@ -50,12 +50,13 @@ internal sealed class MemberImporter(
                 ));
         if ((bounced.Problem?.Detail ?? (bounced.Value?.Rejected is [var first, ..] ? first : null)) is { } fault)
             return new Problem($"The list of bounced addresses cannot be read. {fault}");
+        var known = await matcher.LoadAsync(list.Members);
         var hasReadAll = list.Rejected is [];
         var matches = new List<MemberRowMatcher.Match>();
         var remarks = new List<string>();
         foreach (var batch in list.Members.Chunk(BatchSize).TakeWhile(_ => time.GetElapsedTime(started) < TimeLimit))
         {
-            var matched = await matcher.MatchAsync(batch);
+            var matched = await matcher.MatchAsync(batch, known);
             remarks.AddRange(await ApplyAsync(matched, order, bounced.Value));
             matches.AddRange(matched);
         }
@@ -63,9 +64,15 @@ internal sealed class MemberImporter(
             matches.Where(match => match.Fault is not null).Select(match => $"Line {match.Row.Line}: {match.Fault}")
         );
         var remaining = list.Members.Count - matches.Count;
-        var missing = remaining == 0 ? await ListMissingAsync(matches) : [];
+        var missing = remaining == 0 ? ListMissing(known.Imported, matches) : [];
         if (order.IsFinal && missing is not [] && (!hasReadAll || matches is []))
-            remarks.Insert(0, "Missing members keep their tiers, because the file is empty or has unreadable rows.");
+        {
+            remarks.Insert(
+                0,
+                $"The file is empty or has unreadable rows, so the {missing.Count} members it lacks stay."
+            );
+            missing = [];
+        }
         else if (order is { IsFinal: true, IsDryRun: false })
             foreach (var batch in missing.Chunk(BatchSize))
                 await Task.WhenAll(batch.Select(member => RemoveAsync(member, order.Newsletter)));
@@ -106,6 +113,8 @@ internal sealed class MemberImporter(
         foreach (var match in batch.Where(match => match.HasMoved && !order.IsDryRun))
             if (await members.FindReaderAsync(match.Account) is { } former)
                 await members.MoveAsync(match.Account!, former, match.Row.Email);
+        foreach (var match in batch.Where(match => match is { IsTaken: true, Former: not null } && !order.IsDryRun))
+            await HandOverAsync(match, order.Newsletter);
         var entries = batch.ConvertAll(match => CreateEntry(match, order, bounced));
         var changes = await lists.ApplyAsync(
             entries,
@@ -114,7 +123,10 @@ internal sealed class MemberImporter(
             default
         );
         if (!order.IsDryRun)
+        {
             await Task.WhenAll(batch.Where(match => match.IsChanged).Select(SaveAsync));
+            await sync.QueueUnlinkedAsync(batch.Select(match => match.Row.Terms.ReaderId));
+        }
         return
         [
             .. batch
@@ -129,8 +141,8 @@ internal sealed class MemberImporter(
     {
         if (match is { IsChanged: true, Row.IsUnexplained: true })
             yield return "its tier is neither complimentary nor paid at Stripe, and is given without an end.";
-        if (match.HasMoved)
-            yield return "the member's account moves to this new address.";
+        if (match.HasMoved || match is { IsTaken: true, Former: not null })
+            yield return "the membership moves to this new address.";
         if (
             change.Entry.Choices is [{ IsSubscribed: true } choice]
             && change.After?.ListWanted().Contains(choice.Newsletter) != true
@@ -163,28 +175,35 @@ internal sealed class MemberImporter(
         );
         if (saved?.CustomerId is { } customer)
             await sync.QueueAsync(customer);
-        if (stripe.IsConfigured)
-            await sync.QueueUnlinkedAsync(member);
     }
 
-    private async Task<List<Member>> ListMissingAsync(List<MemberRowMatcher.Match> matches)
+    private static List<Member> ListMissing(List<Member> imported, List<MemberRowMatcher.Match> matches)
     {
-        var seen = matches.SelectMany(match => new[] { match.Account?.Id, match.Row.Terms.ReaderId }).ToHashSet();
-        return await members
-            .ScanAsync(default)
-            .Where(member =>
-                member.IsImported
-                && member.Import?.IsRemoved != true
-                && !seen.Contains(member.Id)
-                && !seen.Contains(member.ReaderId)
-            )
-            .ToListAsync();
+        var seen = matches
+            .SelectMany(match => new[] { match.Account?.Id, match.Former?.Id, match.Row.Terms.ReaderId })
+            .ToHashSet();
+        return imported.FindAll(member =>
+            member.Import?.IsRemoved != true && !seen.Contains(member.Id) && !seen.Contains(member.ReaderId)
+        );
+    }
+
+    private async Task HandOverAsync(MemberRowMatcher.Match match, string? newsletter)
+    {
+        await RemoveAsync(match.Former!, newsletter);
+        await members.ChangeAsync(match.Former!.Id, known =>
+            match.Row.Customers.Aggregate(known, (rest, id) => rest.Unlink(id)) with
+            {
+                Import = null,
+                IsImported = false,
+            }
+        );
     }
 
     // The account stays, with its payments and all that it has got here.
     private async Task RemoveAsync(Member member, string? newsletter)
     {
-        if (newsletter is not null && await members.FindReaderAsync(member) is { } reader)
+        var hasImportedAddress = ImportedRow.Find(member).ReaderId == member.ReaderId;
+        if (newsletter is not null && hasImportedAddress && await members.FindReaderAsync(member) is { } reader)
         {
             var choice = new Choice(newsletter, false, ConsentOrigin.Import, null, time.Now());
             await lists.ApplyAsync([new(reader.Email!, [choice])], null, isDryRun: false, default);

@@ -12,7 +12,23 @@ internal sealed class MemberRowMatcher(
     ReaderStore store
 )
 {
-    public async Task<List<Match>> MatchAsync(GhostMember[] batch)
+    /// <summary>Reads the accounts that a row can name by other means than its address, once for a whole file.</summary>
+    public async Task<KnownMembers> LoadAsync(IEnumerable<GhostMember> rows)
+    {
+        var all = await records
+            .ScanPagesAsync(default)
+            .Where(member => member.IsImported || member.Import is not null || member.CustomerId is not null)
+            .ToListAsync();
+        var owners = all.SelectMany(member => member.ListCustomers(), (member, id) => (Customer: id, member.Id));
+        return new(
+            all.FindAll(member => member.IsImported),
+            all.ToLookup(member => member.Import?.SourceId),
+            owners.ToLookup(pair => pair.Customer, pair => pair.Id),
+            [.. rows.Select(row => row.Terms.SourceId).OfType<string>()]
+        );
+    }
+
+    public async Task<List<Match>> MatchAsync(GhostMember[] batch, KnownMembers others)
     {
         var known = (
             await readers.ListAsync(new(Reader.ById.In(batch.Select(row => row.Terms.ReaderId))), default)
@@ -26,6 +42,7 @@ internal sealed class MemberRowMatcher(
             matches.Add(
                 await MatchAsync(
                     row,
+                    others,
                     known.GetValueOrDefault(row.Terms.ReaderId),
                     accounts.FirstOrDefault(member => member.ReaderId == row.Terms.ReaderId)
                 )
@@ -33,35 +50,53 @@ internal sealed class MemberRowMatcher(
         return matches;
     }
 
-    private async Task<Match> MatchAsync(GhostMember row, Reader? reader, Member? account)
+    private async Task<Match> MatchAsync(GhostMember row, KnownMembers others, Reader? reader, Member? account)
     {
-        account ??= await members.FindAsync(await store.FindSuccessorAsync(reader));
-        var isErased = account is null && reader?.IsErased == true;
-        if (account is null && !isErased)
-            account = await FindMovedAsync(row);
-        var match = new Match(row, account, isErased);
+        var earlier = row.Terms.SourceId is null ? [] : others.BySource[row.Terms.SourceId];
+        var own = earlier.FirstOrDefault(member => member.ReaderId is not null);
+        // The member has moved here, so somebody else may have taken the row's address.
+        if (own?.Import!.ReaderId == row.Terms.ReaderId)
+            account = own;
+        if (IsSomebodyElse(account))
+            return new(row, own, false, "another member of the list still has this address here. Import again.");
+        var successor = (account ?? own) is null
+            ? await members.FindAsync(await store.FindSuccessorAsync(reader))
+            : null;
+        account ??= IsSomebodyElse(successor) ? null : own ?? successor;
+        var isErased = account is null && (earlier.Any() || (reader?.IsErased == true && successor is null));
+        var former = own?.Id == account?.Id ? null : own;
+        var match = new Match(row, account, isErased) { Former = former };
         foreach (var customer in row.Customers.Except(account?.ListCustomers() ?? []))
         {
             if (isErased)
                 return match with { Fault = "this reader was erased here. Needs attention lists payments that go on." };
-            if (await members.FindByCustomerAsync(customer) is not null)
+            if (others.Owners[customer].Any(owner => owner != former?.Id))
                 return match with { Fault = "its Stripe customer belongs to another member here." };
         }
         return match;
+
+        bool IsSomebodyElse(Member? member) =>
+            member?.Import?.SourceId is { } id && id != row.Terms.SourceId && others.Listed.Contains(id);
     }
 
-    // Lists from elsewhere may all count their rows from 1, so the time of the sign-up must agree too.
-    private async Task<Member?> FindMovedAsync(GhostMember row)
-    {
-        if (row.Terms.SourceId is not { } id || row.Joined is null)
-            return null;
-        var found = await members.FindByLabelAsync(MemberLabels.ForSource(id));
-        return found?.Joined.ToUnixTimeSeconds() == row.Joined.Value.ToUnixTimeSeconds() ? found : null;
-    }
+    /// <summary>The site's members, and the people of the file.</summary>
+    /// <param name="Imported">The imported members.</param>
+    /// <param name="BySource">Members by their <see cref="ImportedRow.SourceId"/>, erased ones included.</param>
+    /// <param name="Owners">Ids of members by their customers.</param>
+    /// <param name="Listed">The source ids in the file.</param>
+    internal sealed record KnownMembers(
+        List<Member> Imported,
+        ILookup<string?, Member> BySource,
+        ILookup<string, string> Owners,
+        HashSet<string> Listed
+    );
 
     /// <summary>A row with its account, if it has one, or with the reason why it is left out.</summary>
     internal sealed record Match(GhostMember Row, Member? Account, bool IsErased, string? Fault = null)
     {
+        /// <summary>The account of the row's earlier address, if the new one has an account of its own.</summary>
+        public Member? Former { get; init; }
+
         public bool IsTaken => !IsErased && Fault is null;
 
         public bool IsNew => IsTaken && Account?.IsImported != true;

@@ -24,6 +24,11 @@ internal sealed record GhostMemberCsv(List<GhostMember> Members, List<string> Re
         var rows = ReaderCsv.ReadRows(text, ReaderCsv.FindDelimiter(text)).ToList();
         if (rows.Find(row => row.Cells is null) is { Line: > 0 } broken)
             return new Problem($"Line {broken.Line} has a quotation mark out of place. Export the members again.");
+        // A spreadsheet may put a title or its separator above the header.
+        rows.RemoveRange(
+            0,
+            Math.Max(0, rows.FindIndex(row => row.Cells!.Contains("email", StringComparer.OrdinalIgnoreCase)))
+        );
         var header = Array.ConvertAll(rows.FirstOrDefault().Cells ?? [], name => name.ToLowerInvariant());
         if (Columns.Except(header).FirstOrDefault() is { } missing)
             return new Problem(
@@ -72,14 +77,17 @@ internal sealed record GhostMemberCsv(List<GhostMember> Members, List<string> Re
         if (!grants.Ok)
             return grants.Problem;
         var given = grants.Value.FindAll(grant => grant.Origin != GrantOrigin.Stripe);
+        var joined = GetTime(cell("created_at"));
+        // Lists from elsewhere may all count their rows from 1, so the id alone names nobody.
+        var source = cell("id") == "" || joined is null ? null : Secrets.Hash($"{cell("id")} {joined:s}");
         var terms = new ImportedRow(
-            cell("id") == "" ? null : Secrets.Hash(cell("id")),
+            source,
             Reader.DeriveId(email),
             given,
             isGift && !isFree,
             grants.Value.Except(given).FirstOrDefault()?.Tier
         );
-        return new GhostMember(line, email, wantsMail, customers, terms, GetTime(cell("created_at")))
+        return new GhostMember(line, email, wantsMail, customers, terms, joined)
         {
             IsUnexplained = given is not [] && !isFree && !isGift && !isOwnExport,
         };

@@ -6,7 +6,7 @@ namespace Broadsheet.Audience.Members;
 /// <summary>
 /// A member's row in the last import. The next one applies only what differs from it, so changes made here stay.
 /// </summary>
-/// <param name="SourceId">The hash of the member's id in the other system; null if the file has none.</param>
+/// <param name="SourceId">The hash of its id and sign-up time in the other system; null if it lacks one.</param>
 /// <param name="ReaderId">The hash of its address.</param>
 /// <param name="Grants">The tiers for which it does not pay at Stripe.</param>
 /// <param name="IsGift">Whether somebody else has paid for those, so that they end.</param>

@@ -49,7 +49,7 @@ internal sealed record Member : ExtensibleRecord, IDocument
             )
             {
                 Matches = (member, _) => member.ReaderId is not null,
-                Anonymise = (member, time) => new() { Id = member.Id, Changed = time },
+                Anonymise = (member, time) => member.Erase(time),
             },
         ],
         IsPermanent = true,
@@ -122,7 +122,7 @@ internal sealed record Member : ExtensibleRecord, IDocument
     public DateTimeOffset LeaseEnd { get; init; } = DateTimeOffset.UnixEpoch;
 
     /// <summary>Whether it has or had more than a free account.</summary>
-    public bool IsSupporter() => CustomerId is not null || Grants.Count > 0;
+    public bool IsSupporter() => CustomerId is not null || Grants.Count > 0 || Findings.Count > 0;
 
     public List<string> ListCustomers() => CustomerId is null ? [] : [CustomerId, .. OtherCustomerIds];
 
@@ -145,6 +145,15 @@ internal sealed record Member : ExtensibleRecord, IDocument
 
     public List<string> ListTiers(DateTimeOffset now) =>
         [.. ListGrants(now).Select(grant => grant.Tier).Distinct().Order(StringComparer.Ordinal)];
+
+    /// <summary>The empty record. It keeps the hash by which a later import would bring the member back.</summary>
+    public Member Erase(DateTimeOffset time) =>
+        new()
+        {
+            Id = Id,
+            Changed = time,
+            Import = Import?.SourceId is { } source ? new(source, "", [], false, null) : null,
+        };
 
     public Member Link(string customerId)
     {

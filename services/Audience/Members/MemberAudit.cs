@@ -10,10 +10,13 @@ internal static class MemberAudit
             .Concat(member.Findings.Where(finding => IsOpen(finding, member)))
             .Where(found => !member.Dismissed.Contains(found.GetKey()));
 
-    /// <summary>Whether the member may be paying for a tier through a product that the site does not know.</summary>
+    /// <summary>Whether the member may be paying for a tier through an unknown product or another account.</summary>
     public static bool HasUnmatchedPayment(Member member, DateTimeOffset now) =>
-        member.ClaimedTier is not null
-        && List(member, now).Any(found => found is { Kind: DiscrepancyKind.UnlistedProduct, Until: null });
+        List(member, now)
+            .Any(found =>
+                found.Kind == DiscrepancyKind.OtherAccount
+                || (member.ClaimedTier is not null && found is { Kind: DiscrepancyKind.UnlistedProduct, Until: null })
+            );
 
     private static IEnumerable<Discrepancy> ListOfSubscriptions(Member member, DateTimeOffset now)
     {
@@ -30,6 +33,7 @@ internal static class MemberAudit
             else if (paid.IsOverdue(now))
                 yield return Discrepancy.Create(DiscrepancyKind.Overdue, paid) with
                 {
+                    Tier = paid.ListGrants().MaxBy(grant => grant.End)?.Tier ?? paid.Tier,
                     Until = paid.ListGrants().Max(grant => grant.End),
                 };
         }

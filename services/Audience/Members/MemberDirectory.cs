@@ -53,10 +53,12 @@ internal sealed class MemberDirectory(
     {
         var all = member.ListGrants(time.Now());
         var grants = all.FindAll(grant => string.IsNullOrEmpty(query.Tier) || grant.Tier == query.Tier);
+        // Ghost gives a complimentary tier as a subscription that costs nothing.
+        var bought = member.Subscriptions.Where(paid => paid.Price.Amount > 0).SelectMany(paid => paid.ListGrants());
         return query.Status switch
         {
-            MemberQuery.Paying => grants.Exists(grant => grant.Origin == GrantOrigin.Stripe),
-            MemberQuery.Granted => grants.Exists(grant => grant.Origin != GrantOrigin.Stripe),
+            MemberQuery.Paying => grants.Intersect(bought).Any(),
+            MemberQuery.Granted => grants.Except(bought).Any(),
             MemberQuery.Free => all is [] && string.IsNullOrEmpty(query.Tier),
             _ => grants is not [] || string.IsNullOrEmpty(query.Tier),
         };

@@ -14,8 +14,6 @@ internal static class MemberLabels
 
     public static string ForTier(string id) => "tier:" + id;
 
-    public static string ForSource(string id) => "source:" + id;
-
     public static IEnumerable<string> List(Member member)
     {
         List<string> labels =
@@ -25,10 +23,9 @@ internal static class MemberLabels
         ];
         if (member.Subscriptions.Count > 0)
             labels.Add(Billed);
-        if (member.Grants.Count > 0)
+        if (member.Grants.Count > 0 || member.Subscriptions.Any(paid => paid.Price.Amount == 0))
             labels.Add(MemberQuery.Granted);
-        if (member.Import?.SourceId is { } source)
-            labels.Add(ForSource(source));
+
         if (MemberAudit.List(member, DateTimeOffset.MaxValue).Any())
             labels.Add(Doubtful);
         if (member.Announced?.Fingerprint != MemberAnnouncement.GetFingerprint(member, DateTimeOffset.MinValue))

@@ -39,7 +39,7 @@ internal sealed class Billing(
 
     public static Problem Unmatched { get; } =
         new(
-            "The member pays for a Stripe product that no tier names. Decide on it under Members, Needs attention.",
+            "The member may have a subscription that would go on. Decide on it under Members, Needs attention.",
             StatusCodes.Status409Conflict
         );
 
@@ -65,7 +65,7 @@ internal sealed class Billing(
     /// <summary>Cancels at Stripe, then empties the account. After a problem the account is still there.</summary>
     public async Task<Problem?> CloseAsync(Member member)
     {
-        var empty = new Member { Id = member.Id, Changed = time.Now() };
+        var empty = member.Erase(time.Now());
         var mayPayUnseen = stripe.IsConfigured && await MayPayUnseenAsync(member);
         var stored = await records.ChangeAsync(
             member.Id,
@@ -151,6 +151,7 @@ internal sealed class Billing(
     // Otherwise the address of a free reader is none of Stripe's business.
     private async Task<bool> MayPayUnseenAsync(Member member) =>
         site.Value.Tiers.Exists(tier => tier.StripeProducts.Count > 0)
+        || member.Findings.Count > 0
         || await matcher.ListRecordedAsync(member.ReaderId!) is not []
         || await IsRecoveringAsync(default);
 

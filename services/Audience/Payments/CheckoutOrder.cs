@@ -18,6 +18,6 @@ internal sealed record CheckoutOrder(
     string CancelPath
 )
 {
-    /// <summary>Whether the reader has agreed to pay for a tier that a grant gives already.</summary>
+    /// <summary>Whether the reader has been asked about a tier or subscription that is there already.</summary>
     public bool IsConfirmed { get; init; }
 }

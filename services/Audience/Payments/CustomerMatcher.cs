@@ -1,6 +1,7 @@
 using Broadsheet.Audience.Members;
 using Broadsheet.Audience.Readers;
 using Broadsheet.Audience.Sendings;
+using Broadsheet.Clients.Audience;
 using Broadsheet.Contracts;
 using Broadsheet.Mail;
 using Broadsheet.Site;
@@ -46,36 +47,47 @@ internal sealed class CustomerMatcher(
 
     public Task ForgetAsync(string customerId) => unlinked.RemoveAsync(customerId, default);
 
-    /// <summary>The recorded customers without a member that have an address.</summary>
-    public async Task<List<string>> ListRecordedAsync(string readerId) =>
+    /// <summary>The recorded customers without a member that have one of some addresses.</summary>
+    public async Task<List<string>> ListRecordedAsync(params IEnumerable<string> readerIds) =>
         [
-            .. (await unlinked.ListAsync(new(UnlinkedCustomer.ByReaderId.Is(readerId)), default)).Select(customer =>
+            .. (await unlinked.ListAsync(new(UnlinkedCustomer.ByReaderId.In(readerIds)), default)).Select(customer =>
                 customer.Id
             ),
         ];
 
     /// <summary>
-    /// Links the customers with a member's address now, and closes their checkouts. False if the address pays for a
-    /// membership of another account, as when a restore has undone a change of address.
+    /// Links the customers with a member's address now, and closes their checkouts. One that pays for another
+    /// account, as when an import or a backup has an earlier address, is left to a person.
     /// </summary>
-    public async Task<bool> AdoptAsync(RecordLease<Member> lease)
+    public async Task AdoptAsync(RecordLease<Member> lease)
     {
         if (await members.FindReaderAsync(lease.Record) is not { } reader)
-            return true;
-        var isOnlyAccount = true;
+            return;
+        var elsewhere = new List<Discrepancy>();
         var found = await stripe.ListCustomersAsync(reader.Email!, lease.Token);
         foreach (var id in found.Union(await ListRecordedAsync(reader.Id)).Except(lease.Record.ListCustomers()))
         {
             await pages.ExpireCheckoutsAsync(id, sparesDonations: false, lease.Token);
-            var running = await ledger.ListRunningAsync(id, lease.Token);
+            var running = await ListOwnAsync(id, lease.Token);
             if (await members.FindByCustomerAsync(id) is { } owner && owner.Id != lease.Record.Id)
-                isOnlyAccount &=
-                    owner.HasNewAddress
-                    || !running.Exists(one => StripeRecords.IsOwn(one, site.Value) && StripeRecords.IsMembership(one));
-            else if (running.Exists(one => StripeRecords.IsForSite(one, site.Value)))
+                elsewhere.AddRange(
+                    running
+                        .Where(paid => paid.Tier is not null && !owner.HasNewAddress)
+                        .Select(paid => Discrepancy.Create(DiscrepancyKind.OtherAccount, paid))
+                );
+            else if (running is not [])
                 await lease.ChangeAsync(known => known.Link(id) with { Changed = time.Now() });
         }
-        return isOnlyAccount;
+        await lease.ChangeAsync(known =>
+            known with
+            {
+                Findings =
+                [
+                    .. known.Findings.Where(finding => finding.Kind != DiscrepancyKind.OtherAccount),
+                    .. elsewhere,
+                ],
+            }
+        );
     }
 
     /// <summary>The running subscriptions to this site of a customer without a member.</summary>

@@ -41,6 +41,11 @@ internal sealed record CustomerStatement
         if (claimed is not null && findings is [] && member.CustomerId is { } customer)
             findings.Add(new(DiscrepancyKind.NoSubscription, customer) { Tier = claimed });
         findings.AddRange(member.Findings.Where(finding => finding.Kind == DiscrepancyKind.Disputed));
+        findings.AddRange(
+            member.Findings.Where(finding =>
+                finding.Kind == DiscrepancyKind.OtherAccount && !member.ListCustomers().Contains(finding.Customer)
+            )
+        );
         // Changed stays, because a mere copy of Stripe's state must not outweigh a backup's newer grants.
         return member with
         {

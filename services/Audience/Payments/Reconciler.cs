@@ -1,5 +1,7 @@
 using Broadsheet.Audience.Members;
+using Broadsheet.Audience.Readers;
 using Broadsheet.Audience.Sendings;
+using Broadsheet.Clients.Audience;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Mail;
@@ -20,7 +22,6 @@ internal sealed class Reconciler(
     DocumentCollection<UnlinkedCustomer> unlinked,
     DocumentCollection<Marker> markers,
     MemberStore members,
-    StripeApi stripe,
     StripeLedger ledger,
     PaymentRecorder payments,
     StripeSync sync,
@@ -50,7 +51,7 @@ internal sealed class Reconciler(
         await hold.BeginAsync(cancellation);
         // Otherwise a new account of its address would be merged into it, and erased with it.
         if (restored.ReaderId is not null && await eraser.FindTimeAsync(restored.Id, cancellation) is { } erased)
-            restored = new() { Id = restored.Id, Changed = erased };
+            restored = restored.Erase(erased);
         var stored = await records.UpsertAsync(
             restored.Id,
             known => known is null ? restored : Member.Schema.Merge!(known, restored),
@@ -107,7 +108,7 @@ internal sealed class Reconciler(
         var listed = new List<PaidSubscription>();
         var unpaid = new HashSet<string>();
         var payers = new HashSet<string>();
-        await foreach (var subscription in ledger.ListAllAsync(stopping))
+        await foreach (var subscription in ledger.ListAllAsync(isRecovery, stopping))
         {
             if (StripeRecords.HasEnded(subscription) || StripeRecords.Read(subscription, site.Value) is not { } paid)
                 continue;
@@ -116,8 +117,12 @@ internal sealed class Reconciler(
                 unpaid.Add(paid.Id);
             if (StripeRecords.IsForSite(subscription, site.Value))
                 payers.Add(subscription.CustomerId);
-            if (isRecovery && StripeRecords.IsOwn(subscription, site.Value))
-                await RecoverAsync(subscription.CustomerId, stopping);
+            if (
+                isRecovery
+                && StripeRecords.IsOwn(subscription, site.Value)
+                && EmailAddress.Parse(subscription.Customer?.Email) is { } email
+            )
+                await RecoverAsync(paid, email);
         }
         var current = listed.ToLookup(paid => paid.Customer!);
         await foreach (var member in members.ScanAsync(stopping))
@@ -154,15 +159,16 @@ internal sealed class Reconciler(
             await sync.QueueAsync(id);
     }
 
-    // The site has lost the account, and gave Stripe this address itself.
-    private async Task RecoverAsync(string customerId, CancellationToken stopping)
+    // The site gave Stripe the address of a subscription that it has sold, perhaps only after the backup.
+    private async Task RecoverAsync(PaidSubscription paid, string email)
     {
-        if (
-            await members.FindByCustomerAsync(customerId) is not null
-            || EmailAddress.Parse((await stripe.FindCustomerAsync(customerId, stopping))?.Email) is not { } email
-        )
+        var owner = await members.FindByCustomerAsync(paid.Customer!);
+        if (owner?.HasNewAddress == true || owner?.ReaderId == Reader.DeriveId(email))
             return;
         var member = await members.EnsureAsync(email, site.Value.Language);
-        await members.ChangeAsync(member.Id, known => known.Link(customerId));
+        var finding = Discrepancy.Create(DiscrepancyKind.OtherAccount, paid);
+        await members.ChangeAsync(member.Id, known =>
+            owner is null ? known.Link(paid.Customer!) : known with { Findings = [.. known.Findings.Union([finding])] }
+        );
     }
 }

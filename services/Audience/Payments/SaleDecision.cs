@@ -30,6 +30,9 @@ internal static class SaleDecision
             { } current when current.IsOverdue(now) || current.PayBy is not null || current.IsCollectionPaused =>
                 AccountNotice.CannotChange,
             { } current when current.Price.Currency != plan.Price.Currency => AccountNotice.OtherCurrency,
+            // The publisher may have waived that invoice, and the old price may be the better one.
+            null when !order.IsConfirmed && member.Subscriptions.Any(paid => paid.LastPaid is not null) =>
+                AccountNotice.EndsEarlier,
             _ when isGranted && !order.IsConfirmed => AccountNotice.TierHeld,
             _ => null,
         };

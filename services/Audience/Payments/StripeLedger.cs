@@ -12,8 +12,13 @@ namespace Broadsheet.Audience.Payments;
 internal sealed class StripeLedger(StripeApi stripe, IOptions<SiteOptions> site, TimeProvider time)
 {
     /// <summary>The subscriptions of the whole account that are not cancelled.</summary>
-    public IAsyncEnumerable<Subscription> ListAllAsync(CancellationToken cancellation) =>
-        stripe.V1.Subscriptions.ListAutoPagingAsync(CreateQuery(), cancellationToken: cancellation);
+    public IAsyncEnumerable<Subscription> ListAllAsync(bool hasCustomers, CancellationToken cancellation)
+    {
+        var query = CreateQuery();
+        if (hasCustomers)
+            query.AddExpand("data.customer");
+        return stripe.V1.Subscriptions.ListAutoPagingAsync(query, cancellationToken: cancellation);
+    }
 
     /// <summary>A customer's subscriptions that have not ended.</summary>
     public async Task<List<Subscription>> ListRunningAsync(string customerId, CancellationToken cancellation) =>
@@ -36,6 +41,9 @@ internal sealed class StripeLedger(StripeApi stripe, IOptions<SiteOptions> site,
             statement.Running.AddRange(member.ListSubscriptions(customerId).Where(paid => paid.GetEnd() > time.Now()));
             statement.Findings.Add(new(DiscrepancyKind.UnknownCustomer, customerId));
         }
+        var hasDefaulted =
+            found?.Exists(one => one is { Status: "canceled", LatestInvoice.Status: "void" or "uncollectible" })
+            == true;
         foreach (var subscription in found ?? [])
         {
             var paid = StripeRecords.Read(
@@ -53,7 +61,7 @@ internal sealed class StripeLedger(StripeApi stripe, IOptions<SiteOptions> site,
             if (paid is null)
                 statement.Foreign.Add(DescribeUnlisted(subscription, tier: null));
             else
-                statement.Running.Add(await AddInvoicesAsync(paid, subscription, cancellation));
+                statement.Running.Add(await AddInvoicesAsync(paid, subscription, hasDefaulted, cancellation));
         }
         return statement;
     }
@@ -95,6 +103,7 @@ internal sealed class StripeLedger(StripeApi stripe, IOptions<SiteOptions> site,
     private async Task<PaidSubscription> AddInvoicesAsync(
         PaidSubscription paid,
         Subscription subscription,
+        bool hasDefaulted,
         CancellationToken cancellation
     )
     {
@@ -104,7 +113,14 @@ internal sealed class StripeLedger(StripeApi stripe, IOptions<SiteOptions> site,
         var invoices = await stripe
             .V1.Invoices.ListAutoPagingAsync(query, cancellationToken: cancellation)
             .ToListAsync(cancellation);
-        return StripeRecords.ApplyInvoices(paid, subscription, invoices, site.Value);
+        var limited = StripeRecords.ApplyInvoices(paid, subscription, invoices, site.Value);
+        // Otherwise one failing debit after another would give access for ever.
+        return hasDefaulted && invoices.TrueForAll(invoice => invoice.Status != "paid")
+            ? limited with
+            {
+                PayBy = StripeRecords.ToTime(subscription.Created),
+            }
+            : limited;
     }
 
     private Discrepancy? FindDiscrepancy(Subscription subscription, PaidSubscription paid)

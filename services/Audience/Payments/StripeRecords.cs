@@ -95,6 +95,7 @@ internal static class StripeRecords
         )
         {
             Customer = subscription.CustomerId,
+            IsTaxAdded = price.TaxBehavior == "exclusive",
             IsCollectionPaused = subscription.PauseCollection is not null,
         };
     }
@@ -150,5 +151,5 @@ internal static class StripeRecords
     private static InvoiceLineItem? FindCharge(Invoice? invoice) =>
         invoice?.Lines?.Data.FindLast(line => line.Amount > 0);
 
-    private static DateTimeOffset ToTime(DateTime utc) => new(utc.Ticks, TimeSpan.Zero);
+    public static DateTimeOffset ToTime(DateTime utc) => new(utc.Ticks, TimeSpan.Zero);
 }

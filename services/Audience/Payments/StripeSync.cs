@@ -41,11 +41,10 @@ internal sealed class StripeSync(
         Wake();
     }
 
-    /// <summary>Queues the customers without a member that have the address of an account.</summary>
-    public async Task QueueUnlinkedAsync(Member member)
+    /// <summary>Queues the customers without a member that have one of some addresses.</summary>
+    public async Task QueueUnlinkedAsync(IEnumerable<string> readerIds)
     {
-        foreach (var id in await matcher.ListRecordedAsync(member.ReaderId!))
-            await QueueAsync(id);
+        await Task.WhenAll((await matcher.ListRecordedAsync(readerIds)).Select(QueueAsync));
     }
 
     /// <summary>Reads a customer or a payment now.</summary>

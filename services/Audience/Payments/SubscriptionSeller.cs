@@ -25,14 +25,12 @@ internal sealed class SubscriptionSeller(
             {
                 if (lease.Record.CustomerId is null && await billing.IsRecoveringAsync(lease.Token))
                     return new Problem("The site is on hold after a restore.", StatusCodes.Status503ServiceUnavailable);
-                var isOnlyAccount = await matcher.AdoptAsync(lease);
+                await matcher.AdoptAsync(lease);
                 await billing.CloseCheckoutsAsync(lease);
                 if (SaleDecision.FindRefusal(lease.Record, order, time.Now()) is { } refusal)
                     return new SaleOutcome(null, refusal);
-                if (order.Plan is null)
+                if (order.Plan is null || lease.Record.FindMembership(time.Now()) is not { } current)
                     return await BeginAsync(lease, email, order);
-                if (lease.Record.FindMembership(time.Now()) is not { } current)
-                    return isOnlyAccount ? await BeginAsync(lease, email, order) : new(null, AccountNotice.Unmatched);
                 isChange = true;
                 return await ChangeAsync(lease, current, order);
             },
@@ -76,7 +74,9 @@ internal sealed class SubscriptionSeller(
     // Stripe bills a customer in one currency only.
     private async Task<string> EnsureCustomerAsync(RecordLease<Member> lease, string email, string currency)
     {
-        var known = lease.Record.ListCustomers();
+        var known = lease
+            .Record.ListCustomers()
+            .Where(id => lease.Record.ListSubscriptions(id).All(paid => paid.Price.Currency == currency));
         foreach (var id in known)
             if (
                 await stripe.FindCustomerAsync(id, lease.Token) is { } customer

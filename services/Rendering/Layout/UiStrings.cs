@@ -210,6 +210,8 @@ internal sealed record UiStrings
 
     public required string TierHeld { get; init; }
 
+    public required string EndsEarlier { get; init; }
+
     public required string PlanHeld { get; init; }
 
     public required string CannotChange { get; init; }

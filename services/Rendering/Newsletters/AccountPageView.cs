@@ -82,6 +82,8 @@ internal sealed class AccountPageView(PageContext context, AccountView view, IRe
             AccountNotice.OtherCurrency => Strings.OtherCurrency,
             AccountNotice.Unmatched => Strings.Unmatched,
             AccountNotice.NoPayments => Strings.NoPayments,
+            AccountNotice.NoticeGone => Strings.NoticeGone,
+            AccountNotice.EndsEarlier => Strings.EndsEarlier,
             _ => Strings.MissingText,
         };
 

@@ -117,7 +117,11 @@ internal sealed class MemberPageView(PageContext context, AccountView view, IRea
 
     private IEnumerable<SafeHtml> ListMembership(MemberReport member)
     {
-        foreach (var grant in member.Grants.Where(grant => grant.Origin != GrantOrigin.Stripe))
+        foreach (
+            var grant in member.Grants.Where(grant =>
+                grant.Origin != GrantOrigin.Stripe || member.Subscriptions.Any(paid => paid.LastPaid == grant)
+            )
+        )
         {
             var term = grant.End is { } end ? FillDate(Strings.EndsOn, end) : "";
             yield return RenderTier(grant.Tier, SafeHtml.Format($"{term}"));

@@ -53,7 +53,11 @@ internal sealed class OfferView(PageContext context, AccountView view, Article? 
     private List<TierOptions> ListOpening() => context.Site.Tiers.FindAll(tier => tier.Opens(article?.RestrictedTo));
 
     private SafeHtml RenderTerms(TierOptions tier) =>
-        prices.RenderTerms(tier, context.Site.Tax, hasTrial: !view.HasSubscribed && view.Membership is null);
+        prices.RenderTerms(
+            tier,
+            view.Membership?.IsTaxAdded ?? (context.Site.Tax == TaxMode.Exclusive),
+            hasTrial: !view.HasSubscribed && view.Membership is null
+        );
 
     private SafeHtml RenderIntroduction()
     {
@@ -75,7 +79,7 @@ internal sealed class OfferView(PageContext context, AccountView view, Article? 
 
     private SafeHtml RenderConfirmation(MemberPlan plan)
     {
-        var answer = SafeHtml.If(view.Notice == AccountNotice.TierHeld, () =>
+        var answer = SafeHtml.If(view.Notice is AccountNotice.TierHeld or AccountNotice.EndsEarlier, () =>
             SafeHtml.Format($"<input type=\"hidden\" name=\"confirmed\" value=\"true\">")
         );
         return SafeHtml.Format(
@@ -111,8 +115,9 @@ internal sealed class OfferView(PageContext context, AccountView view, Article? 
             var price = prices.RenderPrice(current.Price, current.PeriodsPerYear);
             return SafeHtml.Format($"<p><span>{price}</span> <small>{Strings.CurrentPlan}</small></p>");
         }
+        var label = prices.RenderPlan(plan, view.Membership);
         return view.TakesPayments
-            ? SafeHtml.Format($"<button name=\"interval\" value=\"{plan.Interval}\">{prices.RenderPlan(plan)}</button>")
-            : SafeHtml.Format($"<p>{prices.RenderPlan(plan)}</p>");
+            ? SafeHtml.Format($"<button name=\"interval\" value=\"{plan.Interval}\">{label}</button>")
+            : SafeHtml.Format($"<p>{label}</p>");
     }
 }

@@ -73,7 +73,7 @@ internal static class PaywallView
         return SafeHtml.Format(
             $"""
             <div><h3><bdi>{tier.Name}</bdi></h3><p class="plans">{links}</p>
-            {prices.RenderTerms(tier, context.Site.Tax, hasTrial: true)}</div>
+            {prices.RenderTerms(tier, context.Site.Tax == TaxMode.Exclusive, hasTrial: true)}</div>
             """
         );
     }

@@ -19,22 +19,26 @@ internal sealed class PriceText(UiStrings strings, string language)
             _ => RenderAmount(price),
         };
 
-    /// <summary>The label of a plan's button: its price, and what a year saves.</summary>
-    public SafeHtml RenderPlan(MemberPlan plan)
+    /// <summary>The label of a plan's button: its price, and what a year saves on the reader's monthly price.</summary>
+    public SafeHtml RenderPlan(MemberPlan plan, PaidSubscription? current = null)
     {
-        var saving = plan.PeriodsPerYear == 1 ? 12 * plan.Tier.MonthlyPrice - plan.Price.Amount : null;
+        var monthly =
+            current is { PeriodsPerYear: 12 } && current.Tier == plan.Tier.Id
+                ? current.Price.Amount
+                : plan.Tier.MonthlyPrice;
+        var saving = plan.PeriodsPerYear == 1 ? 12 * monthly - plan.Price.Amount : null;
         var remark = SafeHtml.If(saving > 0, () =>
             SafeHtml.Format($" <small>{Fill(strings.YearlySaving, plan.Price with { Amount = saving!.Value })}</small>")
         );
         return SafeHtml.Format($"<span>{RenderPrice(plan.Price, plan.PeriodsPerYear)}</span>{remark}");
     }
 
-    public SafeHtml RenderTerms(TierOptions tier, TaxMode tax, bool hasTrial)
+    public SafeHtml RenderTerms(TierOptions tier, bool isTaxAdded, bool hasTrial)
     {
         var terms = new List<string>();
         if (hasTrial && tier.TrialDays is > 0 and var days)
             terms.Add(strings.FreeTrial.Replace("{days}", strings.FormatNumber(days), StringComparison.Ordinal));
-        if (tax == TaxMode.Exclusive)
+        if (isTaxAdded)
             terms.Add(strings.PlusTax);
         return SafeHtml.If(terms.Count > 0 && tier.IsSold(), () =>
             SafeHtml.Format($"<p class=\"small\">{string.Join(" · ", terms)}</p>")

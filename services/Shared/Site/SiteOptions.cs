@@ -297,6 +297,8 @@ public sealed partial class SiteOptions : IValidatableObject
             yield return new($"Tiers, {invalidTier}");
         if (HasDonations() && !Money.IsCurrency(DonationCurrency))
             yield return new($"DonationCurrency: {Money.CurrencyAdvice}");
+        if (!Enum.IsDefined(Tax))
+            yield return new("Tax: give None, Inclusive or Exclusive.");
         if (Typefaces.FindProblem(Typeface) is { } unknown)
             yield return new($"Typeface: {unknown}");
         if (ReaderText.FindProblem(InterfaceText) is { } fault)

@@ -213,7 +213,7 @@ public class FakeStripeApi(Func<DateTimeOffset> clock) : FakeStripePages(clock),
             new
             {
                 @object = "list",
-                data = rest.Take(size).Select(one => Expand(one, query["expand[0]"])),
+                data = rest.Take(size).Select(one => Expand(Expand(one, query["expand[0]"]), query["expand[1]"])),
                 has_more = rest.Count > size,
             }
         );
@@ -222,7 +222,7 @@ public class FakeStripeApi(Func<DateTimeOffset> clock) : FakeStripePages(clock),
     private static bool Matches(JsonObject one, string filter, string value) =>
         filter switch
         {
-            "limit" or "starting_after" or "expand[0]" or "payment[type]" => true,
+            "limit" or "starting_after" or "expand[0]" or "expand[1]" or "payment[type]" => true,
             "status" when value == "all" => true,
             "active" => IsFlag(value, (bool)one["active"]!),
             "created[gte]" => (long)one["created"]! >= ToNumber(value),

@@ -77,6 +77,21 @@ public sealed class PurchaseTests(MemberSite site) : MemberTestBase(site), IClas
     }
 
     [Fact]
+    public async Task A_reader_is_told_before_paying_that_the_article_has_gone()
+    {
+        var story = (await PaidStory.PublishAsync(Site)).Story;
+        var reader = CreateReader();
+        var form = await reader.RequestCodeAsync($"?article={story.Id}&next=join&plan=supporter.year");
+        await story.SendAsync("DELETE");
+        await Site.SettleAsync();
+
+        var page = (await reader.Browser.SendFormAsync(form, ("code", reader.Code))).Page;
+
+        Assert.Matches("withdrawn. Supporter €48 a year .*Continue to payment", ToWords(page));
+        Assert.DoesNotContain(story.Id, page);
+    }
+
+    [Fact]
     public async Task A_donor_and_an_administrator_write_a_comma_and_are_asked_about_an_ambiguous_number()
     {
         var donor = CreateReader().Browser;

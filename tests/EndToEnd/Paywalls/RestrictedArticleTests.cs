@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using Broadsheet.Tests.EndToEnd.Guarantees;
 using Broadsheet.Tests.EndToEnd.Imports;
 using Broadsheet.Tests.EndToEnd.Members;
@@ -46,24 +47,27 @@ public sealed class RestrictedArticleTests(MemberSite site) : MemberTestBase(sit
     }
 
     [Fact]
-    public async Task A_correction_and_a_kill_reach_both_cached_variants()
+    public async Task A_correction_and_a_kill_reach_all_cached_variants()
     {
         var (paid, member, free) = (await PaidStory.PublishAsync(Site), await JoinAsync(), await SignInAsync());
         var teaser = await free.Browser.GetPageAsync(paid.Path);
-        Assert.Equal(await Site.GetTextAsync(paid.Path), teaser);
+        const string Box = "(?s)<section class=\"paywall\".*?</section>";
+        Assert.Equal(Regex.Replace(await Site.GetTextAsync(paid.Path), Box, ""), Regex.Replace(teaser, Box, ""));
+        Assert.Equal(teaser, await (await SignInAsync()).Browser.GetPageAsync(paid.Path));
         Assert.Matches("(?s)\"isAccessibleForFree\":false.*\"cssSelector\":\".paywall\".*class=\"paywall\"", teaser);
         Assert.Contains(PaidStory.Offer, await Site.GetTextAsync("/feed.xml"));
         Assert.DoesNotMatch("data-save=|" + PaidStory.Offer, await member.Browser.GetPageAsync(paid.Path));
 
         await paid.Story.SendAsync("PATCH", new { body = paid.Body.Replace("Monday", "Quarter Day") });
         await Site.SettleAsync();
-        foreach (var reader in new[] { member, free })
+        foreach (var reader in new[] { member, free, CreateReader() })
             Assert.Contains("Quarter Day", await reader.Browser.GetPageAsync(paid.Path));
 
         await paid.Story.SendAsync("POST /kill", new { reason = "Wrong" });
         Assert.Equal(410, await ApiCall.GetStatusAsync(Site, paid.Path));
         using var gone = await member.Browser.Http.GetAsync(paid.Path);
         Assert.Equal(410, (int)gone.StatusCode);
+        Assert.Equal(410, (int)(await free.Browser.Http.GetAsync(paid.Path)).StatusCode);
     }
 
     [Fact]
@@ -235,22 +239,23 @@ public sealed class RestrictedArticleTests(MemberSite site) : MemberTestBase(sit
                 },
             }
         );
-        await ApiCall.SendAsync(Site, "PATCH /api/site/settings", new { tiers = Array.Empty<object>() });
-        Assert.Equal(409, (await new TestStory(Site).PostAsync(new { restrictedTo = "paid" })).Status);
-        await Site.WaitForImportAsync(await Site.UploadExportAsync(export));
-        Assert.Equal(404, await ApiCall.GetStatusAsync(Site, "/for-all"));
+        await using var own = new MemberSite();
+        await own.InitializeAsync();
+        Assert.Equal(409, (await new TestStory(own).PostAsync(new { restrictedTo = "paid" })).Status);
+        await own.WaitForImportAsync(await own.UploadExportAsync(export));
+        Assert.Equal(404, await ApiCall.GetStatusAsync(own, "/for-all"));
 
-        await MemberSite.AddOffersAsync(Site);
-        await Site.WaitForImportAsync(await Site.UploadExportAsync(export));
-        var member = await JoinAsync();
+        await MemberSite.AddOffersAsync(own);
+        await own.WaitForImportAsync(await own.UploadExportAsync(export));
+        using var member = await TestMember.CreateAsync(own, own.Relay, MemberSite.Tier);
         foreach (var slug in new[] { "/for-all/", "/for-some/" })
         {
-            var path = await Site.WaitForTargetAsync(slug);
-            Assert.Contains("Open preview", await Site.GetTextAsync(path));
-            Assert.DoesNotContain("Closed rest", await Site.GetTextAsync(path));
+            var path = await own.WaitForTargetAsync(slug);
+            Assert.Contains("Open preview", await own.GetTextAsync(path));
+            Assert.DoesNotContain("Closed rest", await own.GetTextAsync(path));
             Assert.Contains("Closed rest", await member.Browser.GetPageAsync(path));
         }
-        Assert.Equal(404, await ApiCall.GetStatusAsync(Site, "/for-few"));
+        Assert.Equal(404, await ApiCall.GetStatusAsync(own, "/for-few"));
 
         static object Post(string id, string visibility) =>
             new

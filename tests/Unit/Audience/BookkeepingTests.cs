@@ -33,6 +33,30 @@ public sealed class BookkeepingTests : BillingTestBase
     }
 
     [Fact]
+    public async Task After_a_failed_debit_the_next_one_gives_access_only_when_it_is_paid()
+    {
+        Fake.SettleInvoice(await Shop.BuyAsync(Ada, isDebit: true), isPaid: false);
+
+        var second = await Shop.BuyAsync(Ada, isDebit: true);
+        await AssertStateAsync("", DiscrepancyKind.Overdue);
+
+        Fake.SettleInvoice(second, isPaid: true);
+        await Shop.DeliverAsync();
+        await AssertStateAsync("supporter");
+    }
+
+    [Fact]
+    public async Task A_member_is_asked_before_a_checkout_ends_a_subscription_that_was_once_paid()
+    {
+        var subscription = await Shop.BuyAsync(Ada);
+        await Shop.PassAsync(35, isDeclined: true);
+        Fake.SettleInvoice(subscription, isPaid: false);
+
+        Assert.Equal(AccountNotice.EndsEarlier, (await Shop.OrderAsync(Ada, isConfirmed: false))!.Refusal);
+        Assert.Equal("active", (string?)subscription["status"]);
+    }
+
+    [Fact]
     public async Task A_subscription_that_stays_past_due_gives_three_weeks_until_it_is_paid()
     {
         var subscription = await Shop.BuyAsync(Ada);
@@ -214,6 +238,30 @@ public sealed class BookkeepingTests : BillingTestBase
         Assert.Null(await Shop.EraseAsync(Ada));
 
         Assert.Same(stranger, Assert.Single(Fake.List("subscription", "status", "active")));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task An_address_that_a_restore_has_undone_is_listed_and_not_erased_while_it_pays(bool isSameReader)
+    {
+        Site.Settings.Tiers[0].StripeProducts = [];
+        var subscription = await Shop.BuyAsync("old@example.org");
+        Fake[subscription["customer"]]["email"] = Ada;
+        await Site.Get<Reconciler>().RequestRecoveryAsync(default);
+        await Shop.ReconcileAsync();
+        await AssertStateAsync("", DiscrepancyKind.OtherAccount);
+        Assert.Equal(409, (await Shop.EraseAsync(Ada))?.Status);
+        var found = Assert.Single(await Shop.ListAttentionAsync());
+
+        if (isSameReader)
+            await Shop.Desk.LinkAsync(found.Customer, Ada);
+        else
+            await Shop.Desk.DismissAsync(found.Customer, found.GetKey());
+
+        await AssertStateAsync(isSameReader ? "supporter" : "");
+        Assert.Null(await Shop.EraseAsync(Ada));
+        Assert.Equal(isSameReader ? "canceled" : "active", (string?)subscription["status"]);
     }
 
     [Fact]

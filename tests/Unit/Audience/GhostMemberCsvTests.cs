@@ -45,5 +45,11 @@ public sealed class GhostMemberCsvTests
     public void Another_file_is_rejected(string text) =>
         Assert.Contains("no column", GhostMemberCsv.Read(text, Tiers).Problem!.Detail);
 
+    [Theory]
+    [InlineData("sep=,\n")]
+    [InlineData("Members\n\n")]
+    public void Lines_above_the_header_are_skipped(string top) =>
+        Assert.Single(GhostMemberCsv.Read(top + Header + "a@b.example,true,,,,", Tiers).Value!.Members);
+
     private static GhostMemberCsv Read(string rows) => GhostMemberCsv.Read(Header + rows, Tiers).Value!;
 }

@@ -3,6 +3,8 @@ using Broadsheet.Audience.Desk;
 using Broadsheet.Audience.Members;
 using Broadsheet.Contracts;
 using Broadsheet.Site.Members;
+using Broadsheet.Site.Newsletters;
+using Broadsheet.Tests.EndToEnd.Members;
 using Broadsheet.Tests.Unit.Audience.Model;
 using Xunit;
 
@@ -81,6 +83,47 @@ public sealed class MemberTransferTests : BillingTestBase
     }
 
     [Fact]
+    public async Task An_erased_member_does_not_return_under_a_new_address()
+    {
+        await Shop.ImportAsync(Rehearsal);
+        await Shop.EraseAsync("moves@a.example");
+
+        await Shop.ImportAsync(Final, isFinal: true);
+
+        Assert.Null(await Site.FindReaderAsync("moved@a.example"));
+    }
+
+    [Fact]
+    public async Task A_payer_who_signs_in_with_a_new_address_before_the_final_import_is_sold_nothing_and_gets_the_tier()
+    {
+        var file = $"{Header}1,2020-01-01,old@a.example,true,,{AddPayer(Ada)["customer"]},Supporter";
+        await Shop.ImportAsync(file);
+        Assert.Equal(AccountNotice.Unmatched, (await Shop.OrderAsync(Ada))!.Refusal);
+
+        await Shop.ImportAsync(file.Replace("old@a.example", Ada), isFinal: true);
+
+        await AssertStateAsync("supporter");
+        Assert.True((await Site.FindReaderAsync(Ada))!.Gets("morning"));
+        Assert.Equal("", await Shop.ReadTiersAsync("old@a.example"));
+    }
+
+    [Fact]
+    public async Task Accounts_follow_their_ids_when_one_member_takes_anothers_address()
+    {
+        await Shop.ImportAsync(Rehearsal);
+        var first = (await Shop.FindAsync("loses@a.example"))!.Id;
+        var second = (await Shop.FindAsync("moves@a.example"))!.Id;
+        var file = Rehearsal.Replace("moves@", "moved@").Replace("loses@", "moves@");
+
+        Assert.Contains("Import again", Assert.Single((await Shop.ImportAsync(file, isFinal: true)).Rejected));
+        Assert.Equal("patron", await Shop.ReadTiersAsync("loses@a.example"));
+        await Shop.ImportAsync(file, isFinal: true);
+
+        Assert.Equal(first, (await Shop.FindAsync("moves@a.example"))!.Id);
+        Assert.Equal(second, (await Shop.FindAsync("moved@a.example"))!.Id);
+    }
+
+    [Fact]
     public async Task The_dry_run_names_a_tier_that_is_neither_paid_nor_complimentary()
     {
         var report = await Shop.ImportAsync(Rehearsal + $"\n7,,{Ada},true,,,Patron", isDryRun: true);
@@ -131,6 +174,7 @@ public sealed class MemberTransferTests : BillingTestBase
                         .Select(number => $",202{number / 110}-01-01,{number}@a.example,true,,,{tiers[number % 2]}")
                 )
         );
+        FakeStripeApi.GetItem(AddPayer("0@a.example"))["price"]!["unit_amount"] = 0;
         await Shop.BuyAsync(Ada);
         var ids = new List<string>();
         string? after = null;

@@ -26,6 +26,8 @@ public sealed class MoneyTests
     [InlineData("0,500", "KWD", 500)]
     [InlineData("1.2550", "KWD", 1255)]
     [InlineData("1.000.000", "IDR", 100000000)]
+    [InlineData("10,-", "EUR", 1000)]
+    [InlineData("۱۰/۵", "EUR", 1050)]
     [InlineData(".5", "EUR", 50)]
     public void An_amount_is_read_and_survives_its_form(string text, string currency, long units)
     {
@@ -50,6 +52,7 @@ public sealed class MoneyTests
     [InlineData("1.000,000.5", "EUR", "")]
     [InlineData("5 USD", "EUR", "")]
     [InlineData("$5", "EUR", "")]
+    [InlineData("1/2", "EUR", "")]
     [InlineData("1e3", "EUR", "")]
     [InlineData("1000000", "EUR", "")]
     [InlineData("79228162514264337593543950335", "EUR", "")]

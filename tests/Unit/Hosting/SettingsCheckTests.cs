@@ -24,11 +24,13 @@ namespace Broadsheet.Tests.Unit.Hosting;
 /// </summary>
 public sealed class SettingsCheckTests
 {
-    /// <summary>Every setting that is not a text, with the class of its section and its key.</summary>
+    /// <summary>Every setting that is not a text or a choice, with the class of its section and its key.</summary>
     public static TheoryData<string> NonTextSettings =>
         [
             .. GetSettings()
-                .Where(setting => GetValueType(setting.Property) != typeof(string))
+                .Where(setting =>
+                    GetValueType(setting.Property) != typeof(string) && !GetValueType(setting.Property).IsEnum
+                )
                 .Select(setting => setting.Key),
         ];
 
@@ -68,6 +70,8 @@ public sealed class SettingsCheckTests
     }
 
     [Theory]
+    [InlineData("Site:Tax", "nonsense", "Site__Tax is “nonsense”: it must be one of None, Inclusive")]
+    [InlineData("Site:Tax", "7", "give None, Inclusive or Exclusive")]
     [InlineData("Site:Address", "news.example", "Site__Address is “news.example”: it must be an address like")]
     [InlineData("Site:Address", "http://", "Site__Address is “http://”: it must be an address like")]
     [InlineData("Site:Address", "ftp://news.example", "Site__Address is “ftp://news.example”")]

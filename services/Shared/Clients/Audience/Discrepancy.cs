@@ -39,5 +39,6 @@ public sealed record Discrepancy(DiscrepancyKind Kind, string Customer) : Extens
 
     /// <summary>Whether it is about a running subscription to this site.</summary>
     public bool IsCancellable() =>
-        Subscription is not null && Kind is not (DiscrepancyKind.UnlistedProduct or DiscrepancyKind.EndedEarly);
+        Subscription is not null
+        && Kind is not (DiscrepancyKind.UnlistedProduct or DiscrepancyKind.OtherAccount or DiscrepancyKind.EndedEarly);
 }

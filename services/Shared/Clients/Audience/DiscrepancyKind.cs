@@ -11,6 +11,9 @@ public enum DiscrepancyKind
     /// <summary>A member pays for a product that no tier names.</summary>
     UnlistedProduct,
 
+    /// <summary>A customer with the member's address pays for another account.</summary>
+    OtherAccount,
+
     Disputed,
     Overdue,
     Paused,

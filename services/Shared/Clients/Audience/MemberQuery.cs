@@ -7,10 +7,10 @@ namespace Broadsheet.Clients.Audience;
 /// <param name="After">The <see cref="MemberList.Next"/> of the page before.</param>
 public sealed record MemberQuery(string? Email = null, string? Tier = null, string? Status = null, string? After = null)
 {
-    /// <summary>Has a tier from a subscription at Stripe.</summary>
+    /// <summary>Pays for a tier at Stripe.</summary>
     public const string Paying = "paying";
 
-    /// <summary>Has a tier of another origin.</summary>
+    /// <summary>Has a tier without paying there.</summary>
     public const string Granted = "granted";
 
     /// <summary>Has no tier.</summary>

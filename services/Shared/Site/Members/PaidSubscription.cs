@@ -26,6 +26,9 @@ public sealed record PaidSubscription(
     /// <summary>Id of its customer at Stripe; null if release 0.4 read it last.</summary>
     public string? Customer { get; init; }
 
+    /// <summary>Whether tax comes on top of its price, and of any plan that it changes to.</summary>
+    public bool IsTaxAdded { get; init; }
+
     /// <summary>Time at which access ends unless an invoice is paid; null if all are.</summary>
     public DateTimeOffset? PayBy { get; init; }
 
@@ -48,7 +51,8 @@ public sealed record PaidSubscription(
         Status is not ("active" or "trialing") || HasFailedPayment || PayBy <= now;
 
     /// <summary>Whether it gives nothing and has nothing left to pay, so that a new one may replace it.</summary>
-    public bool IsLapsed(DateTimeOffset now) => HasFailedPayment && PayBy <= now && !(LastPaid?.End > now);
+    public bool IsLapsed(DateTimeOffset now) =>
+        HasFailedPayment && PayBy <= now && !IsCollectionPaused && !(LastPaid?.End > now);
 
     /// <summary>Its grants, ended ones included.</summary>
     public IEnumerable<TierGrant> ListGrants()

@@ -40,6 +40,9 @@ public sealed record TypedAmount(IReadOnlyList<Money> Readings, bool IsAmbiguous
     {
         var signs = text.EnumerateRunes().Where(sign => Rune.GetUnicodeCategory(sign) != UnicodeCategory.Format);
         var plain = string.Concat(signs.Select(ToAscii)).Trim();
+        // Persian also writes a slash before the fraction.
+        if (text.AsSpan().ContainsAnyInRange('۰', '۹'))
+            plain = plain.Replace('/', ArabicDecimalSign);
         foreach (var name in new[] { currency, Currencies.GetSymbol(currency, CultureInfo.GetCultureInfo("en-US")) })
         {
             if (plain.StartsWith(name, StringComparison.OrdinalIgnoreCase))
@@ -69,7 +72,9 @@ public sealed record TypedAmount(IReadOnlyList<Money> Readings, bool IsAmbiguous
         var groupSigns = parts[0].Where(sign => !char.IsAsciiDigit(sign)).Distinct().Count();
         if (groupSigns > 1 || !IsGrouped(groups))
             return null;
-        var plain = $"{string.Concat(groups)}.{parts.ElementAtOrDefault(1)}";
+        // German writes 10,- for a whole amount.
+        var fraction = parts is [_, not ("-" or "–") and var digits] ? digits : "";
+        var plain = $"{string.Concat(groups)}.{fraction}";
         return decimal.TryParse(plain, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var value)
             ? value
             : null;

@@ -30,4 +30,6 @@ public enum AccountNotice
     OtherCurrency,
     Unmatched,
     NoPayments,
+    NoticeGone,
+    EndsEarlier,
 }

@@ -64,10 +64,16 @@ internal sealed class BillingSite(ModelSite site, FakeStripeApi stripe) : IAsync
         string.Join(' ', (await FindAsync(email))?.ListTiers(site.Time.Now()) ?? []);
 
     /// <summary>Orders a plan. Null if Stripe is down or the site is on hold.</summary>
-    public Task<SaleOutcome?> OrderAsync(string email, string planId = "supporter.month")
+    public Task<SaleOutcome?> OrderAsync(string email, string planId = "supporter.month", bool isConfirmed = true)
     {
         var plan = MemberPlan.Find(site.Settings.Tiers, planId)!;
-        return OrderAsync(email, new CheckoutOrder(plan.Tier.Name, plan, plan.Price, plan.Interval, "/paid", "/back"));
+        return OrderAsync(
+            email,
+            new CheckoutOrder(plan.Tier.Name, plan, plan.Price, plan.Interval, "/paid", "/back")
+            {
+                IsConfirmed = isConfirmed,
+            }
+        );
     }
 
     public async Task<SaleOutcome?> OrderAsync(string email, CheckoutOrder order) =>
