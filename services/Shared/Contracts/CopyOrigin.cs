@@ -24,6 +24,9 @@ public sealed record CopyOrigin : ExtensibleRecord
     /// </summary>
     public bool? IsOpenOrder { get; init; }
 
+    /// <summary>Whether the sender did not name the copy's restriction, so that tiers chosen earlier stay.</summary>
+    public bool? IsRestrictionImplied { get; init; }
+
     /// <summary>The sections to which the sender's key is limited, with spaces between them; null for all.</summary>
     public string? Sections { get; init; }
 

@@ -49,7 +49,11 @@ internal abstract record ArticleCommand
 
     /// <summary>The original of this translation has a new restriction. An empty list means that it was free.</summary>
     public sealed record FollowRestriction(string OriginalId, IReadOnlyList<string> From, IReadOnlyList<string> To)
-        : ArticleCommand;
+        : ArticleCommand
+    {
+        /// <summary>The article at which the change began, if it has passed through other translations.</summary>
+        public string? RootId { get; init; }
+    }
 
     /// <summary>Another article was pinned at this place.</summary>
     public sealed record DisplacePin(int Place) : ArticleCommand;

@@ -27,6 +27,11 @@ internal static class ArticleDecision
             return command is Erase or Receive or Order ? current : DescribeErased(current);
         var taxonomy = site.GetTaxonomy();
         command = ArticleRefiling.Rename(command, taxonomy);
+        if (command is Receive receive)
+            command = receive with
+            {
+                Copy = RestrictionRules.KeepTiers(receive.Copy, current?.Article, command.Original),
+            };
         if (current is null)
             return command switch
             {

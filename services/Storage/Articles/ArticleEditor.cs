@@ -81,7 +81,8 @@ internal sealed partial class ArticleEditor(
                 return decision.Problem;
             if (ReferenceEquals(decision.Value, current))
                 return new Transition(current, current);
-            if (await SaveAsync(decision.Value, current, cancellation) is not { } saved)
+            var rootId = (command as ArticleCommand.FollowRestriction)?.RootId ?? decision.Value.Id;
+            if (await SaveAsync(decision.Value, current, rootId, cancellation) is not { } saved)
                 continue;
             if (!saved.Announced)
                 await AnnounceAsync(saved, current, cancellation);
@@ -101,9 +102,13 @@ internal sealed partial class ArticleEditor(
     }
 
     /// <summary>Stores a decision, unannounced. Returns null if another writer was first.</summary>
-    public async Task<StoredArticle?> SaveAsync(
+    public Task<StoredArticle?> SaveAsync(StoredArticle next, StoredArticle? current, CancellationToken cancellation) =>
+        SaveAsync(next, current, next.Id, cancellation);
+
+    private async Task<StoredArticle?> SaveAsync(
         StoredArticle next,
         StoredArticle? current,
+        string rootId,
         CancellationToken cancellation
     )
     {
@@ -112,16 +117,19 @@ internal sealed partial class ArticleEditor(
         // First, so that a crash in between leaves no translation on its way out.
         if (current is not null && TranslationHold.Create(current, next, time.Now()) is { } hold)
             await HoldTranslationsAsync(next.Id, hold, cancellation);
+        // Also first, so that a crash in between leaves no translation with more readers than its original.
+        var follow = RestrictionRules.CreateCommand(current?.Article, next.Article);
+        if (follow is not null && RestrictionRules.IsNarrowing(follow))
+            await RestrictTranslationsAsync(follow with { RootId = rootId }, cancellation);
         if (!await store.SaveAsync(next, current, cancellation))
             return null;
         foreach (var plan in current is null ? [] : ChangeEffects.FindStoppedPlans(current, next))
             Log.PlanStopped(logger, plan.Id, next.Id, plan.Problem);
         if (current is { IsKeptByDesk: true, StatusBeforeOrder: null } && next.StatusBeforeOrder is not null)
             Log.WithdrawnBySource(logger, next.Id);
-        // Afterwards, because articles may name each other as originals. It must finish if the sender goes away.
-        if (RestrictionRules.CreateCommand(current?.Article, next.Article) is { } follow)
-            foreach (var translation in await ListTranslationsAsync(next.Id, CancellationToken.None))
-                await ExecuteAsync(translation.Id, follow, CancellationToken.None);
+        // For added readers, and for translations that were stored meanwhile. It must finish if the sender goes away.
+        if (follow is not null)
+            await RestrictTranslationsAsync(follow with { RootId = rootId }, CancellationToken.None);
         return next;
     }
 
@@ -132,6 +140,17 @@ internal sealed partial class ArticleEditor(
         if (original is null || RestrictionRules.CreateCommand(null, original.Article) is not { } follow)
             return translation;
         return (await ExecuteAsync(translation.Id, follow, cancellation)).Value?.After ?? translation;
+    }
+
+    // Leaves the root out, because articles may name each other as their originals.
+    private async Task RestrictTranslationsAsync(
+        ArticleCommand.FollowRestriction follow,
+        CancellationToken cancellation
+    )
+    {
+        var translations = await ListTranslationsAsync(follow.OriginalId, cancellation);
+        foreach (var translation in translations.Where(translation => translation.Id != follow.RootId))
+            await ExecuteAsync(translation.Id, follow, cancellation);
     }
 
     private Task<IReadOnlyList<StoredArticle>> ListTranslationsAsync(string id, CancellationToken cancellation)

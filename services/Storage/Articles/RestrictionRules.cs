@@ -25,10 +25,15 @@ internal static class RestrictionRules
         if (next is not { RestrictedTo: not null, Pictures: [var lead, ..] })
             return next;
         // Its place in the text decides, or an editor has chosen it for the public.
-        if (BodyPictures.Contains(next.Body, lead.Address) || IsSame(lead, next.SharePicture))
+        if (BodyPictures.Contains(next.Body, lead.Address) || RestrictedPictures.IsSame(lead, next.SharePicture))
             return next;
         var isForMembers =
-            EmptyLead.IsIn(wanted) || (FindIsHidden(current, lead) ?? FindIsHidden(original, lead) ?? false);
+            EmptyLead.IsIn(wanted)
+            || (
+                RestrictedPictures.FindIsHidden(current, lead)
+                ?? RestrictedPictures.FindIsHidden(original, lead)
+                ?? false
+            );
         return isForMembers ? EmptyLead.AddTo(next) : next;
     }
 
@@ -39,8 +44,37 @@ internal static class RestrictionRules
     /// <summary>The command for the translations of an article; null unless it gets a new restriction.</summary>
     public static ArticleCommand.FollowRestriction? CreateCommand(Article? before, Article after) =>
         after.RestrictedTo is { } levels && !levels.SequenceEqual(before?.RestrictedTo ?? [])
-            ? new(after.Id, before?.RestrictedTo ?? [], levels)
+            ? new(after.Id, before?.RestrictedTo ?? [], levels) { Original = after }
             : null;
+
+    /// <summary>Whether some readers lose their access.</summary>
+    public static bool IsNarrowing(ArticleCommand.FollowRestriction command)
+    {
+        if (command.From is [])
+            return true;
+        if (command.To.Contains(AccessLevels.Members))
+            return false;
+        return command.To.Contains(AccessLevels.Paid)
+            ? command.From.Contains(AccessLevels.Members)
+            : command.From.Except(command.To).Any();
+    }
+
+    /// <summary>The copy with the known tiers in place of an implied restriction, which cannot name any.</summary>
+    public static ArticleReceived KeepTiers(ArticleReceived copy, Article? current, Article? original)
+    {
+        if (copy is not { Origin.IsRestrictionImplied: true, Article.RestrictedTo: { } implied })
+            return copy;
+        // An editor has chosen the readers in review.
+        if (copy.Origin.Edit is { } edit && !implied.SequenceEqual(edit.Original.RestrictedTo ?? []))
+            return copy;
+        var known = current?.RestrictedTo ?? original?.RestrictedTo;
+        return known is null || known.Contains(AccessLevels.Members)
+            ? copy
+            : copy with
+            {
+                Article = copy.Article with { RestrictedTo = known },
+            };
+    }
 
     /// <summary>Restricts a translation, unless somebody has given it other readers than its original had.</summary>
     public static StoredArticle Follow(StoredArticle stored, ArticleCommand.FollowRestriction command)
@@ -61,19 +95,10 @@ internal static class RestrictionRules
         if ((before?.RestrictedTo ?? sent.RestrictedTo) is null && after.RestrictedTo is { } levels)
             yield return $"restrictedTo: set to {string.Join(", ", levels)}, as in its original. "
                 + "Send an empty list to make the translation free.";
+        if (sent.RestrictedTo is [_, ..] asked && after.RestrictedTo is { } kept && !kept.SequenceEqual(asked))
+            yield return $"restrictedTo: stays {string.Join(", ", kept)}.";
         if (EmptyLead.IsIn(after) && !EmptyLead.IsIn(sent))
             yield return "pictures: the first one is for members, so the teaser has no lead picture. "
                 + "To make it public, give it as sharePicture too.";
     }
-
-    // Null if the article is free or does not have the picture.
-    private static bool? FindIsHidden(Article? article, Picture picture) =>
-        article?.RestrictedTo is not null && article.Pictures.Any(other => IsSame(picture, other))
-            ? !Paywall.Split(article).Pictures.Any(other => IsSame(picture, other))
-            : null;
-
-    private static bool IsSame(Picture picture, Picture? other) =>
-        (picture.MediaId is not null && picture.MediaId == other?.MediaId)
-        || (picture.Address is not null && picture.Address == other?.Address)
-        || (picture is { MediaId: null, Address: null } && picture.Caption == other?.Caption);
 }

@@ -51,6 +51,7 @@ internal static class PendingArticleFactory
                         // An article without a source is the site's own, and GET names the site as its source.
                         IsDesk = string.IsNullOrWhiteSpace(sent.Source?.Name) || site.IsOwnName(sent.Source.Name),
                         IsUndated = sent.Updated is null,
+                        IsRestrictionImplied = draft.IsRestrictionImplied,
                     },
                 }
             );
@@ -91,6 +92,7 @@ internal static class PendingArticleFactory
                 article,
                 Fingerprint.Compute(article, isUndated, priority),
                 Origin: AgencyOrder.FindOrigin(draft)
+                    ?? (draft.IsRestrictionImplied == true ? new() { IsRestrictionImplied = true } : null)
             )
             {
                 Doubts = [.. draft.Doubts.Distinct().Take(MaxSentences)],

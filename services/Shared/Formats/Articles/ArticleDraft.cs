@@ -93,6 +93,9 @@ public sealed record ArticleDraft
     /// <inheritdoc cref="Article.RestrictedTo"/>
     public IReadOnlyList<string>? RestrictedTo { get; init; }
 
+    /// <summary>Whether <see cref="RestrictedTo"/> comes from an <see cref="ImpliedRestriction"/>.</summary>
+    public bool? IsRestrictionImplied { get; init; }
+
     /// <inheritdoc cref="Article.SponsoredBy"/>
     public string? SponsoredBy { get; init; }
 

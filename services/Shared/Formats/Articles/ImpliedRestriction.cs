@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Broadsheet.Contracts;
 
 namespace Broadsheet.Formats.Articles;
@@ -15,17 +16,18 @@ public sealed record ImpliedRestriction(string Field, string Level, string? Doub
 
     /// <summary>The restriction of a request; null if it has none, or has <c>restrictedTo</c>.</summary>
     public static ImpliedRestriction? Find(ArticleRequest sent) =>
-        sent.RestrictedTo is null
-            ? sent
-                .Unknown?.Select(field => Parse(field.Key, field.Value.ToString()))
-                .FirstOrDefault(found => found is not null)
-            : null;
+        sent.RestrictedTo is null ? Find(sent.Unknown ?? []) : null;
+
+    /// <summary>The restriction among the unknown fields of a request; null if there is none.</summary>
+    public static ImpliedRestriction? Find(IEnumerable<KeyValuePair<string, JsonElement>> fields) =>
+        fields.Select(field => Parse(field.Key, field.Value.ToString())).FirstOrDefault(found => found is not null);
 
     /// <summary>The draft with this restriction.</summary>
     internal ArticleDraft AddTo(ArticleDraft draft) =>
         draft with
         {
             RestrictedTo = [Level],
+            IsRestrictionImplied = true,
             Changes = [.. draft.Changes, Change],
             Doubts = Doubt is null ? draft.Doubts : [.. draft.Doubts, Doubt],
         };
