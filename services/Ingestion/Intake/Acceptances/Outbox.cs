@@ -97,6 +97,7 @@ internal sealed partial class Outbox(
 
     private async Task AddAsync(IReadOnlyList<Acceptance> acceptances, CancellationToken cancellation)
     {
+        acceptances = await PendingOriginals.RestrictTranslationsAsync(acceptances, store, cancellation);
         await store.AddAsync(acceptances, cancellation);
         foreach (var acceptance in acceptances)
             if (
