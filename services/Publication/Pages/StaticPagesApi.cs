@@ -1,6 +1,8 @@
 using Broadsheet.Api;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Formats.Articles;
+using Broadsheet.Web;
 
 namespace Broadsheet.Publication.Pages;
 
@@ -60,9 +62,17 @@ internal static class StaticPagesApi
     }
 
     private static Task<IResult> SaveAsync(string? id, HttpRequest request, StaticPageEditor editor) =>
-        ChangeAsync<PageRequest>(request, id is null, (sent, version, sections) =>
-            editor.SaveAsync(id, sent, version, sections, request.HttpContext.RequestAborted)
-        );
+        ChangeAsync<PageRequest>(request, id is null, async (sent, version, sections) =>
+        {
+            var cancellation = request.HttpContext.RequestAborted;
+            if (ImpliedRestriction.Find(UnknownFields.ListNoted(request.HttpContext)) is not { } implied)
+                return await editor.SaveAsync(id, sent, version, sections, cancellation);
+            var change =
+                $"{implied.Field}: a static page cannot be restricted, so it is unpublished. "
+                + "To show it to everybody, leave this field out and set isDraft to false.";
+            var saved = await editor.SaveAsync(id, sent with { IsDraft = true }, version, sections, cancellation);
+            return saved.Then<StaticPageReport>(page => page with { Changes = [change, .. page.Changes ?? []] });
+        });
 
     private static Task<IResult> MergeAsync(string id, HttpRequest request, StaticPageEditor editor) =>
         ChangeAsync<PageMerge>(request, isNew: false, (sent, version, sections) =>

@@ -42,9 +42,13 @@ public static class UnknownFields
                 .Select(name => string.Concat(name.EnumerateRunes().Take(MaxLength))),
         ];
         if (names.Length > 0)
-            context.Features.Set(new IgnoredNames(names));
+            context.Features.Set(new IgnoredNames(names, unknown));
         return unknown;
     }
+
+    /// <summary>The top-level fields that were noted.</summary>
+    public static IReadOnlyList<KeyValuePair<string, JsonElement>> ListNoted(HttpContext context) =>
+        context.Features.Get<IgnoredNames>()?.Fields ?? [];
 
     /// <summary>The result of an endpoint, with the names that were noted.</summary>
     public static object? Report(HttpContext context, object? result) =>
@@ -52,7 +56,7 @@ public static class UnknownFields
             ? new NamingResult(inner, ignored.Names)
             : result;
 
-    private sealed record IgnoredNames(string[] Names);
+    private sealed record IgnoredNames(string[] Names, IReadOnlyList<KeyValuePair<string, JsonElement>> Fields);
 
     private sealed class NamingResult(IResult inner, string[] names) : IResult
     {

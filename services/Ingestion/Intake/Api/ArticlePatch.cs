@@ -100,8 +100,13 @@ internal static class ArticlePatch
         List<string>? changes = null
     )
     {
+        if (sent.Kind == ArticleKind.Live && ImpliedRestriction.Find(sent) is { } implied)
+            return new Problem(
+                $"{implied.Field}: a live blog cannot be restricted, so nothing was changed. "
+                    + "Leave this field out to show the text to everybody."
+            );
         sent = sent with { RestrictedTo = ChooseRestriction(current, sent, changes) };
-        // An edit cannot wait in review, and only an unreadable time rejects it.
+        // An edit cannot wait in review, so an unreadable time rejects it.
         var doubts = (sent with { RestrictedTo = [] }).ToDraft().Doubts;
         if (doubts is [var doubt, ..])
             return new Problem($"{doubt} Give it like 2030-01-31T09:00:00Z.");
@@ -131,11 +136,6 @@ internal static class ArticlePatch
         // The field cannot name tiers, so it must not open the article to more of them.
         if (current.RestrictedTo?.Contains(AccessLevels.Members) == false)
             return current.RestrictedTo;
-        if (sent.Kind == ArticleKind.Live)
-        {
-            changes?.Add($"{implied.Field}: ignored, because a live blog cannot be restricted.");
-            return current.RestrictedTo;
-        }
         changes?.Add(implied.Change);
         return [implied.Level];
     }
