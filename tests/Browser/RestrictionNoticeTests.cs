@@ -28,7 +28,8 @@ public sealed class RestrictionNoticeTests
                 pictures = new object[] { new(), new { mediaId = picture.Id } },
             }
         );
-        await new TestStory(site).PostAsync(
+        var translation = new TestStory(site);
+        await translation.PostAsync(
             new
             {
                 headline = "Fähre",
@@ -50,15 +51,44 @@ public sealed class RestrictionNoticeTests
 
         await draft.TypeAsync(" Today.");
         await CheckAsync("empty-lead", "Today.");
+        await Expect(page.GetByText("no copy of this picture")).ToBeHiddenAsync();
         await page.GetByRole(AriaRole.Button, new() { Name = "Update" }).ClickAndWaitAsync();
         await CheckAsync("empty-lead-checklist", "The teaser has no lead picture");
+        await page.ReloadAsync();
+        var chooser = await page.RunAndWaitForFileChooserAsync(() => PressAsync("Add a lead picture"));
+        await chooser.SetFilesAsync(TextEditorPage.GetPicturePath("tides.webp"));
+        await page.Locator(".text-alt input:focus").FillAsync("A tide gauge");
+        await UpdateAsync();
+        var updated = await story.ReadAsync();
+        Assert.Equal("A tide gauge", updated["article.pictures.0.alt"]);
+        Assert.Equal(picture.Id, updated["article.pictures.1.mediaId"]);
+        await translation.SendAsync("PATCH", new { translationOf = new { version = 2 } });
+
         await page.GotoAsync("/newsroom?view=outdated");
         await CheckAsync("free-translation", "Free, original restricted");
+        var translated = await story.SendAsync("POST /api/drafts", new { articleId = translation.Id });
+        await page.GotoAsync("/newsroom/drafts/" + translated["id"]);
+        await PressAsync("Show the original");
+        await CheckAsync("keep-free", "Keep it free");
+        await PressAsync("Keep it free");
+        await Expect(page.GetByText("Keep it free")).ToBeHiddenAsync();
+        await UpdateAsync();
+        Assert.DoesNotContain(translation.Id, (await story.SendAsync("GET /api/articles?has=originalChange")).Text);
+
         await page.GotoAsync("/newsroom/sponsors");
         await CheckAsync("unknown-section", "nwes");
         await page.GotoAsync("/newsroom/imports");
         await page.GetByLabel("Readers of paid").SelectOptionAsync(MemberSite.Tier);
         await CheckAsync("import-tier", "Readers of paid");
+
+        Task PressAsync(string name) => page.GetByRole(AriaRole.Button, new() { Name = name }).ClickAndWaitAsync();
+
+        async Task UpdateAsync()
+        {
+            await PressAsync("Update");
+            await PressAsync("Publish changes");
+            await Expect(page.Locator(".receipts .done")).ToHaveCountAsync(3);
+        }
 
         async Task CheckAsync(string name, string words)
         {

@@ -15,6 +15,9 @@ public sealed record OriginalLink : ExtensibleRecord
     /// <summary>The version that the translation follows.</summary>
     public required int Version { get; init; }
 
+    /// <summary>Whether an editor has confirmed that the translation is free while its original is not.</summary>
+    public bool? IsKeptFree { get; init; }
+
     /// <summary><see cref="Restricted"/> if a translation gives away its original's text, otherwise null.</summary>
     public static string? FindRestriction(Article translation, Article? original) =>
         translation is { RestrictedTo: null, Status: ArticleStatus.Published } && original?.RestrictedTo is not null

@@ -71,10 +71,14 @@ internal static class ArticleListing
                 position = position with { StoredAt = stored.StoredAt, Id = stored.Id };
                 var current = await editor.UpgradeAsync(stored, cancellation);
                 var change = FindOriginalChange(current, originals, now);
+                var isOutdated =
+                    change == OriginalLink.Restricted
+                        ? current.Article.TranslationOf!.IsKeptFree != true
+                        : change is not null;
                 if (
                     SectionLimit.Includes(sections, current.Article)
                     && Matches(current, state, filter, now)
-                    && (change is not null || filter.Has != ArticleFilter.HasOriginalChange)
+                    && (isOutdated || filter.Has != ArticleFilter.HasOriginalChange)
                 )
                     found.Add(ToListed(current, now) with { OriginalChange = change });
             }

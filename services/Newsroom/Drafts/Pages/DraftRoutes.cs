@@ -157,8 +157,21 @@ internal static class DraftRoutes
         if (draft.Value is null || DraftArticle.GetOriginal(DraftArticle.Parse(draft.Value.Article)) is not { } link)
             return (draft.Problem ?? new(text["error.notFound"], StatusCodes.Status404NotFound)).ToResult();
         var original = await api.Articles.FindAsync(link.Id);
+        var article = DraftArticle.Parse(draft.Value.Article);
+        var canKeepFree =
+            draft.Value.ArticleId is not null
+            && original.Value?.Article?["restrictedTo"] is not null
+            && article["restrictedTo"] is null or JsonArray { Count: 0 }
+            && article["translationOf"]!["isKeptFree"]?.ToString() != "true";
         return original.Value?.State is not null || original.Problem?.Status == StatusCodes.Status404NotFound
-            ? PageResults.Render<OriginalView>(new { Link = link, Details = original.Value })
+            ? PageResults.Render<OriginalView>(
+                new
+                {
+                    Link = link,
+                    Details = original.Value,
+                    CanKeepFree = canKeepFree,
+                }
+            )
             : (original.Problem ?? new(text["error.down"], StatusCodes.Status503ServiceUnavailable)).ToResult();
     }
 

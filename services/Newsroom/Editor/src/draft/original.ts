@@ -14,10 +14,12 @@ export function bindOriginal(session: Session, panel: Panel): void {
     alert.replaceChildren(change ? h('div', { className: 'notice warn row' }, h('span', {}, change), show) : '');
   };
   pane.onclick = ({ target }) => {
-    const version = (target as Element).closest<HTMLElement>('[data-version]')?.dataset['version'];
-    if (!version) return;
+    const button = (target as Element).closest<HTMLElement>('[data-version], [data-keep-free]');
+    if (!button) return;
+    const version = button.dataset['version'];
+    const confirmed = version ? { version: Number(version) } : { isKeptFree: true };
     const { view } = session;
-    const link = { ...(view.state.doc.attrs['translationOf'] as object), version: Number(version) };
+    const link = { ...(view.state.doc.attrs['translationOf'] as object), ...confirmed };
     view.dispatch(view.state.tr.setDocAttribute('translationOf', link).setMeta('addToHistory', false));
     pane.focus();
     attempt(() => session.flush(true).then(load));

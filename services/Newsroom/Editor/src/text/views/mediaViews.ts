@@ -71,6 +71,12 @@ function createFrame(host: TextHost) {
   return { dom, show };
 }
 
+/** Whether a photo only keeps the members' pictures of a restricted article out of the lead's place. */
+function isEmptyLead(photo: Node): boolean {
+  const { address, mediaId } = photo.attrs.picture as Picture;
+  return !address && !mediaId && !photo.textContent;
+}
+
 function leadView({ view, host }: Owner): MediaView {
   const contentDOM = create('div', { class: 'text-photos' });
   const add = createButton({ class: 'text-button' }, [createIcon('picture'), host.t('text.addLead')], () =>
@@ -82,7 +88,7 @@ function leadView({ view, host }: Owner): MediaView {
   const invitation = create('div', fixed('text-add-lead'), add, pick);
   const dom = create('div', { class: 'text-lead' }, invitation, contentDOM);
   const show = (node: Node) => {
-    invitation.hidden = node.childCount > 0;
+    invitation.hidden = node.firstChild !== null && !isEmptyLead(node.firstChild);
     // The cursor has no place in a lead without pictures.
     if (node.childCount > 0) dom.removeAttribute('contenteditable');
     else dom.contentEditable = 'false';
@@ -105,6 +111,7 @@ function photoView(owner: Owner): MediaView {
   const dom = create('div', { class: 'text-photo', 'data-further': host.t('text.furtherPictures') }, media, contentDOM);
   const show = (node: Node) => {
     const picture = node.attrs.picture as Picture;
+    dom.hidden = isEmptyLead(node);
     frame.show(findCopy(picture), picture);
     alt.update(node);
   };
