@@ -1,3 +1,5 @@
+using System.Net;
+using System.Net.Sockets;
 using System.Text.Json.Nodes;
 using Broadsheet.Tests.EndToEnd.Desk;
 using Broadsheet.Tests.EndToEnd.Guarantees;
@@ -138,6 +140,102 @@ public sealed class LastingRestrictionTests(MemberSite site) : MemberTestBase(si
         var page = await Site.GetTextAsync(await Site.WaitForTargetAsync(export.GetPermalink(1)));
         Assert.Contains("Open start.", page);
         Assert.DoesNotContain("Closed rest.", page);
+    }
+
+    [Fact]
+    public async Task A_static_page_for_members_is_saved_unpublished()
+    {
+        var page = new
+        {
+            title = story.Marker,
+            body = story.Body,
+            visibility = "paid",
+        };
+        var added = await story.SendAsync("POST /api/site/pages", page);
+        Assert.Equal((201, "true"), (added.Status, added["isDraft"]));
+        Assert.Contains("cannot be restricted", added["changes"]);
+
+        var patch = "PATCH /api/site/pages/" + added["id"];
+        Assert.Equal(
+            "false",
+            (await story.SendAsync(patch, new { isDraft = false, visibility = "public" }))["isDraft"]
+        );
+        Assert.Equal("true", (await story.SendAsync(patch, new { isAccessibleForFree = false }))["isDraft"]);
+    }
+
+    [Fact]
+    public async Task A_live_blog_is_not_replaced_by_a_text_for_members()
+    {
+        await story.PostAsync(new { kind = "Live" });
+        var reply = await story.SendAsync(
+            "PUT",
+            story.Create(
+                new
+                {
+                    kind = "Live",
+                    body = "Closed",
+                    visibility = "paid",
+                }
+            )
+        );
+        Assert.Equal(400, reply.Status);
+        Assert.StartsWith("visibility: a live blog", reply["detail"]);
+        Assert.DoesNotContain("Closed", (await story.ReadAsync())["article.body"]);
+    }
+
+    [Theory]
+    [InlineData("paid")]
+    [InlineData("members")]
+    [InlineData("public")]
+    public async Task Visibility_keeps_the_tiers_that_an_editor_chose(string visibility)
+    {
+        await story.PostAsync(new { visibility = "paid" });
+        await story.SendAsync("PATCH", new { restrictedTo = MemberSite.Tier });
+
+        await story.PostAsync(new { visibility, headline = "Second" });
+        var posted = await story.ReadAsync();
+        Assert.Equal(("Second", MemberSite.Tier), (posted["article.headline"], posted["article.restrictedTo.0"]));
+        var replaced = await story.SendAsync("PUT", story.Create(new { visibility }));
+        Assert.Equal(MemberSite.Tier, replaced["article.restrictedTo.0"]);
+        await translation.PostAsync(new { visibility, translationOf = new { id = story.Id, version = 1 } });
+        Assert.Equal(MemberSite.Tier, (await translation.ReadAsync())["article.restrictedTo.0"]);
+    }
+
+    [Fact]
+    public async Task A_translation_that_is_confirmed_as_free_keeps_its_mark_and_is_not_outdated()
+    {
+        await story.PostAsync(new { restrictedTo = "paid" });
+        await translation.PostAsync(Link);
+        await translation.SendAsync(
+            "PATCH",
+            new { restrictedTo = Array.Empty<string>(), translationOf = new { isKeptFree = true } }
+        );
+        const string Outdated = "GET /api/articles?has=originalChange";
+        Assert.Equal("restricted", (await translation.ReadAsync())["originalChange"]);
+        Assert.DoesNotContain(translation.Id, (await story.SendAsync(Outdated)).Text);
+
+        await story.SendAsync("PATCH", new { body = "Other words" });
+        Assert.Contains(translation.Id, (await story.SendAsync(Outdated)).Text);
+    }
+
+    [Fact]
+    public async Task A_translation_that_overtakes_its_original_is_restricted_from_its_first_version()
+    {
+        // The original waits for a picture from a server that responds only at the end.
+        using var server = new TcpListener(IPAddress.Loopback, 0);
+        server.Start();
+        var pictures = new[] { new { address = $"http://{server.LocalEndpoint}/lead.jpg" } };
+        var id = (await story.SendAsync("POST /api/preview", story.Create()))["article.id"];
+        var translatedId = (await story.SendAsync("POST /api/preview", translation.Create()))["article.id"];
+        var original = story.Create(new { restrictedTo = "paid", pictures }).ToJsonString();
+        var translated = translation.Create(new { translationOf = new { id, version = 1 } }).ToJsonString();
+        await story.SendAsync("POST /api/articles", $"{original}\n{translated}\n", type: "application/x-ndjson");
+
+        var first = await story.SendAsync($"GET /api/articles/{translatedId}/versions/1");
+        using var download = await server.AcceptSocketAsync().WaitAsync(Site.PicturePatience);
+        await download.ReceiveAsync(new byte[4096]);
+        await download.SendAsync("HTTP/1.1 404 Not Found\r\nContent-Length: 0\r\n\r\n"u8.ToArray());
+        Assert.Equal((200, "paid"), (first.Status, first["article.restrictedTo.0"]));
     }
 
     private async Task<string> CheckAsync(string field, JsonNode value)
