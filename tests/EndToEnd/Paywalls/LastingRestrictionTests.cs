@@ -51,11 +51,14 @@ public sealed class LastingRestrictionTests(MemberSite site) : MemberTestBase(si
         Assert.Null(reply["ignored"]);
         await story.WaitForPageAsync(PaidStory.Offer);
 
-        await ApiCall.SendAsync(Site, "PATCH /api/site/settings", new { tiers = Array.Empty<object>() });
-        var held = await new TestStory(Site).PostAsync(new { visibility = "paid" });
+        await using var plain = new OneProcessSite();
+        await plain.InitializeAsync();
+        var held = await new TestStory(plain).PostAsync(new { visibility = "paid" });
         Assert.Equal((202, "review"), (held.Status, held["state"]));
-        await story.SendAsync("PATCH", new { restrictedTo = Array.Empty<string>() });
-        var replaced = await story.SendAsync("PUT", story.Create(new { isAccessibleForFree = false }));
+
+        var free = new TestStory(plain);
+        await free.PostAsync();
+        var replaced = await free.SendAsync("PUT", free.Create(new { isAccessibleForFree = false }));
         Assert.Equal("paid", replaced["article.restrictedTo.0"]);
     }
 

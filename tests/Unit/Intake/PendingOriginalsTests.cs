@@ -28,10 +28,23 @@ public sealed class PendingOriginalsTests : IDisposable
         };
         var free = Accept(translation with { Id = "0000000000000002", RestrictedTo = [] });
 
-        var accepted = await PendingOriginals.RestrictTranslationsAsync([Accept(translation), free], store, default);
+        var second = translation with
+        {
+            Id = "0000000000000003",
+            TranslationOf = new() { Id = translation.Id, Version = 1 },
+        };
 
-        Assert.Equal(["paid"], accepted[0].Article!.RestrictedTo);
-        Assert.Equal("open", Assert.Single(Paywall.Split(accepted[0].Article!).Pictures).Caption);
+        var accepted = await PendingOriginals.RestrictTranslationsAsync(
+            [Accept(second), free, Accept(translation)],
+            store,
+            default
+        );
+
+        Assert.All([accepted[0].Article!, accepted[2].Article!], article =>
+        {
+            Assert.Equal(["paid"], article.RestrictedTo);
+            Assert.Equal("open", Assert.Single(Paywall.Split(article).Pictures).Caption);
+        });
         Assert.Same(free, accepted[1]);
     }
 

@@ -37,7 +37,8 @@ internal static class PendingOriginals
             if (original?.Article is { RestrictedTo: [_, ..] } restricted)
                 accepted[accepted.IndexOf(translation)] = Restrict(translation, restricted, original.Origin);
         }
-        return accepted;
+        // One may be the original of another that came before it.
+        return accepted.SequenceEqual(batch) ? batch : await RestrictTranslationsAsync(accepted, store, cancellation);
     }
 
     private static Acceptance Restrict(Acceptance translation, Article original, CopyOrigin? originalOrigin)
