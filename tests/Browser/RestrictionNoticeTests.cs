@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Broadsheet.Tests.EndToEnd.Library;
 using Broadsheet.Tests.EndToEnd.Members;
 using Broadsheet.Tests.EndToEnd.Shapes;
@@ -62,7 +63,9 @@ public sealed class RestrictionNoticeTests
         var updated = await story.ReadAsync();
         Assert.Equal("A tide gauge", updated["article.pictures.0.alt"]);
         Assert.Equal(picture.Id, updated["article.pictures.1.mediaId"]);
-        await translation.SendAsync("PATCH", new { translationOf = new { version = 2 } });
+        var original = new { id = story.Id, version = JsonNode.Parse(updated["version"]!) };
+        var followed = await translation.SendAsync("PATCH", new { translationOf = original });
+        Assert.True(followed.Status == 200, followed.Text);
 
         await page.GotoAsync("/newsroom?view=outdated");
         await CheckAsync("free-translation", "Free, original restricted");

@@ -69,9 +69,10 @@ public sealed class GhostMemberImportTests(MemberSite site) : MemberTestBase(sit
         Assert.Contains(",true,", await letter.FindReaderAsync("pays"));
         Assert.Contains(",false,", await letter.FindReaderAsync("quiet"));
         Assert.Contains(",false,,Bounce", await letter.FindReaderAsync("dead"));
-        var overview = ToWords(await desk.GetPageAsync(Desk + "/attention"));
-        Assert.Matches("Overdue [^@]* owes@", overview);
-        Assert.Contains("account and mode. lost@", overview);
+        // The site is shared, so each list may begin with the members of other tests.
+        var lists = (await desk.GetPageAsync(Desk + "/attention")).Split("<h2>").Select(ToWords).ToList();
+        Assert.Contains(" owes" + at, lists.Find(list => list.StartsWith("Overdue", StringComparison.Ordinal)));
+        Assert.Contains(" lost" + at, lists.Find(list => list.Contains("account and mode.")));
         Assert.Equal("members paid gold", await (await SignInAsync("quiet" + at)).ReadLevelsAsync());
 
         await desk.SubmitAsync($"{Desk}/{found[5]["id"]}/revoke?tier=paid-tier&origin=Import");
