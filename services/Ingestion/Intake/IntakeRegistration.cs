@@ -45,6 +45,7 @@ internal static class IntakeRegistration
         builder
             .Services.AddSingleton<ArticleIntake>()
             .AddSingleton<RestrictionCheck>()
+            .AddSingleton<TranslationReview>()
             .AddSingleton<ChangeLog>()
             .AddSingleton<ReviewDesk>();
         builder.Services.AddSingleton<EmbargoHold>().AddSingleton<ReviewEditor>().AddJob<ReviewRetention>();

@@ -32,11 +32,7 @@ public static partial class Paywall
                 .. article.Pictures.Where(
                     (picture, place) =>
                         BodyPictures.Contains(teaser, picture.Address)
-                        || (
-                            place == 0
-                            && !EmptyLead.Matches(picture)
-                            && !BodyPictures.Contains(article.Body, picture.Address)
-                        )
+                        || (place == 0 && !EmptyLead.Matches(picture) && !IsBehindMarker(picture, article, teaser))
                 ),
             ],
             Videos = [],
@@ -73,6 +69,14 @@ public static partial class Paywall
 
     /// <summary>A body as it is shown.</summary>
     public static string RemoveMarker(string body) => body.Replace(Marker, "", StringComparison.Ordinal);
+
+    // The text may name the same upload by another URL.
+    private static bool IsBehindMarker(Picture picture, Article article, string teaser) =>
+        article.Pictures.Any(other =>
+            RestrictedPictures.IsSame(picture, other)
+            && BodyPictures.Contains(article.Body, other.Address)
+            && !BodyPictures.Contains(teaser, other.Address)
+        );
 
     // Footnotes stand at the end of the text, so the teaser's references would lead nowhere.
     private static string RemoveDeadLinks(string teaser) =>

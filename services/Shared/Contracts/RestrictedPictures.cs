@@ -14,4 +14,14 @@ public static class RestrictedPictures
         (picture.MediaId is not null && picture.MediaId == other?.MediaId)
         || (picture.Address is not null && picture.Address == other?.Address)
         || (picture is { MediaId: null, Address: null } && picture.Caption == other?.Caption);
+
+    /// <summary>
+    /// The article with an empty lead, if its first picture is for members in <paramref name="source"/>.
+    /// </summary>
+    public static Article KeepHidden(Article source, Article article)
+    {
+        if (article.Pictures is not [var lead, ..] || EmptyLead.Matches(lead) || IsSame(lead, article.SharePicture))
+            return article;
+        return FindIsHidden(source, lead) == true ? EmptyLead.AddTo(article) : article;
+    }
 }

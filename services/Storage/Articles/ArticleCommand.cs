@@ -12,6 +12,9 @@ internal abstract record ArticleCommand
     /// <summary>The sections to which the sender's key is limited, with spaces between them; null for all.</summary>
     public string? Sections { get; init; }
 
+    /// <summary>The <see cref="StoredArticle.FormerPictures"/> of <see cref="Original"/>.</summary>
+    public IReadOnlyList<string>? FormerPictures { get; init; }
+
     /// <summary>The article that the changed one translates; null if there is none.</summary>
     public Article? Original { get; init; }
 

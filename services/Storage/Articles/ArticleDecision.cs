@@ -40,21 +40,21 @@ internal static class ArticleDecision
                     EditedReleases.CreateArticle(copy, edit, now),
                     site,
                     now,
-                    original: command.Original
+                    command: command
                 ),
                 Receive(var copy) => ArticleVersioning.Complete(
                     null,
                     ReceivedCopies.CreateArticle(copy, now),
                     site,
                     now,
-                    original: command.Original
+                    command: command
                 ),
                 SplitOff(var copy) => ArticleVersioning.Complete(
                     null,
                     ReceivedCopies.CreateArticle(copy, now),
                     site,
                     now,
-                    original: command.Original
+                    command: command
                 ),
                 Erase unknown => Tombstones.Create(null, unknown, now),
                 _ => new Problem("There is no such article. GET /api/articles lists them.", 404),
@@ -90,7 +90,7 @@ internal static class ArticleDecision
                         site,
                         now,
                         (command as Edit)?.EarlierText,
-                        command.Original
+                        command
                     )
             );
     }

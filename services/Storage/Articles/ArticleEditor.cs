@@ -62,8 +62,10 @@ internal sealed partial class ArticleEditor(
         var decision = Decide(current, command);
         if (decision.Value?.Article.TranslationOf is not { } link)
             return decision;
-        var original = (await store.FindAsync(link.Id, cancellation))?.Article;
-        return original?.RestrictedTo is null ? decision : Decide(current, command with { Original = original });
+        var original = await store.FindAsync(link.Id, cancellation);
+        return original?.Article.RestrictedTo is null
+            ? decision
+            : Decide(current, command with { Original = original.Article, FormerPictures = original.FormerPictures });
     }
 
     /// <summary>Executes a command. If another writer is first, it is decided again on the newer article.</summary>
@@ -81,8 +83,7 @@ internal sealed partial class ArticleEditor(
                 return decision.Problem;
             if (ReferenceEquals(decision.Value, current))
                 return new Transition(current, current);
-            var rootId = (command as ArticleCommand.FollowRestriction)?.RootId ?? decision.Value.Id;
-            if (await SaveAsync(decision.Value, current, rootId, cancellation) is not { } saved)
+            if (await SaveAsync(decision.Value, current, cancellation, command) is not { } saved)
                 continue;
             if (!saved.Announced)
                 await AnnounceAsync(saved, current, cancellation);
@@ -102,14 +103,11 @@ internal sealed partial class ArticleEditor(
     }
 
     /// <summary>Stores a decision, unannounced. Returns null if another writer was first.</summary>
-    public Task<StoredArticle?> SaveAsync(StoredArticle next, StoredArticle? current, CancellationToken cancellation) =>
-        SaveAsync(next, current, next.Id, cancellation);
-
-    private async Task<StoredArticle?> SaveAsync(
+    public async Task<StoredArticle?> SaveAsync(
         StoredArticle next,
         StoredArticle? current,
-        string rootId,
-        CancellationToken cancellation
+        CancellationToken cancellation,
+        ArticleCommand? cause = null
     )
     {
         if (next.Article.Body != current?.Article.Body && (current is not null || next.Bands.Count == 0))
@@ -118,9 +116,9 @@ internal sealed partial class ArticleEditor(
         if (current is not null && TranslationHold.Create(current, next, time.Now()) is { } hold)
             await HoldTranslationsAsync(next.Id, hold, cancellation);
         // Also first, so that a crash in between leaves no translation with more readers than its original.
-        var follow = RestrictionRules.CreateCommand(current?.Article, next.Article);
+        var follow = RestrictionRules.CreateCommand(current?.Article, next.Article, cause);
         if (follow is not null && RestrictionRules.IsNarrowing(follow))
-            await RestrictTranslationsAsync(follow with { RootId = rootId }, cancellation);
+            await RestrictTranslationsAsync(follow, cancellation);
         if (!await store.SaveAsync(next, current, cancellation))
             return null;
         foreach (var plan in current is null ? [] : ChangeEffects.FindStoppedPlans(current, next))
@@ -129,7 +127,7 @@ internal sealed partial class ArticleEditor(
             Log.WithdrawnBySource(logger, next.Id);
         // For added readers, and for translations that were stored meanwhile. It must finish if the sender goes away.
         if (follow is not null)
-            await RestrictTranslationsAsync(follow with { RootId = rootId }, CancellationToken.None);
+            await RestrictTranslationsAsync(follow, CancellationToken.None);
         return next;
     }
 

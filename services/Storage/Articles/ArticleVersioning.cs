@@ -13,14 +13,14 @@ internal static class ArticleVersioning
     /// <param name="site">The site's settings, for the URL.</param>
     /// <param name="now">The current time.</param>
     /// <param name="earlierText">The text before the last change, for a note that follows its correction.</param>
-    /// <param name="original">The article that it translates.</param>
+    /// <param name="command">The command, which knows the original of a translation.</param>
     public static StoredArticle Complete(
         StoredArticle? current,
         StoredArticle wanted,
         SiteOptions site,
         DateTimeOffset now,
         Article? earlierText = null,
-        Article? original = null
+        ArticleCommand? command = null
     )
     {
         if (wanted.Article.Status == ArticleStatus.Published && wanted.Article.UnpublishAt <= now)
@@ -29,7 +29,9 @@ internal static class ArticleVersioning
                 Article = wanted.Article with { Status = ArticleStatus.Withdrawn, UnpublishAt = null },
             };
         var next = DateByRelease(current, SourceOrders.ApplyExpiry(wanted, now), now).Mask(now);
-        var permitted = RestrictionRules.Apply(current?.Article, next.Article, original);
+        string[] former = [.. current?.FormerPictures ?? [], .. command?.FormerPictures ?? []];
+        var permitted = RestrictionRules.Apply(current?.Article, next.Article, command?.Original, former);
+        next = next with { FormerPictures = RestrictionRules.ListFormerPictures(current, permitted) };
         var article = UpdateAddress(permitted, current?.Article, site) with
         {
             Version = (current?.Article.Version ?? 0) + 1,

@@ -170,6 +170,11 @@ internal static class DeskRoutes
             var changes = next is null
                 ? []
                 : RestrictionRules.Describe(current?.Article, next.Article, copy.Article).ToList();
+            if (
+                copy.Article is { SponsoredBy: null, TranslationOf: { } link }
+                && await editor.FindAsync(link.Id, cancellation) is { Article.SponsoredBy: not null }
+            )
+                changes.Add("sponsoredBy: the original is sponsored. Name the sponsor to label the translation too.");
             return report with { Changes = changes is [] ? null : changes };
         }
 

@@ -8,11 +8,14 @@ namespace Broadsheet.Storage.Articles;
 /// </summary>
 internal static class RestrictionRules
 {
+    private const int MaxFormerPictures = 1000;
+
     /// <summary>The wanted article with the restriction and the lead picture that it may have.</summary>
     /// <param name="current">The stored article; null for a new one.</param>
     /// <param name="wanted">The article that a command wants.</param>
     /// <param name="original">The article that it translates, if that is stored.</param>
-    public static Article Apply(Article? current, Article wanted, Article? original)
+    /// <param name="formerPictures">Media ids of members' pictures that either has lost.</param>
+    public static Article Apply(Article? current, Article wanted, Article? original, string[] formerPictures)
     {
         var inherited = IsNewTranslation(current, wanted) ? original?.RestrictedTo : null;
         // A source or a program that knows nothing of the paywall must not lift it by sending the article again.
@@ -32,9 +35,26 @@ internal static class RestrictionRules
             || (
                 RestrictedPictures.FindIsHidden(current, lead)
                 ?? RestrictedPictures.FindIsHidden(original, lead)
-                ?? false
+                ?? formerPictures.Contains(lead.MediaId)
             );
         return isForMembers ? EmptyLead.AddTo(next) : next;
+    }
+
+    /// <summary>The <see cref="StoredArticle.FormerPictures"/> after a change.</summary>
+    public static IReadOnlyList<string>? ListFormerPictures(StoredArticle? current, Article next)
+    {
+        if (current is null || next.RestrictedTo is null)
+            return null;
+        var hidden = ListIds(current.Article).Except(ListIds(Paywall.Split(current.Article)));
+        var former = (current.FormerPictures ?? [])
+            .Union(hidden)
+            .Except(ListIds(next))
+            .TakeLast(MaxFormerPictures)
+            .ToList();
+        return former is [] ? null : former;
+
+        static IEnumerable<string> ListIds(Article article) =>
+            article.Pictures.Select(picture => picture.MediaId).OfType<string>();
     }
 
     /// <summary>Whether a change links an article to an original, whose restriction it then takes.</summary>
@@ -42,10 +62,23 @@ internal static class RestrictionRules
         next.TranslationOf is { } link && link.Id != current?.TranslationOf?.Id && current?.Kind != ArticleKind.Live;
 
     /// <summary>The command for the translations of an article; null unless it gets a new restriction.</summary>
-    public static ArticleCommand.FollowRestriction? CreateCommand(Article? before, Article after) =>
-        after.RestrictedTo is { } levels && !levels.SequenceEqual(before?.RestrictedTo ?? [])
-            ? new(after.Id, before?.RestrictedTo ?? [], levels) { Original = after }
-            : null;
+    public static ArticleCommand.FollowRestriction? CreateCommand(
+        Article? before,
+        Article after,
+        ArticleCommand? cause = null
+    )
+    {
+        if (after.RestrictedTo is not { } levels || levels.SequenceEqual(before?.RestrictedTo ?? []))
+            return null;
+        var follow = new ArticleCommand.FollowRestriction(after.Id, before?.RestrictedTo ?? [], levels)
+        {
+            Original = after,
+            RootId = (cause as ArticleCommand.FollowRestriction)?.RootId ?? after.Id,
+        };
+        // A caller may protect the translations in any section, but adds readers only in its own.
+        var sections = cause?.Sections ?? (cause as ArticleCommand.Receive)?.Copy.Origin?.Sections;
+        return IsNarrowing(follow) ? follow : follow with { Sections = sections };
+    }
 
     /// <summary>Whether some readers lose their access.</summary>
     public static bool IsNarrowing(ArticleCommand.FollowRestriction command)

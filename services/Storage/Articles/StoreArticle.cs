@@ -85,7 +85,8 @@ internal sealed class StoreArticle(
                 ? await duplicates.FindExistingAsync(received, signature, cancellation)
                 : (known, null);
             // A copy is refused if its article has left the sections of the sender's key since it was accepted.
-            var decision = await editor.DecideAsync(current, new ArticleCommand.Receive(received), cancellation);
+            var command = new ArticleCommand.Receive(received);
+            var decision = await editor.DecideAsync(current, command, cancellation);
             var next = decision.Value ?? current!;
             // The process that stored this version may have stopped before it linked the story.
             if (ReferenceEquals(next, current))
@@ -98,7 +99,7 @@ internal sealed class StoreArticle(
             var claimTask = known is null
                 ? Task.CompletedTask
                 : duplicates.ClaimNewKeysAsync(received, signature, cancellation);
-            var saveTask = editor.SaveAsync(next, current, cancellation);
+            var saveTask = editor.SaveAsync(next, current, cancellation, command);
             await Task.WhenAll(claimTask, saveTask);
             next = await saveTask;
             if (next is null)

@@ -97,6 +97,12 @@ internal sealed record StoredArticle
     /// <summary>The last version that changed the words or the notes; null if none did.</summary>
     public int? TextVersion { get; init; }
 
+    /// <summary>
+    /// Media ids of members' pictures that the restricted article no longer has. A draft or a later request may bring
+    /// one back in the first place.
+    /// </summary>
+    public IReadOnlyList<string>? FormerPictures { get; init; }
+
     /// <summary>The article as readers last had it, if it is withdrawn and was edited since.</summary>
     [JsonConverter(typeof(SplitArticleConverter))]
     public Article? LastPublic { get; init; }

@@ -69,6 +69,7 @@ internal sealed class PollingServices : IDisposable
             finder,
             new(storage, Acceptances, outbox, time),
             new(null!, null!, null!),
+            new(Acceptances, Reviews, null!),
             time
         );
         Poller = new FeedPoller(

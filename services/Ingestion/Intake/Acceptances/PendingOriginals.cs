@@ -43,13 +43,13 @@ internal static class PendingOriginals
 
     private static Acceptance Restrict(Acceptance translation, Article original, CopyOrigin? originalOrigin)
     {
-        var article = translation.Article! with { RestrictedTo = original.RestrictedTo };
-        if (
-            article.Pictures is [var lead, ..]
-            && !EmptyLead.IsIn(article)
-            && RestrictedPictures.FindIsHidden(original, lead) == true
-        )
-            article = EmptyLead.AddTo(article);
+        var article = RestrictedPictures.KeepHidden(
+            original,
+            translation.Article! with
+            {
+                RestrictedTo = original.RestrictedTo,
+            }
+        );
         var origin = (translation.Origin ?? new()) with { IsRestrictionImplied = originalOrigin?.IsRestrictionImplied };
         return translation with { Article = article, Origin = origin };
     }

@@ -18,6 +18,7 @@ internal sealed class ArticleIntake(
     KilledArticleFinder finder,
     EmbargoHold hold,
     RestrictionCheck restrictions,
+    TranslationReview translations,
     TimeProvider time
 )
 {
@@ -51,8 +52,7 @@ internal sealed class ArticleIntake(
                 CheckRestrictionAsync(KeepRestriction(pending, known.GetValueOrDefault(pending.Article.Id)))
             )
         );
-        var batch = articles;
-        articles = await Task.WhenAll(batch.Select(pending => CheckOriginalAsync(pending, batch, cancellation)));
+        articles = await translations.HoldAsync(articles, cancellation);
         var clear = articles
             .Where(pending => pending.Doubts.Count == 0)
             .Select(pending => KeepReleaseTime(pending, known.GetValueOrDefault(pending.Article.Id)))
@@ -89,15 +89,16 @@ internal sealed class ArticleIntake(
             .ToDictionary(item => item.Id);
     }
 
-    // Storage keeps a restriction that an update leaves out, but it has never seen an item in review.
-    private static PendingArticle KeepRestriction(PendingArticle pending, ReviewItem? known) =>
-        pending.Article.RestrictedTo is null
-        && known is { State: ReviewItem.Waiting, Pending.Article.RestrictedTo: [_, ..] levels }
-            ? pending with
-            {
-                Article = pending.Article with { RestrictedTo = levels },
-            }
-            : pending;
+    // Storage keeps a restriction or an original that an update leaves out, but it has never seen an item in review.
+    private static PendingArticle KeepRestriction(PendingArticle pending, ReviewItem? known)
+    {
+        if (known is not { State: ReviewItem.Waiting, Pending.Article: var held })
+            return pending;
+        var article = pending.Article with { TranslationOf = pending.Article.TranslationOf ?? held.TranslationOf };
+        if (article.RestrictedTo is null && held.RestrictedTo is [_, ..])
+            article = article with { RestrictedTo = held.RestrictedTo };
+        return pending with { Article = article };
+    }
 
     // A dropped file has no sender who could be told, so a person decides. A withdrawal never waits.
     private async Task<PendingArticle> CheckRestrictionAsync(PendingArticle pending) =>
@@ -108,36 +109,6 @@ internal sealed class ArticleIntake(
                 Doubts = [.. pending.Doubts, problem.Detail],
             }
             : pending;
-
-    // Storage gives a new translation the restriction of its original, but only of one that it gets.
-    private async Task<PendingArticle> CheckOriginalAsync(
-        PendingArticle pending,
-        IReadOnlyCollection<PendingArticle> batch,
-        CancellationToken cancellation
-    )
-    {
-        if (pending.Article is not { TranslationOf: { } link, RestrictedTo: null, Status: ArticleStatus.Published })
-            return pending;
-        var original = batch.LastOrDefault(other => other.Article.Id == link.Id);
-        if (
-            original is { Doubts: [] }
-            || await acceptances.FindAsync(link.Id, cancellation) is not null
-            || await acceptances.FindAsync(pending.Article.Id, cancellation) is not null
-        )
-            return pending;
-        original ??= (await reviews.FindAsync(link.Id, cancellation))?.Pending;
-        var mayBeRestricted = original is null ? restrictions.HasLevels : original.Article.RestrictedTo is [_, ..];
-        const string Reason =
-            "translationOf: the original is not published and may be restricted, so the translation waits in review. "
-            + "Publish the original first, or give restrictedTo.";
-        return mayBeRestricted
-            ? pending with
-            {
-                Doubts = [.. pending.Doubts, Reason],
-                Changes = [.. pending.Changes, Reason],
-            }
-            : pending;
-    }
 
     private async Task<IReadOnlyList<ReviewItem>> ListAsync(
         IReadOnlyCollection<PendingArticle> articles,

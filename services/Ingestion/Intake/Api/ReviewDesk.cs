@@ -16,6 +16,7 @@ internal sealed partial class ReviewDesk(
     ArticlePreviewer previewer,
     EmbargoHold hold,
     ReviewEditor editor,
+    TranslationReview translations,
     TimeProvider time,
     ILogger<ReviewDesk> logger
 )
@@ -105,7 +106,7 @@ internal sealed partial class ReviewDesk(
         var found = Check(await reviews.FindAsync(id, cancellation), id, request, sections);
         if (found is not { Ok: true, Value: { Pending: { } sent } item })
             return found.Problem!;
-        var edited = editor.Apply(sent, request.Changes);
+        var edited = editor.Apply(await translations.InheritAsync(sent, cancellation), request.Changes);
         if (edited.Value is not { } pending)
             return edited.Problem!;
         var at = request.Time?.TruncateToMilliseconds();

@@ -34,7 +34,7 @@ internal sealed class ReviewEditor(IOptions<SiteOptions> site, IOptions<Ingestio
                     ? new Problem("changes: a withdrawal cannot be edited. To keep the item off the site, reject it.")
                     : item with
                     {
-                        Article = edit.Article,
+                        Article = RestrictedPictures.KeepHidden(item.Article, edit.Article),
                         Changes = sentences,
                         Origin = origin with
                         {

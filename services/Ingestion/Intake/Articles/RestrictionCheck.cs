@@ -34,7 +34,7 @@ internal sealed class RestrictionCheck(
     {
         if (article.RestrictedTo is not [_, ..] wanted)
             return null;
-        if (article.Kind == ArticleKind.Live)
+        if (article.Kind == ArticleKind.Live && current is not { Kind: ArticleKind.Live, RestrictedTo: not null })
             return new("restrictedTo: a live blog cannot be restricted, because its posts are public.");
         if (wanted.SequenceEqual(current?.RestrictedTo ?? []))
             return null;

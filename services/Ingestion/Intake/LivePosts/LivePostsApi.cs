@@ -1,6 +1,7 @@
 using Broadsheet.Api;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Formats.Articles;
 using Broadsheet.Ingestion.Intake.Api;
 
 namespace Broadsheet.Ingestion.Intake.LivePosts;
@@ -87,6 +88,10 @@ internal static class LivePostsApi
         LivePostSender sender
     )
     {
+        if (ImpliedRestriction.Find(UnknownFields.ListNoted(request.HttpContext)) is { } implied)
+            return new Problem(
+                $"{implied.Field}: every post of a live blog is public. Leave the field out to publish this one."
+            ).ToHttpResult();
         if (EntityVersion.Parse(request.Headers.IfMatch) is not { } expected)
             return EntityVersion.Unreadable.ToHttpResult();
         var stored = await sender.SendAsync(

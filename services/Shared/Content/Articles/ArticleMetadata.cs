@@ -48,7 +48,10 @@ public static class ArticleMetadata
     internal static Article AddTo(Article article, ArticleDraft draft, List<string>? changes)
     {
         changes?.AddRange(ListFaults(draft).Select(fault => $"{fault.Field}: ignored. {fault.Remedy}"));
-        if (draft.RestrictedTo is null && article.Body.Contains(Paywall.Marker, StringComparison.Ordinal))
+        if (
+            draft is { RestrictedTo: null, TranslationOf: null }
+            && article.Body.Contains(Paywall.Marker, StringComparison.Ordinal)
+        )
             changes?.Add("body: the paywall marker hides nothing unless the article has restrictedTo.");
         draft = Clean(draft, changes);
         return article with

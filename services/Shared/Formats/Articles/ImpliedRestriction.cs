@@ -20,7 +20,7 @@ public sealed record ImpliedRestriction(string Field, string Level, string? Doub
 
     /// <summary>The restriction among the unknown fields of a request; null if there is none.</summary>
     public static ImpliedRestriction? Find(IEnumerable<KeyValuePair<string, JsonElement>> fields) =>
-        fields.Select(field => Parse(field.Key, field.Value.ToString())).FirstOrDefault(found => found is not null);
+        fields.Select(field => Parse(field.Key, field.Value)).FirstOrDefault(found => found is not null);
 
     /// <summary>The draft with this restriction.</summary>
     internal ArticleDraft AddTo(ArticleDraft draft) =>
@@ -32,12 +32,23 @@ public sealed record ImpliedRestriction(string Field, string Level, string? Doub
             Doubts = Doubt is null ? draft.Doubts : [.. draft.Doubts, Doubt],
         };
 
+    // JSON-LD allows a list in place of any value.
+    private static ImpliedRestriction? Parse(string name, JsonElement value) =>
+        value.ValueKind switch
+        {
+            JsonValueKind.Array => Find(value.EnumerateArray().Select(item => KeyValuePair.Create(name, item))),
+            JsonValueKind.Object => null,
+            _ => Parse(name, value.ToString().Split("//schema.org/")[^1]),
+        };
+
     private static ImpliedRestriction? Parse(string name, string value) =>
         (name.Replace("_", "", StringComparison.Ordinal).ToLowerInvariant(), value.Trim().ToLowerInvariant()) switch
         {
             ("visibility", "members") => new(name, AccessLevels.Members),
             ("visibility", "paid") or ("isaccessibleforfree", "false" or "0") => new(name, AccessLevels.Paid),
             ("visibility", "tiers" or "filter") => new(name, AccessLevels.Paid, UnknownTiers),
+            // Ghost also takes a filter of members, such as status:-free.
+            ("visibility", var filter) when filter.Contains(':') => new(name, AccessLevels.Paid, UnknownTiers),
             _ => null,
         };
 }
