@@ -15,6 +15,9 @@ internal sealed partial record Logo(Asset File, int? Width, int? Height)
 {
     private const int MaxBytes = 256 * 1024;
 
+    /// <summary>The upload that it was made from; null for a file of the publication.</summary>
+    public SitePicture? Upload { get; private init; }
+
     /// <summary>Whether a file is an SVG with text elements, which need a font to be drawn.</summary>
     public static bool HasText(Asset file) =>
         file.MediaType == "image/svg+xml" && TextElement().IsMatch(Encoding.UTF8.GetString(file.Content));
@@ -25,7 +28,10 @@ internal sealed partial record Logo(Asset File, int? Width, int? Height)
             Asset.Create($"{name}.{picture.MediaType.Split('/', '+')[1]}", picture.MediaType, picture.Content),
             picture.Width,
             picture.Height
-        );
+        )
+        {
+            Upload = picture,
+        };
 
     /// <summary>Reads the file at <paramref name="path"/>.</summary>
     /// <exception cref="InvalidDataException">

@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
-using Broadsheet.Rendering.Sponsors;
+using Broadsheet.Rendering.Templates;
+using Broadsheet.Rendering.Views;
 
 namespace Broadsheet.Rendering.Layout;
 
@@ -27,16 +28,16 @@ internal static class BreakingView
     {
         if (FindArticle(context, page) is not { } article)
             return SafeHtml.None;
-        var strings = page.Strings;
-        var (language, close) = (PageLayout.LangAttributes(article.Language, strings), strings.Close);
-        return SafeHtml.Format(
-            $"""
-
-            <dialog class="breaking" id="{article.Id}" aria-label="{strings.Breaking}" open>
-            <b>{strings.Breaking}</b> <a href="{article.Path}"{language}>{article.LabelHeadline(strings)}</a>
-            <form method="dialog"><button aria-label="{close}">×</button></form>
-            </dialog>{ScriptElement}
-            """
+        var link = LinkView.ForHeadline(article, page.Strings);
+        return Component.Render(
+            "breaking",
+            page.Strings,
+            new
+            {
+                article.Id,
+                link,
+                ScriptElement,
+            }
         );
     }
 }

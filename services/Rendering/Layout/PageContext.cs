@@ -2,6 +2,7 @@ using System.Collections.ObjectModel;
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.ReadModel;
+using Broadsheet.Rendering.Themes;
 using Broadsheet.Site;
 using Broadsheet.Site.Sponsors;
 
@@ -20,6 +21,9 @@ internal sealed record PageContext(SiteOptions Site, IReadOnlyList<Section> Navi
 
     /// <summary>Values derived from the configuration.</summary>
     public PublicationProfile Publication { get; } = PublicationProfile.For(Site);
+
+    /// <summary>The theme that writes the page.</summary>
+    public Theme Theme { get; init; } = Theme.BuiltIn;
 
     /// <summary>The edition that the page belongs to.</summary>
     public Edition Edition { get; init; } = PublicationProfile.For(Site).First;

@@ -1,4 +1,6 @@
+using Broadsheet.Rendering.Models;
 using Broadsheet.Rendering.Sponsors;
+using Broadsheet.Rendering.Templates;
 
 namespace Broadsheet.Rendering.Layout;
 
@@ -8,37 +10,33 @@ internal static class PageLayout
     /// <summary>The whole page, in UTF-8.</summary>
     public static byte[] Render(PageContext context, WebPage page)
     {
-        var (edition, strings) = (context.Edition, page.Strings);
-        var title = page.Title is null ? edition.Name : $"{page.Title} | {edition.Name}";
-        var colourClass = page.Section is null ? null : context.Publication.ColourClassOf(page.Section);
-        var verification = (page.IsHome ? context.OutsideTags?.Verification : null) ?? SafeHtml.None;
-        var styles = ListStyles(context, page).Select(style => style.Element);
-        return SafeHtml.FormatUtf8(
-            $"""
-            <!doctype html>
-            <html lang="{strings.Language}" dir="{TextDirection.Direction(strings.Language)}">
-            <head>
-            <meta charset="utf-8">
-            <meta name="viewport" content="width=device-width, initial-scale=1">
-            <title>{title}</title>
-            {Description(page.Description ?? edition.Description)}<meta name="color-scheme" content="light dark">
-            <meta name="theme-color" content="#fdfcf9" media="(prefers-color-scheme: light)">
-            <meta name="theme-color" content="#131518" media="(prefers-color-scheme: dark)">
-            {styles}<link rel="icon" href="{context.Publication.Icon.Path}" type="{context.Publication.Icon.MediaType}">
-            {HeadView.Render(context, page)}{page.Head}{verification}{context.OutsideTags?.Analytics
-                ?? SafeHtml.None}</head>
-            <body{SafeHtml.Attribute("class", page.IsHome ? "front-page" : colourClass)}>
-            <a class="skip" href="#main">{strings.Skip}</a>
-            {MastheadView.Render(context, page)}
-            <main id="main" tabindex="-1">
-            {page.Main}
-            </main>
-            {SignUpView.RenderBox(context)}{MastheadView.Footer(context, page)}
-            {PageScript.ScriptElement(strings, page.Subscription, context.IsPreview)}</body>
-            </html>
-
-            """
-        );
+        var strings = page.Strings;
+        var variables = new ThemeVariables
+        {
+            Site = SiteView.Create(context, page),
+            Page = new()
+            {
+                Template = FindTemplate(page.Model),
+                Title = page.Title,
+                Url = page.Path is null ? null : context.Site.AddressOf(page.Path),
+                Language = strings.Language,
+                Lang = LangAttributes(strings.Language),
+                Colour = page.Section is null ? null : context.Publication.ColourClassOf(page.Section),
+                Head = RenderHead(context, page),
+                Breaking = BreakingView.Render(context, page),
+                Signup = SignUpView.RenderBox(context),
+                Scripts = PageScript.ScriptElement(strings, page.Subscription, context.IsPreview),
+            },
+            Text = TemplateText.For(strings),
+            Content = page.Main,
+            Home = page.Model as HomeModel,
+            Article = page.Model as ArticleModel,
+            List = page.Model as ListModel,
+            Search = page.Model as SearchModel,
+            StaticPage = page.Model as StaticPageModel,
+            Message = page.Model as MessageModel,
+        };
+        return context.Theme.Render(variables, context.Now, context.Publication.Zone);
     }
 
     /// <summary>The stylesheets of a page, in their order.</summary>
@@ -78,6 +76,38 @@ internal static class PageLayout
         return start < 0
             ? SafeHtml.Format($"{pattern}")
             : SafeHtml.Format($"{pattern[..start]}{content}{pattern[(start + placeholder.Length)..]}");
+    }
+
+    private static string? FindTemplate(object? model) =>
+        model switch
+        {
+            HomeModel => "home",
+            ArticleModel => "article",
+            ListModel => "list",
+            SearchModel => "search",
+            StaticPageModel => "page",
+            MessageModel => "message",
+            _ => null,
+        };
+
+    private static SafeHtml RenderHead(PageContext context, WebPage page)
+    {
+        var edition = context.Edition;
+        var title = page.Title is null ? edition.Name : $"{page.Title} | {edition.Name}";
+        var verification = (page.IsHome ? context.OutsideTags?.Verification : null) ?? SafeHtml.None;
+        var styles = ListStyles(context, page).Select(style => style.Element);
+        return SafeHtml.Format(
+            $"""
+            <meta charset="utf-8">
+            <meta name="viewport" content="width=device-width, initial-scale=1">
+            <title>{title}</title>
+            {Description(page.Description ?? edition.Description)}<meta name="color-scheme" content="light dark">
+            <meta name="theme-color" content="#fdfcf9" media="(prefers-color-scheme: light)">
+            <meta name="theme-color" content="#131518" media="(prefers-color-scheme: dark)">
+            {styles}<link rel="icon" href="{context.Publication.Icon.Path}" type="{context.Publication.Icon.MediaType}">
+            {HeadView.Render(context, page)}{verification}{context.OutsideTags?.Analytics ?? SafeHtml.None}
+            """
+        );
     }
 
     private static SafeHtml Description(string? text) =>

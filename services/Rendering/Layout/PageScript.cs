@@ -1,4 +1,5 @@
 using Broadsheet.Rendering.Branding;
+using Broadsheet.Rendering.Templates;
 
 namespace Broadsheet.Rendering.Layout;
 
@@ -32,35 +33,19 @@ internal static class PageScript
     /// The script element. It is the last element, so that the browser requests the first picture before the script.
     /// Its data attributes hold the messages in the page's language, the date format and the live subscription.
     /// </summary>
-    public static SafeHtml ScriptElement(UiStrings strings, LiveSubscription? subscription, bool isPreview = false)
-    {
-        var time = SafeHtml.Attribute("data-time", subscription?.Updated);
-        var live =
-            isPreview ? SafeHtml.FromTrusted(" data-preview=\"1\"")
-            : subscription is null ? SafeHtml.None
-            : SafeHtml.Format($" data-live=\"{subscription.Topics}\" data-version=\"{subscription.Version}\"");
-        return SafeHtml.Format(
-            $"""
-            <script src="{Script.Path}" defer{live}{time}{SafeHtml.Attribute(
-                "data-digits",
-                strings.NumberingSystem
-            )} data-several="{strings.NewStories}" data-show="{strings.Show}" data-breaking="{strings.Breaking}" data-updated="{strings.NoticeUpdated}" data-gone="{strings.NoticeGone}" data-saved="{strings.NoticeOffline}" data-moment="{strings.DateAndTime}" data-close="{strings.Close}" data-copied="{strings.Copied}"></script>
-
-            """
+    public static SafeHtml ScriptElement(UiStrings strings, LiveSubscription? subscription, bool isPreview = false) =>
+        Component.Render(
+            "script",
+            strings,
+            new
+            {
+                Script.Path,
+                subscription,
+                isPreview,
+                strings.NumberingSystem,
+                strings.DateAndTime,
+            }
         );
-    }
-
-    /// <summary>The script element of a live blog. Its data attributes hold the messages.</summary>
-    public static SafeHtml PostsElement(UiStrings strings)
-    {
-        var digits = SafeHtml.Attribute("data-digits", strings.NumberingSystem);
-        return SafeHtml.Format(
-            $"""
-            <script src="{Posts.Path}" defer{digits} data-count="{strings.NewPosts}" data-show="{strings.Show}"></script>
-
-            """
-        );
-    }
 
     /// <summary>The page that the worker shows without a connection; the script fills its list.</summary>
     public static WebPage OfflinePage(UiStrings strings) =>
@@ -68,15 +53,7 @@ internal static class PageScript
         {
             Strings = strings,
             Title = strings.OfflineTitle,
-            Main = SafeHtml.Format(
-                $"""
-                <div class="notice">
-                <h1>{strings.OfflineTitle}</h1>
-                <p>{strings.OfflineText}</p>
-                <ul data-list=""></ul>
-                </div>
-                """
-            ),
+            Main = Component.Render("offline", strings, new { }),
         };
 
     /// <summary>The articles that the reader has saved on the device; the script fills the list.</summary>
@@ -85,15 +62,7 @@ internal static class PageScript
         {
             Strings = strings,
             Title = strings.SavedArticles,
-            Main = SafeHtml.Format(
-                $"""
-                <div class="notice">
-                <h1>{strings.SavedArticles}</h1>
-                <ul data-list="saved"></ul>
-                <p>{strings.SavedHint}</p>
-                </div>
-                """
-            ),
+            Main = Component.Render("saved", strings, new { }),
         };
 
     private static Asset Load(string file) =>

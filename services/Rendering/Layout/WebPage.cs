@@ -1,3 +1,5 @@
+using Broadsheet.Rendering.Models;
+
 namespace Broadsheet.Rendering.Layout;
 
 /// <summary>Content and metadata of a single page.</summary>
@@ -38,21 +40,19 @@ internal sealed record WebPage
     /// <summary>The live updates that the page subscribes to.</summary>
     public LiveSubscription? Subscription { get; init; }
 
-    /// <summary>Additional elements for the head.</summary>
-    public SafeHtml Head { get; init; }
-
     /// <summary>Additional stylesheet of this page.</summary>
     public InlineStyle? Style { get; init; }
 
     /// <summary>Host and path of frames that the page may load, for its Content-Security-Policy.</summary>
     public IReadOnlyList<string> Frames { get; init; } = [];
 
-    /// <summary>Its content, including the page's only h1 unless <see cref="IsHome"/>.</summary>
-    public required SafeHtml Main { get; init; }
+    /// <summary>The model for one of the theme's templates, such as an <see cref="ArticleModel"/>.</summary>
+    public object? Model { get; init; }
 
-    /// <summary>The page is a home page: the name on the masthead is its h1.</summary>
-    public bool IsHome { get; init; }
+    /// <summary>
+    /// The content of a page without a model, including its only h1. The theme gives it only the layout.
+    /// </summary>
+    public SafeHtml Main { get; init; }
 
-    /// <summary>The page is the search page, which has its own search form.</summary>
-    public bool IsSearch { get; init; }
+    public bool IsHome => Model is HomeModel;
 }

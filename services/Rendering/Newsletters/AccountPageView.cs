@@ -1,5 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.ReadModel;
+using Broadsheet.Rendering.Templates;
 using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;
 
@@ -21,11 +23,7 @@ internal sealed class AccountPageView(PageContext context, AccountView view, IRe
         {
             AccountStep.SignUp => (
                 context.Site.Newsletters.Count > 0 ? Strings.Newsletters : Strings.Notifications,
-                SafeHtml.Join([
-                    SignUpView.RenderForm(context, view.Email, view.Newsletters),
-                    RenderPush(),
-                    ListIssues(),
-                ])
+                RenderSignUp()
             ),
             AccountStep.Confirm => (Strings.Confirm, Ask(GetUrl(AccountPaths.Confirm), Strings.Confirm)),
             AccountStep.Unsubscribe => (
@@ -36,18 +34,24 @@ internal sealed class AccountPageView(PageContext context, AccountView view, IRe
                 )
             ),
             AccountStep.Manage => (Strings.Manage, RenderManagement()),
-            AccountStep.Issue => (Name(view.Issues[0]), ListStories()),
+            AccountStep.Issue => (Name(view.Issues[0]), Component.Render("account-issue", new { stories })),
             AccountStep.Message => (Strings.Newsletters, RenderWayOn()),
             _ => new MemberPageView(context, view, stories).Render(RenderChoices),
         };
-        var notice = view.Notice is { } known
-            ? SafeHtml.Format($"<p class=\"outcome\" role=\"status\">{Describe(known)}</p>\n")
-            : SafeHtml.None;
+        var notice = view.Notice is { } known ? Describe(known) : null;
         return new()
         {
             Strings = Strings,
             Title = title,
-            Main = SafeHtml.Format($"<div class=\"account\">\n<h1>{title}</h1>\n{notice}{content}</div>"),
+            Main = Component.Render(
+                "account",
+                new
+                {
+                    title,
+                    notice,
+                    content,
+                }
+            ),
         };
     }
 
@@ -92,121 +96,100 @@ internal sealed class AccountPageView(PageContext context, AccountView view, IRe
         var (url, label) = view.Token is null
             ? (context.Edition.Home, Strings.Home)
             : (GetUrl(AccountPaths.Manage), Strings.Manage);
-        return SafeHtml.Format($"<p><a href=\"{url}\">{label}</a></p>");
+        return Component.Render("account-link", new { url, label });
     }
 
     private SafeHtml Ask(string action, string button)
     {
-        var names = view
-            .Newsletters.Select(context.Site.FindNewsletter)
-            .OfType<NewsletterOptions>()
-            .Select(newsletter => SafeHtml.Format($"<p>{SignUpView.Describe(newsletter)}</p>"));
-        return SafeHtml.Format(
-            $"""
-            <form method="post" action="{action}"><p><bdi>{view.Email}</bdi></p>{names}<button>{button}</button></form>
-            """
+        var newsletters = view.Newsletters.Select(context.Site.FindNewsletter).OfType<NewsletterOptions>();
+        return Component.Render(
+            "account-question",
+            new
+            {
+                action,
+                button,
+                view.Email,
+                newsletters,
+            }
         );
     }
 
-    private SafeHtml RenderManagement()
-    {
-        return SafeHtml.Format(
-            $"""
-            <p><bdi>{view.Email}</bdi></p>
-            {RenderChoices(GetUrl(AccountPaths.Manage))}
-            <p><a href="{GetUrl(AccountPaths.Export)}" download>{Strings.ExportData}</a></p>
-            <details><summary>{Strings.EraseData}</summary>
-            <form method="post" action="{GetUrl(AccountPaths.Erase)}"><button>{Strings.EraseData}</button></form>
-            </details>
-            """
+    private SafeHtml RenderManagement() =>
+        Component.Render(
+            "account-manage",
+            Strings,
+            new
+            {
+                view.Email,
+                Choices = RenderChoices(GetUrl(AccountPaths.Manage)),
+                ExportUrl = GetUrl(AccountPaths.Export),
+                EraseUrl = GetUrl(AccountPaths.Erase),
+            }
         );
-    }
 
     private SafeHtml RenderChoices(string action)
     {
         var hasDigest = context.Site.ListNewsletters(view.Language).Exists(one => one.Digest != DigestFrequency.None);
-        var sections = SafeHtml.If(hasDigest && context.AllSections.Count > 1, () =>
-            SafeHtml.Format($"<fieldset><legend>{Strings.OnlySections}</legend>{ListSections()}</fieldset>")
-        );
-        return SafeHtml.Format(
-            $"""
-            <form method="post" action="{action}">
-            {SignUpView.RenderChoices(context.Site.Newsletters, view.Newsletters)}{sections}
-            <button>{Strings.Save}</button></form>
-            """
-        );
-    }
-
-    private SafeHtml ListSections() =>
-        SafeHtml.Join(
-            context.AllSections.Select(section =>
+        var sections = SafeHtml.If(hasDigest && context.AllSections.Count > 1, RenderSections);
+        return Component.Render(
+            "account-choices",
+            Strings,
+            new
             {
-                var path = SectionLimit.ToPath([section.Name]);
-                var name = SafeHtml.Format($"{context.Publication.NameOf(section)}");
-                return SignUpView.RenderChoice("section", path, name, view.Sections.Contains(path));
-            })
-        );
-
-    private SafeHtml RenderPush()
-    {
-        if (view.PushKey is null)
-            return SafeHtml.None;
-        var heading = SafeHtml.If(context.Site.Newsletters.Count > 0, () =>
-            SafeHtml.Format($"<h2>{Strings.Notifications}</h2>")
-        );
-        var breaking = SignUpView.RenderChoice("breaking", "true", SafeHtml.Format($"{Strings.Breaking}"), false);
-        return SafeHtml.Format(
-            $"""
-            <div id="push">{heading}</div>
-            <form id="push-form" action="{AccountPaths.Push}" data-key="{view.PushKey}"
-             data-saved="{Strings.ChoicesSaved}" data-failed="{Strings.PushFailed}" hidden>
-            <input type="hidden" name="language" value="{view.Language}">
-            <fieldset><legend>{Strings.NotifyMe}</legend>{breaking}{ListSections()}</fieldset>
-            <button>{Strings.Save}</button></form>
-            <p class="outcome" id="push-outcome" role="status"></p>
-            <noscript><p>{Strings.PushFailed}</p></noscript>
-            <script src="{PageScript.Push.Path}" defer></script>
-
-            """
+                action,
+                context.Site.Newsletters,
+                Chosen = view.Newsletters,
+                sections,
+            }
         );
     }
 
-    private SafeHtml ListIssues()
+    private SafeHtml RenderSections() => SafeHtml.Join(context.AllSections.Select(RenderSection));
+
+    private SafeHtml RenderSection(Section section)
     {
-        var items = view.Issues.Select(RenderIssue).Where(item => !item.IsEmpty).ToList();
-        if (items.Count == 0 && !view.HasOlder)
-            return SafeHtml.None;
-        var older = SafeHtml.If(view.HasOlder, () =>
-            SafeHtml.Format(
-                $"<p><a rel=\"next\" href=\"{SignUpView.GetUrl(context)}&amp;"
-                    + $"before={view.Issues[^1].Time.ToUnixTimeMilliseconds()}\">{Strings.Older}</a></p>"
-            )
+        var value = SectionLimit.ToPath([section.Name]);
+        return Component.Render(
+            "choice",
+            new
+            {
+                Name = "section",
+                value,
+                Label = context.Publication.NameOf(section),
+                IsChosen = view.Sections.Contains(value),
+            }
         );
-        return SafeHtml.Format($"<h2>{Strings.PastIssues}</h2>\n<ul>{items}</ul>{older}");
     }
 
-    private SafeHtml RenderIssue(PastIssue issue)
+    private SafeHtml RenderSignUp()
     {
-        if (issue.IsDigest)
-            return SafeHtml.Format($"<li><a href=\"{AccountPaths.Issue}?id={issue.Id}\">{Name(issue)}</a></li>");
-        return stories.FirstOrDefault(story => story.Id == issue.ArticleIds[0]) is { } article
-            ? SafeHtml.Format(
-                $"<li><a href=\"{article.Path}\">{article.Headline}</a> <bdi class=\"small\">{Name(issue)}</bdi></li>"
-            )
-            : SafeHtml.None;
-    }
-
-    private SafeHtml ListStories() =>
-        SafeHtml.Join(
-            stories.Select(story =>
-                SafeHtml.Format(
-                    $"""
-                    <article><h2><a href="{story.Path}">{story.Headline}</a></h2><p>{story.Standfirst}</p></article>
-
-                    """
-                )
-            )
+        var issues = view.Issues.Select(issue => new
+        {
+            issue.IsDigest,
+            Name = Name(issue),
+            Url = $"{AccountPaths.Issue}?id={issue.Id}",
+            Story = stories.FirstOrDefault(story => story.Id == issue.ArticleIds.FirstOrDefault()),
+        });
+        var olderUrl = view.HasOlder
+            ? $"{SignUpView.GetUrl(context)}&before={view.Issues[^1].Time.ToUnixTimeMilliseconds()}"
+            : null;
+        return Component.Render(
+            "account-signup",
+            Strings,
+            new
+            {
+                Form = SignUpView.RenderForm(context, view.Email, view.Newsletters),
+                HasNewsletters = context.Site.Newsletters.Count > 0,
+                view.PushKey,
+                view.Language,
+                PushUrl = AccountPaths.Push,
+                Script = PageScript.Push.Path,
+                Sections = RenderSections(),
+                Issues = issues.Where(issue => issue.IsDigest || issue.Story is not null).ToList(),
+                olderUrl,
+            }
         );
+    }
 
     private string Name(PastIssue issue) =>
         (context.Site.FindNewsletter(issue.Newsletter)?.Name ?? context.Edition.Name)

@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Templates;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
@@ -42,76 +43,73 @@ internal sealed class MemberPageView(PageContext context, AccountView view, IRea
         };
 
     private static SafeHtml RenderLink(string url, string label) =>
-        SafeHtml.Format($"<p><a href=\"{url}\">{label}</a></p>");
-
-    private static SafeHtml RenderSection(string heading, params IEnumerable<SafeHtml> parts) =>
-        SafeHtml.Join(parts) is { IsEmpty: false } content
-            ? SafeHtml.Format($"<h2>{heading}</h2>\n{content}\n")
-            : SafeHtml.None;
+        Component.Render("account-link", new { url, label });
 
     private SafeHtml RenderWayHome() => RenderLink(context.Edition.Home, Strings.Home);
 
-    private SafeHtml RenderButton(string path, string label, string id = "") =>
-        SafeHtml.Format(
-            $"""
-            <form method="post" action="{Visit.GetUrl(path)}"><button name="id" value="{id}">{label}</button></form>
-            """
-        );
-
     private SafeHtml RenderAddressForm(string path, string button) =>
-        SafeHtml.Format(
-            $"""
-            <form method="post" action="{Visit.GetUrl(path)}"><div class="address"><label>{Strings.EmailAddress}
-            <input type="email" name="email" value="{view.Email}" autocomplete="email" maxlength="254" dir="ltr"
-            required></label><button>{button}</button></div>
-            <input name="{AccountPaths.TrapField}" autocomplete="off" hidden></form>
-            """
+        Component.Render(
+            "member-address",
+            Strings,
+            new
+            {
+                Action = Visit.GetUrl(path),
+                button,
+                view.Email,
+                AccountPaths.TrapField,
+            }
         );
 
     private SafeHtml RenderSignIn(string button) =>
-        SafeHtml.Format(
-            $"{offer.RenderChoice()}<p>{Strings.SignInText}</p>{RenderAddressForm(AccountPaths.SignIn, button)}"
+        Component.Render(
+            "member-sign-in",
+            Strings,
+            new { Choice = offer.RenderChoice(), Form = RenderAddressForm(AccountPaths.SignIn, button) }
         );
 
-    private SafeHtml RenderCode(string button, string resendPath = AccountPaths.SignIn)
-    {
-        var proof = view.Token is { } token
-            ? SafeHtml.Format($"<input type=\"hidden\" name=\"token\" value=\"{token}\">")
-            : SafeHtml.Format(
-                $"""
-                <label>{Strings.EnterCode}<input name="code" inputmode="numeric" autocomplete="one-time-code"
-                maxlength="12" dir="ltr" required></label>
-                """
-            );
-        return SafeHtml.Format(
-            $"""
-            {offer.RenderChoice()}<p><bdi>{view.Email}</bdi></p>
-            <form method="post" action="{Visit.GetUrl(AccountPaths.Code)}&amp;id={view.RequestId}">
-            <div class="address">{proof}<button>{button}</button></div></form>
-            <details><summary>{Strings.ResendCode}</summary>{RenderAddressForm(resendPath, Strings.SendCode)}</details>
-            """
+    private SafeHtml RenderCode(string button, string resendPath = AccountPaths.SignIn) =>
+        Component.Render(
+            "member-code",
+            Strings,
+            new
+            {
+                Choice = offer.RenderChoice(),
+                Action = Visit.GetUrl(AccountPaths.Code),
+                view.Email,
+                view.RequestId,
+                view.Token,
+                button,
+                Form = RenderAddressForm(resendPath, Strings.SendCode),
+            }
         );
-    }
 
     private SafeHtml RenderAccount(MemberReport member, Func<string, SafeHtml> renderChoices)
     {
         var choices = SafeHtml.If(context.Site.Newsletters.Count > 0, () =>
             renderChoices(Visit.GetUrl(AccountPaths.OwnNewsletters))
         );
-        var signOut = RenderButton(AccountPaths.SignOut, Strings.SignOut);
-        return SafeHtml.Format(
-            $"""
-            <div class="entry"><p><bdi>{member.Email}</bdi></p>{signOut}</div>
-            {RenderSection(Strings.Membership, ListMembership(member))}
-            {RenderSection(Strings.Newsletters, choices)}
-            {RenderSection(Strings.GiftLinks, view.Gifts.Select(RenderGift))}
-            {RenderSection(Strings.SignIns, view.Sessions.Select(RenderSession))}
-            {RenderSection(Strings.ChangeAddress, RenderAddressForm(AccountPaths.OwnAddress, Strings.Save))}
-            <p><a href="{AccountPaths.OwnExport}" download>{Strings.ExportData}</a></p>
-            <details><summary>{Strings.EraseData}</summary>
-            <form method="post" action="{Visit.GetUrl(AccountPaths.OwnErasure)}">
-            <p>{Strings.EraseWarning}</p><button>{Strings.EraseData}</button></form></details>
-            """
+        var sessions = view.Sessions.Select(session => new
+        {
+            session.Id,
+            session.Device,
+            session.IsCurrent,
+            LastSeen = Strings.FormatDayAndTime(session.LastSeen),
+        });
+        return Component.Render(
+            "member-account",
+            Strings,
+            new
+            {
+                member.Email,
+                choices,
+                Membership = SafeHtml.Join(ListMembership(member)),
+                Gifts = SafeHtml.Join(view.Gifts.Select(RenderGift)),
+                Sessions = sessions.ToList(),
+                AddressForm = RenderAddressForm(AccountPaths.OwnAddress, Strings.Save),
+                SignOutUrl = Visit.GetUrl(AccountPaths.SignOut),
+                ExportUrl = AccountPaths.OwnExport,
+                EraseUrl = Visit.GetUrl(AccountPaths.OwnErasure),
+            }
         );
     }
 
@@ -124,7 +122,7 @@ internal sealed class MemberPageView(PageContext context, AccountView view, IRea
         )
         {
             var term = grant.End is { } end ? FillDate(Strings.EndsOn, end) : "";
-            yield return RenderTier(grant.Tier, SafeHtml.Format($"{term}"));
+            yield return RenderTier(grant.Tier, term);
         }
         var prices = new PriceText(Strings, view.Language);
         var byCustomer = member.Subscriptions.ToLookup(paid => paid.Customer ?? member.StripeCustomer);
@@ -139,7 +137,8 @@ internal sealed class MemberPageView(PageContext context, AccountView view, IRea
             foreach (var paid in byCustomer[customer])
                 yield return RenderTier(
                     paid.Tier,
-                    SafeHtml.Format($"{prices.RenderPrice(paid.Price, paid.PeriodsPerYear)} · {DescribeTerm(paid)}")
+                    DescribeTerm(paid),
+                    prices.RenderPrice(paid.Price, paid.PeriodsPerYear)
                 );
             if (view.TakesPayments)
                 yield return RenderPortalButton(customer);
@@ -152,12 +151,7 @@ internal sealed class MemberPageView(PageContext context, AccountView view, IRea
     }
 
     private SafeHtml RenderPortalButton(string customer) =>
-        SafeHtml.Format(
-            $"""
-            <form method="post" action="{Visit.GetUrl(AccountPaths.Portal)}&amp;customer={customer}">
-            <button>{Strings.ManagePayments}</button></form>
-            """
-        );
+        Component.Render("member-portal", Strings, new { Action = Visit.GetUrl(AccountPaths.Portal), customer });
 
     private string DescribeTerm(PaidSubscription paid) =>
         paid switch
@@ -169,20 +163,17 @@ internal sealed class MemberPageView(PageContext context, AccountView view, IRea
             _ => FillDate(Strings.RenewsOn, paid.PeriodEnd),
         };
 
-    private SafeHtml RenderTier(string? id, SafeHtml terms)
+    private SafeHtml RenderTier(string? id, string term, SafeHtml price = default)
     {
         var name = context.Site.FindTier(id)?.Name ?? id ?? Strings.MonthlyDonation;
-        return SafeHtml.Format($"<p><b><bdi>{name}</bdi></b><br><span class=\"small\">{terms}</span></p>");
-    }
-
-    private SafeHtml RenderSession(ListedSession session)
-    {
-        var end = session.IsCurrent ? SafeHtml.None : RenderButton(AccountPaths.SignOut, Strings.SignOut, session.Id);
-        return SafeHtml.Format(
-            $"""
-            <div class="entry"><p><bdi>{session.Device}</bdi>
-            <bdi class="small">{Strings.FormatDayAndTime(session.LastSeen)}</bdi></p>{end}</div>
-            """
+        return Component.Render(
+            "member-tier",
+            new
+            {
+                name,
+                price,
+                term,
+            }
         );
     }
 
@@ -192,22 +183,30 @@ internal sealed class MemberPageView(PageContext context, AccountView view, IRea
             : SafeHtml.None;
 
     private SafeHtml RenderGift(GiftLink gift) =>
-        SafeHtml.Format(
-            $"""
-            <div>{RenderHeadline(gift.ArticleId)}<p class="small">{FillDate(Strings.EndsOn, gift.End)}</p>
-            <div class="entry"><input value="{context.Site.AddressOf(gift.GetPath())}"
-            aria-label="{Strings.CopyLink}" dir="ltr" readonly>
-            {RenderButton(AccountPaths.RevokeGift, Strings.Revoke, gift.ArticleId)}</div></div>
-            """
+        Component.Render(
+            "member-gift",
+            Strings,
+            new
+            {
+                Headline = RenderHeadline(gift.ArticleId),
+                Term = FillDate(Strings.EndsOn, gift.End),
+                Url = context.Site.AddressOf(gift.GetPath()),
+                Action = Visit.GetUrl(AccountPaths.RevokeGift),
+                Id = gift.ArticleId,
+            }
         );
 
-    private SafeHtml RenderGiftOffer()
-    {
-        var content = view.Gifts is [var gift]
-            ? RenderGift(gift)
-            : SafeHtml.Join([RenderHeadline(Visit.Article), RenderButton(AccountPaths.Gift, Strings.GiveArticle)]);
-        return SafeHtml.Format($"<p>{Strings.GiftText}</p>{content}");
-    }
+    private SafeHtml RenderGiftOffer() =>
+        Component.Render(
+            "member-gift-offer",
+            Strings,
+            new
+            {
+                Gift = view.Gifts is [var gift] ? RenderGift(gift) : SafeHtml.None,
+                Headline = RenderHeadline(Visit.Article),
+                Action = Visit.GetUrl(AccountPaths.Gift),
+            }
+        );
 
     private string FillDate(string text, DateTimeOffset time) =>
         text.Replace("{date}", Strings.FormatDay(time), StringComparison.Ordinal);

@@ -45,6 +45,7 @@ internal sealed record StoredVersion(Article Article, IReadOnlyList<string> List
             IsCardChanged =
                 isHeadlineChanged
                 || before.Standfirst != article.Standfirst
+                || !before.Bylines.SequenceEqual(article.Bylines)
                 || !before.Pictures.SequenceEqual(article.Pictures),
         };
     }

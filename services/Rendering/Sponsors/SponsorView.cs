@@ -1,5 +1,6 @@
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Templates;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
 using Broadsheet.Site.Sponsors;
@@ -22,13 +23,16 @@ internal static class SponsorView
         if (sponsor is null)
             return SafeHtml.None;
         var picture = sponsor.Picture is { } own ? PictureView.Render(own, Logo, alt: "") : SafeHtml.None;
-        return SafeHtml.Format(
-            $"""
-            <div class="sponsor"><a href="{Sponsor.ClickPath}{sponsor.Id}" rel="sponsored nofollow">{picture}<span>
-            <span class="small"{PageLayout.LangAttributes(strings.Language)}>{strings.Advertisement}</span>
-            <b><bdi>{sponsor.Name}</bdi></b> <span><bdi>{sponsor.Text}</bdi></span></span></a></div>
-
-            """
+        return Component.Render(
+            "sponsor",
+            strings,
+            new
+            {
+                Url = Sponsor.ClickPath + sponsor.Id,
+                picture,
+                sponsor.Name,
+                Message = sponsor.Text,
+            }
         );
     }
 }

@@ -44,7 +44,7 @@ internal static class FeedBodyWriter
     private static SafeHtml Post(SiteOptions site, Article article, LivePost post, UiStrings strings)
     {
         var link = site.AddressOf(LivePostsView.GetPath(article, post));
-        var time = CardView.Time(post.Published, strings, exact: true);
+        var time = TimeElement.Render(post.Published, strings, exact: true);
         return SafeHtml.Format(
             $"\n<h2><a href=\"{link}\">{time}</a> {post.Headline}</h2>\n{WritePost(site, article, post)}"
         );

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Models;
 using Broadsheet.Rendering.Pages;
 
 namespace Broadsheet.Rendering.Views;
@@ -24,17 +25,13 @@ internal static class ArchiveView
         [
             .. period.ListParents().Select(parent => (GetName(parent), parent.Path)),
         ];
-        var above = steps is []
-            ? SafeHtml.None
-            : SafeHtml.Format(
-                $"<nav class=\"breadcrumb\" aria-label=\"{strings.Breadcrumb}\"><ol>{steps.Select(ToItem)}</ol></nav>\n"
-            );
         var links = parts.Select(part =>
-            ToItem((part.Day == 0 ? part.Start.ToString("MMMM", culture) : strings.FormatNumber(part.Day), part.Path))
+            LinkView.Create(
+                part.Day == 0 ? part.Start.ToString("MMMM", culture) : strings.FormatNumber(part.Day),
+                part.Path
+            )
         );
-        var below = parts is []
-            ? SafeHtml.None
-            : SafeHtml.Format($"<nav class=\"pills\" aria-label=\"{name}\"><ul>{links}</ul></nav>\n");
+        var days = ListView.GroupByDay(articles, isSection: false, context);
         var pages = ListView.PageLinks(
             number > 1 ? GetUrl(number - 1) : null,
             hasOlder ? GetUrl(number + 1) : null,
@@ -49,10 +46,16 @@ internal static class ArchiveView
             Title = number == 1 ? name : $"{name}, {pageName}",
             Path = GetUrl(number),
             Subject = new PageSubject.CollectionPage(name, strings.Language, [.. steps, (name, period.Path)], articles),
-            Main = SafeHtml.Format(
-                $"<header class=\"heading\">\n{above}<h1>{name}</h1>\n{below}</header>"
-                    + $"\n{ListView.Days(articles, isSection: false, context)}{pages}"
-            ),
+            Model = new ListModel
+            {
+                Title = name,
+                Parents = steps.ConvertAll(step => LinkView.Create(step.Name, step.Path)),
+                Links = [.. links],
+                LinksLabel = name,
+                Days = days,
+                Cards = [.. days.SelectMany(day => day.Cards)],
+                Pagination = pages,
+            },
         };
 
         string GetUrl(int page) => page == 1 ? period.Path : $"{period.Path}?page={page}";
@@ -62,9 +65,6 @@ internal static class ArchiveView
             : named.Day == 0 ? strings.FormatNumber(named.Start.ToString("Y", culture))
             : strings.FormatDay(new(named.Start.AddHours(12), context.Publication.Zone.GetUtcOffset(named.Start)));
     }
-
-    private static SafeHtml ToItem((string Name, string Path) link) =>
-        SafeHtml.Format($"<li><a href=\"{link.Path}\">{link.Name}</a></li>");
 
     // The URLs are Gregorian, also where the language has another calendar.
     private static CultureInfo CreateCulture(string language)

@@ -1,6 +1,6 @@
-using System.Globalization;
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Models;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Site;
 
@@ -19,52 +19,39 @@ internal static class BandView
         "view"
     );
 
-    /// <summary>Renders a band.</summary>
-    public static SafeHtml Render(Band band, PageContext context)
+    public static BandModel Create(Band band, PageContext context)
     {
-        if (band.Columns.Count > 0)
+        var columns = band.Columns.Select(column => Create(column, context)).ToList();
+        var cards = columns is []
+            ? band.Articles.Select((_, place) => CreateCard(band, place, context))
+            : columns.SelectMany(column => column.Cards);
+        return new()
         {
-            var columns = band.Columns.Select(column => Render(column, context));
-            return SafeHtml.Format($"<div class=\"columns n{band.Columns.Count}\">\n{columns}</div>\n");
-        }
-        var section = band.Section;
-        return SafeHtml.Format(
-            $"""
-            <section class="block{(band.Layout is BandLayout.Strip or BandLayout.Gallery ? " dark" : "")}{(band.IsContinued ? " continued" : "")}{(
-                section is null ? "" : " " + context.Publication.ColourClassOf(section.Address)
-            )}">{Heading(band, context)}
-            {Cards(band, context)}
-            </section>
-
-            """
-        );
-    }
-
-    /// <summary>The band's articles, in its layout.</summary>
-    public static SafeHtml Cards(Band band, PageContext context)
-    {
-        var count = band.Articles.Count;
-        // The stylesheet has rules for up to five articles, and for all longer lists.
-        var style = band.Layout switch
-        {
-            BandLayout.Mirrored => "feature mirrored",
-            BandLayout.Columns => "column",
-            var layout => layout.ToString().ToLowerInvariant(),
+            Title = FindTitle(band, context),
+            Layout = band.Layout.ToString().ToLowerInvariant(),
+            IsContinued = band.IsContinued,
+            Cards = [.. cards],
+            Columns = columns,
         };
-        return SafeHtml.Format(
-            $"<div class=\"cards {style} n{Math.Min(count, 6).ToString(CultureInfo.InvariantCulture)}\">\n{band.Articles.Select((article, place) => CardView.Render(article, context, StyleFor(band, place), band.Layout == BandLayout.Gallery ? Thumbnails(article) : SafeHtml.None))}</div>"
-        );
     }
 
-    // The pictures after the first. Their descriptions are on the gallery's own page, to which the whole card leads.
-    private static SafeHtml Thumbnails(Article article)
+    /// <summary>Cards in rows, below the name of their day if there is one.</summary>
+    public static BandModel CreateDay(string? day, IReadOnlyList<CardModel> cards) =>
+        new()
+        {
+            Title = day is null ? null : LinkView.Create(day, null),
+            Layout = "lines",
+            Cards = cards,
+        };
+
+    private static CardModel CreateCard(Band band, int place, PageContext context)
     {
-        var pictures = article
-            .Pictures.Where(PictureView.HasOwnCopy)
-            .Skip(1)
-            .Take(ThumbnailsOfGallery)
-            .Select(picture => PictureView.Render(picture, PicturePlacement.Card, alt: ""));
-        return SafeHtml.Format($"<div class=\"thumbs\">{pictures}</div>\n");
+        var article = band.Articles[place];
+        var card = CardView.Create(article, context, StyleFor(band, place));
+        if (band.Layout != BandLayout.Gallery)
+            return card;
+        var pictures = article.Pictures.Where(PictureView.HasOwnCopy).Skip(1).Take(ThumbnailsOfGallery);
+        return card with { Thumbnails = [.. pictures.Select(picture => new PictureModel(picture))] };
     }
 
     private static CardStyle StyleFor(Band band, int place)
@@ -96,21 +83,13 @@ internal static class BandView
             }
             : style;
 
-    private static SafeHtml Heading(Band band, PageContext context)
-    {
-        var strings = context.Strings;
-        if (band.Section is { } section)
-            return SafeHtml.Format(
-                $"<h2{PageLayout.LangAttributes(context.Publication.LanguageOf(section), strings)}><a href=\"/{SectionAddresses.Encode(section.Address)}\">{context.Publication.NameOf(section)}</a></h2>"
-            );
-        return band.Layout switch
+    private static LinkModel? FindTitle(Band band, PageContext context) =>
+        band switch
         {
-            BandLayout.Opinion => SafeHtml.Format($"<h2>{strings.Opinion}</h2>"),
-            BandLayout.Strip or BandLayout.Gallery => SafeHtml.Format($"<h2>{strings.Watch}</h2>"),
-            _ when band.IsContinued || band.IsOfSlots => SafeHtml.None,
-            _ => SafeHtml.Format(
-                $"<h2><a href=\"{context.GetPath(ReservedPaths.Latest)}\">{strings.MoreNews}</a></h2>"
-            ),
+            { Section: { } section } => LinkView.ForSection(section, context, context.Strings),
+            { Layout: BandLayout.Opinion } => LinkView.Create(context.Strings.Opinion, null),
+            { Layout: BandLayout.Strip or BandLayout.Gallery } => LinkView.Create(context.Strings.Watch, null),
+            { IsContinued: true } or { IsOfSlots: true } => null,
+            _ => LinkView.Create(context.Strings.MoreNews, context.GetPath(ReservedPaths.Latest)),
         };
-    }
 }

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Broadsheet.Contracts;
-using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Models;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Sponsors;
 
@@ -12,53 +12,47 @@ internal static class CardView
 {
     // The site's lists say how old news is. Later it is no longer news, and the age only disturbs.
     private static readonly TimeSpan MaxAgeShown = TimeSpan.FromHours(12);
+
     private const int PicturesOfGallery = 5;
     private const int StandfirstLength = 180;
 
-    /// <summary>Renders a card. <paramref name="after"/> is placed at its end.</summary>
-    public static SafeHtml Render(Article article, PageContext context, CardStyle style, SafeHtml after = default)
+    public static CardModel Create(Article article, PageContext context, CardStyle style)
     {
-        var picture = style.Parts.HasFlag(CardParts.Picture) ? PictureView.FindFirst(article) : null;
-        var standfirst =
-            style.Parts.HasFlag(CardParts.Standfirst)
-            || (picture is null && style.Parts.HasFlag(CardParts.StandfirstWithoutPicture))
-                ? article.Standfirst
-                : null;
-        return SafeHtml.Format(
-            $"""
-            <article class="card{(style.Class is null ? "" : " " + style.Class)}{(picture is null ? " text" : "")} {context.Publication.ColourClassOf(
-                SectionAddresses.ForArticle(article)
-            )}"{PageLayout.LangAttributes(article.Language, context.Strings)}>
-            {Thumbnail(picture, style)}{Kicker(article, context, style)}<h3><a href="{article.Path}">{article.Headline}</a></h3>
-            {(
-                string.IsNullOrWhiteSpace(standfirst)
-                    ? SafeHtml.None
-                    : SafeHtml.Format($"<p class=\"standfirst\">{BodyView.Truncate(standfirst, StandfirstLength)}</p>\n")
-            )}{Status(article, context, style)}{after}</article>
-
-            """
-        );
+        var strings = context.Strings;
+        var address = SectionAddresses.ForArticle(article);
+        var section = article.Section is [var only] ? context.Publication.NameOf(address, only) : article.Section[^1];
+        var layout = CreateLayout(article, context, style, section);
+        return new()
+        {
+            Headline = article.Headline,
+            LabelledHeadline = article.LabelHeadline(strings),
+            Url = article.Path!,
+            Lang = PageLayout.LangAttributes(article.Language, strings),
+            Label = FindLabel(article, strings, layout.HasSection ? section : null),
+            Standfirst = string.IsNullOrWhiteSpace(article.Standfirst)
+                ? null
+                : BodyView.Truncate(article.Standfirst, StandfirstLength),
+            Picture = FindPicture(article),
+            Section = new()
+            {
+                Name = section,
+                Url = "/" + SectionAddresses.Encode(address),
+                Colour = context.Publication.ColourClassOf(address),
+            },
+            Authors = LinkView.ListAuthors(article, context, strings),
+            Published = new(article.FirstPublished, strings),
+            Time = RenderTime(article, context, style.Parts),
+            MembersOnly = article.RestrictedTo is null ? null : strings.MembersOnly,
+            Note = NotesView.FindLabel(article, strings),
+            Layout = layout,
+        };
     }
 
-    /// <summary>
-    /// A <c>time</c> element. The script reads its attribute and shows the time in the reader's zone; the text is in
-    /// the language of <paramref name="strings"/>.
-    /// </summary>
-    public static SafeHtml Time(DateTimeOffset instant, UiStrings strings, bool exact) =>
-        Time(
-            instant,
-            strings,
-            exact ? strings.FormatDayAndTime(instant) : strings.FormatDay(instant),
-            exact ? SafeHtml.FromTrusted(" data-exact") : SafeHtml.None
-        );
+    public static List<CardModel> Create(IEnumerable<Article> articles, PageContext context, CardStyle style) =>
+        [.. articles.Select(article => Create(article, context, style))];
 
-    /// <summary>A time of day in the publication's zone. The script leaves it as it is.</summary>
-    public static SafeHtml Clock(DateTimeOffset instant, UiStrings strings) =>
-        Time(instant, strings, strings.FormatClock(instant), SafeHtml.FromTrusted(" data-clock"));
-
-    /// <summary>A time of day that the script shows in the reader's zone.</summary>
-    public static SafeHtml LocalClock(DateTimeOffset instant, UiStrings strings) =>
-        Time(instant, strings, strings.FormatClock(instant), SafeHtml.FromTrusted(" data-exact"));
+    public static PictureModel? FindPicture(Article article) =>
+        PictureView.FindFirst(article) is { } picture ? new(picture) : null;
 
     /// <summary>Whether the card would have a picture.</summary>
     public static bool HasPicture(Article article) => PictureView.FindFirst(article) is not null;
@@ -67,129 +61,84 @@ internal static class CardView
     public static bool IsVisual(Article article) =>
         HasPicture(article) && (article.Videos.Count > 0 || IsGallery(article));
 
-    /// <summary>
-    /// The word that tells an article's kind, such as Live or Video 2:14; empty for a plain report. A section called
-    /// Opinion, whose name stands beside it, already says that word.
-    /// </summary>
-    public static SafeHtml Kind(Article article, UiStrings strings, string? section = null)
-    {
-        var (style, text) = article switch
-        {
-            _ when SponsorLabel.Find(article, strings) is { } label => ("kind", label),
-            { Kind: ArticleKind.Live, LiveEnded: null } => ("kind now", strings.Live),
-            { Kind: ArticleKind.Opinion } when section != strings.Opinion => ("kind", strings.Opinion),
-            { Kind: ArticleKind.Analysis } => ("kind", strings.Analysis),
-            { Videos.Count: > 0 } => (
-                "kind film",
-                $"{strings.Video} {Length(article.Videos[0].Duration, strings)}".Trim()
-            ),
-            _ when IsGallery(article) => (
-                "kind album",
-                $"{strings.Pictures} {strings.FormatNumber(article.Pictures.Count(PictureView.HasOwnCopy))}"
-            ),
-            _ => ("", ""),
-        };
-        return text.Length == 0
-            ? SafeHtml.None
-            : SafeHtml.Format($"<b class=\"{style}\"{PageLayout.LangAttributes(strings.Language)}>{text}</b> ");
-    }
-
-    /// <summary>An author's photograph; the name beside it is its description.</summary>
-    public static SafeHtml Portrait(Asset? photo) =>
-        photo is null
-            ? SafeHtml.None
-            : SafeHtml.Format(
-                $"<img class=\"portrait\" src=\"{photo.Path}\" width=\"48\" height=\"48\" alt=\"\" loading=\"lazy\">"
-            );
-
-    private static SafeHtml Time(DateTimeOffset instant, UiStrings strings, string text, SafeHtml attribute) =>
-        SafeHtml.Format(
-            $"<time datetime=\"{instant.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture)}\"{attribute}{PageLayout.LangAttributes(strings.Language)}>{text}</time>"
-        );
-
     /// <summary>Whether the article has enough pictures for a gallery.</summary>
     public static bool IsGallery(Article article) =>
         article.Pictures.Count >= PicturesOfGallery
         && article.Pictures.Count(PictureView.HasOwnCopy) >= PicturesOfGallery;
 
-    private static string Length(double? seconds, UiStrings strings) =>
+    /// <summary>
+    /// The word that tells an article's kind, such as Live or Video 2:14; null for a plain report. A section called
+    /// Opinion, whose name stands beside it, already says that word.
+    /// </summary>
+    public static LabelModel? FindLabel(Article article, UiStrings strings, string? section)
+    {
+        return article switch
+        {
+            _ when SponsorLabel.Find(article, strings) is { } label => CreateLabel(label),
+            { Kind: ArticleKind.Live, LiveEnded: null } => CreateLabel(strings.Live, "kind now"),
+            { Kind: ArticleKind.Opinion } when section != strings.Opinion => CreateLabel(strings.Opinion),
+            { Kind: ArticleKind.Analysis } => CreateLabel(strings.Analysis),
+            { Videos: [var video, ..] } => CreateLabel(
+                $"{strings.Video} {FormatLength(video.Duration, strings)}".Trim(),
+                "kind film"
+            ),
+            _ when IsGallery(article) => CreateLabel(
+                $"{strings.Pictures} {strings.FormatNumber(article.Pictures.Count(PictureView.HasOwnCopy))}",
+                "kind album"
+            ),
+            _ => null,
+        };
+
+        LabelModel CreateLabel(string text, string classes = "kind") =>
+            new()
+            {
+                Text = text,
+                Class = classes,
+                Lang = PageLayout.LangAttributes(strings.Language),
+            };
+    }
+
+    private static string FormatLength(double? seconds, UiStrings strings) =>
         seconds is > 0 and < 86_400
             ? strings.FormatNumber(
                 string.Create(CultureInfo.InvariantCulture, $"{(int)seconds.Value / 60}:{(int)seconds.Value % 60:00}")
             )
             : "";
 
-    // The line below the headline. The word for a note is first, because the script changes the length of the time.
-    private static SafeHtml Status(Article article, PageContext context, CardStyle style)
+    private static CardLayoutModel CreateLayout(Article article, PageContext context, CardStyle style, string section)
     {
-        SafeHtml[] parts =
-        [
-            Byline(article, context.Strings, style),
-            article.RestrictedTo is null ? SafeHtml.None : SafeHtml.Format($"<b>{context.Strings.MembersOnly}</b>"),
-            NotesView.Label(article, context.Strings),
-            Age(article, context, style),
-        ];
-        return parts.Where(part => !part.IsEmpty).ToList() is [_, ..] shown
-            ? SafeHtml.Format($"<p class=\"meta\">{SafeHtml.Join(shown, " · ")}</p>\n")
-            : SafeHtml.None;
+        var parts = style.Parts;
+        var hasPicture = parts.HasFlag(CardParts.Picture) && HasPicture(article);
+        return new()
+        {
+            Class = style.Class,
+            PictureSize = hasPicture ? style.Picture.Name : null,
+            IsFirst = style.Picture.IsFirst,
+            HasSection = parts.HasFlag(CardParts.Section),
+            HasAuthor = parts.HasFlag(CardParts.Author) && article is { Bylines.Count: > 0, SponsoredBy: null },
+            HasStandfirst =
+                parts.HasFlag(CardParts.Standfirst)
+                || (!hasPicture && parts.HasFlag(CardParts.StandfirstWithoutPicture)),
+            HasByline = parts.HasFlag(CardParts.Byline) && article.Bylines.Count > 0,
+            // The line above the headline already says Opinion.
+            HasSectionBeside =
+                parts.HasFlag(CardParts.SectionBeside)
+                && section != context.Strings.Opinion
+                && !context.LiveUpdates.ContainsKey(article.Id),
+        };
     }
-
-    private static SafeHtml Byline(Article article, UiStrings strings, CardStyle style) =>
-        style.Parts.HasFlag(CardParts.Byline) && article.Bylines.Count > 0
-            ? PageLayout.Fill(
-                strings.By,
-                "{names}",
-                strings.JoinNames([.. article.Bylines.Select(byline => SafeHtml.Format($"<bdi>{byline.Name}</bdi>"))])
-            )
-            : SafeHtml.None;
 
     // A running live blog is as old as its last post. Any other time beside the word Live would be wrong.
-    private static SafeHtml Age(Article article, PageContext context, CardStyle style)
+    private static SafeHtml RenderTime(Article article, PageContext context, CardParts parts)
     {
+        var strings = context.Strings;
         if (context.LiveUpdates.TryGetValue(article.Id, out var updated))
-            return PageLayout.Fill(context.Strings.Updated, "{moment}", Time(updated, context.Strings, exact: false));
-        if ((style.Parts & (CardParts.Clock | CardParts.Day)) != 0)
-            return TimeInList(article, context, style);
-        return article.Kind == ArticleKind.Live || context.Now - article.FirstPublished > MaxAgeShown
-            ? SafeHtml.None
-            : Time(article.FirstPublished, context.Strings, exact: false);
+            return PageLayout.Fill(strings.Updated, "{moment}", TimeElement.Render(updated, strings, exact: false));
+        if (parts.HasFlag(CardParts.Clock))
+            return TimeElement.RenderClock(article.FirstPublished, strings);
+        var isFresh = article.Kind != ArticleKind.Live && context.Now - article.FirstPublished <= MaxAgeShown;
+        return isFresh || parts.HasFlag(CardParts.Day)
+            ? TimeElement.Render(article.FirstPublished, strings, exact: false)
+            : SafeHtml.None;
     }
-
-    private static SafeHtml TimeInList(Article article, PageContext context, CardStyle style)
-    {
-        var time = style.Parts.HasFlag(CardParts.Clock)
-            ? Clock(article.FirstPublished, context.Strings)
-            : Time(article.FirstPublished, context.Strings, exact: false);
-        var section = NameOfSection(article, context);
-        // The line above the headline already says Opinion.
-        return style.Parts.HasFlag(CardParts.SectionBeside) && section != context.Strings.Opinion
-            ? SafeHtml.Format($"{time} · <bdi>{section}</bdi>")
-            : time;
-    }
-
-    private static SafeHtml Kicker(Article article, PageContext context, CardStyle style)
-    {
-        if (style.Parts.HasFlag(CardParts.Author) && article is { Bylines.Count: > 0, SponsoredBy: null })
-            return SafeHtml.Format(
-                $"<p class=\"kicker\">{Portrait(context.Publication.FindAuthor(article.Bylines[0].Name)?.Photo)}{article.Bylines[0].Name}</p>\n"
-            );
-        if (!style.Parts.HasFlag(CardParts.Section))
-            return Kind(article, context.Strings) is { IsEmpty: false } only
-                ? SafeHtml.Format($"<p class=\"kicker\">{only}</p>\n")
-                : SafeHtml.None;
-        var (section, name) = (SectionAddresses.ForArticle(article), NameOfSection(article, context));
-        var kind = Kind(article, context.Strings, name);
-        return SafeHtml.Format(
-            $"<p class=\"kicker\">{kind}<a href=\"/{SectionAddresses.Encode(section)}\">{name}</a></p>\n"
-        );
-    }
-
-    private static string NameOfSection(Article article, PageContext context) =>
-        article.Section.Count == 1
-            ? context.Publication.NameOf(SectionAddresses.ForArticle(article), article.Section[0])
-            : article.Section[^1];
-
-    // No alternative text: the headline beside it says the same and is the same link.
-    private static SafeHtml Thumbnail(Picture? picture, CardStyle style) =>
-        picture is null ? SafeHtml.None : SafeHtml.Format($"{PictureView.Render(picture, style.Picture, alt: "")}\n");
 }

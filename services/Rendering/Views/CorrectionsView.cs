@@ -1,7 +1,9 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Models;
 using Broadsheet.Rendering.Pages;
+using Broadsheet.Rendering.Templates;
 
 namespace Broadsheet.Rendering.Views;
 
@@ -18,6 +20,13 @@ internal static class CorrectionsView
     )
     {
         var strings = edition.Strings;
+        var corrected = articles.Select(article => new
+        {
+            article.Headline,
+            article.Path,
+            Lang = PageLayout.LangAttributes(article.Language, strings),
+            Notes = NotesView.Render(article, strings),
+        });
         return new WebPage
         {
             Strings = strings,
@@ -27,37 +36,12 @@ internal static class CorrectionsView
                 .Replace("{site}", edition.Name, StringComparison.Ordinal),
             Path = range.OwnAddress(list.Path),
             Feed = list.Path + "/feed.xml",
-            Main = SafeHtml.Format(
-                $"""
-                <header class="heading">
-                <h1>{policy?.Title ?? list.Name}</h1>
-                </header>
-                {(policy is null ? SafeHtml.None : SafeHtml.Format($"<div class=\"body\">\n{policy.Body}</div>\n"))}
-                {(
-                    articles.Count == 0
-                        ? SafeHtml.Format($"<p class=\"body\">{strings.CorrectionsNone}</p>\n")
-                        : SafeHtml.Join(articles.Select(article => Corrected(article, strings)))
-                )}{ListView.PageLinks(
-                    range.NewerAddress(list.Path),
-                    range.OlderAddress(list.Path),
-                    strings.Newer,
-                    strings.Older,
-                    strings
-                )}
-                """
-            ),
+            Model = new ListModel
+            {
+                Title = policy?.Title ?? list.Name,
+                Content = Component.Render("corrections", strings, new { policy, Articles = corrected }),
+                Pagination = ListView.PageLinks(range, list.Path, strings),
+            },
         };
     }
-
-    private static SafeHtml Corrected(Article article, UiStrings strings) =>
-        SafeHtml.Format(
-            $"""
-            <section class="block"><h2{PageLayout.LangAttributes(
-                article.Language,
-                strings
-            )}><a href="{article.Path}">{article.Headline}</a></h2>
-            {NotesView.Render(article, strings)}</section>
-
-            """
-        );
 }

@@ -1,10 +1,10 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Fronts;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Models;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Sponsors;
-using Broadsheet.Site;
 
 namespace Broadsheet.Rendering.Views;
 
@@ -24,7 +24,7 @@ internal static class HomeView
 
     // A lead without a picture is not as high.
     private const int LatestBesideText = 8;
-    private const int BandsBeforeMostRead = 2;
+
     private const int MostReadHeadlines = 10;
 
     // With fewer articles, the latest headlines would only repeat the rest of the page, and bands would be half empty.
@@ -48,14 +48,16 @@ internal static class HomeView
         curated ??= CuratedFront.None;
         var order = curated.ArrangeHome(ranked, context);
         var top = order.Select(place => curated.Present(place.Article));
+        var home = new HomeModel
+        {
+            Today = context.Strings.FormatDay(context.Now),
+            MostRead = MostReadView.ListHeadlines(context, context.Strings, MostReadHeadlines),
+            Sponsor = SponsorView.Render(context.Sponsor, context.Strings),
+        };
         if (newest.Count < FewestForLatest)
         {
             List<Article> all = [.. top.UnionBy(ranked, article => article.Id)];
-            return CreatePage(
-                context,
-                all,
-                SafeHtml.Format($"{SmallFrontView.Render(all, context)}\n{MostRead(context)}")
-            );
+            return CreatePage(context, all, SmallFrontView.Arrange(home, all, context));
         }
         var candidates = top.Take(1 + MostBeside + PicturesBeside).ToList();
         var sublinks = candidates is [{ Story: { } story } lead, ..]
@@ -84,28 +86,46 @@ internal static class HomeView
                 .ToList()
             : newest.Take(LatestBesideText).ToList();
         var plan = BandPlan.Create(sections, newest, front.Select(article => article.Id).ToHashSet(), headlines);
-        var bands = plan.Select(band => BandView.Render(band, context)).ToList();
+        List<Article> shown =
+        [
+            .. front.UnionBy(headlines, article => article.Id),
+            .. plan.SelectMany(band => band.Articles),
+        ];
+        home = home with
+        {
+            Beside = [.. beside.Select(card => CardView.Create(card.Article, context, card.Style))],
+            Rows = [.. further.Select(band => BandView.Create(band, context))],
+            SameStory = CardView.Create(sublinks, context, CardStyle.Line),
+            Latest = [.. GroupByDay(headlines, context)],
+            Bands = [.. plan.Select(band => BandView.Create(band, context))],
+        };
         return CreatePage(
             context,
-            [.. front.UnionBy(headlines, article => article.Id), .. plan.SelectMany(band => band.Articles)],
-            SafeHtml.Format(
-                $"""
-                {Front(candidates[0], beside, sublinks, headlines, context)}
-                {further.Select(band => BandView.Render(band, context))}{bands.Take(BandsBeforeMostRead)}{MostRead(
-                    context
-                )}{bands.Skip(BandsBeforeMostRead)}
-                """
-            )
+            shown,
+            AddOrders(home, CardView.Create(candidates[0], context, CardStyle.Lead), shown)
         );
     }
 
-    private static WebPage CreatePage(PageContext context, List<Article> shown, SafeHtml main) =>
+    // The same cards as two plain lists, for themes with a layout of their own.
+    private static HomeModel AddOrders(HomeModel home, CardModel lead, List<Article> shown)
+    {
+        List<CardModel> top = [lead, .. home.Beside, .. home.Rows.SelectMany(row => row.Cards)];
+        var others = home
+            .Bands.Concat(home.Latest)
+            .SelectMany(band => band.Cards)
+            .Concat(home.SameStory)
+            .ExceptBy(top.Select(card => card.Url), card => card.Url);
+        var times = shown.ToLookup(article => article.Path, article => article.FirstPublished);
+        return home with { Top = top, More = [.. others.OrderByDescending(card => times[card.Url].First())] };
+    }
+
+    private static WebPage CreatePage(PageContext context, List<Article> shown, HomeModel home) =>
         new()
         {
             Strings = context.Strings,
             Path = context.Edition.Home,
             Description = context.Edition.Description,
-            IsHome = true,
+
             Subject = new PageSubject.HomePage([.. shown, .. context.MostRead]),
             Translations =
                 context.Publication.Editions.Count < 2
@@ -114,9 +134,7 @@ internal static class HomeView
             Subscription = context.IsPreview
                 ? null
                 : LiveSubscription.Create(ListNames.PageTagOf(context.Edition.ListName)!, context.Edition),
-            Main = context.Sponsor is null
-                ? main
-                : SafeHtml.Join([SponsorView.Render(context.Sponsor, context.Strings), main]),
+            Model = home,
         };
 
     // Below a lead without a picture they stand in a row, where a missing picture would be a hole.
@@ -148,63 +166,21 @@ internal static class HomeView
             beside.Sum(card => FrontColumns.EstimateBeside(card.Article, card.Style == CardStyle.Beside))
         );
 
-    private static SafeHtml Front(
-        Article lead,
-        IReadOnlyList<(Article Article, CardStyle Style)> beside,
-        List<Article> sublinks,
-        List<Article> headlines,
-        PageContext context
-    )
+    private static IEnumerable<BandModel> GroupByDay(List<Article> headlines, PageContext context)
     {
-        var strings = context.Strings;
-
-        var links = sublinks.Select(article =>
-            SafeHtml.Format($"<li><a href=\"{article.Path}\">{article.LabelHeadline(strings)}</a></li>")
-        );
-        var below = sublinks.Count == 0 ? SafeHtml.None : SafeHtml.Format($"<ul class=\"sublinks\">{links}</ul>\n");
-        var cards = beside.Select(card => CardView.Render(card.Article, context, card.Style));
-        return SafeHtml.Format(
-            $"""
-            <section class="front{(CardView.HasPicture(lead) ? "" : " plain")} full" aria-labelledby="front"><h2 class="unseen" id="front">{strings.TopStories}</h2>
-            {CardView.Render(lead, context, CardStyle.Lead, below)}{(
-                beside.Count > 0 ? SafeHtml.Format($"<div class=\"beside\">\n{cards}</div>\n") : SafeHtml.None
-            )}{Latest(headlines, context)}</section>
-            """
-        );
-    }
-
-    // The newest articles, top stories included. The bands below leave them out.
-    private static SafeHtml Latest(List<Article> headlines, PageContext context) =>
-        SafeHtml.Format(
-            $"""
-                <div class="latest"><h2><a href="{context.GetPath(
-                    ReservedPaths.Latest
-                )}">{context.Strings.Latest}</a></h2>
-                <ol>{headlines.Select((_, place) => Headline(headlines, place, context))}</ol></div>
-
-                """
-        );
-
-    private static SafeHtml MostRead(PageContext context)
-    {
-        var headlines = MostReadView.Headlines(context, context.Strings, MostReadHeadlines);
-        return headlines.IsEmpty
-            ? headlines
-            : SafeHtml.Format($"<section class=\"block ranking\">{headlines}</section>\n");
-    }
-
-    // Every line has its time, below its day if that is not the day of the line before. Only the link has the article's
-    // direction, so that all lines begin at the same edge.
-    private static SafeHtml Headline(List<Article> headlines, int place, PageContext context)
-    {
-        var (article, strings) = (headlines[place], context.Strings);
-        var day = BeginsDay(headlines, place, context)
-            ? SafeHtml.Format($"<b>{strings.FormatDay(article.FirstPublished)}</b>")
-            : SafeHtml.None;
-        var language = PageLayout.LangAttributes(article.Language, strings);
-        return SafeHtml.Format(
-            $"<li>{day}{CardView.Clock(article.FirstPublished, strings)}<a href=\"{article.Path}\"{language}>{article.LabelHeadline(strings)}</a></li>\n"
-        );
+        for (var start = 0; start < headlines.Count; )
+        {
+            var time = headlines[start].FirstPublished;
+            var day = headlines
+                .Skip(start)
+                .TakeWhile(article => context.Strings.IsSameDay(article.FirstPublished, time));
+            var cards = CardView.Create(day, context, CardStyle.Line);
+            yield return BandView.CreateDay(
+                BeginsDay(headlines, start, context) ? context.Strings.FormatDay(time) : null,
+                cards
+            );
+            start += cards.Count;
+        }
     }
 
     private static bool BeginsDay(List<Article> newest, int place, PageContext context) =>

@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Models;
 using Broadsheet.Site;
 
 namespace Broadsheet.Rendering.Views;
@@ -27,15 +28,13 @@ internal static class HousePageView
             Frames = page.Frames,
             Path = page.Path,
             Translations = FindTranslations(context, page),
-            Main = SafeHtml.Format(
-                $"""
-                <article class="story"{PageLayout.LangAttributes(page.Language, context.Strings)}>
-                {FormatHeading(page)}
-                <div class="body">
-                {page.Body}</div>
-                </article>
-                """
-            ),
+            Model = new StaticPageModel
+            {
+                Title = page.Title,
+                Standfirst = page.Standfirst,
+                Lang = PageLayout.LangAttributes(page.Language, context.Strings),
+                Body = page.Body,
+            },
         };
 
     /// <summary>Gives a page the text of its record, with the site's own copies of the pictures.</summary>
@@ -63,11 +62,6 @@ internal static class HousePageView
             ]);
         return page with { Standfirst = stored.Standfirst, Body = body, Frames = embeds?.Frames ?? [] };
     }
-
-    private static SafeHtml FormatHeading(HousePage page) =>
-        page.Standfirst is { } text
-            ? SafeHtml.Format($"<header>\n<h1>{page.Title}</h1>\n<p class=\"standfirst\">{text}</p>\n</header>")
-            : SafeHtml.Format($"<h1>{page.Title}</h1>");
 
     private static IReadOnlyList<(string Language, string Path)> FindTranslations(PageContext context, HousePage page)
     {

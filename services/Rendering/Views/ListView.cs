@@ -2,9 +2,11 @@ using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Fronts;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Models;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Sponsors;
+using Broadsheet.Rendering.Templates;
 
 namespace Broadsheet.Rendering.Views;
 
@@ -43,9 +45,10 @@ internal static class ListView
         if (number is null && list.Introduction is { } page)
         {
             list = list with { Name = page.Title, Language = page.Language };
-            introduction = SafeHtml.Format($"<div class=\"body block\">\n{page.Body}</div>\n");
+            introduction = Component.Render("introduction", new { page.Body });
         }
-        var sponsor = SponsorView.Render(context.Sponsor, strings);
+        var opening = CreateOpening(leading, further, chosen > 0, context);
+        var days = GroupByDay(rest, list.Section is not null, context);
         return new WebPage
         {
             Strings = strings,
@@ -62,22 +65,21 @@ internal static class ListView
             Subscription =
                 leaf.Number is null && !context.IsPreview ? LiveSubscription.Create(list.Tag, context.Edition) : null,
             Subject = new PageSubject.CollectionPage(list.Name, list.Language, Steps(list, context), articles),
-            Main = SafeHtml.Format(
-                $"""
-                <header class="heading">
-                {Above(list, context)}<h1{PageLayout.LangAttributes(list.Language, strings)}>{list.Name}</h1>
-                {Profile(list.Author, context)}{Describe(list, context)}{Below(list.Below, context)}{Similar(list)}{(
-                    number is null ? SafeHtml.None : SafeHtml.Format($"<p class=\"meta\">{number}</p>")
-                )}
-                </header>
-                {sponsor}{introduction}{Lead(leading, further, chosen > 0, context)}{(
-                    Days(rest, list.Section is not null, context)
-                )}
-                {PageLinks(leaf.NewerAddress(list.Path), leaf.OlderAddress(list.Path), strings.Newer, strings.Older, strings)}
-                """
-            ),
+            Model = CreateHeading(list, context) with
+            {
+                PageName = number,
+                Content = SafeHtml.Join([SponsorView.Render(context.Sponsor, strings), introduction]),
+                Cards = [.. opening.Concat(days).SelectMany(band => band.Cards)],
+                Opening = opening,
+                Days = days,
+                Pagination = PageLinks(leaf, list.Path, strings),
+            },
         };
     }
+
+    /// <summary>Links to the pages with newer and older articles.</summary>
+    public static SafeHtml PageLinks(PageRange range, string path, UiStrings strings) =>
+        PageLinks(range.NewerAddress(path), range.OlderAddress(path), strings.Newer, strings.Older, strings);
 
     /// <summary>Links to the previous and the next page.</summary>
     public static SafeHtml PageLinks(
@@ -90,75 +92,72 @@ internal static class ListView
     {
         if (before is null && after is null)
             return SafeHtml.None;
-        var links = SafeHtml.Join([Link("prev", before, beforeText), Link("next", after, afterText)]);
-        return SafeHtml.Format($"<nav class=\"pages\" aria-label=\"{strings.Pages}\">{links}</nav>");
-
-        static SafeHtml Link(string relation, string? address, string text) =>
-            address is null ? SafeHtml.None : SafeHtml.Format($"<a rel=\"{relation}\" href=\"{address}\">{text}</a>");
+        return Component.Render(
+            "pagination",
+            strings,
+            new
+            {
+                before,
+                after,
+                beforeText,
+                afterText,
+            }
+        );
     }
 
-    // An author's description is in the profile.
-    private static SafeHtml Describe(ListPage list, PageContext context) =>
-        list is { Author: null, Description.Length: > 0 }
-            ? SafeHtml.Format($"<p class=\"standfirst\"{SiteLanguage(context)}>{list.Description}</p>\n")
-            : SafeHtml.None;
+    /// <summary>Rows of articles, under the headings of their days if those have several.</summary>
+    public static List<BandModel> GroupByDay(IReadOnlyList<Article> articles, bool isSection, PageContext context)
+    {
+        var days = articles.GroupBy(article => context.Strings.FormatDay(article.FirstPublished)).ToList();
+        var section = isSection ? CardParts.Headline : CardParts.SectionBeside;
+        return days.Count * FewestInDay <= articles.Count
+            ? days.ConvertAll(day => CreateDay(day.Key, day, CardParts.Clock))
+            : [CreateDay(null, articles, CardParts.Day)];
 
-    private static SafeHtml Profile(AuthorProfile? author, PageContext context) =>
-        author is null
-            ? SafeHtml.None
-            : SafeHtml.Format(
-                $"<div class=\"byline\"{SiteLanguage(context)}>{CardView.Portrait(author.Photo)}<p><b>{author.Role}</b> {author.About}</p></div>\n"
-            );
+        BandModel CreateDay(string? name, IEnumerable<Article> listed, CardParts time)
+        {
+            var style = CardStyle.Row with { Parts = CardParts.Picture | CardParts.Standfirst | time | section };
+            return BandView.CreateDay(name, CardView.Create(listed, context, style));
+        }
+    }
 
-    private static SafeHtml Lead(
+    private static List<BandModel> CreateOpening(
         List<Article> articles,
         IReadOnlyList<Band> further,
         bool isCurated,
         PageContext context
     )
     {
-        if (articles.Count == 0)
-            return SafeHtml.None;
-        var band = new Band(articles.Count < FewestForLead ? BandLayout.Row : BandLayout.Feature, null, articles)
-        {
-            IsOpening = true,
-        };
-        return SafeHtml.Format(
-            $"""
-            <section class="opening"><h2 class="unseen">{(
-                isCurated ? context.Strings.TopStories : context.Strings.Latest
-            )}</h2>
-            {BandView.Cards(band, context)}{further.Select(row => BandView.Render(row, context))}</section>
-
-            """
-        );
+        if (articles is [])
+            return [];
+        var layout = articles.Count < FewestForLead ? BandLayout.Row : BandLayout.Feature;
+        var first = BandView.Create(new(layout, null, articles) { IsOpening = true }, context);
+        var title = LinkView.Create(isCurated ? context.Strings.TopStories : context.Strings.Latest, null);
+        return [first with { Title = title }, .. further.Select(row => BandView.Create(row, context))];
     }
 
-    /// <summary>Rows of articles, under the headings of their days if those have several.</summary>
-    public static SafeHtml Days(IReadOnlyList<Article> articles, bool isSection, PageContext context)
+    private static ListModel CreateHeading(ListPage list, PageContext context)
     {
-        var days = articles.GroupBy(article => context.Strings.FormatDay(article.FirstPublished)).ToList();
-        var section = isSection ? CardParts.Headline : CardParts.SectionBeside;
-        if (days.Count * FewestInDay <= articles.Count)
-            return SafeHtml.Join(
-                days.Select(day => Rows(SafeHtml.Format($"<h2 class=\"day\">{day.Key}</h2>"), day, CardParts.Clock))
-            );
-        return Rows(SafeHtml.Format($"<h2 class=\"unseen\">{context.Strings.Older}</h2>"), articles, CardParts.Day);
-
-        SafeHtml Rows(SafeHtml heading, IEnumerable<Article> listed, CardParts time)
+        var strings = context.Strings;
+        // Editors describe lists in the first edition's language.
+        var ofSite = PageLayout.LangAttributes(context.Site.Language, strings);
+        var below = list.Below.Select(section => LinkView.ForSection(section, context, strings) with { Colour = null });
+        return new()
         {
-            var style = CardStyle.Row with { Parts = CardParts.Picture | CardParts.Standfirst | time | section };
-            return SafeHtml.Format(
-                $"""
-                <section class="block">{heading}
-                <div class="cards rows">
-                {listed.Select(article => CardView.Render(article, context, style))}
-                </div>
-                </section>
-
-                """
-            );
-        }
+            Title = list.Name,
+            Lang = PageLayout.LangAttributes(list.Language, strings),
+            Kicker = list.Kind,
+            Parents = [.. Steps(list, context).SkipLast(1).Select(step => LinkView.Create(step.Name, step.Path))],
+            ParentsLang = list.Section is { } own
+                ? PageLayout.LangAttributes(context.Publication.LanguageOf(own), strings)
+                : SafeHtml.None,
+            Description = list.Description is { Length: > 0 } text ? new() { Text = text, Lang = ofSite } : null,
+            Author = list.Author is null
+                ? null
+                : LinkView.ForAuthor(list.Name, list.Path, list.Author, context, strings),
+            Links = [.. below, .. list.Similar.Select(other => LinkView.Create(other.Name, other.Path))],
+            LinksLabel = list.Kind ?? strings.Subsections,
+        };
     }
 
     // The parent sections, outermost first, then the list itself.
@@ -174,50 +173,4 @@ internal static class ListView
                         (context.Publication.NameOf(address, name), "/" + SectionAddresses.Encode(address))
                     ),
             ];
-
-    // Links to the parent sections, or the kind of list.
-    private static SafeHtml Above(ListPage list, PageContext context)
-    {
-        if (list.Kind is not null)
-            return SafeHtml.Format($"<p class=\"kicker\">{list.Kind}</p>\n");
-        if (list.Section is not { Names.Count: > 1 } section)
-            return SafeHtml.None;
-        var levels = SectionAddresses.Levels(section.Address).Skip(section.Edition.Length == 0 ? 1 : 2).SkipLast(1);
-        var links = levels.Zip(section.Names, (address, name) =>
-            SafeHtml.Format(
-                $"<li><a href=\"/{SectionAddresses.Encode(address)}\">{context.Publication.NameOf(address, name)}</a></li>"
-            )
-        );
-        return SafeHtml.Format(
-            $"<nav class=\"breadcrumb\" aria-label=\"{context.Strings.Breadcrumb}\"><ol{PageLayout.LangAttributes(context.Publication.LanguageOf(section), context.Strings)}>{links}</ol></nav>\n"
-        );
-    }
-
-    private static SafeHtml Similar(ListPage list)
-    {
-        if (list.Similar.Count == 0)
-            return SafeHtml.None;
-        var links = list.Similar.Select(other =>
-            SafeHtml.Format($"<li><a href=\"{other.Path}\">{other.Name}</a></li>")
-        );
-        return SafeHtml.Format($"<nav class=\"pills\" aria-label=\"{list.Kind}\"><ul>{links}</ul></nav>\n");
-    }
-
-    private static SafeHtml Below(IReadOnlyList<Section> below, PageContext context)
-    {
-        if (below.Count == 0)
-            return SafeHtml.None;
-        var links = below.Select(section =>
-            SafeHtml.Format(
-                $"<li><a href=\"/{SectionAddresses.Encode(section.Address)}\"{PageLayout.LangAttributes(context.Publication.LanguageOf(section), context.Strings)}>{context.Publication.NameOf(section)}</a></li>"
-            )
-        );
-        return SafeHtml.Format(
-            $"<nav class=\"pills\" aria-label=\"{context.Strings.Subsections}\"><ul>{links}</ul></nav>\n"
-        );
-    }
-
-    // Editors describe lists and authors in the first edition's language.
-    private static SafeHtml SiteLanguage(PageContext context) =>
-        PageLayout.LangAttributes(context.Site.Language, context.Strings);
 }

@@ -1,9 +1,10 @@
-using System.Globalization;
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Models;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Sponsors;
+using Broadsheet.Rendering.Templates;
 using Broadsheet.Site;
 
 namespace Broadsheet.Rendering.Views;
@@ -35,24 +36,30 @@ internal static class LivePostsView
         if (!IsShown(article, list))
             return SafeHtml.None;
         var pinned = list.Pinned is { } post ? RenderPost(article, post, site, strings, embeds) : SafeHtml.None;
-        return SafeHtml.Format(
-            $"""
-            <section class="posts"{(list.IsEmpty ? SafeHtml.FromTrusted(" hidden") : SafeHtml.None)}>
-            {KeyEvents(article, list, strings)}<h2{PageLayout.LangAttributes(strings.Language)}>{strings.Latest}</h2>
-            <div data-pinned>{pinned}</div>
-            <div data-posts="{(list.IsFirstPage ? "first" : "later")}"{(
-                list.Next is null ? SafeHtml.None : SafeHtml.FromTrusted(" data-more")
-            )}>
-            {list.Posts.Select(post => RenderPost(article, post, site, strings, embeds))}</div>
-            {ListView.PageLinks(
-                list.IsFirstPage ? null : article.Path,
-                list.Next is { } next ? GetPath(article, next) : null,
-                strings.Newer,
-                strings.Older,
-                strings
-            )}</section>
-            {PageScript.PostsElement(strings)}
-            """
+        var onPage = list.Posts.Append(list.Pinned).OfType<LivePost>().Select(post => post.Id).ToHashSet();
+        var events = list.KeyEvents.Select(post => new
+        {
+            Url = onPage.Contains(post.Id) ? "#post-" + post.Id : GetPath(article, post),
+            Time = TimeElement.RenderLocalClock(post.Published, strings),
+            Title = GetTitle(post),
+        });
+        var newer = list.IsFirstPage ? null : article.Path;
+        var older = list.Next is { } next ? GetPath(article, next) : null;
+        return Component.Render(
+            "posts",
+            strings,
+            new
+            {
+                list.IsEmpty,
+                list.IsFirstPage,
+                pinned,
+                older,
+                Events = events.ToList(),
+                Posts = SafeHtml.Join(list.Posts.Select(post => RenderPost(article, post, site, strings, embeds))),
+                Pagination = ListView.PageLinks(newer, older, strings.Newer, strings.Older, strings),
+                Script = PageScript.Posts.Path,
+                strings.NumberingSystem,
+            }
         );
     }
 
@@ -65,32 +72,24 @@ internal static class LivePostsView
         EmbedView? embeds = null
     )
     {
-        var mark =
-            post.IsPinned ? strings.Pinned
-            : post.IsKeyEvent ? strings.KeyEvent
-            : null;
-        var title = post.Headline is null ? SafeHtml.None : SafeHtml.Format($"<h3>{post.Headline}</h3>\n");
+        var body = BodyView.WithRelativeLinks(PaidLinks.Mark(post.Body, article, site), site);
         var pictures = post
             .Pictures.Where(PictureView.HasOwnCopy)
             .Select(picture => MediaView.Figure(picture, strings, isLead: false));
-        return SafeHtml.Format(
-            $"""
-            <article class="post" id="post-{post.Id}" data-revision="{post.Revision}" data-time="{FormatMilliseconds(
-                post.Published
-            )}"{(post.IsPinned ? SafeHtml.FromTrusted(" data-top") : SafeHtml.None)}>
-            <p class="meta"{PageLayout.LangAttributes(strings.Language)}>{(
-                mark is null ? SafeHtml.None : SafeHtml.Format($"<b class=\"kind\">{mark}</b> ")
-            )}<a href="{GetPath(article, post)}">{CardView.Time(post.Published, strings, exact: true)}</a></p>
-            {title}<div class="body">{BodyView.Render(
-                BodyView.WithRelativeLinks(PaidLinks.Mark(post.Body, article, site), site),
-                strings,
-                post.Pictures,
-                article.Language,
-                embeds
-            )}</div>
-            {pictures}{Authors(post, strings)}</article>
-
-            """
+        var names = post.Bylines.Select(byline => SafeHtml.Format($"<bdi>{byline.Name}</bdi>"));
+        return Component.Render(
+            "post",
+            strings,
+            new
+            {
+                post,
+                Url = GetPath(article, post),
+                Time = new TimeModel(post.Published, strings),
+                Milliseconds = post.Published.ToUnixTimeMilliseconds(),
+                Body = BodyView.Render(body, strings, post.Pictures, article.Language, embeds),
+                Pictures = SafeHtml.Join(pictures),
+                Names = strings.JoinNames([.. names]),
+            }
         );
     }
 
@@ -99,42 +98,4 @@ internal static class LivePostsView
 
     /// <summary>The title of a post, or the beginning of its text.</summary>
     public static string GetTitle(LivePost post) => post.Headline ?? BodyView.Excerpt(post.Body, TitleLength);
-
-    private static SafeHtml KeyEvents(Article article, LivePostList list, UiStrings strings)
-    {
-        if (list.KeyEvents.Count == 0)
-            return SafeHtml.None;
-        var onPage = list.Posts.Append(list.Pinned).OfType<LivePost>().Select(post => post.Id).ToHashSet();
-        var events = list.KeyEvents.Select(post =>
-            SafeHtml.Format(
-                $"""
-                <li><a href="{GetLink(post)}">{CardView.LocalClock(post.Published, strings)} {GetTitle(post)}</a></li>
-
-                """
-            )
-        );
-        return SafeHtml.Format(
-            $"""
-            <nav class="key-events"><h2{PageLayout.LangAttributes(strings.Language)}>{strings.KeyEvents}</h2>
-            <ol>{events}</ol></nav>
-
-            """
-        );
-
-        string GetLink(LivePost post) => onPage.Contains(post.Id) ? "#post-" + post.Id : GetPath(article, post);
-    }
-
-    private static SafeHtml Authors(LivePost post, UiStrings strings) =>
-        post.Bylines.Count == 0
-            ? SafeHtml.None
-            : SafeHtml.Format(
-                $"<p class=\"small\">{PageLayout.Fill(
-                    strings.By,
-                    "{names}",
-                    strings.JoinNames([.. post.Bylines.Select(byline => SafeHtml.Format($"<bdi>{byline.Name}</bdi>"))])
-                )}</p>\n"
-            );
-
-    private static string FormatMilliseconds(DateTimeOffset time) =>
-        time.ToUnixTimeMilliseconds().ToString(CultureInfo.InvariantCulture);
 }

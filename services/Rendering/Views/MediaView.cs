@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Syndication;
+using Broadsheet.Rendering.Templates;
 
 namespace Broadsheet.Rendering.Views;
 
@@ -12,15 +13,16 @@ internal static class MediaView
     /// visible part.
     /// </summary>
     public static SafeHtml Figure(Picture picture, UiStrings strings, bool isLead) =>
-        SafeHtml.Format(
-            $"""
-            <figure{SafeHtml.Attribute("class", Classes(picture, isLead))}>{PictureView.Render(
-                picture,
-                isLead ? PicturePlacement.Lead : PicturePlacement.Text,
-                picture.Alt
-            )}{Caption(picture.Caption, picture.Credit, strings)}</figure>
-
-            """
+        Component.Render(
+            "figure",
+            strings,
+            new
+            {
+                Classes = Classes(picture, isLead),
+                Image = RenderImage(picture, isLead),
+                picture.Caption,
+                picture.Credit,
+            }
         );
 
     /// <summary>
@@ -29,22 +31,15 @@ internal static class MediaView
     public static SafeHtml Audio(Article article) =>
         SafeHtml.Join(
             article
-                .Audio.Select(audio => (Address: SafeUrl.RequireHttp(audio.Address), audio.Type, audio.Title))
-                .Where(audio => audio.Address is not null)
-                .Select(audio =>
-                    SafeHtml.Format(
-                        $"""
-                        <figure class="audio"><audio controls preload="none" aria-label="{audio.Title
-                            ?? article.Headline}"><source src="{audio.Address}"{SafeHtml.Attribute(
-                            "type",
-                            audio.Type
-                        )}><a href="{audio.Address}">{audio.Title ?? article.Headline}</a></audio>{(
-                            audio.Title is null ? SafeHtml.None : SafeHtml.Format($"<figcaption>{audio.Title}</figcaption>")
-                        )}</figure>
-
-                        """
-                    )
-                )
+                .Audio.Select(audio => new
+                {
+                    Url = SafeUrl.RequireHttp(audio.Address),
+                    audio.Type,
+                    audio.Title,
+                    Label = audio.Title ?? article.Headline,
+                })
+                .Where(audio => audio.Url is not null)
+                .Select(audio => Component.Render("audio", audio))
         );
 
     /// <summary>
@@ -64,62 +59,55 @@ internal static class MediaView
         Picture? still = null
     )
     {
-        var videos = article
-            .Videos.Index()
-            .Where(video => SafeUrl.RequireHttp(video.Item.Address) is not null)
-            .ToList();
-        if (videos.Count == 0)
-            return SafeHtml.None;
-        var figures = videos.ConvertAll(entry =>
+        var figures = new List<SafeHtml>();
+        foreach (var (index, video) in article.Videos.Index())
         {
-            var (index, video) = entry;
+            if (SafeUrl.RequireHttp(video.Address) is null)
+                continue;
             var picture = video.Still ?? (index == 0 ? still : null);
-            string?[] words = [video.Title, video.Caption ?? picture?.Caption];
-            return Embed.Find(video.Address) is { } embed
-                ? embeds.Card(embed, video.Title)
-                : SafeHtml.Format(
-                    $"""
-                <figure class="film">{Still(
-                    picture,
-                    isLead && index == 0
-                )}<video controls preload="none"{(
-                    picture is null
-                        ? SafeHtml.None
-                        : SafeHtml.Format($" poster=\"{PageScript.NoPicture.Path}\"")
-                )} aria-label="{video.Title
-                    ?? strings.Video}"{Size(video.Width, video.Height)}><source src="{SafeUrl.RequireHttp(
-                    video.Address
-                )}"{SafeHtml.Attribute("type", video.Type)}>{Captions(article, index)}<a href="{SafeUrl.RequireHttp(
-                    video.Address
-                )}">{strings.Download}</a></video>{Caption(
-                    string.Join(". ", words.Where(text => !string.IsNullOrWhiteSpace(text))),
-                    picture?.Credit,
-                    strings
-                )}</figure>
-
-                """
-                );
-        });
-        return isLead && figures.Count == 1
-            ? SafeHtml.Format($"<div class=\"media\">\n{figures}</div>\n")
-            : SafeHtml.Format(
-                $"<section class=\"media\"><h2{PageLayout.LangAttributes(strings.Language)}>{strings.Videos}</h2>\n{figures}</section>\n"
+            figures.Add(
+                Embed.Find(video.Address) is { } embed
+                    ? embeds.Card(embed, video.Title)
+                    : RenderPlayer(article, index, picture, strings, isLead)
             );
+        }
+        if (figures is [])
+            return SafeHtml.None;
+        var title = isLead && figures.Count == 1 ? null : strings.Videos;
+        return Component.Render("media", strings, new { title, Figures = SafeHtml.Join(figures) });
     }
 
-    // From this site: browsers take the captions of another only if it allows that, and then the video too.
-    private static SafeHtml Captions(Article article, int video) =>
-        SafeHtml.Join(
-            CaptionFile
-                .List(article, video)
-                .Select(file =>
-                    SafeHtml.Format(
-                        $"""<track kind="captions" src="{file.Path}" srclang="{file.Language}" label="{UiStrings.NameOf(
-                            file.Language
-                        )}">"""
-                    )
-                )
+    private static SafeHtml RenderPlayer(Article article, int index, Picture? still, UiStrings strings, bool isLead)
+    {
+        var video = article.Videos[index];
+        string?[] words = [video.Title, video.Caption ?? still?.Caption];
+        // From this site: browsers take the captions of another only if it allows that, and then the video too.
+        var tracks = CaptionFile
+            .List(article, index)
+            .Select(file => new
+            {
+                file.Path,
+                file.Language,
+                Name = UiStrings.NameOf(file.Language),
+            });
+        return Component.Render(
+            "video",
+            strings,
+            new
+            {
+                Url = SafeUrl.RequireHttp(video.Address),
+                video.Type,
+                video.Title,
+                video.Width,
+                video.Height,
+                tracks,
+                Still = Still(still, isLead && index == 0),
+                Poster = still is null ? null : PageScript.NoPicture.Path,
+                Caption = string.Join(". ", words.Where(text => !string.IsNullOrWhiteSpace(text))),
+                still?.Credit,
+            }
         );
+    }
 
     /// <summary>The lead picture. If the article has <paramref name="others"/>, it is the first of them all.</summary>
     public static SafeHtml Lead(Picture lead, IReadOnlyList<Picture> others, UiStrings strings) =>
@@ -144,55 +132,41 @@ internal static class MediaView
                     ? GalleryFigure(picture, ++number, count, strings, isLead: false)
                     : Figure(picture, strings, isLead: false)
             );
-        return SafeHtml.Format(
-            $"<section class=\"media\" id=\"pictures\"><h2{PageLayout.LangAttributes(strings.Language)}>{strings.Pictures}</h2>\n{figures}</section>\n"
+        return Component.Render(
+            "media",
+            strings,
+            new
+            {
+                Id = "pictures",
+                Title = strings.Pictures,
+                Figures = SafeHtml.Join(figures),
+            }
         );
     }
 
     private static int CountShown(IReadOnlyList<Picture> pictures) => pictures.Count(PictureView.HasOwnCopy);
 
-    private static SafeHtml GalleryFigure(Picture picture, int number, int count, UiStrings strings, bool isLead)
-    {
-        var label = string.IsNullOrWhiteSpace(picture.Alt)
-            ? $"{strings.Pictures} {strings.FormatNumber(number)}"
-            : null;
-        return SafeHtml.Format(
-            $"""
-            <figure id="picture-{number}"{SafeHtml.Attribute("class", Classes(picture, isLead))}><a href="#picture-{number}"{SafeHtml.Attribute(
-                "aria-label",
-                label
-            )}>{PictureView.Render(
-                picture,
-                isLead ? PicturePlacement.Lead : PicturePlacement.Text,
-                picture.Alt
-            )}</a><p class="turn"{PageLayout.LangAttributes(strings.Language)}>{Turn(number - 1, count, "prev", strings.Previous)}<span>{strings.FormatNumber(
-                number
-            )} / {strings.FormatNumber(count)}</span>{Turn(number + 1, count, "next", strings.Next)}<a href="{(isLead ? "#main" : "#pictures")}">{strings.Close}</a></p>{Caption(
+    private static SafeHtml GalleryFigure(Picture picture, int number, int count, UiStrings strings, bool isLead) =>
+        Component.Render(
+            "gallery-figure",
+            strings,
+            new
+            {
+                number,
+                count,
+                isLead,
+                NumberText = strings.FormatNumber(number),
+                CountText = strings.FormatNumber(count),
+                Classes = Classes(picture, isLead),
+                Image = RenderImage(picture, isLead),
+                picture.Alt,
                 picture.Caption,
                 picture.Credit,
-                strings
-            )}</figure>
-
-            """
+            }
         );
-    }
 
-    private static SafeHtml Turn(int number, int count, string relation, string text) =>
-        number < 1 || number > count
-            ? SafeHtml.None
-            : SafeHtml.Format($"<a rel=\"{relation}\" href=\"#picture-{number}\">{text}</a>");
-
-    private static SafeHtml Caption(string? caption, string? credit, UiStrings strings)
-    {
-        if (string.IsNullOrWhiteSpace(caption) && string.IsNullOrWhiteSpace(credit))
-            return SafeHtml.None;
-        var by = string.IsNullOrWhiteSpace(credit)
-            ? SafeHtml.None
-            : SafeHtml.Format(
-                $" <span class=\"credit\"{PageLayout.LangAttributes(strings.Language)}>{strings.Picture.Replace("{credit}", credit, StringComparison.Ordinal)}</span>"
-            );
-        return SafeHtml.Format($"<figcaption>{caption}{by}</figcaption>");
-    }
+    private static SafeHtml RenderImage(Picture picture, bool isLead) =>
+        PictureView.Render(picture, isLead ? PicturePlacement.Lead : PicturePlacement.Text, picture.Alt);
 
     private static string? Classes(Picture picture, bool isLead) =>
         (isLead, PictureView.HasOwnCopy(picture) && PictureView.IsPortrait(picture)) switch
@@ -207,10 +181,4 @@ internal static class MediaView
         still is null
             ? SafeHtml.None
             : PictureView.Render(still, PicturePlacement.Still with { IsFirst = isFirst }, alt: "");
-
-    // Both or none: with only one the browser would reserve the wrong space.
-    private static SafeHtml Size(int? width, int? height) =>
-        width > 0 && height > 0
-            ? SafeHtml.Format($" width=\"{width.Value}\" height=\"{height.Value}\"")
-            : SafeHtml.None;
 }

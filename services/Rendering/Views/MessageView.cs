@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Models;
 
 namespace Broadsheet.Rendering.Views;
 
@@ -11,19 +12,11 @@ internal static class MessageView
         {
             Strings = context.Strings,
             Title = title,
-            Main = SafeHtml.Format(
-                $"""
-                <div class="notice">
-                <h1>{title}</h1>
-                <p>{text}</p>
-                <p><a href="{context.Edition.Home}">{context.Strings.Home}</a></p>
-                </div>
-                {(
-                    newest.Count == 0
-                        ? SafeHtml.None
-                        : BandView.Render(new Band(BandLayout.Lines, null, newest), context)
-                )}
-                """
-            ),
+            Model = new MessageModel
+            {
+                Title = title,
+                Text = text,
+                Newest = newest is [] ? null : BandView.Create(new(BandLayout.Lines, null, newest), context),
+            },
         };
 }

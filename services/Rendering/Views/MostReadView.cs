@@ -1,7 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
-using Broadsheet.Rendering.Sponsors;
-using Broadsheet.Site;
+using Broadsheet.Rendering.Models;
 
 namespace Broadsheet.Rendering.Views;
 
@@ -15,28 +14,14 @@ internal static class MostReadView
             Strings = context.Strings,
             Title = context.Strings.MostRead,
             Path = path,
-            Main = SafeHtml.Format(
-                $"""
-                <header class="heading">
-                <h1>{context.Strings.MostRead}</h1>
-                </header>
-                <div class="cards rows ranked">
-                {articles.Select(article => CardView.Render(article, context, CardStyle.Row))}</div>
-                """
-            ),
+            Model = new ListModel
+            {
+                Title = context.Strings.MostRead,
+                IsRanking = true,
+                Cards = CardView.Create(articles, context, CardStyle.Row),
+            },
         };
 
-    /// <summary>The headlines with their ranks; empty if there are none.</summary>
-    public static SafeHtml Headlines(PageContext context, UiStrings strings, int most) =>
-        context.MostRead.Count == 0
-            ? SafeHtml.None
-            : SafeHtml.Format(
-                $"""
-                <h2{PageLayout.LangAttributes(strings.Language)}><a href="{context.GetPath(ReservedPaths.MostRead)}">{strings.MostRead}</a></h2>
-                <ol>{context.MostRead.Take(most).Select(article => SafeHtml.Format(
-                    $"<li><a href=\"{article.Path}\"{PageLayout.LangAttributes(article.Language, strings)}>{article.LabelHeadline(strings)}</a></li>\n"
-                ))}</ol>
-
-                """
-            );
+    public static List<LinkModel> ListHeadlines(PageContext context, UiStrings strings, int most) =>
+        [.. context.MostRead.Take(most).Select(article => LinkView.ForHeadline(article, strings))];
 }

@@ -1,14 +1,13 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Models;
+using Broadsheet.Rendering.Templates;
 
 namespace Broadsheet.Rendering.Views;
 
 /// <summary>Notes for readers about changes of an article, the newest first.</summary>
 internal static class NotesView
 {
-    /// <summary>Id of the notes on their article's own page.</summary>
-    private const string Anchor = "notes";
-
     /// <summary>The notes, or nothing if the article has none.</summary>
     public static SafeHtml Render(Article article, UiStrings strings, bool isOwnPage = false)
     {
@@ -17,56 +16,55 @@ internal static class NotesView
         var notes = article
             .Notes.Index()
             .OrderByDescending(entry => entry.Item.Time)
-            .Select(entry =>
+            .Select(entry => new
             {
-                var (note, anchor) = (entry.Item, $"changes-{entry.Index + 1}");
-                var changes =
-                    note is not { ShowChanges: true, Changes.Length: > 0 } ? SafeHtml.None
-                    : isOwnPage ? RenderChanges(note.Changes, anchor, article.Language, strings)
-                    : SafeHtml.Format($"<a href=\"{article.Path}#{anchor}\">{strings.WhatChanged}</a>");
-                return SafeHtml.Format(
-                    $"<li><b>{GetName(note.Kind, strings)}</b> {CardView.Time(note.Time, strings, exact: true)} <span{PageLayout.LangAttributes(note.Language)}>{note.Text}</span>{changes}</li>\n"
-                );
-            })
-            .ToList();
-        var id = isOwnPage ? Anchor : null;
-        var language = PageLayout.LangAttributes(strings.Language);
-        return SafeHtml.Format($"<ul class=\"notes\"{SafeHtml.Attribute("id", id)}{language}>\n{notes}</ul>\n");
+                Id = $"changes-{entry.Index + 1}",
+                Name = GetName(entry.Item.Kind, strings),
+                Time = new TimeModel(entry.Item.Time, strings),
+                Lang = PageLayout.LangAttributes(entry.Item.Language),
+                entry.Item.Text,
+                Changes = LabelChanges(entry.Item, strings),
+            });
+        return Component.Render(
+            "notes",
+            strings,
+            new
+            {
+                notes,
+                isOwnPage,
+                article.Path,
+                Lang = PageLayout.LangAttributes(article.Language),
+            }
+        );
     }
 
-    // Most screen readers do not announce del and ins, so each gets a hidden label. The anchor is inside the details,
-    // which makes browsers open them for a link.
-    private static SafeHtml RenderChanges(string changes, string anchor, string language, UiStrings strings)
+    // Most screen readers do not announce del and ins, so each gets a hidden label.
+    private static SafeHtml LabelChanges(ArticleNote note, UiStrings strings)
     {
-        var text = SafeHtml.FromTrusted(
+        if (note is not { ShowChanges: true, Changes: { } changes })
+            return SafeHtml.None;
+        return SafeHtml.FromTrusted(
             changes
                 .Replace("<del>", "<del>" + CreateLabel(strings.TextRemoved), StringComparison.Ordinal)
                 .Replace("<ins>", "<ins>" + CreateLabel(strings.TextAdded), StringComparison.Ordinal)
-        );
-        return SafeHtml.Format(
-            $"""
-            <details><summary>{strings.WhatChanged}</summary>
-            <p id="{anchor}" aria-hidden="true"><del>{strings.TextRemoved}</del> · <ins>{strings.TextAdded}</ins></p>
-            <div{PageLayout.LangAttributes(language)} data-nosnippet>{text}</div></details>
-            """
         );
 
         SafeHtml CreateLabel(string word) =>
             SafeHtml.Format($"<i class=\"unseen\" lang=\"{strings.Language}\"> {word}: </i>");
     }
 
-    /// <summary>The word on a card for the article's gravest note, such as Corrected; empty without notes.</summary>
-    public static SafeHtml Label(Article article, UiStrings strings)
+    /// <summary>The word on a card for the article's gravest note, such as Corrected; null without notes.</summary>
+    public static LabelModel? FindLabel(Article article, UiStrings strings)
     {
         if (FindGravest(article) is not { } note)
-            return SafeHtml.None;
+            return null;
         var word = note.Kind switch
         {
             ArticleNoteKind.Retraction => strings.NoteRetraction,
             ArticleNoteKind.Correction => strings.WasCorrected,
             _ => strings.WasUpdated,
         };
-        return SafeHtml.Format($"<b{PageLayout.LangAttributes(strings.Language)}>{word}</b>");
+        return new() { Text = word, Lang = PageLayout.LangAttributes(strings.Language) };
     }
 
     /// <summary>
@@ -77,8 +75,10 @@ internal static class NotesView
     {
         if (FindGravest(article) is not { } note)
             return SafeHtml.None;
-        var (name, time) = (GetName(note.Kind, strings), CardView.Time(note.Time, strings, exact: true));
-        return SafeHtml.Format($"<p class=\"meta updated\"><a href=\"#{Anchor}\">{name}</a> · {time}</p>\n");
+        return Component.Render(
+            "notes-link",
+            new { Name = GetName(note.Kind, strings), Time = new TimeModel(note.Time, strings) }
+        );
     }
 
     // A later update must not hide a correction or a retraction.

@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Templates;
 using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
 
@@ -18,72 +19,44 @@ internal static class PaywallView
     {
         if (article.RestrictedTo is not [_, ..] levels || context.IsPreview)
             return SafeHtml.None;
-        var language = PageLayout.LangAttributes(strings.Language);
+        var site = context.Site;
         var visit = new AccountVisit(context.Edition.Language, article.Id);
         if (variant == PageVariant.Whole)
-            return SafeHtml.Format(
-                $"""
-                <p class="small"{language}>{RenderLink(context, visit, AccountPaths.Gift, strings.GiveArticle)}</p>
-                <div id="{AccountVisit.WelcomeId}" role="status" tabindex="-1"{language} hidden>{strings.MemberWelcome}
-                <a href="#-">{strings.Close}</a></div>
-                """
+            return Component.Render(
+                "paywall-open",
+                strings,
+                new { GiftUrl = FindUrl(AccountPaths.Gift), AccountVisit.WelcomeId }
             );
-        var tiers = context.Site.Tiers.Where(tier => levels.Contains(tier.Id)).Select(tier => tier.Name).ToList();
-        var names = SafeHtml.If(tiers.Count == levels.Count, () =>
-            SafeHtml.Format($": <bdi>{string.Join(", ", tiers)}</bdi>")
-        );
-        var offer =
-            variant == PageVariant.Outage
-                ? SafeHtml.Format($"<p>{strings.PaywallOutage}</p>")
-                : RenderOffer(context, visit, levels, variant == PageVariant.SignedIn, strings);
-        return SafeHtml.Format(
-            $"<section class=\"{ClassName}\"{language}><h2>{strings.MembersOnly}{names}</h2>{offer}</section>"
-        );
-    }
 
-    private static SafeHtml RenderOffer(
-        PageContext context,
-        AccountVisit visit,
-        IReadOnlyList<string> levels,
-        bool isSignedIn,
-        UiStrings strings
-    )
-    {
+        var names = site.Tiers.Where(tier => levels.Contains(tier.Id)).Select(tier => tier.Name).ToList();
         // Nothing is sold for an article that a free account opens.
-        var opening = context.Site.Tiers.FindAll(tier => tier.Opens(levels) && !levels.Contains(AccessLevels.Members));
-        var plans = SafeHtml.Join(
-            opening.Where(tier => tier.IsSold()).Select(tier => RenderTier(context, visit, tier, strings))
-        );
-        var more = SafeHtml.If(opening.Count > 0, () =>
-            RenderLink(context, visit, AccountPaths.Join, plans.IsEmpty ? strings.Membership : strings.ComparePlans)
-        );
-        var signIn = SafeHtml.If(!isSignedIn, () => RenderLink(context, visit, AccountPaths.SignIn, strings.SignIn));
-        var text = isSignedIn ? strings.NotIncluded : strings.PaywallText;
-        return SafeHtml.Format($"<p>{text}</p>{plans}<p class=\"ways\">{signIn} {more}</p>");
-    }
-
-    private static SafeHtml RenderTier(PageContext context, AccountVisit visit, TierOptions tier, UiStrings strings)
-    {
+        var opening = site.Tiers.FindAll(tier => tier.Opens(levels) && !levels.Contains(AccessLevels.Members));
         var isEditionLanguage = strings.Language == context.Strings.Language;
         var prices = new PriceText(strings, isEditionLanguage ? visit.Language : strings.Language);
-        var links = tier.ListPlans()
-            .Select(plan =>
-                RenderLink(context, visit with { Plan = plan.Id }, AccountPaths.Join, prices.RenderPlan(plan))
-            );
-        return SafeHtml.Format(
-            $"""
-            <div><h3><bdi>{tier.Name}</bdi></h3><p class="plans">{links}</p>
-            {prices.RenderTerms(tier, context.Site.Tax == TaxMode.Exclusive, hasTrial: true)}</div>
-            """
+        var tiers = opening
+            .FindAll(tier => tier.IsSold())
+            .ConvertAll(tier => new
+            {
+                tier.Name,
+                Plans = tier.ListPlans()
+                    .Select(plan => new { Url = FindUrl(AccountPaths.Join, plan.Id), Label = prices.RenderPlan(plan) }),
+                Terms = prices.RenderTerms(tier, site.Tax == TaxMode.Exclusive, hasTrial: true),
+            });
+        return Component.Render(
+            "paywall",
+            strings,
+            new
+            {
+                variant,
+                tiers,
+                Names = names.Count == levels.Count ? names : null,
+                SignInUrl = FindUrl(AccountPaths.SignIn),
+                JoinUrl = opening is [] ? null : FindUrl(AccountPaths.Join),
+            }
         );
+
+        // Absolute, because mirrors have no accounts.
+        string? FindUrl(string path, string? plan = null) =>
+            site.HasAccounts() ? (visit with { Plan = plan }).GetUrl(site.AddressOf(path)) : null;
     }
-
-    private static SafeHtml RenderLink(PageContext context, AccountVisit visit, string path, string label) =>
-        RenderLink(context, visit, path, SafeHtml.Format($"{label}"));
-
-    // Absolute, because mirrors have no accounts.
-    private static SafeHtml RenderLink(PageContext context, AccountVisit visit, string path, SafeHtml label) =>
-        SafeHtml.If(context.Site.HasAccounts(), () =>
-            SafeHtml.Format($"<a href=\"{visit.GetUrl(context.Site.AddressOf(path))}\" rel=\"nofollow\">{label}</a>")
-        );
 }

@@ -30,7 +30,10 @@ internal sealed record PicturePlacement(AspectRatio Ratio, int MaxWidth, string 
             1920,
             "(min-width: 82rem) 39rem, (min-width: 62rem) 48vw, (min-width: 40rem) 92vw, 75vw",
             IsFirst: true
-        );
+        )
+        {
+            Name = "front",
+        };
 
     /// <summary>For a lead story that takes two thirds of the width.</summary>
     public static PicturePlacement WideFront { get; } =
@@ -39,11 +42,17 @@ internal sealed record PicturePlacement(AspectRatio Ratio, int MaxWidth, string 
             1920,
             "(min-width: 82rem) 49rem, (min-width: 62rem) 60vw, (min-width: 40rem) 92vw, 75vw",
             IsFirst: true
-        );
+        )
+        {
+            Name = "wide_front",
+        };
 
     /// <summary>For the large article of a band of three.</summary>
     public static PicturePlacement TwoThirds { get; } =
-        new(AspectRatio.Wide, 1920, "(min-width: 82rem) 50rem, (min-width: 62rem) 61vw, (min-width: 40rem) 44vw, 75vw");
+        new(AspectRatio.Wide, 1920, "(min-width: 82rem) 50rem, (min-width: 62rem) 61vw, (min-width: 40rem) 44vw, 75vw")
+        {
+            Name = "two_thirds",
+        };
 
     /// <summary>For the large article of a band.</summary>
     public static PicturePlacement Half { get; } =
@@ -51,7 +60,10 @@ internal sealed record PicturePlacement(AspectRatio Ratio, int MaxWidth, string 
             AspectRatio.Wide,
             1280,
             "(min-width: 82rem) 37.5rem, (min-width: 62rem) 46vw, (min-width: 40rem) 44vw, 75vw"
-        );
+        )
+        {
+            Name = "half",
+        };
 
     /// <summary>For one of three articles in a row; a thumbnail on narrow screens.</summary>
     public static PicturePlacement Third { get; } =
@@ -59,19 +71,31 @@ internal sealed record PicturePlacement(AspectRatio Ratio, int MaxWidth, string 
             AspectRatio.Wide,
             960,
             "(min-width: 82rem) 24.5rem, (min-width: 62rem) 30vw, (min-width: 40rem) 9rem, 6.5rem"
-        );
+        )
+        {
+            Name = "third",
+        };
 
     /// <summary>For one of four articles in a row; a thumbnail on narrow screens.</summary>
     public static PicturePlacement Card { get; } =
-        new(
-            AspectRatio.Wide,
-            960,
-            "(min-width: 82rem) 18rem, (min-width: 62rem) 22vw, (min-width: 40rem) 9rem, 6.5rem"
-        );
+        new(AspectRatio.Wide, 960, "(min-width: 82rem) 18rem, (min-width: 62rem) 22vw, (min-width: 40rem) 9rem, 6.5rem")
+        {
+            Name = "quarter",
+        };
 
     /// <summary>A thumbnail beside its headline.</summary>
     public static PicturePlacement Row { get; } =
-        new(AspectRatio.Wide, 640, "(min-width: 62rem) 13rem, (min-width: 40rem) 9rem, 6.5rem");
+        new(AspectRatio.Wide, 640, "(min-width: 62rem) 13rem, (min-width: 40rem) 9rem, 6.5rem") { Name = "thumbnail" };
+
+    /// <summary>Across the page.</summary>
+    public static PicturePlacement Full { get; } =
+        new(AspectRatio.Wide, 1920, "(min-width: 82rem) 77rem, (min-width: 40rem) 92vw, 75vw") { Name = "full" };
+
+    /// <summary>The places that templates can name.</summary>
+    public static IReadOnlyDictionary<string, PicturePlacement> ByName { get; } =
+        new[] { Full, WideFront, TwoThirds, Front, Half, Third, Card, Row }.ToDictionary(place => place.Name!);
+
+    public string? Name { get; private init; }
 
     /// <summary>The same place for a portrait picture, which is as high as the screen allows.</summary>
     public PicturePlacement ForPortrait() => this with { Sizes = "(min-width: 48rem) 46vh, 75vw" };

@@ -2,7 +2,7 @@ using System.Net;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
-using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Templates;
 using Broadsheet.Site;
 
 namespace Broadsheet.Rendering.Views;
@@ -56,28 +56,22 @@ internal static partial class PictureView
         var (width, height) = Rendition.GetCropSize(picture.Width!.Value, picture.Height!.Value, place.Ratio);
         var sources = Rendition
             .Formats.SkipLast(1)
-            .Select(format =>
-                SafeHtml.Format(
-                    $"<source type=\"{format.MediaType}\" srcset=\"{Set(format.Extension)}\" sizes=\"{place.Sizes}\">"
-                )
-            );
-        var plain = GetPath(
-            picture,
-            place.Ratio,
-            widths.Last(width => width <= PlainWidth || width == widths[0]),
-            "jpg"
-        );
-        var loading = place.IsFirst
-            ? SafeHtml.FromTrusted(" fetchpriority=\"high\"")
-            : SafeHtml.FromTrusted(" loading=\"lazy\"");
-        return SafeHtml.Format(
-            $"""
-            <picture>{sources}<img{SafeHtml.Attribute(
-                "class",
-                PlaceholderColours.FindClass(picture.Colour)
-            )} src="{plain}" srcset="{Set("jpg")}" sizes="{place.Sizes}" width="{width}" height="{height}" alt="{alt
-                ?? ""}"{loading} decoding="async"></picture>
-            """
+            .Select(format => new { format.MediaType, Set = Set(format.Extension) })
+            .ToList();
+        var url = GetPath(picture, place.Ratio, widths.Last(width => width <= PlainWidth || width == widths[0]), "jpg");
+        return Component.Render(
+            "picture",
+            new
+            {
+                sources,
+                url,
+                Set = Set("jpg"),
+                Colour = PlaceholderColours.FindClass(picture.Colour),
+                place,
+                width,
+                height,
+                alt,
+            }
         );
 
         string Set(string format) =>

@@ -1,7 +1,9 @@
 using System.Net;
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Models;
 using Broadsheet.Rendering.Sponsors;
+using Broadsheet.Rendering.Templates;
 
 namespace Broadsheet.Rendering.Views;
 
@@ -11,25 +13,18 @@ internal static class SearchView
     private const int SectionsShown = 60;
     private const int IdeasShown = 16;
 
-    /// <summary>Renders the form, and the results unless <paramref name="results"/> is null.</summary>
+    /// <summary>Renders the form, and the results unless <paramref name="answer"/> is null.</summary>
     public static WebPage Render(PageContext context, SearchPageQuery question, SearchPageResults? answer) =>
-        Render(context, question, answer, answer is null ? SafeHtml.None : Results(context, question, answer));
-
-    /// <summary>The page while Search does not answer: the form and a message.</summary>
-    public static WebPage RenderUnavailable(PageContext context, SearchPageQuery question) =>
         Render(
             context,
             question,
-            null,
-            SafeHtml.Format(
-                $"""
-                <div class="notice" role="status">
-                <h2>{context.Strings.SearchDownTitle}</h2>
-                <p>{context.Strings.SearchDownText}</p>
-                </div>
-                """
-            )
+            answer,
+            answer is null ? CreateIdeas(context, question) : CreateResults(context, question, answer)
         );
+
+    /// <summary>The page while Search does not answer: the form and a message.</summary>
+    public static WebPage RenderUnavailable(PageContext context, SearchPageQuery question) =>
+        Render(context, question, null, CreateNotice(context, question, new { IsDown = true }));
 
     /// <summary>Converts text with <c>mark</c> elements to markup. All other markup in it is shown as text.</summary>
     public static SafeHtml RenderMarks(string? html)
@@ -53,7 +48,7 @@ internal static class SearchView
         PageContext context,
         SearchPageQuery question,
         SearchPageResults? answer,
-        SafeHtml results
+        SearchModel model
     )
     {
         var strings = context.Strings;
@@ -62,7 +57,7 @@ internal static class SearchView
             Strings = strings,
             Title = question.Words.Length == 0 ? strings.Search : $"{question.Words}: {strings.Search}",
             Description = strings.SearchFor,
-            IsSearch = true,
+
             // Search engines may index the empty form. A page of results has the form's address as canonical; pages
             // without results, filtered pages and later pages are not indexed.
             Path =
@@ -73,201 +68,140 @@ internal static class SearchView
                 )
                     ? context.Edition.PathPrefix + "/search"
                     : null,
-            Main = SafeHtml.Format(
-                $"""
-                <form class="ask" role="search" action="{context.Edition.PathPrefix}/search">
-                <header class="heading">
-                <h1>{strings.Search}</h1>
-                <div class="search"><input type="search" name="q" value="{question.Words}" maxlength="200" list="ideas"
-                aria-label="{strings.SearchFor}" aria-describedby="hint"><button>{strings.Search}</button></div>
-                <p class="meta" id="hint">{strings.SearchHint}</p>
-                <datalist id="ideas">{question.Ideas.Select(idea =>
-                    SafeHtml.Format($"<option value=\"{idea}\"></option>")
-                )}</datalist>
-                </header>
-                {Filters(context, question, answer)}</form>
-                {(results.IsEmpty ? Ideas(context, question) : results)}
-                """
-            ),
+            Model = model with { Form = RenderForm(context, question, answer) },
         };
     }
 
+    private static string GetUrl(PageContext context, SearchPageQuery question) =>
+        $"{context.Edition.PathPrefix}/search?{question.Query}";
+
+    private static SafeHtml RenderForm(PageContext context, SearchPageQuery question, SearchPageResults? answer)
+    {
+        var sections = answer?.Found.Sections ?? [];
+        var options = sections
+            .Take(SectionsShown)
+            .Select(section => new
+            {
+                section.Address,
+                section.Name,
+                Count = context.Strings.FormatNumber(section.Count),
+            });
+        return Component.Render(
+            "search-form",
+            context.Strings,
+            new
+            {
+                question,
+                Url = context.Edition.PathPrefix + "/search",
+                HasFilters = question.Words.Length > 0 || answer is not null,
+                Sections = options,
+                IsSectionFound = sections.Any(section => section.Address == question.Section),
+                From = SearchPageQuery.Day(question.From),
+                To = SearchPageQuery.Day(question.To),
+            }
+        );
+    }
+
+    private static SearchModel CreateNotice(PageContext context, SearchPageQuery question, object variables) =>
+        new() { Query = question.Words, Notice = Component.Render("search-notice", context.Strings, variables) };
+
     // Topics and authors of the newest articles, below the empty form. Sections are in the navigation.
-    private static SafeHtml Ideas(PageContext context, SearchPageQuery question)
+    private static SearchModel CreateIdeas(PageContext context, SearchPageQuery question)
     {
         var ideas = question
             .Ideas.Except(context.Navigation.Select(section => section.Name))
             .Take(IdeasShown)
-            .Select(idea => SafeHtml.Format($"<li>{SearchLink(context, idea, idea)}</li>"))
+            .Select(idea => LinkView.Create(idea, GetUrl(context, new(idea))))
             .ToList();
-        return ideas.Count == 0
-            ? SafeHtml.None
-            : SafeHtml.Format($"<nav class=\"pills\" aria-label=\"{context.Strings.Topics}\"><ul>{ideas}</ul></nav>");
+        return CreateNotice(context, question, new { ideas });
     }
 
-    private static SafeHtml SearchLink(PageContext context, string words, string text) =>
-        SafeHtml.Format(
-            $"<a href=\"{context.Edition.PathPrefix}/search?{new SearchPageQuery(words).Query}\">{text}</a>"
-        );
-
-    private static SafeHtml Filters(PageContext context, SearchPageQuery question, SearchPageResults? answer)
+    private static SearchModel CreateResults(PageContext context, SearchPageQuery question, SearchPageResults answer)
     {
         var strings = context.Strings;
-        if (question.Words.Length == 0 && answer is null)
-            return SafeHtml.None;
-        var sections = (answer?.Found.Sections ?? [])
-            .Take(SectionsShown)
-            .Select(section =>
-                SafeHtml.Format(
-                    $"""
-                    <option value="{section.Address}"{Chosen(
-                        section.Address == question.Section
-                    )}>{section.Name} ({strings.FormatNumber(section.Count)})</option>
-                    """
-                )
-            );
-        var other =
-            question.Section is { } chosen && answer?.Found.Sections.Any(section => section.Address == chosen) != true
-                ? SafeHtml.Format($"<option selected>{chosen}</option>")
-                : SafeHtml.None;
-        (string? Value, string Text)[] orders =
-        [
-            (null, strings.ByRelevance),
-            ("newest", strings.ByDate),
-            ("oldest", strings.OldestFirst),
-        ];
-        return SafeHtml.Format(
-            $"""
-            <fieldset class="filters"><legend class="unseen">{strings.SearchIn}</legend>
-            <label>{strings.Section} <select name="section">
-            <option value="">{strings.SearchAll}</option>{sections}{other}</select></label>
-            <label>{strings.From} <input type="date" name="from"{SafeHtml.Attribute(
-                "value",
-                SearchPageQuery.Day(question.From)
-            )}></label>
-            <label>{strings.Until} <input type="date" name="to"{SafeHtml.Attribute(
-                "value",
-                SearchPageQuery.Day(question.To)
-            )}></label>
-            <label>{strings.Order} <select name="sort">{orders.Select(order =>
-                SafeHtml.Format(
-                    $"<option value=\"{order.Value ?? ""}\"{Chosen(order.Value == question.Sort)}>{order.Text}</option>"
-                )
-            )}</select></label>
-            <button>{strings.Filter}</button>
-            </fieldset>
-
-            """
-        );
-
-        static SafeHtml Chosen(bool chosen) => chosen ? SafeHtml.FromTrusted(" selected") : SafeHtml.None;
+        var found = answer.Found;
+        var suggestion = RenderSuggestion(context, question, found);
+        if (found.Total == 0)
+        {
+            var widerUrl = question.IsNarrowed ? GetUrl(context, new(question.Words)) : null;
+            return CreateNotice(context, question, new { suggestion, widerUrl });
+        }
+        var url = GetUrl(context, question);
+        var before = found.Page switch
+        {
+            1 => null,
+            2 => url,
+            _ => $"{url}&page={found.Page - 1}",
+        };
+        var after = found.Page < found.Pages ? $"{url}&page={found.Page + 1}" : null;
+        return new()
+        {
+            Query = question.Words,
+            Lists = [.. answer.Named.Select(list => CreateMatch(list, strings))],
+            Summary = Summarise(found, strings),
+            Suggestion = suggestion,
+            Hits = [.. found.Hits.Select(hit => CreateHit(hit, answer.Articles.GetValueOrDefault(hit.Id), context))],
+            Pagination = ListView.PageLinks(before, after, strings.Previous, strings.Next, strings),
+        };
     }
 
-    private static SafeHtml Results(PageContext context, SearchPageQuery question, SearchPageResults answer)
+    private static string Summarise(SearchResponse found, UiStrings strings)
     {
-        var strings = context.Strings;
-        var address = $"{context.Edition.PathPrefix}/search?{question.Query}";
-        var suggestion = Suggestion(context, question, answer);
-        if (answer.Found.Total == 0)
-            return SafeHtml.Format(
-                $"""
-                <div class="notice">
-                <h2>{strings.FoundNone}</h2>
-                {suggestion}<p>{strings.NoResultHelp}</p>
-                {(
-                    question.IsNarrowed
-                        ? SafeHtml.Format($"<p>{SearchLink(context, question.Words, strings.SearchAll)}</p>\n")
-                        : SafeHtml.None
-                )}</div>
-                """
-            );
-        var found =
-            answer.Found.WithAllWords is { } complete
-                ? strings.FoundPartly.Replace("{count}", strings.FormatNumber(complete), StringComparison.Ordinal)
-            : answer.Found.Total == 1 ? strings.FoundOne
-            : strings.Found.Replace("{count}", strings.FormatNumber(answer.Found.Total), StringComparison.Ordinal);
-        return SafeHtml.Format(
-            $"""
-            {answer.Named.Select(list => Named(list, context))}<section class="block"><h2 class="found">{found}</h2>
-            {suggestion}<div class="cards rows">
-            {answer.Found.Hits.Select(hit => Hit(hit, answer.Articles.GetValueOrDefault(hit.Id), context))}
-            </div>
-            </section>
-            {ListView.PageLinks(
-                Before(address, answer.Found.Page),
-                answer.Found.Page < answer.Found.Pages ? $"{address}&page={answer.Found.Page + 1}" : null,
-                strings.Previous,
-                strings.Next,
-                strings
-            )}
-            """
-        );
+        if (found.WithAllWords is { } complete)
+            return strings.FoundPartly.Replace("{count}", strings.FormatNumber(complete), StringComparison.Ordinal);
+        return found.Total == 1
+            ? strings.FoundOne
+            : strings.Found.Replace("{count}", strings.FormatNumber(found.Total), StringComparison.Ordinal);
     }
 
     // The corrected query: its results are shown with the way back, or it is offered.
-    private static SafeHtml Suggestion(PageContext context, SearchPageQuery question, SearchPageResults answer)
+    private static SafeHtml RenderSuggestion(PageContext context, SearchPageQuery question, SearchResponse found)
     {
-        if (answer.Found.Suggestion is not { Length: > 0 } suggestion)
+        if (found.Suggestion is not { Length: > 0 } suggestion)
             return SafeHtml.None;
-        var (text, query, words) = answer.Found.IsCorrected
-            ? (context.Strings.SearchInstead, question with { AsTyped = true }, question.Words)
-            : (context.Strings.DidYouMean, question with { Words = suggestion, AsTyped = false }, suggestion);
-        var shown = answer.Found.IsCorrected
-            ? PageLayout.Fill(context.Strings.ResultsFor, "{words}", SafeHtml.Format($"<b><bdi>{suggestion}</bdi></b>"))
-            : SafeHtml.None;
-        var link = SafeHtml.Format(
-            $"<a href=\"{context.Edition.PathPrefix}/search?{query.Query}\"><bdi>{words}</bdi></a>"
+        var other = question with
+        {
+            Words = found.IsCorrected ? question.Words : suggestion,
+            AsTyped = found.IsCorrected,
+        };
+        return Component.Render(
+            "search-suggestion",
+            context.Strings,
+            new
+            {
+                found.IsCorrected,
+                suggestion,
+                other.Words,
+                Url = GetUrl(context, other),
+            }
         );
-        return SafeHtml.Format($"<p class=\"corrected\">{shown} {PageLayout.Fill(text, "{words}", link)}</p>\n");
     }
 
-    // The page of a section, topic or author that the reader may have looked for.
-    private static SafeHtml Named(ListPage list, PageContext context) =>
-        SafeHtml.Format(
-            $"""
-            <div class="named byline">{CardView.Portrait(list.Author?.Photo)}
-            <p><a href="{list.Path}"{PageLayout.LangAttributes(
-                list.Language,
-                context.Strings
-            )}>{list.Name}</a> <span class="small meta">{list.Author?.Role ?? list.Kind}</span></p></div>
-
-            """
-        );
-
-    private static string? Before(string address, int page) =>
-        page switch
+    private static AuthorModel CreateMatch(ListPage list, UiStrings strings) =>
+        new()
         {
-            1 => null,
-            2 => address,
-            _ => $"{address}&page={page - 1}",
+            Name = list.Name,
+            Url = list.Path,
+            PhotoUrl = list.Author?.Photo?.Path,
+            Role = list.Author?.Role ?? list.Kind,
+            Lang = PageLayout.LangAttributes(list.Language, strings),
         };
 
-    // The colour is that of the section, with which the article's path begins.
-    private static string Classes(ArticleHit hit, Picture? picture, PageContext context) =>
-        (PictureView.HasOwnCopy(picture) ? "card " : "card text ")
-        + context.Publication.ColourClassOf(Uri.UnescapeDataString(hit.Path.TrimStart('/')));
-
-    private static SafeHtml Hit(ArticleHit hit, Article? article, PageContext context)
+    private static HitModel CreateHit(ArticleHit hit, Article? article, PageContext context)
     {
-        var picture = article is null ? null : PictureView.FindFirst(article);
-        var kicker = article is null ? null : SponsorLabel.Find(article, context.Strings);
-        kicker ??= hit.Section is [.., var section] ? section : null;
-        return SafeHtml.Format(
-            $"""
-            <article class="{Classes(hit, picture, context)}"{PageLayout.LangAttributes(
-                hit.Language,
-                context.Strings
-            )}>
-            {(picture is null ? SafeHtml.None : PictureView.Render(picture, PicturePlacement.Row, alt: ""))}{(
-                kicker is null ? SafeHtml.None : SafeHtml.Format($"<p class=\"kicker\">{kicker}</p>\n")
-            )}<h3><a href="{hit.Path}">{RenderMarks(hit.HeadlineHtml)}</a></h3>
-            <p class="standfirst">{RenderMarks(hit.ExtractHtml)}</p>
-            <p class="meta">{(
-                string.IsNullOrEmpty(hit.Source) ? SafeHtml.None : SafeHtml.Format($"<bdi>{hit.Source}</bdi> · ")
-            )}{CardView.Time(hit.FirstPublished, context.Strings, exact: false)}</p>
-            </article>
-
-            """
-        );
+        var sponsor = article is null ? null : SponsorLabel.Find(article, context.Strings);
+        return new()
+        {
+            Headline = RenderMarks(hit.HeadlineHtml),
+            Extract = RenderMarks(hit.ExtractHtml),
+            Url = hit.Path,
+            Lang = PageLayout.LangAttributes(hit.Language, context.Strings),
+            Kicker = sponsor ?? hit.Section?.LastOrDefault(),
+            // The article's path begins with its section.
+            Colour = context.Publication.ColourClassOf(Uri.UnescapeDataString(hit.Path.TrimStart('/'))),
+            Picture = article is null ? null : CardView.FindPicture(article),
+            Source = hit.Source is "" ? null : hit.Source,
+            Published = new(hit.FirstPublished, context.Strings),
+        };
     }
 }

@@ -1,7 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
-using Broadsheet.Site;
-using Broadsheet.Web;
+using Broadsheet.Rendering.Models;
 
 namespace Broadsheet.Rendering.Views;
 
@@ -14,24 +13,16 @@ internal static class SmallFrontView
 
     private static readonly CardStyle Lead = new(CardParts.All | CardParts.Byline, PicturePlacement.WideFront, "lead");
 
-    /// <summary>Renders the articles, the most important first.</summary>
-    public static SafeHtml Render(IReadOnlyList<Article> articles, PageContext context)
+    /// <summary>Adds the articles, the most important first.</summary>
+    public static HomeModel Arrange(HomeModel home, IReadOnlyList<Article> articles, PageContext context)
     {
-        var strings = context.Strings;
-        if (articles is [])
-            return SafeHtml.Format(
-                $"""
-                <div class="notice"><p>{strings.Empty}</p>
-                <p><a href="/{ReservedPaths.Newsroom}" rel="nofollow">{strings.EmptyHelp}</a></p></div>
-                """
-            );
-        var rows = SplitIntoRows([.. articles.Skip(1)]).Select(row => Row(row, context));
-        return SafeHtml.Format(
-            $"""
-            <section class="few" aria-labelledby="front"><h2 class="unseen" id="front">{strings.TopStories}</h2>
-            {CardView.Render(articles[0], context, Lead)}{rows}</section>
-            """
-        );
+        var rows = SplitIntoRows([.. articles.Skip(1)]).Select(row => CreateRow(row, context)).ToList();
+        return home with
+        {
+            IsSmall = true,
+            Top = [.. CardView.Create(articles.Take(1), context, Lead), .. rows.SelectMany(row => row.Cards)],
+            Rows = rows,
+        };
     }
 
     // Rows of two come first, so that no article is left alone in the last one.
@@ -47,11 +38,10 @@ internal static class SmallFrontView
     }
 
     // A large picture beside a card without one would leave a blank, so a mixed row has thumbnails.
-    private static SafeHtml Row(List<Article> row, PageContext context)
+    private static BandModel CreateRow(List<Article> row, PageContext context)
     {
         var isPictured = row.Count == MostInRow && row.TrueForAll(CardView.HasPicture);
         var style = Lead with { Class = null, Picture = isPictured ? PicturePlacement.Third : PicturePlacement.Row };
-        var cards = row.Select(article => CardView.Render(article, context, style));
-        return SafeHtml.Format($"<div class=\"tier{(isPictured ? " row" : "")}\">\n{cards}</div>\n");
+        return new() { Layout = isPictured ? "row" : "lines", Cards = CardView.Create(row, context, style) };
     }
 }

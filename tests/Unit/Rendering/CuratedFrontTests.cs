@@ -117,7 +117,9 @@ public sealed partial class CuratedFrontTests
         var listed = articles.FindAll(article => article.Status == ArticleStatus.Published);
         var sections = FrontPageSamples.BySection(listed);
         var context = new PageContext(new SiteOptions(), [.. sections.Select(one => one.Section)]) { Now = now ?? Now };
-        return HomeView.Render(context, listed, sections, 24, new CuratedFront(slots, articles, Now)).Main.ToString();
+        return PageLayout
+            .Render(context, HomeView.Render(context, listed, sections, 24, new CuratedFront(slots, articles, Now)))
+            .GetMain();
     }
 
     private static List<string> FindIds(Regex pattern, string html) =>

@@ -52,7 +52,11 @@ public sealed partial class ViewTests
         var latest = Enumerable
             .Range(1, 14)
             .Select(number => ArticleSamples.Plain(number) with { FirstPublished = published });
-        var lines = HomeView.Render(context, [.. latest], []).Main.ToString().Split("<li>").Skip(1);
+        var lines = PageLayout
+            .Render(context, HomeView.Render(context, [.. latest], []))
+            .GetMain()
+            .Split("<li>")
+            .Skip(1);
         var times = lines.Select(line => Tag().Replace(line.Split("<a ")[0], " ").Trim()).ToList();
         Assert.Equal([text, text[^5..]], times.Take(2));
     }

@@ -18,6 +18,7 @@ public sealed class ProjectReferenceTests
         ["services/Shared/Contracts"] = ("", ""),
         ["services/Shared/Text"] = ("Contracts", "AngleSharp DiffPlex HtmlSanitizer"),
         ["services/Shared/Formats"] = ("Contracts Text", "AngleSharp MimeKit UTF.Unknown YamlDotNet"),
+        ["services/Shared/Themes"] = ("Contracts", ""),
         ["services/Shared/Imaging"] = ("", "$(NativeVips) NetVips"),
         ["services/Shared/S3"] = ("Contracts", "AWSSDK.S3 AWSSDK.SecurityToken"),
         ["services/Shared/Hosting"] = (
@@ -31,12 +32,12 @@ public sealed class ProjectReferenceTests
         ["services/Shared/Stores"] = ("Contracts Hosting", "Microsoft.Data.Sqlite MongoDB.Driver"),
         ["services/Shared/Web"] = ("Contracts", ""),
         ["services/Shared/Api"] = ("Contracts Formats Hosting Site Text Web", "Microsoft.AspNetCore.OpenApi"),
-        ["services/Shared/Clients"] = ("Contracts Hosting Site", "Yarp.ReverseProxy"),
+        ["services/Shared/Clients"] = ("Contracts Hosting Site Themes", "Yarp.ReverseProxy"),
         ["services/Shared/Fetching"] = ("Contracts Hosting Site Text", ""),
         ["services/Shared/Mail"] = ("Contracts Hosting Site", "MailKit"),
         ["services/Shared/Content"] = ("Clients Contracts Fetching Formats Hosting Imaging Site Text", ""),
         ["services/Publication"] = (
-            "Api Clients Content Contracts Fetching Formats Hosting Imaging Site Stores Text Web",
+            "Api Clients Content Contracts Fetching Formats Hosting Imaging Site Stores Text Themes Web",
             ""
         ),
         ["services/Webhooks"] = ("Api Clients Contracts Fetching Hosting Site Stores Text Web", ""),
@@ -48,9 +49,12 @@ public sealed class ProjectReferenceTests
         ),
         ["services/Storage"] = ("Contracts Hosting Imaging S3 Site Stores Text", ""),
         ["services/Search"] = ("Contracts Hosting Site", "Lucene.Net Lucene.Net.Analysis.Common"),
-        ["services/Rendering"] = ("Clients Contracts Hosting Imaging Site Stores Web", "Markdig System.IO.Hashing"),
+        ["services/Rendering"] = (
+            "Clients Contracts Hosting Imaging Site Stores Themes Web",
+            "AngleSharp Fluid.Core Markdig System.IO.Hashing"
+        ),
         ["services/Newsroom"] = (
-            "Clients Contracts Hosting Mail Site Stores Text Web",
+            "Clients Contracts Hosting Mail Site Stores Text Themes Web",
             "DnsClient Markdig Microsoft.AspNetCore.Authentication.OpenIdConnect QRCoder"
         ),
         ["services/Audience"] = (
@@ -58,7 +62,7 @@ public sealed class ProjectReferenceTests
             "Lib.Net.Http.WebPush Stripe.net"
         ),
         ["gateway"] = ("Contracts Hosting Site", "Yarp.ReverseProxy"),
-        ["deploy/Tool"] = ("Contracts Formats S3", "System.CommandLine"),
+        ["deploy/Tool"] = ("Contracts Formats S3 Themes", "System.CommandLine"),
         ["deploy/AllInOne"] = (
             "Audience Gateway Ingestion Newsroom Rendering Search Storage",
             "Microsoft.Extensions.Hosting.Systemd"

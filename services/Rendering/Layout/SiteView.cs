@@ -1,0 +1,140 @@
+using Broadsheet.Rendering.Branding;
+using Broadsheet.Rendering.Models;
+using Broadsheet.Rendering.ReadModel;
+using Broadsheet.Rendering.Views;
+using Broadsheet.Site;
+using Broadsheet.Site.Members;
+using Broadsheet.Site.Newsletters;
+
+namespace Broadsheet.Rendering.Layout;
+
+/// <summary>The data of the masthead and the footer.</summary>
+internal static class SiteView
+{
+    // An archive may bring hundreds, and the footer is part of every page.
+    private const int MaxPagesInFooter = 50;
+
+    public static SiteModel Create(PageContext context, WebPage page)
+    {
+        var edition = context.Edition;
+        var others = context.Publication.Editions.Where(other => other.Segment != edition.Segment).ToList();
+        return new()
+        {
+            Name = edition.Name,
+            NameLength = MeasureName(edition.Name),
+            Description = edition.Description is "" ? null : edition.Description,
+            Url = edition.Home,
+            Logo = ToImage(context.Publication.Logo, context),
+            Language = edition.Language,
+            LanguageName = UiStrings.NameOf(edition.Language),
+            Lang = PageLayout.LangAttributes(edition.Language),
+            Sections = [.. context.Navigation.Select(section => LinkSection(section, context, page))],
+            AllSections = [.. context.AllSections.Select(section => LinkSection(section, context, page))],
+            Menu = [.. ListLinks(context.Site.Menu, edition)],
+            Editions = others.ConvertAll(other => LinkEdition(other, page.Translations)),
+            ReaderLinks = [.. ListReaderLinks(context, page.Strings)],
+            IndexLinks = [.. ListIndexLinks(context, page), .. others.Select(other => LinkEdition(other, []))],
+            FooterLinks = [.. ListPages(context), .. ListLinks(context.Site.Links, edition)],
+            SmallPrint =
+            [
+                .. ListSmallPrint(context, page.Strings).Where(line => !string.IsNullOrWhiteSpace(line.Text)),
+            ],
+            SearchUrl = edition.PathPrefix + "/search",
+            LatestUrl = context.GetPath(ReservedPaths.Latest),
+            MostReadUrl = context.GetPath(ReservedPaths.MostRead),
+        };
+    }
+
+    public static ImageModel? ToImage(Logo? logo, PageContext context)
+    {
+        if (logo is null)
+            return null;
+        // An upload has no URL until it is saved.
+        var url = context.IsPreview ? logo.Upload?.ToDataUrl() : null;
+        return new()
+        {
+            Url = url ?? logo.File.Path,
+            Width = logo.Width,
+            Height = logo.Height,
+        };
+    }
+
+    // A name must fit on two lines of a phone without a break in a word.
+    private static string? MeasureName(string name) =>
+        Math.Max(name.Length, 2 * name.Split(' ').Max(word => word.Length)) switch
+        {
+            > 24 => "longest",
+            > 14 => "long",
+            _ => null,
+        };
+
+    private static LinkModel LinkSection(Section section, PageContext context, WebPage page)
+    {
+        var link = LinkView.ForSection(section, context, page.Strings);
+        if (!(page.Section + "/").StartsWith(section.Address + "/", StringComparison.Ordinal))
+            return link;
+        return link with { IsCurrent = true, Attributes = SafeHtml.Format($"{link.Attributes} aria-current=\"true\"") };
+    }
+
+    private static LinkModel LinkEdition(Edition edition, IReadOnlyList<(string Language, string Path)> translations)
+    {
+        var language = edition.Language;
+        var path = translations.FirstOrDefault(translation => translation.Language == language).Path ?? edition.Home;
+        var attributes = SafeHtml.Format($" hreflang=\"{language}\"{PageLayout.LangAttributes(language)}");
+        return LinkView.Create(UiStrings.NameOf(language), path, attributes);
+    }
+
+    private static IEnumerable<LinkModel> ListLinks(IEnumerable<Site.LinkOptions> links, Edition edition) =>
+        links.Select(link =>
+            LinkView.Create(
+                link.Names.GetValueOrDefault(edition.Language, link.Name),
+                link.Address,
+                SafeHtml.Attribute("rel", link.IsPath() ? null : "external noopener")
+            )
+        );
+
+    // The same for every reader, so that pages stay cached.
+    private static IEnumerable<LinkModel> ListReaderLinks(PageContext context, UiStrings strings)
+    {
+        var visit = new AccountVisit(context.Edition.Language);
+        var relation = SafeHtml.Attribute("rel", "nofollow");
+        if (context.Site.HasDonations())
+            yield return LinkView.Create(strings.Donate, visit.GetUrl(AccountPaths.Donate), relation);
+        if (context.Site.HasAccounts())
+            yield return LinkView.Create(strings.Account, visit.GetUrl(AccountPaths.Me), relation);
+    }
+
+    private static IEnumerable<LinkModel> ListIndexLinks(PageContext context, WebPage page)
+    {
+        var strings = page.Strings;
+        var prefix = context.Edition.PathPrefix;
+        var corrections = context.GetPath(ReservedPaths.Corrections);
+        yield return LinkView.Create(strings.Latest, context.GetPath(ReservedPaths.Latest));
+        yield return LinkView.Create(strings.Topics, prefix + "/topics");
+        yield return LinkView.Create(strings.Authors, prefix + "/authors");
+        yield return LinkView.Create(strings.Search, prefix + "/search");
+        // A static page at this URL is linked anyway.
+        if (!context.Pages.Any(other => other.Path == corrections && !other.IsHidden))
+            yield return LinkView.Create(strings.Corrections, corrections);
+        yield return LinkView.Create(strings.SavedArticles, context.GetPath(ReservedPaths.Saved));
+        yield return LinkView.Create(strings.Feed, page.Feed ?? prefix + "/feed.xml");
+    }
+
+    private static IEnumerable<LinkModel> ListPages(PageContext context) =>
+        context
+            .Pages.Where(page => page.Edition.Segment == context.Edition.Segment && !page.IsHidden)
+            .Take(MaxPagesInFooter)
+            .Select(page => LinkView.Create(page.Title, page.Path));
+
+    private static LabelModel[] ListSmallPrint(PageContext context, UiStrings strings)
+    {
+        var ofEdition = PageLayout.LangAttributes(context.Edition.Language, strings);
+        var ofSite = PageLayout.LangAttributes(context.Site.Language, strings);
+        return
+        [
+            new() { Text = context.Edition.Description ?? "", Lang = ofEdition },
+            new() { Text = context.Site.Footer ?? "", Lang = ofSite },
+            new() { Text = context.Site.Rights ?? "", Lang = ofSite },
+        ];
+    }
+}

@@ -1,0 +1,14 @@
+namespace Broadsheet.Rendering.Models;
+
+/// <summary>The reason why a URL has no other page.</summary>
+internal sealed record MessageModel
+{
+    /// <summary>Such as “Page not found”.</summary>
+    public required string Title { get; init; }
+
+    /// <summary>An explanation, or the editors' note about a withdrawal. Required.</summary>
+    public required string Text { get; init; }
+
+    /// <summary>The newest headlines.</summary>
+    public BandModel? Newest { get; init; }
+}

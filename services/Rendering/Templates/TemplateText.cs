@@ -1,0 +1,23 @@
+using System.Runtime.CompilerServices;
+using Broadsheet.Rendering.Layout;
+using Broadsheet.Site;
+using Fluid.Values;
+
+namespace Broadsheet.Rendering.Templates;
+
+/// <summary>The variable <c>text</c>: the interface text of a language, by keys in snake case.</summary>
+internal static class TemplateText
+{
+    private static readonly ConditionalWeakTable<UiStrings, Dictionary<string, FluidValue>> Texts = [];
+
+    public static Dictionary<string, FluidValue> For(UiStrings strings) => Texts.GetValue(strings, Create);
+
+    private static Dictionary<string, FluidValue> Create(UiStrings strings)
+    {
+        var properties = ModelAccess.ListProperties(typeof(UiStrings));
+        return ReaderText
+            .Keys.Where(key => key != ReaderText.Months)
+            .Select(ModelAccess.ToName)
+            .ToDictionary(key => key, key => StringValue.Create((string?)properties[key].GetValue(strings)));
+    }
+}

@@ -1,0 +1,69 @@
+using System.Text;
+using Broadsheet.Rendering.Models;
+using Broadsheet.Rendering.Templates;
+using Broadsheet.Themes;
+
+namespace Broadsheet.Rendering.Themes;
+
+/// <summary>A version of a theme with its parsed templates. The built-in theme supplies those that it lacks.</summary>
+internal sealed record Theme
+{
+    /// <exception cref="TemplateException">A template has a syntax error.</exception>
+    public Theme(ThemeVersion version, IReadOnlyDictionary<string, byte[]> files)
+    {
+        Version = version;
+        Templates = files
+            .Where(file => ThemePaths.IsTemplate(file.Key))
+            .ToDictionary(file => file.Key, file => new TemplateFile(file.Key, Encoding.UTF8.GetString(file.Value)));
+    }
+
+    public static Theme BuiltIn { get; } = FindShipped(ShippedThemes.BuiltInId)!;
+
+    public ThemeVersion Version { get; }
+
+    /// <summary>Its own templates and partials, by path.</summary>
+    public IReadOnlyDictionary<string, TemplateFile> Templates { get; }
+
+    public bool IsBuiltIn => Version.Id == ShippedThemes.BuiltInId;
+
+    /// <summary>The time that the templates of one page may take.</summary>
+    public TimeSpan TimeLimit { get; init; } = TimeSpan.FromSeconds(1);
+
+    public static Theme? FindShipped(string id) =>
+        ShippedThemes.Find(id) is { } package ? new(package.Version with { Id = id }, package.Files) : null;
+
+    public TemplateFile? FindPartial(string name) => Find($"partials/{name}.liquid");
+
+    /// <summary>The URL of a file below <c>assets</c>; null if there is no such file.</summary>
+    public string? FindAssetUrl(string name) =>
+        Version.Files.ContainsKey(ThemePaths.Assets + name)
+            ? ThemePaths.GetUrl(Version.GetAssetFolder(), ThemePaths.Assets + name)
+            : null;
+
+    /// <summary>Renders a page's template and then the layout, in UTF-8.</summary>
+    /// <exception cref="TemplateException">A template failed, or exceeded a limit.</exception>
+    public byte[] Render(ThemeVariables variables, DateTimeOffset now, TimeZoneInfo zone)
+    {
+        using var deadline = IsBuiltIn ? null : new CancellationTokenSource(TimeLimit);
+        if (Find($"templates/{variables.Page.Template}.liquid") is { } template)
+            variables = variables with { Content = CreateRenderer().Render(template) };
+        return CreateRenderer().RenderUtf8(Find("templates/layout.liquid")!);
+
+        TemplateRenderer CreateRenderer()
+        {
+            var renderer = new TemplateRenderer(variables)
+            {
+                FindPartial = FindPartial,
+                FindAssetUrl = FindAssetUrl,
+                Now = () => TimeZoneInfo.ConvertTime(now, zone),
+                TimeZone = zone,
+            };
+            if (deadline is not null)
+                renderer.Limit(deadline.Token);
+            return renderer;
+        }
+    }
+
+    private TemplateFile? Find(string path) =>
+        Templates.GetValueOrDefault(path) ?? BuiltIn.Templates.GetValueOrDefault(path);
+}

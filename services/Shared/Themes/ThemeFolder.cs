@@ -1,0 +1,58 @@
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Themes;
+
+/// <summary>Reads a theme from a designer's disk.</summary>
+public static class ThemeFolder
+{
+    /// <summary>Reads a folder, or a zip file.</summary>
+    public static Result<ThemePackage> Read(string path)
+    {
+        if (File.Exists(path))
+            return new FileInfo(path).Length > ThemeZip.MaxBytes
+                ? new Problem($"{path}: a zip may have {ThemeZip.MaxBytes / 1_000_000} MB. Remove some files.")
+                : ThemeZip.Read(File.ReadAllBytes(path));
+        if (!Directory.Exists(path))
+            return new Problem($"{path}: there is no such folder. broadsheet theme new makes one.");
+
+        var entries = new List<ThemeEntry>();
+        foreach (var found in List(path))
+        {
+            var name = Path.GetRelativePath(path, found.FullName).Replace('\\', '/').Normalize();
+            // A link in a downloaded theme could publish any file of this machine.
+            if (found.LinkTarget is not null)
+                return new Problem($"{name}: this is a symbolic link. Copy the file into the theme instead.");
+            if (found is FileInfo file)
+                entries.Add(new(name, file.Length, file.OpenRead));
+        }
+        return ThemePackage.Read(entries);
+    }
+
+    /// <summary>A text that changes whenever a file of the theme is saved, added or removed.</summary>
+    public static string ReadStamp(string path) =>
+        Directory.Exists(path)
+            ? string.Join('\n', List(path).Select(file => $"{file.FullName} {file.LastWriteTimeUtc.Ticks}"))
+            : "";
+
+    private static IEnumerable<FileSystemInfo> List(string path)
+    {
+        foreach (var found in new DirectoryInfo(path).EnumerateFileSystemInfos())
+        {
+            if (found.Name == ThemeManifest.FileName)
+                yield return found;
+            if (
+                found is not DirectoryInfo folder
+                || !ThemeEntry.Folders.Contains(found.Name, StringComparer.OrdinalIgnoreCase)
+            )
+                continue;
+            yield return folder;
+            foreach (
+                var inner in folder.EnumerateFileSystemInfos(
+                    "*",
+                    new EnumerationOptions { RecurseSubdirectories = true }
+                )
+            )
+                yield return inner;
+        }
+    }
+}

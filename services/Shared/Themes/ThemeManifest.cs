@@ -1,0 +1,98 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Themes;
+
+/// <summary>The file <c>theme.json</c>.</summary>
+public sealed record ThemeManifest
+{
+    public const string FileName = "theme.json";
+
+    /// <summary>The version of the variables and partials that this release offers.</summary>
+    public const int CurrentContract = 1;
+
+    public const int MaxSettings = 50;
+    private const int MaxName = 80;
+
+    private static readonly JsonSerializerOptions Handwritten = new(JsonDefaults.Options)
+    {
+        AllowTrailingCommas = true,
+        ReadCommentHandling = JsonCommentHandling.Skip,
+        RespectNullableAnnotations = true,
+        UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
+    };
+
+    /// <summary>Versions with the same name share the values of their settings.</summary>
+    public string Name { get; init; } = "";
+
+    public string Version { get; init; } = "";
+
+    public int Contract { get; init; }
+
+    public string? Description { get; init; }
+
+    public string? Author { get; init; }
+
+    /// <summary>The settings by their keys.</summary>
+    public Dictionary<string, ThemeSetting> Settings { get; init; } = [];
+
+    /// <summary>The theme's own interface text, by language and key.</summary>
+    public Dictionary<string, Dictionary<string, string>> Text { get; init; } = [];
+
+    public static Result<ThemeManifest> Parse(string json)
+    {
+        try
+        {
+            var manifest = JsonSerializer.Deserialize<ThemeManifest>(json, Handwritten) ?? new();
+            return manifest.FindProblem() is { } problem ? new Problem($"{FileName}: {problem}") : manifest;
+        }
+        catch (JsonException exception)
+        {
+            return new Problem(
+                $"{FileName}:{exception.LineNumber + 1}: this is not valid JSON, or {exception.Path} is unknown, "
+                    + "incomplete or of the wrong type. See theme.json in the theme reference."
+            );
+        }
+    }
+
+    /// <summary>The text for a language. Missing keys come from English, or else from any language.</summary>
+    public Dictionary<string, string> GetText(string language)
+    {
+        string[] preferred = [language, language.Split('-')[0], "en", .. Text.Keys];
+        return preferred
+            .SelectMany(tag => Text.Where(entry => entry.Key.Equals(tag, StringComparison.OrdinalIgnoreCase)))
+            .SelectMany(entry => entry.Value)
+            .DistinctBy(text => text.Key)
+            .ToDictionary();
+    }
+
+    private static bool IsKey(string key) =>
+        key.Length is > 0 and <= MaxName
+        && char.IsAsciiLetter(key[0])
+        && key.All(sign => char.IsAsciiLetterOrDigit(sign) || sign == '_');
+
+    private string? FindProblem()
+    {
+        if (Contract != CurrentContract)
+            return $"this release runs themes with \"contract\": {CurrentContract}.";
+        if (new[] { Name, Version }.Any(text => string.IsNullOrWhiteSpace(text) || text.Length > MaxName))
+            return $"give a name and a version, each of at most {MaxName} characters.";
+        if (Settings.Count > MaxSettings)
+            return $"give at most {MaxSettings} settings.";
+        if (Text.Values.Any(texts => texts is null))
+            return "text: give each language an object with its texts.";
+        foreach (var (key, setting) in Settings)
+        {
+            if (!IsKey(key))
+                return $"settings, {key}: name it with letters, digits and underscores, such as show_date.";
+            if (setting is null || !Enum.IsDefined(setting.Type))
+                return $"settings, {key}: give its type and its label.";
+            if (setting is { Type: ThemeSettingType.Picture, Default: not null })
+                return $"settings, {key}: a picture has no default. Let the template fall back to an asset.";
+            if (setting.FindProblem(setting.Choose(null)) is { } problem)
+                return $"settings, {key}, default: {problem}";
+        }
+        return null;
+    }
+}
