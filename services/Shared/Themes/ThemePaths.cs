@@ -4,7 +4,7 @@ namespace Broadsheet.Themes;
 public static class ThemePaths
 {
     public const string Assets = "assets/";
-    public const string Stylesheet = "assets/theme.css";
+
     public const string Script = "assets/theme.js";
     public const string AssetRoot = "/assets/themes";
 
