@@ -18,7 +18,7 @@ internal sealed class BodyLimitMiddleware(RequestDelegate next, IOptions<Gateway
     // A picture or an article with all its versions. Ingestion reads such a body only from a client with a key.
     private const long BackupLimit = 64 * 1024 * 1024;
 
-    // Recordings and archives. Their endpoints check the client first, stream the body and have limits of their own.
+    // Recordings, archives and themes. Their endpoints check the client first, and have limits of their own.
     private const long StreamedLimit = 20L << 30;
     private static readonly PathString[] StreamedPaths =
     [
@@ -26,6 +26,8 @@ internal sealed class BodyLimitMiddleware(RequestDelegate next, IOptions<Gateway
         "/api/recordings",
         "/api/media/documents",
         "/api/uploads",
+        "/api/site/themes",
+        "/newsroom/settings/themes",
         "/newsroom/api/imports",
         "/newsroom/api/uploads",
         "/newsroom/imports",

@@ -15,6 +15,10 @@ internal static partial class SecurityHeaders
         + "media-src 'self' http: https:; font-src 'self'; "
         + "manifest-src 'self'; connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
+    /// <summary>The policy of an SVG file, which a browser may also open as a page. It runs no script.</summary>
+    public const string SvgPolicy =
+        "default-src 'none'; style-src 'unsafe-inline'; img-src data:; frame-ancestors 'none'; sandbox";
+
     // One year. Sent over HTTPS only (RFC 6797 section 7.2).
     private const string StrictTransportSecurity = "max-age=31536000";
 

@@ -6,6 +6,7 @@ using Broadsheet.Hosting;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Modules;
+using Broadsheet.Publication.Design;
 using Broadsheet.Publication.Fronts;
 using Broadsheet.Publication.Library;
 using Broadsheet.Publication.Mirrors;
@@ -59,6 +60,7 @@ public sealed class PublicationModule() : SiteModule(ModuleManifest.Find("public
         services.AddSingleton<MirrorStore>().AddSingleton<MirrorService>().AddJob<MirrorChecker>();
         services.AddSiteRecords(Manifest.Service);
         builder.AddSiteSettings();
+        services.AddSingleton<DesignStore>().AddSingleton<DesignCheck>();
         services.AddRedirects();
         services.AddStaticPages();
         services.AddSingleton<SponsorEditor>();
@@ -84,10 +86,12 @@ public sealed class PublicationModule() : SiteModule(ModuleManifest.Find("public
         api.MapUploads();
         operators.MapMirrors();
         operators.MapSiteSettings();
+        operators.MapDesign();
         operators.MapRedirects();
         operators.MapSponsors();
         routes.MapMirrorsForServices();
         routes.MapSiteRecords();
+        routes.MapDesignFiles();
         routes.MapModuleSettings();
         routes.GetOpsPages().MapMirrorPages();
     }

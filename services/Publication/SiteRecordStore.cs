@@ -19,7 +19,7 @@ internal sealed partial class SiteRecordStore(
     ILogger<SiteRecordStore> logger
 )
 {
-    /// <summary>The longest value, in characters of JSON.</summary>
+    /// <summary>The longest value, in characters of JSON. Files have a limit of their own.</summary>
     public const int MaxLength = 4_000_000;
 
     private const int BatchSize = 200;
@@ -97,7 +97,7 @@ internal sealed partial class SiteRecordStore(
             else if (change(value) is var next && !ReferenceEquals(next, value))
             {
                 var row = CreateRow(kind, key, next, known);
-                if (row.Value?.Length > MaxLength)
+                if (row.Value?.Length > MaxLength && kind != SiteRecordKinds.File)
                     problem = new($"This {kind} is larger than 4 MB. Make it smaller.", 413);
                 else
                     written = row;
@@ -151,7 +151,7 @@ internal sealed partial class SiteRecordStore(
         var now = GetMicroseconds();
         DocumentCondition<SiteRecordRow> recent = SiteRecordRow.ByStamp.AtLeast(from);
         DocumentQuery<SiteRecordRow> query = withRedirects
-            ? new(recent)
+            ? new(recent, SiteRecordRow.ByKind.IsNot(SiteRecordKinds.File))
             : new(recent, SiteRecordRow.ByKind.In(SiteRecords.KindsInMemory));
         var page = await rows.ListAsync(
             query with
@@ -193,6 +193,7 @@ internal sealed partial class SiteRecordStore(
     // The change is stored, so a failure here is no error for the caller: the replicas poll.
     private async Task AnnounceAsync(List<SiteRecord> records)
     {
+        records = records.FindAll(record => record.Kind != SiteRecordKinds.File || record.Json is null);
         await replica.ShowAsync(records);
         if (records.Count == 0 || !connection.IsConnected)
             return;

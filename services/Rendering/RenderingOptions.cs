@@ -11,4 +11,10 @@ public sealed class RenderingOptions
     /// </summary>
     [Range(1, 100)]
     public int NavigationLength { get; set; } = 12;
+
+    /// <summary>
+    /// For designers: a folder whose theme replaces the site's. Pages are then not cached, and show the theme's errors.
+    /// <c>serve --theme</c> sets it.
+    /// </summary>
+    public string? ThemeFolder { get; set; }
 }

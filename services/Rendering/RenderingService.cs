@@ -16,6 +16,7 @@ using Broadsheet.Rendering.Redirects;
 using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Rendering.Syndication;
 using Broadsheet.Rendering.Syndication.Tv;
+using Broadsheet.Rendering.Themes;
 using Broadsheet.Site;
 using Broadsheet.Stores;
 using Broadsheet.Stores.Documents;
@@ -83,6 +84,7 @@ public sealed class RenderingService() : SiteModule(ModuleManifest.Find("renderi
             services.GetRequiredService<StaticPageCatalog>()
         );
         builder.Services.AddFronts();
+        builder.AddThemes();
         builder.Services.AddSingleton<MessageRenderer>().AddSingleton<AudienceRoutes>();
         builder.Services.AddSingleton<SearchPages>();
         builder.Services.AddSingleton<TermUsageReader>().AddSingleton<ISiteRecordListener, TopicListener>();

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
+using Broadsheet.Publication.Design;
 using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
 
@@ -14,6 +15,7 @@ internal sealed class SettingsEditor(
     SiteRecordStore records,
     DocumentCollection<EarlierSettings> history,
     LogoStore logos,
+    DesignCheck design,
     SettingsRules rules,
     MembershipCheck memberships
 )
@@ -78,10 +80,11 @@ internal sealed class SettingsEditor(
     /// <summary>All values that would apply after a patch, with their pictures. Stores nothing.</summary>
     public async Task<Result<StoredSettings>> TryAsync(JsonObject patch, CancellationToken cancellation)
     {
-        var values = rules.Apply((await ReadCurrentAsync(cancellation)).Stored.Values, patch);
+        var before = (await ReadCurrentAsync(cancellation)).Stored.Values;
+        var values = rules.Apply(before, patch);
         if (!values.Ok)
             return values.Problem;
-        return (await AddPicturesAsync(values.Value, keep: false, cancellation)).Then<StoredSettings>(stored =>
+        return (await AddPicturesAsync(before, values.Value, keep: false, cancellation)).Then<StoredSettings>(stored =>
             stored with
             {
                 Values = rules.GetEffective(stored.Values),
@@ -119,7 +122,7 @@ internal sealed class SettingsEditor(
             }
             if (JsonNode.DeepEquals(SettingsRules.ToJson(before), SettingsRules.ToJson(after)))
                 return Describe(current, warnings);
-            var pictured = await AddPicturesAsync(after, keep: true, cancellation);
+            var pictured = await AddPicturesAsync(before, after, keep: true, cancellation);
             if (!pictured.Ok)
                 return pictured.Problem;
             var next = pictured.Value with
@@ -144,18 +147,32 @@ internal sealed class SettingsEditor(
     }
 
     private async Task<Result<StoredSettings>> AddPicturesAsync(
+        SiteSettings before,
         SiteSettings values,
         bool keep,
         CancellationToken cancellation
     )
     {
+        var pictures = await design.ListPicturesAsync(
+            rules.GetEffective(before),
+            rules.GetEffective(values),
+            keep,
+            cancellation
+        );
+        if (!pictures.Ok)
+            return pictures.Problem;
         var (logo, icon) = (await FindPictureAsync(values.Logo), await FindPictureAsync(values.Icon));
         var missing =
             logo is null && values.Logo is { Length: > 0 } ? "logo"
             : icon is null && values.Icon is { Length: > 0 } ? "icon"
             : null;
         return missing is null
-            ? new StoredSettings(values) { Logo = logo, Icon = icon }
+            ? new StoredSettings(values)
+            {
+                Logo = logo,
+                Icon = icon,
+                Pictures = pictures.Value,
+            }
             : new Problem(
                 $"{missing}: there is no such picture. Upload it to /api/site/settings/pictures and give its id."
             );
@@ -212,7 +229,15 @@ internal sealed class SettingsEditor(
             EarlierSettings.ToId(state.Version),
             state.Version,
             state.ChangedAt,
-            JsonSerializer.Serialize(state.Stored with { Logo = null, Icon = null }, JsonDefaults.Options)
+            JsonSerializer.Serialize(
+                state.Stored with
+                {
+                    Logo = null,
+                    Icon = null,
+                    Pictures = [],
+                },
+                JsonDefaults.Options
+            )
         );
 
     private sealed record State(int Version, DateTimeOffset? ChangedAt, StoredSettings Stored);

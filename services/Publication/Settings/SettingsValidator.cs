@@ -1,4 +1,5 @@
 using Broadsheet.Site;
+using Broadsheet.Site.Design;
 using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
 
@@ -30,6 +31,10 @@ internal static class SettingsValidator
         )
         ?? Label("typeface", own.Typeface is null ? null : Typefaces.FindProblem(own.Typeface))
         ?? Label("css", CheckText(own.Css, MaxCss, hasLines: true))
+        ?? Label("theme", CheckText(own.Theme, MaxName))
+        ?? CheckList("themeSettings", own.ThemeSettings?.Values.ToList(), CheckThemeSettings)
+        ?? CheckList("fonts", own.Fonts, font => CheckFont(font, own.Fonts!))
+        ?? CheckList("editionLogos", own.EditionLogos?.ToList(), CheckEditionLogo)
         ?? Label("footer", CheckText(own.Footer, MaxText, hasLines: true))
         ?? Label("rights", CheckText(own.Rights, MaxSentence))
         ?? Label("interfaceText", CheckInterfaceText(own.InterfaceText))
@@ -83,6 +88,32 @@ internal static class SettingsValidator
 
     private static string? CheckInterfaceText(Dictionary<string, Dictionary<string, string>>? texts) =>
         texts?.Count > MaxEntries ? $"give at most {MaxEntries} languages." : ReaderText.FindProblem(texts ?? []);
+
+    private static string? CheckThemeSettings(Dictionary<string, string> values) =>
+        values
+            .Select(value =>
+                value.Value is null
+                    ? "give each value as text."
+                    : CheckText(value.Key, MaxName) ?? CheckText(value.Value, MaxSentence)
+            )
+            .FirstOrDefault(problem => problem is not null);
+
+    private static string? CheckFont(FontFace font, IReadOnlyList<FontFace> all)
+    {
+        if (!Enum.IsDefined(font.Use) || !Enum.IsDefined(font.Style))
+            return "give its use and its style by name.";
+        if (
+            all.Count(other => other?.Use == font.Use && other.Style == font.Style && other.Language == font.Language)
+            > 1
+        )
+            return "another font has the same use, style and language. Change or remove one.";
+        return CheckText(font.File, MaxName)
+            ?? CheckText(font.Name, MaxSentence)
+            ?? CheckLanguage(font.Language ?? "en");
+    }
+
+    private static string? CheckEditionLogo(KeyValuePair<string, string> logo) =>
+        logo.Value is null ? "give the id of a picture." : CheckLanguage(logo.Key) ?? CheckText(logo.Value, MaxName);
 
     private static string? CheckLink(Site.LinkOptions link) =>
         CheckText(link.Address, MaxText)

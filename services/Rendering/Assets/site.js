@@ -112,7 +112,7 @@
 
   // Text in three sizes, kept for the next article.
   const size = document.querySelector('[data-size]'),
-    text = document.querySelector('.story > .body');
+    text = document.querySelector('main .body');
   if (size) {
     const steps = ['', '1.375rem', '1.625rem'],
       resize = step => {
@@ -153,7 +153,7 @@
       say(!isReading);
       if (isReading) return;
       // One utterance for each paragraph: browsers stop in long ones.
-      const parts = all('.story h1, .story header .standfirst, .story > .body :is(p, h2, h3, h4, li)');
+      const parts = [...all('main h1, main header .standfirst'), ...all('p, h2, h3, h4, li', text)];
       parts.forEach((part, index) => {
         const words = new SpeechSynthesisUtterance(part.textContent);
         words.lang = language;
@@ -270,9 +270,10 @@
   // Puts the current content of a list in place. The article that is being read stays where it is on the screen.
   const load = async () =>
     new DOMParser().parseFromString(await (await fetch(location.href, { cache: 'no-cache' })).text(), 'text/html');
+  const cardsIn = page => all('main .card', page).filter(card => card.querySelector('h3 a'));
   const refresh = async () => {
     const now = await load(),
-      place = () => all('main .card').find(card => card.getBoundingClientRect().top > 0),
+      place = () => cardsIn(document).find(card => card.getBoundingClientRect().top > 0),
       read = scrollY > 200 && place(),
       top = read && read.getBoundingClientRect().top,
       id = read && idIn(read.querySelector('h3 a').pathname);
@@ -330,12 +331,12 @@
         id: own,
         // A version with the same update time is no news.
         version: script.time === time ? known : +script.version,
-        headline: now.querySelector('h1').textContent,
+        headline: now.querySelector('h1')?.textContent,
         path: location.pathname,
         language: root.lang,
       });
     // Articles of an archive that was imported meanwhile are not news: the limit is two hours, as on the server.
-    for (const card of all('main .card', now))
+    for (const card of cardsIn(now))
       if (Date.now() - Date.parse(card.querySelector('time')?.dateTime) < 72e5)
         change({ id: idIn(card.querySelector('h3 a').pathname), kind: 'new' });
   };

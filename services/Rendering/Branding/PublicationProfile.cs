@@ -49,6 +49,7 @@ internal sealed class PublicationProfile
     private readonly ConcurrentDictionary<string, UiStrings> strings = new();
 
     private readonly SiteOptions site;
+    private readonly Dictionary<Logo, Logo?> mailLogos;
 
     // Index of a section in the configuration, by edition and slug.
     private readonly Dictionary<(string Segment, string Slug), int> configuredSections = [];
@@ -95,7 +96,9 @@ internal sealed class PublicationProfile
         ];
         OutsideTags = new(site);
         Logo = ChoosePicture("logo", site.Logo, site.GetUploads().Logo);
-        MailLogo = Logo is null ? null : Branding.MailLogo.Draw(Logo);
+        Pictures = site.GetDesign()
+            .Pictures.ToDictionary(upload => upload.Id, upload => Logo.FromUpload("picture", upload));
+        mailLogos = Editions.Select(FindLogo).OfType<Logo>().Distinct().ToDictionary(logo => logo, MailLogo.Draw);
         var ownIcon = ChoosePicture("icon", site.Icon, site.GetUploads().Icon)?.File;
         Icon = ownIcon ?? EmbeddedAssets.Icon;
         Icons = (ownIcon ?? Logo?.File) is { } picture ? DrawIcons(picture) : IconSet.Default;
@@ -107,6 +110,8 @@ internal sealed class PublicationProfile
             ? InlineStyle.Create(InlineStyle.Site.Text + rules)
             : InlineStyle.Site;
         OwnStyle = string.IsNullOrWhiteSpace(site.Css) ? null : InlineStyle.FromEditor(site.Css);
+        var fonts = FontRules.BuildCss(site);
+        TypeStyle = InlineStyle.Create(Typefaces.BuildCss(site.Typeface) + fonts);
         HomeStyle = Style.Without(ClassesOfArticles);
         ListStyle = Style.Without(ClassesOfTexts);
         ArticleStyle = Style.Without(ClassesOfLists);
@@ -127,7 +132,18 @@ internal sealed class PublicationProfile
     /// <summary>The logo that replaces the name on the masthead, if there is one.</summary>
     public Logo? Logo { get; }
 
-    public Logo? MailLogo { get; }
+    /// <summary>The logos of editions and the pictures in the theme's settings, by id.</summary>
+    public IReadOnlyDictionary<string, Logo> Pictures { get; }
+
+    /// <summary>The edition's own logo, or else the site's.</summary>
+    public Logo? FindLogo(Edition edition)
+    {
+        var own = site.GetDesign()
+            .EditionLogos.FirstOrDefault(logo => logo.Key.Equals(edition.Language, StringComparison.OrdinalIgnoreCase));
+        return Pictures.GetValueOrDefault(own.Value ?? "") ?? Logo;
+    }
+
+    public Logo? FindMailLogo(Edition edition) => FindLogo(edition) is { } logo ? mailLogos[logo] : null;
 
     /// <summary>Icon for the browser's tab.</summary>
     public Asset Icon { get; }
@@ -139,7 +155,7 @@ internal sealed class PublicationProfile
     public IReadOnlyList<Asset> Files =>
         [
             Icon,
-            .. new[] { Logo?.File, MailLogo?.File }.OfType<Asset>(),
+            .. mailLogos.Values.Append(Logo).OfType<Logo>().Concat(Pictures.Values).Select(logo => logo.File),
             .. Icons.All,
             .. authors.Values.Select(author => author.Photo).OfType<Asset>(),
         ];
@@ -165,6 +181,9 @@ internal sealed class PublicationProfile
 
     /// <summary>The publication's own CSS. It is an element of its own, so a mistake spoils no other rule.</summary>
     public InlineStyle? OwnStyle { get; }
+
+    /// <summary>The chosen typeface and the uploaded fonts, which overrule those of a theme.</summary>
+    public InlineStyle TypeStyle { get; }
 
     /// <summary>The part of the stylesheet that home pages need.</summary>
     public InlineStyle HomeStyle { get; }

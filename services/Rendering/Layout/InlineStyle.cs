@@ -11,7 +11,7 @@ namespace Broadsheet.Rendering.Layout;
 /// Content-Security-Policy allows it by its hash (CSP level 3, section 2.3.1). No other inline style is applied, nor
 /// are <c>style</c> attributes.
 /// </summary>
-internal sealed partial record InlineStyle
+internal sealed partial class InlineStyle
 {
     private InlineStyle(string text)
     {
@@ -72,6 +72,9 @@ internal sealed partial record InlineStyle
 
     /// <summary>The <c>style</c> element.</summary>
     public SafeHtml Element { get; }
+
+    /// <summary>The same rules in a cascade layer, so that any rule of a theme wins whatever its selector.</summary>
+    public InlineStyle Layered => field ??= new($"@layer base{{{Text}}}");
 
     [GeneratedRegex("</(?=style)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, RegexTimeout.Milliseconds)]
     private static partial Regex EndTag();

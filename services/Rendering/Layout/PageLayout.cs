@@ -1,5 +1,4 @@
 using Broadsheet.Rendering.Models;
-using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Rendering.Templates;
 
 namespace Broadsheet.Rendering.Layout;
@@ -25,9 +24,13 @@ internal static class PageLayout
                 Head = RenderHead(context, page),
                 Breaking = BreakingView.Render(context, page),
                 Signup = SignUpView.RenderBox(context),
-                Scripts = PageScript.ScriptElement(strings, page.Subscription, context.IsPreview),
+                Scripts = SafeHtml.Join([
+                    PageScript.ScriptElement(strings, page.Subscription, context.IsPreview),
+                    ThemeView.RenderScript(context),
+                ]),
             },
             Text = TemplateText.For(strings),
+            Theme = ThemeView.Create(context, strings),
             Content = page.Main,
             Home = page.Model as HomeModel,
             Article = page.Model as ArticleModel,
@@ -38,26 +41,6 @@ internal static class PageLayout
         };
         return context.Theme.Render(variables, context.Now, context.Publication.Zone);
     }
-
-    /// <summary>The stylesheets of a page, in their order.</summary>
-    public static IEnumerable<InlineStyle> ListStyles(PageContext context, WebPage page) =>
-        new[]
-        {
-            SelectStyle(context, page),
-            page.Style,
-            context.Sponsor is null ? null : SponsorView.Style,
-            context.Publication.OwnStyle,
-        }.OfType<InlineStyle>();
-
-    /// <summary>The part of the publication's stylesheet that the page needs.</summary>
-    public static InlineStyle SelectStyle(PageContext context, WebPage page) =>
-        page.Subject switch
-        {
-            PageSubject.ArticlePage => context.Publication.ArticleStyle,
-            PageSubject.HomePage => context.Publication.HomeStyle,
-            PageSubject.CollectionPage => context.Publication.ListStyle,
-            _ => context.Publication.Style,
-        };
 
     /// <summary>The attributes <c>lang</c> and <c>dir</c>, with a leading space.</summary>
     public static SafeHtml LangAttributes(string language) =>
@@ -95,7 +78,7 @@ internal static class PageLayout
         var edition = context.Edition;
         var title = page.Title is null ? edition.Name : $"{page.Title} | {edition.Name}";
         var verification = (page.IsHome ? context.OutsideTags?.Verification : null) ?? SafeHtml.None;
-        var styles = ListStyles(context, page).Select(style => style.Element);
+        var styles = PageStyles.Render(context, page);
         return SafeHtml.Format(
             $"""
             <meta charset="utf-8">

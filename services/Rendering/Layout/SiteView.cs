@@ -24,7 +24,7 @@ internal static class SiteView
             NameLength = MeasureName(edition.Name),
             Description = edition.Description is "" ? null : edition.Description,
             Url = edition.Home,
-            Logo = ToImage(context.Publication.Logo, context),
+            Logo = ToImage(context.Publication.FindLogo(edition), context),
             Language = edition.Language,
             LanguageName = UiStrings.NameOf(edition.Language),
             Lang = PageLayout.LangAttributes(edition.Language),

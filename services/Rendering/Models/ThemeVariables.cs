@@ -14,6 +14,9 @@ internal sealed record ThemeVariables
     /// <summary>The interface text in the page's language, such as <c>text.latest</c>.</summary>
     public required Dictionary<string, FluidValue> Text { get; init; }
 
+    /// <summary>The theme's own settings and text.</summary>
+    public required ThemeModel Theme { get; init; }
+
     /// <summary>In the layout: the output of the page's template. Required.</summary>
     public SafeHtml Content { get; init; }
 

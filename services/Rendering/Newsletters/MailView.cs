@@ -185,7 +185,7 @@ internal sealed class MailView(SiteOptions site, Edition edition, MessageOrder o
     private SafeHtml RenderName()
     {
         var own = site.GetMailIdentity(order.Language, Newsletter).Logo;
-        var drawn = own is null ? PublicationProfile.For(site).MailLogo : null;
+        var drawn = own is null ? PublicationProfile.For(site).FindMailLogo(edition) : null;
         if ((own ?? drawn?.File.Path) is not { } path)
             return SafeHtml.Format($"{edition.Name}");
         var url = path.StartsWith('/') ? site.AddressOf(path) : path;

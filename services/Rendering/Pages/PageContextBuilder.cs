@@ -3,6 +3,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.ReadModel;
+using Broadsheet.Rendering.Themes;
 using Broadsheet.Site;
 using Microsoft.Extensions.Options;
 
@@ -13,6 +14,7 @@ internal sealed class PageContextBuilder(
     IReadModel model,
     MirrorAddresses mirrors,
     StaticPageCatalog staticPages,
+    ThemeCatalog themes,
     IOptions<SiteOptions> site,
     IOptions<RenderingOptions> options,
     TimeProvider time
@@ -30,8 +32,11 @@ internal sealed class PageContextBuilder(
 
     private readonly ConcurrentDictionary<string, IReadOnlyList<Section>> lastSections = new(StringComparer.Ordinal);
 
-    /// <summary>Whether the options are unsaved ones: see <see cref="SettingsPreviewer"/>.</summary>
-    public bool IsPreview { get; set; }
+    /// <summary>The theme of unsaved options: see <see cref="SettingsPreviewer"/>.</summary>
+    public Theme? PreviewTheme { get; set; }
+
+    /// <summary>Whether the options are unsaved ones.</summary>
+    public bool IsPreview => PreviewTheme is not null;
 
     private PublicationProfile Publication => PublicationProfile.For(site.Value);
 
@@ -59,6 +64,7 @@ internal sealed class PageContextBuilder(
         return new(site.Value, OrderNavigation(outermost))
         {
             Edition = edition,
+            Theme = PreviewTheme ?? themes.Active,
             IsPreview = IsPreview,
             AllSections = Publication.OrderSections(outermost, MostInMenu),
             Pages = staticPages.List(),

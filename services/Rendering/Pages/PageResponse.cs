@@ -2,6 +2,8 @@ using System.Globalization;
 using System.IO.Hashing;
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Templates;
+using Broadsheet.Rendering.Themes;
 using Microsoft.Extensions.Primitives;
 using Microsoft.Net.Http.Headers;
 
@@ -62,8 +64,48 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
     /// <summary>Origins of analytics that the page may call.</summary>
     public IReadOnlyList<string> ScriptHosts { get; init; } = [];
 
-    /// <summary>Renders a whole page.</summary>
-    public static PageResponse FromPage(PageContext context, WebPage page, int status = StatusCodes.Status200OK) =>
+    /// <summary>Whether no cache may keep it, whatever its tags.</summary>
+    private bool IsUncached { get; init; }
+
+    /// <summary>
+    /// Renders a whole page. If the theme fails, readers get the built-in one and a designer gets the error.
+    /// </summary>
+    public static PageResponse FromPage(PageContext context, WebPage page, int status = StatusCodes.Status200OK)
+    {
+        var theme = context.Theme;
+        if (theme.Health is { IsSuspended: true })
+            return RenderFallback();
+        try
+        {
+            return Render(context, page, status) with { IsUncached = theme.IsInDevelopment };
+        }
+        catch (TemplateException exception) when (!theme.IsBuiltIn)
+        {
+            if (theme.Health is null)
+                return FromThemeErrors([exception.Message]);
+            theme.Health.ReportFailure(exception, page.Path);
+            return RenderFallback();
+        }
+
+        PageResponse RenderFallback()
+        {
+            var response = Render(context with { Theme = Theme.BuiltIn }, page, status);
+            return response with { FrameTags = [.. response.FrameTags, PageTags.Fallback] };
+        }
+    }
+
+    /// <summary>The page for a designer whose theme has errors. The gateway would replace one with status 500.</summary>
+    public static PageResponse FromThemeErrors(IReadOnlyList<string> errors)
+    {
+        var page = Component.Render("theme-errors", new { errors, Style = InlineStyle.Site.Element });
+        return new(StatusCodes.Status422UnprocessableEntity, "text/html; charset=utf-8", SafeHtml.FormatUtf8($"{page}"))
+        {
+            Styles = [InlineStyle.Site.Hash],
+            IsUncached = true,
+        };
+    }
+
+    private static PageResponse Render(PageContext context, WebPage page, int status) =>
         new(status, "text/html; charset=utf-8", PageLayout.Render(context, page))
         {
             Frames = page.Frames,
@@ -78,7 +120,7 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
                 PageTags.Navigation,
                 .. context.Breaking is { } breaking ? [PageTags.ForHeadline(breaking)] : Array.Empty<string>(),
             ],
-            Styles = [.. PageLayout.ListStyles(context, page).Select(style => style.Hash)],
+            Styles = [.. PageStyles.List(context, page).Select(style => style.Hash)],
             SponsorId = context.Sponsor?.Id,
         };
 
@@ -94,6 +136,8 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
         var (request, response) = (context.Request, context.Response);
         response.StatusCode = Status;
         response.Headers.CacheControl = CacheControl ?? (Tags.Count > 0 ? Revalidate : "no-store");
+        if (IsUncached)
+            response.Headers.CacheControl = "no-store";
         if (Styles.Count > 0)
         {
             response.Headers[PageHeaderNames.InlineStyles] = string.Join(' ', Styles);

@@ -7,7 +7,9 @@ using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Redirects;
 using Broadsheet.Rendering.Syndication;
+using Broadsheet.Rendering.Themes;
 using Broadsheet.Site;
+using Broadsheet.Themes;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.Extensions.Options;
 
@@ -69,6 +71,8 @@ internal static partial class PageRoutes
                 : site.GetByAddressAsync(request.Path, request.Query, cancellation, ReadVariant(request))
         );
         pages.MapSyndication();
+        pages.MapThemes();
+        routes.MapPost(ThemeReport.CheckPath, ThemeRoutes.CheckAsync).ExcludeFromDescription();
         pages.MapRedirects();
         // For the site's own services: the gateway forwards only GET and HEAD to Rendering.
         routes.MapPost("/render", PreviewAsync).ExcludeFromDescription();

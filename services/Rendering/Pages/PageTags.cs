@@ -29,6 +29,9 @@ internal static class PageTags
     /// <summary>Tag of all pages that list mirrors.</summary>
     public const string Mirrors = "mirrors";
 
+    /// <summary>Tag of the pages that have the built-in theme because the site's own has failed.</summary>
+    public const string Fallback = "fallback";
+
     private const int UrgentThreshold = 2;
     private const int MaxNote = 200;
 

@@ -1,4 +1,5 @@
 using System.Text;
+using Broadsheet.Rendering.Themes;
 using Broadsheet.Site;
 using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Extensions.Options;
@@ -27,15 +28,22 @@ internal sealed class SettingsPreviewer(IServiceProvider services, SiteOptions s
             live.GetRequiredService<IOptions<SiteOptions>>()
                 .Value.CopyWith(settings, live.GetRequiredService<FixedSettings>())
         );
-        previewer.GetRequiredService<PageContextBuilder>().IsPreview = true;
+        var themeId = previewer.GetRequiredService<IOptions<SiteOptions>>().Value.Theme;
+        var theme = await live.GetRequiredService<ThemeCatalog>().LoadAsync(themeId, context.RequestAborted);
+        if (!theme.Ok)
+            return ToPreview(PageResponse.FromThemeErrors([theme.Problem.Detail]));
+        previewer.GetRequiredService<PageContextBuilder>().PreviewTheme = theme.Value;
         var page = await previewer.FindPageAsync(path, context.RequestAborted);
         for (var count = 0; count < MaxRedirects && page.Location is ['/', ..] target; count++)
             page = await previewer.FindPageAsync(target, context.RequestAborted);
         if (page.Location is not null)
             page = await previewer.GetRequiredService<MessagePages>().NotFoundAsync(context.RequestAborted);
-        return TypedResults.Ok(
-            new SettingsPreview(Encoding.UTF8.GetString(page.Content), page.Styles, page.Scripts, page.Frames)
-        );
+        return ToPreview(page);
+
+        static IResult ToPreview(PageResponse page) =>
+            TypedResults.Ok(
+                new SettingsPreview(Encoding.UTF8.GetString(page.Content), page.Styles, page.Scripts, page.Frames)
+            );
     }
 
     /// <inheritdoc />

@@ -6,7 +6,6 @@ namespace Broadsheet.Rendering.Templates;
 /// <summary>A parsed Liquid file, which puts its path into the message of every failure.</summary>
 internal sealed class TemplateFile
 {
-#pragma warning disable FLUID001 // Locations are experimental. They only add the line to error messages.
     private static readonly FluidParser Parser = new(
         new()
         {
@@ -15,7 +14,6 @@ internal sealed class TemplateFile
             MaxRecursionDepth = 100,
         }
     );
-#pragma warning restore FLUID001
 
     private readonly string source;
 

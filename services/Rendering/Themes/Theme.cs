@@ -26,6 +26,12 @@ internal sealed record Theme
 
     public bool IsBuiltIn => Version.Id == ShippedThemes.BuiltInId;
 
+    /// <summary>Collects its failures while readers see it; null in a preview or a check.</summary>
+    public ThemeHealth? Health { get; init; }
+
+    /// <summary>Whether it comes from a designer's folder, so that its pages must not be cached.</summary>
+    public bool IsInDevelopment { get; init; }
+
     /// <summary>The time that the templates of one page may take.</summary>
     public TimeSpan TimeLimit { get; init; } = TimeSpan.FromSeconds(1);
 

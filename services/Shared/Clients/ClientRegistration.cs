@@ -36,6 +36,9 @@ public static class ClientRegistration
         builder.AddForwarder();
     }
 
+    public static void AddDesignFileClient(this IHostApplicationBuilder builder) =>
+        builder.AddClient<DesignFileClient>("ingestion", TimeSpan.FromSeconds(10));
+
     public static void AddRenderingClient(this IHostApplicationBuilder builder)
     {
         builder.AddClient<RenderingServiceClient>("rendering", TimeSpan.FromSeconds(8));

@@ -20,7 +20,7 @@ public static class SiteRecordKinds
     /// <summary>The focal point and the end of the rights of a picture.</summary>
     public const string Picture = "picture";
 
-    /// <summary>The only kind that is not kept in memory: an archive brings hundreds of thousands.</summary>
+    /// <summary>Not kept in memory: an archive brings hundreds of thousands.</summary>
     public const string Redirect = "redirect";
 
     /// <summary>A redirect whose old URL is a regular expression.</summary>
@@ -28,4 +28,16 @@ public static class SiteRecordKinds
 
     /// <summary>The settings that a module has declared for itself.</summary>
     public const string ModuleSettings = "moduleSettings";
+
+    /// <summary>An uploaded version of a theme.</summary>
+    public const string Theme = "theme";
+
+    /// <summary>An uploaded font.</summary>
+    public const string Font = "font";
+
+    /// <summary>
+    /// The content of a font or of a theme's file, by its hash. It is not replicated: Rendering fetches those that it
+    /// needs.
+    /// </summary>
+    public const string File = "file";
 }

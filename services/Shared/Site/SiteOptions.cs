@@ -1,6 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
+using Broadsheet.Site.Design;
 using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
 
@@ -83,6 +84,13 @@ public sealed partial class SiteOptions : IValidatableObject
 
     /// <summary>CSS rules that follow the site's own on every page.</summary>
     public string? Css { get; set; }
+
+    /// <summary>The theme: <c>broadsheet</c>, <c>channel</c>, <c>journal</c>, or the id of an uploaded one.</summary>
+    public string Theme
+    {
+        get => field ?? "broadsheet";
+        set => field = string.IsNullOrWhiteSpace(value) ? null : value;
+    }
 
     /// <summary>Main colour of the pages.</summary>
     public ColourOptions Colour { get; set; } = new();
@@ -177,6 +185,8 @@ public sealed partial class SiteOptions : IValidatableObject
 
     internal (SitePicture? Logo, SitePicture? Icon) Uploads { get; set; }
 
+    internal SiteDesign Design { get; set; } = new();
+
     internal IReadOnlyList<string> FormerNames { get; set; } = [];
 
     /// <summary>Whether readers can sign in.</summary>
@@ -193,6 +203,9 @@ public sealed partial class SiteOptions : IValidatableObject
 
     /// <summary>The logo and icon that were uploaded, in place of <see cref="Logo"/> and <see cref="Icon"/>.</summary>
     public (SitePicture? Logo, SitePicture? Icon) GetUploads() => Uploads;
+
+    /// <summary>Fonts, editions' logos and the settings of themes.</summary>
+    public SiteDesign GetDesign() => Design;
 
     /// <summary>Other options with these settings, for a preview.</summary>
     public SiteOptions CopyWith(StoredSettings settings, FixedSettings fixedSettings)

@@ -1,3 +1,4 @@
+using Broadsheet.Site.Design;
 using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
 
@@ -35,6 +36,18 @@ public sealed record SiteSettings
 
     /// <summary>The publication's own CSS.</summary>
     public string? Css { get; init; }
+
+    /// <summary>Id of the active theme, as <c>GET /api/site/themes</c> lists it.</summary>
+    public string? Theme { get; init; }
+
+    /// <summary>The values of themes' own settings, by the theme's name and the setting's key.</summary>
+    public Dictionary<string, Dictionary<string, string>>? ThemeSettings { get; init; }
+
+    /// <summary>Uploaded fonts for headings and text.</summary>
+    public IReadOnlyList<FontFace>? Fonts { get; init; }
+
+    /// <summary>The id of an uploaded logo, by the language of its edition.</summary>
+    public Dictionary<string, string>? EditionLogos { get; init; }
 
     /// <summary>Links in the navigation, after the sections.</summary>
     public IReadOnlyList<LinkOptions>? Menu { get; init; }
@@ -113,6 +126,10 @@ public sealed record SiteSettings
             Colour = site.Colour,
             Typeface = site.Typeface,
             Css = site.Css ?? "",
+            Theme = site.Theme,
+            ThemeSettings = site.Design.ThemeSettings,
+            Fonts = site.Design.Fonts,
+            EditionLogos = site.Design.EditionLogos,
             Menu = site.Menu,
             Editions = site.Editions,
             Footer = site.Footer ?? "",

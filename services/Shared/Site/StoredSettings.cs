@@ -15,6 +15,9 @@ public sealed record StoredSettings(SiteSettings Values)
     /// <summary>The picture that <see cref="SiteSettings.Icon"/> names.</summary>
     public SitePicture? Icon { get; init; }
 
+    /// <summary>The logos of editions, and the pictures in the active theme's settings.</summary>
+    public IReadOnlyList<SitePicture> Pictures { get; init; } = [];
+
     /// <summary>Languages whose edition any version has changed. Storage moves their articles.</summary>
     public IReadOnlyList<string> MovedLanguages { get; init; } = [];
 
@@ -40,6 +43,14 @@ public sealed record StoredSettings(SiteSettings Values)
         site.Colour = values.Colour ?? site.Colour;
         site.Typeface = values.Typeface ?? site.Typeface;
         site.Css = ChooseText(values.Css, site.Css);
+        site.Theme = values.Theme ?? site.Theme;
+        site.Design = new()
+        {
+            ThemeSettings = values.ThemeSettings ?? [],
+            Fonts = values.Fonts ?? [],
+            EditionLogos = values.EditionLogos ?? [],
+            Pictures = Pictures,
+        };
         site.Footer = ChooseText(values.Footer, site.Footer);
         site.Rights = ChooseText(values.Rights, site.Rights);
         site.AiTraining = values.AiTraining ?? site.AiTraining;

@@ -1,6 +1,9 @@
 using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
 using Broadsheet.Site;
+using Broadsheet.Site.Design;
+using Broadsheet.Themes;
+using Microsoft.AspNetCore.Http;
 
 namespace Broadsheet.Clients.Ingestion;
 
@@ -32,4 +35,20 @@ public sealed class SettingsClient(IngestionClient api)
             $"/api/site/settings/pictures",
             IngestionClient.CreateContent(file, "application/octet-stream")
         );
+
+    public Task<Result<UploadedFont>> UploadFontAsync(Stream file) =>
+        api.PostAsync<UploadedFont>(
+            $"/api/site/settings/fonts",
+            IngestionClient.CreateContent(file, "application/octet-stream")
+        );
+
+    public Task<Result<List<ThemeVersion>>> ListThemesAsync() => api.GetAsync<List<ThemeVersion>>($"/api/site/themes");
+
+    public Task<Result<ThemeVersion>> UploadThemeAsync(Stream zip) =>
+        api.PostAsync<ThemeVersion>($"/api/site/themes", IngestionClient.CreateContent(zip, "application/zip"));
+
+    public Task<Problem?> DeleteThemeAsync(string id) => api.ExecuteAsync(HttpMethod.Delete, $"/api/site/themes/{id}");
+
+    public Task DownloadThemeAsync(HttpContext context, string id, Func<Problem, IResult> fail) =>
+        api.DownloadAsync(context, $"/api/site/themes/{Uri.EscapeDataString(id)}/zip", fail);
 }

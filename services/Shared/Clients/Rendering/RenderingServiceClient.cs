@@ -3,6 +3,7 @@ using Broadsheet.Site;
 using Broadsheet.Site.Fronts;
 using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
+using Broadsheet.Themes;
 
 namespace Broadsheet.Clients.Rendering;
 
@@ -71,6 +72,16 @@ public sealed class RenderingServiceClient(IHttpClientFactory clients)
             new(HttpMethod.Post, "/render/settings" + QueryString.Create("path", path), settings)
             {
                 ClientName = RetryingClient,
+            },
+            cancellation
+        );
+
+    /// <summary>Renders sample pages with the theme in a zip.</summary>
+    public Task<Result<ThemeReport>> CheckThemeAsync(byte[] zip, CancellationToken cancellation) =>
+        SendAsync<ThemeReport>(
+            new(HttpMethod.Post, ThemeReport.CheckPath, new ByteArrayContent(zip))
+            {
+                Timeout = TimeSpan.FromSeconds(20),
             },
             cancellation
         );

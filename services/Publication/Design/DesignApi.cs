@@ -1,0 +1,167 @@
+using Broadsheet.Api;
+using Broadsheet.Clients.Rendering;
+using Broadsheet.Contracts;
+using Broadsheet.Publication.Settings;
+using Broadsheet.Site;
+using Broadsheet.Site.Design;
+using Broadsheet.Themes;
+
+namespace Broadsheet.Publication.Design;
+
+/// <summary>Endpoints for themes and fonts. The settings name those in use, and so keep their history.</summary>
+internal static class DesignApi
+{
+    private static readonly Problem Missing = new("There is no such theme. GET /api/site/themes lists them.", 404);
+
+    public static void MapDesign(this RouteGroupBuilder operators)
+    {
+        var api = operators.MapGroup("/site");
+        api.MapGet("/themes", ListAsync).WithSummary("List the shipped themes and the uploaded versions");
+        api.MapPost("/themes", UploadAsync)
+            .Audit("theme.uploaded")
+            .Accepts<byte[]>("application/zip", "*/*")
+            .WithSummary("Check and store a theme; readers get it once it is activated")
+            .Produces<ThemeVersion>(StatusCodes.Status201Created)
+            .ProducesProblem(400)
+            .ProducesProblem(413);
+        api.MapGet("/themes/{id}/zip", DownloadAsync)
+            .WithSummary("Download a theme")
+            .Produces<byte[]>(contentType: "application/zip")
+            .ProducesProblem(404);
+        api.MapPost("/themes/{id}/activate", ActivateAsync)
+            .Audit("settings.changed")
+            .WithSummary("Show a theme to readers, as a new version of the settings")
+            .Produces<SettingsVersion>()
+            .ProducesProblem(404)
+            .ProducesProblem(409);
+        api.MapDelete("/themes/{id}", DeleteAsync)
+            .Audit("theme.deleted")
+            .WithSummary("Delete an uploaded version that is not active")
+            .Produces(StatusCodes.Status204NoContent)
+            .ProducesProblem(404)
+            .ProducesProblem(409);
+        api.MapPost("/settings/fonts", UploadFontAsync)
+            .Accepts<byte[]>("font/woff2", "font/woff", "font/ttf", "font/otf", "*/*")
+            .WithSummary("Upload a font; pages use it once the setting fonts has its id")
+            .Produces<UploadedFont>(StatusCodes.Status201Created)
+            .ProducesProblem(413)
+            .ProducesProblem(415);
+    }
+
+    public static void MapDesignFiles(this IEndpointRouteBuilder routes) =>
+        routes
+            .MapGet(
+                SiteDesign.FilesPath + "{key}",
+                async (string key, DesignStore store, CancellationToken cancellation) =>
+                    await store.FindFileAsync(key, cancellation) is { } file
+                        ? Results.Ok(file)
+                        : new Problem("The file is not stored.", 404).ToHttpResult()
+            )
+            .ExcludeFromDescription();
+
+    private static async Task<List<ThemeVersion>> ListAsync(
+        DesignStore store,
+        SettingsEditor settings,
+        CancellationToken cancellation
+    )
+    {
+        var active = (await settings.ReadAsync(cancellation)).Settings.Theme;
+        return (await store.ListThemesAsync(cancellation)).ConvertAll(theme =>
+            theme with
+            {
+                IsActive = theme.Id == active,
+            }
+        );
+    }
+
+    private static async Task<IResult> UploadAsync(
+        HttpRequest request,
+        DesignStore store,
+        RenderingServiceClient rendering,
+        CancellationToken cancellation
+    )
+    {
+        var zip = await LimitedBody.ReadAsync(
+            request,
+            ThemeZip.MaxBytes,
+            "Compress only the theme's own files.",
+            cancellation
+        );
+        var package = zip.Then(ThemeZip.Read);
+        if (!package.Ok)
+            return package.Problem.ToHttpResult();
+        var report = await rendering.CheckThemeAsync(zip.Value!, cancellation);
+        if (!report.Ok)
+            return report.Problem.ToHttpResult();
+        if (report.Value.Errors.Count > 0)
+            return new Problem(string.Join('\n', report.Value.Errors)).ToHttpResult();
+        var stored = await store.AddThemeAsync(package.Value, report.Value.Warnings, cancellation);
+        return stored.Ok
+            ? TypedResults.Created($"/api/site/themes/{stored.Value.Id}/zip", stored.Value)
+            : stored.Problem.ToHttpResult();
+    }
+
+    private static async Task<IResult> DownloadAsync(string id, DesignStore store, CancellationToken cancellation)
+    {
+        if (await store.FindThemeAsync(id, cancellation) is not { } theme)
+            return Missing.ToHttpResult();
+        var zip = await store.ZipThemeAsync(theme, cancellation);
+        return zip.Ok
+            ? Results.File(zip.Value, "application/zip", $"theme-{theme.Id}.zip")
+            : zip.Problem.ToHttpResult();
+    }
+
+    private static async Task<IResult> ActivateAsync(
+        string id,
+        HttpRequest request,
+        DesignStore store,
+        SettingsEditor settings,
+        CancellationToken cancellation
+    )
+    {
+        if (await store.FindThemeAsync(id, cancellation) is null)
+            return Missing.ToHttpResult();
+        var saved = await settings.ChangeAsync(
+            new() { ["theme"] = id },
+            RequestActor.GetName(request),
+            0,
+            cancellation
+        );
+        return saved.Ok ? TypedResults.Ok(saved.Value) : saved.Problem.ToHttpResult();
+    }
+
+    private static async Task<IResult> DeleteAsync(
+        string id,
+        DesignStore store,
+        SettingsEditor settings,
+        CancellationToken cancellation
+    )
+    {
+        if (await store.FindThemeAsync(id, cancellation) is not { } theme)
+            return Missing.ToHttpResult();
+        if (theme.UploadedAt is null)
+            return new Problem("This theme is part of Broadsheet, so it cannot be deleted.", 409).ToHttpResult();
+        if ((await settings.ReadAsync(cancellation)).Settings.Theme == id)
+            return new Problem("Readers see this theme. Activate another one first.", 409).ToHttpResult();
+        await store.DeleteThemeAsync(theme);
+        return TypedResults.NoContent();
+    }
+
+    private static async Task<IResult> UploadFontAsync(
+        HttpRequest request,
+        DesignStore store,
+        CancellationToken cancellation
+    )
+    {
+        var content = await LimitedBody.ReadAsync(
+            request,
+            ThemePackage.MaxFileBytes,
+            "Convert the font to WOFF2.",
+            cancellation
+        );
+        var font = content.Ok ? await store.AddFontAsync(content.Value, cancellation) : content.Problem;
+        return font.Ok
+            ? TypedResults.Created(UploadedFont.Root + font.Value.Id, font.Value)
+            : font.Problem.ToHttpResult();
+    }
+}

@@ -1,0 +1,57 @@
+using Broadsheet.Contracts;
+using Broadsheet.Publication.Settings;
+using Broadsheet.Site;
+using Broadsheet.Themes;
+
+namespace Broadsheet.Publication.Design;
+
+/// <summary>Checks that the settings name only themes, fonts and pictures that the site has.</summary>
+internal sealed class DesignCheck(DesignStore store, LogoStore logos)
+{
+    /// <summary>
+    /// The pictures that <paramref name="after"/> needs. A value that has not changed passes, so that another version
+    /// of a theme blocks no other setting.
+    /// </summary>
+    public async Task<Result<List<SitePicture>>> ListPicturesAsync(
+        SiteSettings before,
+        SiteSettings after,
+        bool keep,
+        CancellationToken cancellation
+    )
+    {
+        var theme = (await store.FindThemeAsync(after.Theme!, cancellation))?.Manifest;
+        if (theme is null && after.Theme != before.Theme)
+            return new Problem("theme: there is no such theme. It may have been deleted; upload it again.");
+        foreach (var font in after.Fonts!.Except(before.Fonts!))
+            if (!await store.HasFontAsync(font.File, cancellation))
+                return new Problem(
+                    "fonts: there is no such file. Upload it to /api/site/settings/fonts and give its id."
+                );
+
+        var wanted = after
+            .EditionLogos!.Select(logo => new NamedPicture($"editionLogos, {logo.Key}", logo.Value, IsNew: true))
+            .ToList();
+        theme ??= new();
+        foreach (var (key, value) in after.ThemeSettings!.GetValueOrDefault(theme.Name, []))
+        {
+            var isNew = before.ThemeSettings!.GetValueOrDefault(theme.Name)?.GetValueOrDefault(key) != value;
+            var setting = theme.Settings.GetValueOrDefault(key);
+            if (isNew && setting?.FindProblem(value) is { } problem)
+                return new Problem($"themeSettings, {key}: {problem}");
+            if (setting?.Type == ThemeSettingType.Picture)
+                wanted.Add(new($"themeSettings, {key}", value, isNew));
+        }
+
+        var pictures = new List<SitePicture>();
+        foreach (var named in wanted.Where(named => named.Id.Length > 0).DistinctBy(named => named.Id))
+            if (await logos.FindAsync(named.Id, keep, cancellation) is { } picture)
+                pictures.Add(picture);
+            else if (named.IsNew)
+                return new Problem(
+                    $"{named.Field}: there is no such picture. Upload it to /api/site/settings/pictures first."
+                );
+        return pictures;
+    }
+
+    private sealed record NamedPicture(string Field, string Id, bool IsNew);
+}
