@@ -10,21 +10,33 @@ internal static class SiteCommand
     public static Command WithAction(
         this Command command,
         Func<SiteClient, ParseResult, CancellationToken, Task<int>> action
-    )
+    ) =>
+        command.WithHandler(
+            async (parsed, cancellation) =>
+            {
+                using var site = SiteClient.Open(
+                    SiteFinder.Find(
+                        parsed.GetValue(GlobalOptions.Address),
+                        parsed.GetValue(GlobalOptions.Key),
+                        parsed.GetValue(GlobalOptions.Data)
+                    )
+                );
+                return await action(site, parsed, cancellation);
+            }
+        );
+
+    /// <summary>The same for a command that needs no site.</summary>
+    public static Command WithLocalAction(this Command command, Func<ParseResult, int> action) =>
+        command.WithHandler((parsed, _) => Task.FromResult(action(parsed)));
+
+    private static Command WithHandler(this Command command, Func<ParseResult, CancellationToken, Task<int>> handler)
     {
         command.SetAction(
             async (parsed, cancellation) =>
             {
                 try
                 {
-                    using var site = SiteClient.Open(
-                        SiteFinder.Find(
-                            parsed.GetValue(GlobalOptions.Address),
-                            parsed.GetValue(GlobalOptions.Key),
-                            parsed.GetValue(GlobalOptions.Data)
-                        )
-                    );
-                    return await action(site, parsed, cancellation);
+                    return await handler(parsed, cancellation);
                 }
                 catch (Exception exception)
                     when (exception

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Help;
+using Broadsheet.Themes;
 using Broadsheet.Tool.Backup;
 using Broadsheet.Tool.Diagnosis;
 
@@ -9,9 +10,9 @@ namespace Broadsheet.Tool;
 public static class ToolCommands
 {
     /// <summary>Runs the command that the arguments name, and returns its exit code.</summary>
-    public static async Task<int> RunAsync(string[] args)
+    public static async Task<int> RunAsync(string[] args, Func<ThemePackage, ThemeReport>? checkTheme = null)
     {
-        var parsed = CreateRoot().Parse(args);
+        var parsed = CreateRoot(checkTheme).Parse(args);
         // The help of "backup list" would also show the argument of "backup".
         foreach (
             var argument in parsed
@@ -38,7 +39,7 @@ public static class ToolCommands
         return text.ToString().TrimEnd() + Environment.NewLine;
     }
 
-    private static Command CreateRoot()
+    private static Command CreateRoot(Func<ThemePackage, ThemeReport>? checkTheme = null)
     {
         // The program broadsheet runs it before it gets here.
         var serve = new Command("serve", "Run the site; see broadsheet serve --help")
@@ -64,6 +65,7 @@ public static class ToolCommands
             MediaCommand.Create(),
             EraseCommand.Create(),
             SamplesCommand.Create(),
+            ThemeCommand.Create(checkTheme),
             KeysCommand.Create(),
             PeopleCommand.Create(),
             ConfigCommand.Create(),
