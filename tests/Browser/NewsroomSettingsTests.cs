@@ -31,27 +31,31 @@ public sealed class NewsroomSettingsTests
         await page.GetByText("Name your publication").ClickAndWaitAsync();
         var preview = page.FrameLocator("#preview-stage iframe:first-child");
         await Expect(preview.Locator(".masthead .name")).ToHaveTextAsync("The Oster Courier");
-        await Expect(page.Locator("[name=timeZone]")).ToBeDisabledAsync();
 
         await page.GetByLabel("Light design", new() { Exact = true }).FillAsync("blue");
         await Expect(preview.Locator("#failure")).ToContainTextAsync("Colour: blue is not a colour");
         await page.GetByLabel("Light design", new() { Exact = true }).FillAsync("#1d5a8c");
         await page.GetByLabel("Name", new() { Exact = true }).FillAsync("Harbour Post");
         await page.GetByLabel("Choose a logo").SetInputFilesAsync(Logo);
+        await Expect(preview.GetByAltText("Harbour Post")).ToHaveJSPropertyAsync("complete", true);
+        Assert.DoesNotContain("Harbour Post", await browser.Site.GetTextAsync("/"));
+        await tab.CheckAsync("settings");
+
+        await SaveAndOpenAsync("Design");
         await page.GetByLabel("Custom CSS").Last.FillAsync("/* </style> */\n.masthead { padding-top: 7px }");
+        await Expect(preview.Locator(".masthead")).ToHaveCSSAsync("padding-top", "7px");
+
+        await SaveAndOpenAsync("Menu and footer");
         await page.GetByText("Add a menu link").ClickAndWaitAsync();
         await page.Keyboard.TypeAsync("Who we are");
         await page.Keyboard.PressAsync("Tab");
         await page.Keyboard.TypeAsync("/about");
         await preview.Locator(".sections > ul").GetByText("Who we are").PressAsync("Enter");
         await Expect(preview.Locator("main h1")).ToContainTextAsync("About");
-        await Expect(preview.Locator(".masthead")).ToHaveCSSAsync("padding-top", "7px");
-        await Expect(preview.GetByAltText("Harbour Post")).ToHaveJSPropertyAsync("complete", true);
-        Assert.DoesNotContain("Harbour Post", await browser.Site.GetTextAsync("/"));
-        await tab.CheckAsync("settings");
+        await tab.CheckAsync("settings-navigation");
 
-        await page.GetByText("Save and publish").ClickAndWaitAsync();
-        await Expect(page.GetByText("The settings were saved.")).ToBeVisibleAsync();
+        await SaveAndOpenAsync("Languages");
+        await Expect(page.Locator("[name=timeZone]")).ToBeDisabledAsync();
         var reader = await page.Context.NewPageAsync();
         await reader.GotoAsync("/");
         await Expect(reader.GetByAltText("Harbour Post")).ToBeVisibleAsync();
@@ -64,14 +68,24 @@ public sealed class NewsroomSettingsTests
         )
         {
             await phone.CheckAsync("settings");
-            await phone.Page.GotoAsync("/newsroom/settings/history");
-            await phone.CheckAsync("settings-history");
+            foreach (var name in new[] { "design", "navigation", "languages", "services", "history" })
+            {
+                await phone.Page.GotoAsync("/newsroom/settings/" + name);
+                await phone.CheckAsync("settings-" + name);
+            }
         }
 
         await page.GetByText("Version history").ClickAndWaitAsync();
-        await Expect(page.Locator("dt")).ToHaveTextAsync(["Name", "Logo", "Colour", "Custom CSS", "Menu links"]);
+        await Expect(page.Locator("dt")).ToHaveTextAsync(["Menu links", "Custom CSS", "Name", "Logo", "Colour"]);
         await tab.CheckAsync("settings-history");
         await page.GetByLabel("Restore version 1").ClickAndWaitAsync();
         await Expect(page.GetByLabel("Name", new() { Exact = true })).ToHaveValueAsync("The Oster Courier");
+
+        async Task SaveAndOpenAsync(string group)
+        {
+            await page.GetByText("Save and publish").ClickAndWaitAsync();
+            await Expect(page.GetByText("The settings were saved.")).ToBeVisibleAsync();
+            await page.Locator(".settings-head").GetByText(group).ClickAndWaitAsync();
+        }
     }
 }

@@ -14,6 +14,7 @@ internal sealed class RecordAct(DocumentCollection<AuditEntry> entries) : IConsu
         var url = act.Action.Split('.') switch
         {
             ["article", not "erased"] => $"/newsroom/articles/{act.SubjectId}",
+            ["theme", _] => "/newsroom/settings/design",
             ["settings", _] => "/newsroom/settings/history",
             ["members", not "erased"] => $"/newsroom/members/{act.SubjectId}",
             _ => null,

@@ -12,7 +12,7 @@ namespace Broadsheet.Newsroom.Settings;
 /// <summary>Reads the form of the settings, and finds what a person has changed in it.</summary>
 internal static class SettingsForm
 {
-    /// <summary>The values in the form. An empty row of a list is no entry.</summary>
+    /// <summary>The values that are typed into the form. An empty row of a list is no entry.</summary>
     public static SiteSettings Read(IFormCollection form) =>
         new()
         {
@@ -20,8 +20,7 @@ internal static class SettingsForm
             Description = form.GetText("description"),
             Language = form.GetText("language"),
             TimeZone = form.GetText("timeZone"),
-            Logo = form.ContainsKey("logo.remove") ? "" : form.GetText("logo"),
-            Icon = form.ContainsKey("icon.remove") ? "" : form.GetText("icon"),
+
             Colour = new() { Light = ReadCell(form, "colour.light", 0), Dark = ReadCell(form, "colour.dark", 0) },
             Typeface = form.GetText("typeface"),
             Css = ReadLines(form, "css"),
@@ -143,6 +142,6 @@ internal static class SettingsForm
         ];
     }
 
-    private static string? ReadCell(IFormCollection form, string name, int row) =>
+    public static string? ReadCell(IFormCollection form, string name, int row) =>
         form[name].ElementAtOrDefault(row)?.Trim() is { Length: > 0 } text ? text : null;
 }

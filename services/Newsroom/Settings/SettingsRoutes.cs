@@ -19,7 +19,7 @@ internal static class SettingsRoutes
     // Thirty links in two lists, each with a name for thirty editions.
     private const int MaxFields = 4096;
 
-    // Both pictures stay in memory, because a container's disk may be read-only.
+    // Pictures and fonts stay in memory, because a container's disk may be read-only.
     private const int MaxInMemory = 16 * 1024 * 1024;
 
     public static void MapSettings(this RouteGroupBuilder pages)
@@ -27,7 +27,11 @@ internal static class SettingsRoutes
         var settings = pages
             .MapGroup("/settings")
             .WithFormOptions(memoryBufferThreshold: MaxInMemory, valueCountLimit: MaxFields);
-        settings.MapGet("", (string? done, IngestionClient api) => ShowAsync(api, [], done: done));
+        foreach (var group in SettingsGroup.All)
+            settings.MapGet(group.Path, (string? done, string? theme, IngestionClient api) =>
+                ShowAsync(api, group, Choose(theme), done: done)
+            );
+        settings.MapThemeForms();
         settings.MapPost("", SaveAsync);
         settings.MapInterfaceText();
         settings.MapGet("/preview", PreviewVersionAsync);
@@ -39,8 +43,11 @@ internal static class SettingsRoutes
         );
     }
 
-    private static async Task<IResult> ShowAsync(
+    private static JsonObject Choose(string? theme) => theme is null ? [] : new() { ["theme"] = theme };
+
+    public static async Task<IResult> ShowAsync(
         IngestionClient api,
+        SettingsGroup group,
         JsonObject typed,
         Problem? problem = null,
         string? done = null,
@@ -50,12 +57,18 @@ internal static class SettingsRoutes
         var current = await api.Settings.ReadAsync();
         if (!current.Ok)
             return PageResults.Error(problem ?? current.Problem);
+        var themes = group == SettingsGroup.Design ? await api.Settings.ListThemesAsync() : default;
+        if (themes.Problem is not null)
+            return PageResults.Error(themes.Problem);
         var values = SettingsForm.Overlay(current.Value.Settings, typed);
         return PageResults.Render<SettingsPage>(
             new
             {
                 Current = current.Value,
                 Values = values,
+                Group = group,
+                Themes = themes.Value ?? [],
+                HasChanges = SettingsForm.FindChanges(current.Value, values).Count > 0,
                 Error = problem?.Detail,
                 IsOutdated = basis is not null && basis != current.Value.Version,
                 Done = done,
@@ -75,13 +88,17 @@ internal static class SettingsRoutes
         var read = await ReadChangesAsync(form, api);
         if (read.Value is not var (basis, changes, uploadProblem))
             return PageResults.Error(read.Problem!);
+        var group = SettingsGroup.Find(form) ?? SettingsGroup.Identity;
+        // New fonts are previewed first.
+        if (form.ContainsKey("fonts.add"))
+            return await ShowAsync(api, group, changes, uploadProblem, basis: basis);
         var saved = uploadProblem is not null ? uploadProblem : await api.Settings.ChangeAsync(changes, basis);
         if (!saved.Ok)
-            return await ShowAsync(api, changes, SettingsForm.Translate(saved.Problem, text), basis: basis);
+            return await ShowAsync(api, group, changes, SettingsForm.Translate(saved.Problem, text), basis: basis);
         if (saved.Value.Version == basis)
-            return Results.Redirect(PageUrl + "?done=unchanged");
+            return Results.Redirect(group.Url + "?done=unchanged");
         await audit.RecordAsync(actor, "settings.changed", ListFields(saved.Value), PageUrl + "/history");
-        return Results.Redirect(PageUrl + "?done=saved");
+        return Results.Redirect(group.Url + "?done=saved");
     }
 
     private static async Task<IResult> PreviewFormAsync(
@@ -99,13 +116,14 @@ internal static class SettingsRoutes
 
     private static async Task<IResult> PreviewVersionAsync(
         int? version,
+        string? theme,
         IngestionClient api,
         HttpResponse response,
         UiText text
     )
     {
         if (version is null)
-            return await PreviewAsync([], null, api, response, text);
+            return await PreviewAsync(Choose(theme), null, api, response, text);
         var (current, earlier) = (await api.Settings.ReadAsync(), await api.Settings.FindVersionAsync(version.Value));
         return current.Ok && earlier.Ok
             ? await PreviewAsync(
@@ -150,6 +168,7 @@ internal static class SettingsRoutes
                 new
                 {
                     Versions = versions.Value,
+                    Themes = (await api.Settings.ListThemesAsync()).Value ?? [],
                     Current = current.Value.Version,
                     Error = problem?.Detail,
                 },
@@ -183,18 +202,15 @@ internal static class SettingsRoutes
         var basis = await api.Settings.FindVersionAsync(SettingsForm.ReadVersion(form));
         if (!basis.Ok)
             return basis.Problem;
-        var changes = SettingsForm.FindChanges(basis.Value, SettingsForm.Read(form));
-        Problem? problem = null;
-        foreach (var field in (string[])["logo", "icon"])
-            if (form.Files[field + ".file"] is { Length: > 0 } file)
-            {
-                var picture = await api.Settings.UploadPictureAsync(file.OpenReadStream());
-                if (picture.Ok)
-                    changes[field] = picture.Value.Id;
-                else
-                    problem = picture.Problem with { Detail = $"{field}: {picture.Problem.Detail}" };
-            }
-        return new FormChanges(basis.Value.Version, changes, problem);
+        var design = new DesignForm(form, api.Settings);
+        var changes = SettingsForm.FindChanges(
+            basis.Value,
+            await design.AddToAsync(SettingsForm.Read(form), basis.Value.Settings)
+        );
+        if (SettingsGroup.Find(form) is { } group)
+            foreach (var other in FixedSettings.Fields.Except(group.Fields))
+                changes.Remove(other);
+        return new FormChanges(basis.Value.Version, changes, design.Problem);
     }
 
     private static string ListFields(SettingsVersion saved) =>

@@ -129,15 +129,15 @@ public sealed class SettingsTests(SettingsTests.OwnSite own) : IClassFixture<Set
 
         using var page = await own.Administrator.PostFormAsync(
             "/newsroom/settings/preview",
-            await FillFormAsync(("name", "Unsaved"), ("css", "a{color:teal}"))
+            await FillFormAsync("design", ("css", "#Unsaved{color:teal}"))
         );
-        Assert.Equal("a{color:teal}", AssertStylesAreAllowed(page, await page.Content.ReadAsStringAsync())[^1]);
+        Assert.Equal("#Unsaved{color:teal}", AssertStylesAreAllowed(page, await page.Content.ReadAsStringAsync())[^1]);
         Assert.True(page.Headers.CacheControl!.NoStore);
         Assert.DoesNotContain("Unsaved", await site.GetTextAsync("/") + await site.GetTextAsync("/saved"));
         Assert.Equal(version, (await SendAsync("GET"))["version"]);
 
         using var editor = await NewsroomClient.CreateAsync(site);
-        foreach (var path in (string[])["", "/preview", "/history"])
+        foreach (var path in (string[])["", "/design", "/themes/journal/zip", "/preview", "/history"])
             Assert.Equal(
                 HttpStatusCode.Forbidden,
                 (await editor.Http.GetAsync("/newsroom/settings" + path)).StatusCode
@@ -149,18 +149,22 @@ public sealed class SettingsTests(SettingsTests.OwnSite own) : IClassFixture<Set
     public async Task A_form_keeps_what_was_typed_and_never_undoes_the_change_of_another()
     {
         var form = await FillFormAsync(
+            "navigation",
             ("rights", "© Mine"),
             ("links.name", "Post"),
             ("links.address", "mailto:a@b.example")
         );
-        await SendAsync("PATCH", new { description = "Theirs" });
+        await SendAsync("PATCH", new { description = "Theirs", footer = "Their footer" });
 
         using var refused = await own.Administrator.PostFormAsync("/newsroom/settings", form);
         var html = WebUtility.HtmlDecode(await refused.Content.ReadAsStringAsync());
         Assert.Equal(HttpStatusCode.PreconditionFailed, refused.StatusCode);
-        Assert.All(["value=\"© Mine\"", "value=\"Theirs\"", "value=\"Post\""], value => Assert.Contains(value, html));
+        Assert.All(["value=\"© Mine\"", ">Their footer<", "value=\"Post\""], value => Assert.Contains(value, html));
 
-        await own.Administrator.SubmitAsync("/newsroom/settings", await FillFormAsync(("rights", "© Mine")));
+        await own.Administrator.SubmitAsync(
+            "/newsroom/settings",
+            await FillFormAsync("navigation", ("rights", "© Mine"))
+        );
         var saved = await SendAsync("GET");
         Assert.Equal(("rights", null), (saved["changes.0.field"], saved["changes.1.field"]));
         Assert.Equal(("Theirs", own.Administrator.Name), (saved["settings.description"], saved["changedBy"]));
@@ -279,9 +283,9 @@ public sealed class SettingsTests(SettingsTests.OwnSite own) : IClassFixture<Set
         );
 
     // The fields that a browser without scripts would send, with some of them changed.
-    private async Task<(string, string)[]> FillFormAsync(params (string Name, string Value)[] changed)
+    private async Task<(string, string)[]> FillFormAsync(string page, params (string Name, string Value)[] changed)
     {
-        var html = await own.Administrator.GetPageAsync("/newsroom/settings");
+        var html = await own.Administrator.GetPageAsync("/newsroom/settings/" + page);
         var fields = Regex
             .Matches(
                 html,

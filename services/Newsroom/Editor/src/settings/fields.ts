@@ -20,7 +20,8 @@ export function setUpColours(form: HTMLFormElement): void {
     };
   }
   // The default for the dark design belongs to the default colour. Without it, the site derives one.
-  const dark = find<HTMLInputElement>("[name='colour.dark']", form);
+  const dark = form.querySelector<HTMLInputElement>("[name='colour.dark']");
+  if (!dark) return;
   find(".settings-colour", form).addEventListener("input", () => {
     if (dark.value === dark.placeholder) dark.value = "";
   });

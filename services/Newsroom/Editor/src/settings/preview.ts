@@ -42,7 +42,7 @@ export function setUpPreview(form: HTMLFormElement): () => void {
 
   function open(event: Event, url: URL): void {
     event.preventDefault();
-    if (url.origin !== location.origin || url.pathname === location.pathname + "/preview") return;
+    if (url.origin !== location.origin || url.pathname === new URL(button.formAction).pathname) return;
     path.value = url.pathname + url.search;
     load(0);
   }
