@@ -71,7 +71,7 @@ public sealed class OutsideScriptTests() : WebServerTestBase("127.0.0.1")
             await page.Locator($"[name={name}]").FillAsync(value);
         await page.Locator("form .primary").ClickAndWaitAsync();
         await Expect(page.GetByText("Secret scoop")).ToBeVisibleAsync();
-        await page.GotoAsync(main + "/newsroom/settings");
+        await page.GotoAsync(main + "/newsroom/settings/services");
         await page.GetByLabel("Analytics script")
             .FillAsync(
                 $"<script>var source = '{GetAddress("/")}';</script>\n<script src='{GetAddress("/a.js")}' "
@@ -79,8 +79,13 @@ public sealed class OutsideScriptTests() : WebServerTestBase("127.0.0.1")
             );
         await page.GetByRole(AriaRole.Button, new() { Name = "Save" }).ClickAndWaitAsync();
         await site.ExpectTextAsync("/", "<template");
+        await TestTheme.ActivateAsync(site, "<script src=\"{{ 'theme.js' | asset_url }}\"></script>");
+        await site.ExpectTextAsync("/", "theme.js");
         await page.GotoAsync(desk + "/newsroom/settings/preview");
+        await Expect(page.Locator("footer script")).ToBeAttachedAsync();
+        Assert.Null(await page.Locator("body").GetAttributeAsync("data-script"));
         await page.GotoAsync(site.Mirror.ToString());
+        await Expect(page.Locator("body")).ToHaveAttributeAsync("data-script", "ran");
         Assert.Empty(requests);
 
         await page.GotoAsync(main);
