@@ -81,7 +81,9 @@ internal sealed class AttentionDesk(
         return await members.ReportAsync(await members.FindAsync(member.Id)) is { } report ? report : Settled;
     }
 
-    /// <summary>Cancels a subscription that is still listed, so that an old page cannot end a member's last one.</summary>
+    /// <summary>
+    /// Cancels a subscription that is still listed, so that an old page cannot end a member's last one.
+    /// </summary>
     public async Task<Problem?> CancelAsync(string customerId, string subscriptionId)
     {
         if (!StripeIds.IsCustomer(customerId))

@@ -12,7 +12,9 @@ internal sealed class MemberRowMatcher(
     ReaderStore store
 )
 {
-    /// <summary>Reads the accounts that a row can name by other means than its address, once for a whole file.</summary>
+    /// <summary>
+    /// Reads the accounts that a row can name by other means than its address, once for a whole file.
+    /// </summary>
     public async Task<KnownMembers> LoadAsync(IEnumerable<GhostMember> rows)
     {
         var all = await records

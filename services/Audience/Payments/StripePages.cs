@@ -73,7 +73,9 @@ internal sealed class StripePages(StripeApi stripe, StripeCatalog catalog, IOpti
         return (await stripe.V1.BillingPortal.Sessions.CreateAsync(options, cancellationToken: cancellation)).Url;
     }
 
-    /// <summary>Returns the URL of the page that shows the prorated amount of another plan, and changes to it.</summary>
+    /// <summary>
+    /// Returns the URL of the page that shows the prorated amount of another plan, and changes to it.
+    /// </summary>
     public async Task<string> CreateChangeAsync(
         Subscription subscription,
         CheckoutOrder order,

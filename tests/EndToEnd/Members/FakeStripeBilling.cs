@@ -31,7 +31,9 @@ public abstract class FakeStripeBilling(Func<DateTimeOffset> clock) : FakeStripe
     public JsonObject Cancel(JsonObject subscription) =>
         Change(subscription, "customer.subscription.deleted", new { status = "canceled" });
 
-    /// <summary>Begins the periods that are due. A declined card leaves the invoice open, and the period moves on.</summary>
+    /// <summary>
+    /// Begins the periods that are due. A declined card leaves the invoice open, and the period moves on.
+    /// </summary>
     public void Renew(Func<JsonObject, bool>? isDeclined = null)
     {
         lock (Gate)
@@ -66,7 +68,9 @@ public abstract class FakeStripeBilling(Func<DateTimeOffset> clock) : FakeStripe
         return Change(dispute, "charge.dispute.created", new { status = "needs_response" });
     }
 
-    /// <summary>Invoices another price at once. If the card is declined, the plan stays and the invoice is voided.</summary>
+    /// <summary>
+    /// Invoices another price at once. If the card is declined, the plan stays and the invoice is voided.
+    /// </summary>
     protected void ChangePrice(JsonObject subscription, JsonObject price, string invoiceStatus)
     {
         var item = GetItem(subscription);

@@ -24,7 +24,9 @@ public abstract class FakeStripePages(Func<DateTimeOffset> clock) : FakeStripeBi
             return Orders[url.Split('/')[^1]];
     }
 
-    /// <summary>Completes a checkout or a change of plan. Returns the URL to go back to; null if it is not open.</summary>
+    /// <summary>
+    /// Completes a checkout or a change of plan. Returns the URL to go back to; null if it is not open.
+    /// </summary>
     public string? Pay(string url, bool isDebit = false, string? walletEmail = null)
     {
         lock (Gate)
@@ -64,7 +66,9 @@ public abstract class FakeStripePages(Func<DateTimeOffset> clock) : FakeStripeBi
         }
     }
 
-    /// <summary>Confirms a change of plan, whose invoice becomes paid, open (a debit) or void (a declined card).</summary>
+    /// <summary>
+    /// Confirms a change of plan, whose invoice becomes paid, open (a debit) or void (a declined card).
+    /// </summary>
     public string? ConfirmChange(string url, string invoiceStatus)
     {
         lock (Gate)

@@ -44,7 +44,8 @@ internal static class StripeSpecification
             .Select(field => new Field(field.Key.Replace("]", "").Split('['), field.Value!))
             .ToList();
         if (fields is not [] && !Fits(schema, fields))
-            yield return $"{request.Method} {route.Key}: {string.Join(' ', fields.Select(field => string.Join('.', field.Path)))}";
+            yield return $"{request.Method} {route.Key}: "
+                + string.Join(' ', fields.Select(field => string.Join('.', field.Path)));
     }
 
     private static bool Fits(JsonNode? schema, List<Field> fields)

@@ -94,7 +94,7 @@ public sealed class MemberTransferTests : BillingTestBase
     }
 
     [Fact]
-    public async Task A_payer_who_signs_in_with_a_new_address_before_the_final_import_is_sold_nothing_and_gets_the_tier()
+    public async Task A_payer_with_a_new_address_before_the_final_import_is_sold_nothing_and_gets_the_tier()
     {
         var file = $"{Header}1,2020-01-01,old@a.example,true,,{AddPayer(Ada)["customer"]},Supporter";
         await Shop.ImportAsync(file);
@@ -202,7 +202,8 @@ public sealed class MemberTransferTests : BillingTestBase
                 .Split()
                 .Select(name => name + "@a.example")
                 .Select(async email =>
-                    $"{email} {await shop.ReadTiersAsync(email)} {(await shop.Site.FindReaderAsync(email))?.Gets("morning") == true}"
+                    $"{email} {await shop.ReadTiersAsync(email)} "
+                    + $"{(await shop.Site.FindReaderAsync(email))?.Gets("morning") == true}"
                 )
         );
 }
