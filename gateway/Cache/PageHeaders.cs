@@ -38,7 +38,9 @@ internal sealed class PageHeaders(IOptions<GatewayOptions> options, IOptions<Cdn
         foreach (var header in page.Headers)
             if (header.Key == "Cache-Control" && isForCdn)
             {
-                yield return new("Cache-Control", cacheControl);
+                // Browsers would otherwise ask for the stylesheet and the fonts again before they draw each page.
+                var isImmutable = header.Value.ToString().Contains("immutable", StringComparison.Ordinal);
+                yield return isImmutable ? header : new("Cache-Control", cacheControl);
                 yield return new("CDN-Cache-Control", cdnControl);
                 yield return new("Surrogate-Control", cdnControl);
             }
