@@ -32,7 +32,8 @@ async function open(folder) {
   const site = { ...server, processes: { site: server.process }, drop: await announcer(rabbitmq), paths: [] };
   const texts = Array.from({ length: articles }, (_, at) => article(at));
   for (const id of (await publish(site, texts)).slice(-PAGES)) site.paths.push(await pathOf(site, id));
-  await rest(site);
+  // The samples' pictures are scaled in the background.
+  await rest(site, 300);
   return site;
 }
 
