@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Broadsheet.Tests.EndToEnd.Guarantees;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.EndToEnd.Themes;
 using Broadsheet.Tests.EndToEnd.Urls;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Playwright;

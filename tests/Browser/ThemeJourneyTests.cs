@@ -1,9 +1,12 @@
+using System.Text.RegularExpressions;
 using Broadsheet.Tests.EndToEnd.Guarantees;
 using Broadsheet.Tests.EndToEnd.Members;
 using Broadsheet.Tests.EndToEnd.Paywalls;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Broadsheet.Tests.EndToEnd.Themes;
+using Broadsheet.Tests.EndToEnd.Urls;
 using Microsoft.Playwright;
+using Xunit;
 using static Microsoft.Playwright.Assertions;
 
 namespace Broadsheet.Tests.Browser;
@@ -68,6 +71,7 @@ public sealed class ThemeJourneyTests
         await Expect(preview.Locator(".title")).ToHaveCSSAsync("text-align", "center");
         await PressAsync("Save and publish");
 
+        await page.Locator("[name=css]").FillAsync("h1 { font-family: monospace }");
         await ChooseAsync("Choose a zip file", "harbour.zip", TestTheme.Zip("{{ theme.settings.motto }}"));
         await PressAsync("Upload and preview");
         await page.GetByLabel("Motto").FillAsync("Fair winds");
@@ -81,7 +85,7 @@ public sealed class ThemeJourneyTests
         var font = Directory.EnumerateFiles("/usr/share/fonts", "DejaVuSans*.ttf", SearchOption.AllDirectories).Min()!;
         await ChooseAsync("Choose font files", "Harbour-Bold.ttf", await File.ReadAllBytesAsync(font));
         await PressAsync("Add for headings");
-        await Expect(preview.Locator("h1")).ToHaveCSSAsync("font-family", new Regex("^site-font"));
+        await Expect(preview.Locator("h3")).ToHaveCSSAsync("font-family", new Regex("^site-font"));
         await CheckAsync("settings-fonts");
         await PressAsync("Save and publish");
         await site.ExpectTextAsync("/", "site-font");
@@ -91,6 +95,9 @@ public sealed class ThemeJourneyTests
             "loaded",
             await page.EvaluateAsync<string>("async () => [...await document.fonts.ready][0].status")
         );
+
+        await page.GotoAsync("/topics");
+        await Expect(page.Locator("h1")).ToHaveCSSAsync("font-family", "monospace");
 
         Task PressAsync(string name) => page.GetByRole(AriaRole.Button, new() { Name = name }).ClickAndWaitAsync();
 

@@ -17,7 +17,7 @@ internal static class SettingsRoutes
     private const string PageUrl = "/newsroom/settings";
 
     // Thirty links in two lists, each with a name for thirty editions.
-    private const int MaxFields = 4096;
+    public const int MaxFields = 4096;
 
     // Pictures and fonts stay in memory, because a container's disk may be read-only.
     private const int MaxInMemory = 16 * 1024 * 1024;
@@ -77,7 +77,25 @@ internal static class SettingsRoutes
         );
     }
 
-    private static async Task<IResult> SaveAsync(
+    /// <summary>Shows a form again with its changes and uploads, so that they are previewed first.</summary>
+    public static async Task<IResult> ShowUnsavedAsync(
+        IFormCollection form,
+        IngestionClient api,
+        Problem? problem = null,
+        string? uploadedTheme = null
+    )
+    {
+        var read = await ReadChangesAsync(form, api);
+        if (read.Value is not { } typed)
+            return PageResults.Error(read.Problem!);
+        if (uploadedTheme is not null)
+            typed.Changes["theme"] = uploadedTheme;
+        var group = SettingsGroup.Find(form) ?? SettingsGroup.Identity;
+        var done = uploadedTheme is null ? null : "uploaded";
+        return await ShowAsync(api, group, typed.Changes, problem ?? typed.UploadProblem, done, typed.Basis);
+    }
+
+    public static async Task<IResult> SaveAsync(
         IFormCollection form,
         IngestionClient api,
         Actor actor,
@@ -85,13 +103,13 @@ internal static class SettingsRoutes
         UiText text
     )
     {
+        if (form.ContainsKey("fonts.add"))
+            return await ShowUnsavedAsync(form, api);
         var read = await ReadChangesAsync(form, api);
         if (read.Value is not var (basis, changes, uploadProblem))
             return PageResults.Error(read.Problem!);
         var group = SettingsGroup.Find(form) ?? SettingsGroup.Identity;
-        // New fonts are previewed first.
-        if (form.ContainsKey("fonts.add"))
-            return await ShowAsync(api, group, changes, uploadProblem, basis: basis);
+
         var saved = uploadProblem is not null ? uploadProblem : await api.Settings.ChangeAsync(changes, basis);
         if (!saved.Ok)
             return await ShowAsync(api, group, changes, SettingsForm.Translate(saved.Problem, text), basis: basis);

@@ -14,18 +14,23 @@ internal static class ThemeForms
 {
     public const string Url = "/newsroom/settings/themes";
 
-    private static readonly FormLimit Upload = new(ThemeZip.MaxBytes + 10_000, TakesFile: true);
+    private static readonly FormLimit Upload = new(ThemeZip.MaxBytes + 1_000_000, TakesFile: true)
+    {
+        MaxFields = SettingsRoutes.MaxFields,
+    };
 
     public static void MapThemeForms(this RouteGroupBuilder settings)
     {
-        settings.MapPost("/themes", UploadAsync);
+        settings.MapPost("/themes", SubmitAsync);
+        settings.MapGet("/themes", () => Results.Redirect(SettingsGroup.Design.Url));
         settings.MapPost("/themes/delete", DeleteAsync);
         settings.MapGet("/themes/{id}/zip", (string id, HttpContext context, IngestionClient api) =>
             api.Settings.DownloadThemeAsync(context, id, PageResults.Error)
         );
     }
 
-    private static async Task<IResult> UploadAsync(
+    // The whole form of the Design page. With a zip it is shown again, unsaved, with the new theme chosen.
+    private static async Task<IResult> SubmitAsync(
         HttpRequest request,
         IngestionClient api,
         Actor actor,
@@ -33,23 +38,23 @@ internal static class ThemeForms
         UiText text
     )
     {
-        var form = await RequestForm.ReadFieldsAsync(request, Upload);
-        if (form.Value?.Files["zip"] is not { Length: > 0 } zip)
-            return await ShowAsync(
-                api,
-                new(text["settings.needsZip", ThemeZip.MaxBytes / 1_000_000], form.Problem?.Status ?? 400)
-            );
+        var needsZip = new Problem(text["settings.needsZip", ThemeZip.MaxBytes / 1_000_000]);
+        var read = await RequestForm.ReadFieldsAsync(request, Upload);
+        if (read.Value is not { } form)
+            return await ShowAsync(api, needsZip with { Status = read.Problem!.Status });
+        if (form.Files["zip"] is not { } zip)
+            return form.ContainsKey("upload")
+                ? await SettingsRoutes.ShowUnsavedAsync(form, api, needsZip)
+                : await SettingsRoutes.SaveAsync(form, api, actor, audit, text);
+
         var theme = await api.Settings.UploadThemeAsync(zip.OpenReadStream());
         if (!theme.Ok)
-            return await ShowAsync(
-                api,
-                theme.Problem with
-                {
-                    Detail = $"{text["settings.rejected", zip.FileName]}\n{theme.Problem.Detail}",
-                }
-            );
+        {
+            var detail = $"{text["settings.rejected", zip.FileName]}\n{theme.Problem.Detail}";
+            return await SettingsRoutes.ShowUnsavedAsync(form, api, theme.Problem with { Detail = detail });
+        }
         await audit.RecordAsync(actor, "theme.uploaded", theme.Value.Manifest.Name, SettingsGroup.Design.Url);
-        return Results.Redirect($"{SettingsGroup.Design.Url}?theme={theme.Value.Id}&done=uploaded");
+        return await SettingsRoutes.ShowUnsavedAsync(form, api, uploadedTheme: theme.Value.Id);
     }
 
     private static async Task<IResult> DeleteAsync(

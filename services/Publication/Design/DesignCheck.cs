@@ -53,5 +53,8 @@ internal sealed class DesignCheck(DesignStore store, LogoStore logos)
         return pictures;
     }
 
+    public async Task<bool> HasThemeAsync(string id, CancellationToken cancellation) =>
+        await store.FindThemeAsync(id, cancellation) is not null;
+
     private sealed record NamedPicture(string Field, string Id, bool IsNew);
 }

@@ -66,15 +66,24 @@ internal sealed class SettingsEditor(
     )
     {
         var found = await FindStateAsync(earlier, cancellation);
-        return found.Ok
-            ? await SaveAsync(
-                stored => rules.Restore(stored, found.Value.Stored.Values),
-                by,
-                earlier,
-                version,
-                cancellation
-            )
-            : found.Problem;
+        if (!found.Ok)
+            return found.Problem;
+        var values = found.Value.Stored.Values;
+        var hasTheme = values.Theme is null || await design.HasThemeAsync(values.Theme, cancellation);
+        var saved = await SaveAsync(
+            stored => rules.Restore(stored, hasTheme ? values : values with { Theme = stored.Theme }),
+            by,
+            earlier,
+            version,
+            cancellation
+        );
+        const string ThemeKept = "theme: that version's theme was deleted, so the current one stays.";
+        return hasTheme || !saved.Ok
+            ? saved
+            : saved.Value with
+            {
+                Warnings = [ThemeKept, .. saved.Value.Warnings ?? []],
+            };
     }
 
     /// <summary>All values that would apply after a patch, with their pictures. Stores nothing.</summary>

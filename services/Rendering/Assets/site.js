@@ -209,6 +209,7 @@
       const files = [
         location.pathname,
         save.dataset.save,
+        ...all('link[rel=stylesheet]').map(link => link.href),
         ...[...all('script[src]'), ...pictures].map(file => file.currentSrc || file.src),
       ];
       await (await caches.open(shelf)).addAll(new Set(files)).catch(async () => mark(!(await caches.delete(shelf))));

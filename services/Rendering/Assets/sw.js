@@ -128,7 +128,7 @@ async function keep(address, answer) {
   }
 }
 
-const languageOf = html => /<html lang="([\w-]+)"/.exec(html)?.[1];
+const languageOf = html => /<html[^>]* lang="([\w-]+)"/.exec(html)?.[1];
 
 // The newest entry is last, so the entries that are cut off are the oldest.
 async function store(name, most, address, answer) {

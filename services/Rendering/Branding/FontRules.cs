@@ -22,7 +22,9 @@ internal static class FontRules
             rules.AddRange(family.Select(font => BuildFace(name, font, isAlone: family.Count() == 1)));
             if (family.Key.Use == FontUse.Headings)
             {
-                rules.Add($":is(h1,h2,h3,h4,.name){language}{{font-family:{name},var(--serif)}}");
+                // No more specific than the built-in rules, so that custom CSS still wins.
+                var condition = language is "" ? "" : $":where({language})";
+                rules.Add($":is(h1,h2,h3,h4){condition},.name{condition}{{font-family:{name},var(--serif)}}");
                 continue;
             }
             // The stylesheet gives some scripts, such as Arabic, other variables than the root has.

@@ -61,7 +61,7 @@ internal static class PageLayout
             : SafeHtml.Format($"{pattern[..start]}{content}{pattern[(start + placeholder.Length)..]}");
     }
 
-    private static string? FindTemplate(object? model) =>
+    public static string? FindTemplate(object? model) =>
         model switch
         {
             HomeModel => "home",

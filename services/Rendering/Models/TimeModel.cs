@@ -19,7 +19,7 @@ internal sealed class TimeModel(DateTimeOffset instant, UiStrings strings)
     /// <summary>The day as plain text. Printing the time itself gives the same.</summary>
     public string Day => strings.FormatDay(instant);
 
-    /// <summary>ISO 8601 in the publication's time zone, for the filter <c>date</c>.</summary>
+    /// <summary>ISO 8601 in the publication's time zone, by which a list can be sorted.</summary>
     public string Iso =>
         TimeZoneInfo
             .ConvertTime(instant, strings.Zone)

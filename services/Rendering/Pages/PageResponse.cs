@@ -73,7 +73,8 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
     public static PageResponse FromPage(PageContext context, WebPage page, int status = StatusCodes.Status200OK)
     {
         var theme = context.Theme;
-        if (theme.Health is { IsSuspended: true })
+        var template = PageLayout.FindTemplate(page.Model) ?? "layout";
+        if (theme.Health?.IsSuspended(template) == true)
             return RenderFallback();
         try
         {
@@ -83,7 +84,7 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
         {
             if (theme.Health is null)
                 return FromThemeErrors([exception.Message]);
-            theme.Health.ReportFailure(exception, page.Path);
+            theme.Health.ReportFailure(exception, template, page.Path);
             return RenderFallback();
         }
 
@@ -94,7 +95,9 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
         }
     }
 
-    /// <summary>The page for a designer whose theme has errors. The gateway would replace one with status 500.</summary>
+    /// <summary>
+    /// The page for a designer whose theme has errors. The gateway would replace one with status 500.
+    /// </summary>
     public static PageResponse FromThemeErrors(IReadOnlyList<string> errors)
     {
         var page = Component.Render("theme-errors", new { errors, Style = InlineStyle.Site.Element });

@@ -41,6 +41,9 @@ internal static class PageTags
     // An archive that is imported today is not news.
     private static readonly TimeSpan MaxAgeOfNew = TimeSpan.FromHours(2);
 
+    /// <summary>Tag of the assets of a version of a theme, which leave the caches when it is deleted.</summary>
+    public static string ForTheme(string id) => "theme:" + id;
+
     /// <summary>Tag of all pages that show the article, even as a line in a list.</summary>
     public static string ForArticle(Article article) => ArticleTag.FromId(article.Id);
 

@@ -13,7 +13,7 @@ internal static class TemplateFilters
 {
     private static readonly string[] Standard =
     [
-        .. "abs append at_least at_most capitalize ceil compact concat date divided_by downcase find".Split(' '),
+        .. "abs append at_least at_most capitalize ceil compact concat divided_by downcase find".Split(' '),
         .. "find_index first floor has join last lstrip map minus modulo plus prepend reject remove".Split(' '),
         .. "remove_first remove_last replace replace_first replace_last reverse round rstrip size slice".Split(' '),
         .. "sort sort_natural split strip_newlines sum times truncate truncatewords uniq upcase".Split(' '),
@@ -29,6 +29,13 @@ internal static class TemplateFilters
                     await filter(await ToWordsAsync(input, context), arguments, context)
                 );
         Add("default", MiscFilters.Default);
+        Add("date", (input, arguments, context) =>
+            MiscFilters.Date(
+                input is ObjectValue { Value: TimeModel time } ? StringValue.Create(time.Iso) : input,
+                arguments,
+                context
+            )
+        );
         Add("strip", StringFilters.Strip);
         // Text is encoded when it is written.
         foreach (var name in new[] { "escape", "escape_once", "strip_html" })
@@ -59,7 +66,10 @@ internal static class TemplateFilters
     }
 
     private static FluidValue BreakLines(FluidValue input, TemplateContext context) =>
-        StringValue.Create(ToMarkup(input, context).Replace("&#xA;", "<br>", StringComparison.Ordinal), encode: false);
+        StringValue.Create(
+            ToMarkup(input, context).Replace("&#xA;", "<br>", StringComparison.Ordinal).ReplaceLineEndings("<br>"),
+            encode: false
+        );
 
     private static FluidValue Fill(FluidValue input, FilterArguments arguments, TemplateContext context)
     {

@@ -81,7 +81,8 @@ internal sealed class ThemeCatalog(
     {
         if (changed.Any(record => record.Kind is SiteRecordKinds.Settings or SiteRecordKinds.Theme))
             Wake();
-        return Task.CompletedTask;
+        var deleted = changed.Where(record => record is { Kind: SiteRecordKinds.Theme, Json: null });
+        return evictor.EvictAsync(deleted.Select(record => PageTags.ForTheme(record.Key)), cancellation);
     }
 
     public override async Task RunAsync(CancellationToken stopping)

@@ -77,7 +77,16 @@ internal static class ThemeRoutes
             return await NotFoundAsync(context);
         var response = Serve(await files.ReadAsync(version, path, context.RequestAborted), path);
         // Cached pages outlive an upgrade of a shipped theme. Nobody stores this response: the hash is not its own.
-        return folder == version.GetAssetFolder() ? response : response with { CacheControl = null };
+        var isLasting = folder == version.GetAssetFolder() && response.Status == StatusCodes.Status200OK;
+        return isLasting
+            ? response with
+            {
+                Tags = [PageTags.ForTheme(version.Id)],
+            }
+            : response with
+            {
+                CacheControl = null,
+            };
     }
 
     private static async Task<PageResponse> ServeFontAsync(string id, HttpContext context, DesignFiles files) =>

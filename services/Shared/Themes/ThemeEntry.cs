@@ -21,6 +21,8 @@ internal sealed record ThemeEntry(string Path, long Length, Func<Stream> Open)
         !IsHidden
         && (Path == ThemeManifest.FileName || Folders.Contains(Path.Split('/')[0], StringComparer.OrdinalIgnoreCase));
 
+    public bool IsLink { get; init; }
+
     public bool IsText => Path == ThemeManifest.FileName || ThemePaths.IsTemplate(Path);
 
     public Result<byte[]> Read()

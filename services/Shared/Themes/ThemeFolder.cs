@@ -1,3 +1,4 @@
+using System.Text;
 using Broadsheet.Contracts;
 
 namespace Broadsheet.Themes;
@@ -18,11 +19,12 @@ public static class ThemeFolder
         var entries = new List<ThemeEntry>();
         foreach (var found in List(path))
         {
-            var name = Path.GetRelativePath(path, found.FullName).Replace('\\', '/').Normalize();
-            // A link in a downloaded theme could publish any file of this machine.
+            var name = StreamSafeText
+                .Normalise(Path.GetRelativePath(path, found.FullName), NormalizationForm.FormC)
+                .Replace('\\', '/');
             if (found.LinkTarget is not null)
-                return new Problem($"{name}: this is a symbolic link. Copy the file into the theme instead.");
-            if (found is FileInfo file)
+                entries.Add(new(name, 0, () => Stream.Null) { IsLink = true });
+            else if (found is FileInfo file)
                 entries.Add(new(name, file.Length, file.OpenRead));
         }
         return ThemePackage.Read(entries);

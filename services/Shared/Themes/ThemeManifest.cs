@@ -50,8 +50,8 @@ public sealed record ThemeManifest
         catch (JsonException exception)
         {
             return new Problem(
-                $"{FileName}:{exception.LineNumber + 1}: this is not valid JSON, or {exception.Path} is unknown, "
-                    + "incomplete or of the wrong type. See theme.json in the theme reference."
+                $"{FileName}:{exception.LineNumber + 1}: cannot read {exception.Path}. "
+                    + "Check the commas and brackets, and compare the field's name and type with the theme reference."
             );
         }
     }

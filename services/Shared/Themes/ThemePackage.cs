@@ -46,9 +46,12 @@ public sealed class ThemePackage
         {
             if (files.Count + warnings.Count == MaxFiles)
                 return new Problem($"{entry.Path}: a theme may have {MaxFiles} files. Remove some.", 413);
+            // A link in a downloaded theme could publish any file of the machine.
+            if (entry.IsLink)
+                return new Problem($"{entry.Path}: this is a symbolic link. Copy the file into the theme instead.");
             if (!entry.IsText && !ThemePaths.IsAsset(entry.Path))
             {
-                warnings.Add($"{entry.Path}: left out, because this folder takes no files of this type.");
+                warnings.Add($"{entry.Path}: left out. Check its type, and that its folder is in lower case.");
                 continue;
             }
             if (FindExceededLimit(entry, files) is { } limit)
@@ -61,7 +64,7 @@ public sealed class ThemePackage
         }
         if (!files.TryGetValue(ThemeManifest.FileName, out var json))
             return new Problem(
-                "theme.json is missing. Themes of other systems do not run here; broadsheet theme new starts one."
+                "theme.json is missing. Unpack any inner zip first. Themes of other systems do not run here."
             );
         return ThemeManifest
             .Parse(Encoding.UTF8.GetString(json))

@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using System.Text;
 using Broadsheet.Contracts;
 
 namespace Broadsheet.Themes;
@@ -8,6 +9,9 @@ public static class ThemeZip
 {
     /// <summary>Leaves room for files beside the theme, as in the zip of a repository.</summary>
     public const int MaxBytes = 25_000_000;
+
+    // S_IFLNK, in the highest bits of a Unix file mode.
+    private const int UnixLinkType = 0xA;
 
     /// <summary>Reads the folder that has the manifest, at whatever depth it lies.</summary>
     public static Result<ThemePackage> Read(byte[] zip)
@@ -41,13 +45,22 @@ public static class ThemeZip
         foreach (var entry in archive.Entries)
         {
             // Windows PowerShell writes backslashes, and macOS writes accents as characters of their own.
-            var names = entry.FullName.Normalize().Split('/', '\\').Where(name => name != ".").ToArray();
+            var names = StreamSafeText
+                .Normalise(entry.FullName, NormalizationForm.FormC)
+                .Split('/', '\\')
+                .Where(name => name != ".")
+                .ToArray();
             if (names.Contains("..") || names is ["" or [_, ':'], not "", ..])
                 return new Problem($"{entry.FullName}: this path leads out of the theme's folder. Remove the file.");
             if (entry.IsEncrypted)
                 return new Problem($"{entry.FullName}: the file is encrypted. Make the zip without a password.");
             if (names is [.., not ""])
-                entries.Add(new(string.Join('/', names), entry.Length, entry.Open));
+                entries.Add(
+                    new(string.Join('/', names), entry.Length, entry.Open)
+                    {
+                        IsLink = entry.ExternalAttributes >>> 28 == UnixLinkType,
+                    }
+                );
         }
 
         var outermost = entries

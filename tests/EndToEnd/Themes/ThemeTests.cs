@@ -31,6 +31,7 @@ public sealed class ThemeTests(ThemeTests.ThemedSite site) : IClassFixture<Theme
         await site.ExpectTextAsync("/", "First &lt;Hi&gt;");
         var second = await TestTheme.ActivateAsync(site, "Second {{ theme.settings.motto }}");
         await site.ExpectTextAsync("/", "Second &lt;Hi&gt;");
+        var withSecond = (await SendAsync(site, "GET /api/site/settings"))["version"];
         Assert.Equal(409, (await SendAsync(site, $"DELETE {Themes}/{second}")).Status);
 
         await SendAsync(site, $"POST /api/site/settings/versions/{version}/restore");
@@ -38,6 +39,10 @@ public sealed class ThemeTests(ThemeTests.ThemedSite site) : IClassFixture<Theme
         Assert.Equal(200, await GetStatusAsync(site, $"/assets/themes/{second}/theme.css"));
         Assert.Equal(204, (await SendAsync(site, $"DELETE {Themes}/{second}")).Status);
         Assert.Equal(400, (await SendAsync(site, Change, new { theme = second })).Status);
+        Assert.Equal(404, await GetStatusAsync(site, $"/assets/themes/{second}/theme.css"));
+        var restored = await SendAsync(site, $"POST /api/site/settings/versions/{withSecond}/restore");
+        Assert.Equal(first, restored["settings.theme"]);
+        Assert.Contains("deleted", restored["warnings.0"]);
         Assert.Equal(
             first,
             ThemeZip.Read(await site.Operator.GetByteArrayAsync($"{Themes}/{first}/zip")).Value!.Version.Id
@@ -54,6 +59,7 @@ public sealed class ThemeTests(ThemeTests.ThemedSite site) : IClassFixture<Theme
         var picture = await SendAsync(site, "GET " + url, null, "Host: " + site.Mirror.Authority);
         Assert.Equal(200, picture.Status);
         Assert.Contains("sandbox", picture.Headers);
+        Assert.Contains("immutable", picture.Headers);
         foreach (
             var path in new[]
             {
@@ -154,5 +160,8 @@ public sealed class ThemeTests(ThemeTests.ThemedSite site) : IClassFixture<Theme
         SendAsync(site, Change, new { themeSettings = new Dictionary<string, object> { ["Harbour"] = values } });
 
     /// <summary>A site of its own, because a theme changes every page.</summary>
-    public sealed class ThemedSite : OneProcessSite;
+    public sealed class ThemedSite : OneProcessSite
+    {
+        public ThemedSite() => Settings["Cdn__Life"] = "01:00:00";
+    }
 }

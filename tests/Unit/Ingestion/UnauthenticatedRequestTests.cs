@@ -309,6 +309,7 @@ public sealed class UnauthenticatedRequestTests : IAsyncLifetime
                 ("POST", Broadsheet.Contracts.PurgePoll.Path),
                 ("POST", Broadsheet.Site.Members.MembershipChange.Path),
                 ("GET", Broadsheet.Contracts.SiteRecordPage.Path),
+                ("GET", Broadsheet.Site.Design.SiteDesign.FilesPath + "aaaaaaaaaaaa"),
                 ("GET", Broadsheet.Hosting.Modules.ModuleSettingsClient.Path + "aaaaaaaaaaaa"),
                 ("PUT", Broadsheet.Hosting.Modules.ModuleSettingsClient.Path + "aaaaaaaaaaaa"),
             }

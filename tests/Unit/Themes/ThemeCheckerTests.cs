@@ -38,7 +38,8 @@ public sealed class ThemeCheckerTests
             Create(
                 ("theme.json", Encoding.UTF8.GetString(ShippedThemes.Starter.Files["theme.json"])),
                 ("partials/masthead.liquid", blocks["liquid"].First()),
-                ("templates/article.liquid", blocks["liquid"].Last()),
+                ("templates/article.liquid", blocks["liquid"].ElementAt(1)),
+                ("templates/home.liquid", blocks["liquid"].Last()),
                 ("assets/theme.css", string.Concat(blocks["css"]) + "/* url(old.png) */ a { mask: url(#mask) }"),
                 ("assets/headline.woff2", "")
             )
@@ -49,6 +50,9 @@ public sealed class ThemeCheckerTests
     [InlineData("<p>\n  {% if %}\n", ":2: ")]
     [InlineData("\n{% if false %}\n{{ site.nmae }}{% endif %}", ":3: site has no “nmae”")]
     [InlineData("{% for one in home.top %}{{ one.section.titel }}{% endfor %}", ":1: one.section has no “titel”")]
+    [InlineData("{{ home.top | map: 'headlin' }}", ":1: an item has no")]
+    [InlineData("{{ home.top | sort: 'published' }}", ":1: sort by 'published.iso'")]
+    [InlineData("{% if false %}<a href=/x/{{ search.query }}>{% endif %}", ": put quotation marks")]
     [InlineData("{{ sight.name }}", ":1: there is no variable “sight”")]
     [InlineData("{{ text.lastest }}", ":1: text has no")]
     [InlineData("{{ theme.settings.rule }}", ":1: theme.settings has no")]
@@ -72,6 +76,12 @@ public sealed class ThemeCheckerTests
         var template = Encoding.UTF8.GetString(ShippedThemes.BuiltIn.Files[path]).Replace(part, replacement);
         Assert.Contains(ThemeChecker.Check(Create((path, template))).Errors, error => error.Contains(message));
     }
+
+    [Fact]
+    public void A_repeated_headline_and_a_value_within_quotation_marks_pass() =>
+        AssertClean(
+            Create((Footer, """<a href="/search?q={{ page.title | append: "=" }}">x={{ article.headline }}</a>"""))
+        );
 
     [Fact]
     public void References_that_browsers_cannot_load_are_reported()

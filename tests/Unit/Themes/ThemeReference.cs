@@ -53,7 +53,7 @@ internal static class ThemeReference
             "",
             "<!-- docs/update writes this page from the source. -->",
             "",
-            "This page lists all that a [theme](themes.md) can use. A field marked as required must appear on its page.",
+            "This page lists all that a [theme](themes.md) can use. A required field must appear on its page.",
             "Fields with attributes begin with a space, so write them as in `<a{{ link.attributes }}>`.",
             "",
             "## Templates and partials",
@@ -86,7 +86,8 @@ internal static class ThemeReference
                     .GetProperties()
                     .Select(
                         (property, place) =>
-                            $"| `{ModelAccess.ToName(property.Name)}` | {Describe(property.PropertyType)} | {summaries[place + 1]} |"
+                            $"| `{ModelAccess.ToName(property.Name)}` | {Describe(property.PropertyType)} "
+                            + $"| {summaries[place + 1]} |"
                     )
             );
         }
@@ -128,7 +129,9 @@ internal static class ThemeReference
             parts.Add(
                 type == property.PropertyType
                     ? Print(type, $"{prefix}{name}.", depth)
-                    : $"{{% for item{depth} in {prefix}{name} %}}{Print(type, $"item{depth}.", depth + 1)}{{% endfor %}}"
+                    : $"{{% for item{depth} in {prefix}{name} %}}"
+                        + Print(type, $"item{depth}.", depth + 1)
+                        + "{% endfor %}"
             );
         }
         return string.Concat(parts);

@@ -114,7 +114,7 @@ public sealed class ThemeSandboxTests
     [InlineData("{% capture b %}{{ h }}{% endcapture %}{{ b | upcase }}", "&lt;I&gt;É")]
     [InlineData("{{ text.by | fill: names: h | newline_to_br }}", "By &lt;i&gt;é")]
     [InlineData("{{ article.body | strip_html | strip }}", "Words.")]
-    [InlineData("{{ article.published.iso | date: '%Y %H:%M' }}", "2026 11:59")]
+    [InlineData("{{ article.published | date: '%Y %H:%M' }}", "2026 11:59")]
     public void Filters_encode_text_exactly_once(string template, string expected)
     {
         var context = new PageContext(Site, [])
@@ -123,6 +123,16 @@ public sealed class ThemeSandboxTests
         };
         var page = ArticleView.Render(context, ArticleSamples.Plain() with { Headline = "<i>é" }, new());
         Assert.Equal(expected, PageLayout.Render(context, page).AsText());
+    }
+
+    [Fact]
+    public void A_list_is_filtered_and_sorted_by_nested_fields()
+    {
+        const string Template =
+            "{{ home.top | where: 'section.name', 'Politics' | sort: 'published.iso' | map: 'headline' | join: ',' }}";
+        var context = new PageContext(Site, []) { Theme = TestThemes.Parse((Layout, Template)) };
+        var page = HomeView.Render(context, [ArticleSamples.Plain(1), ArticleSamples.Plain(2)], []);
+        Assert.Equal("Headline 2,Headline 1", PageLayout.Render(context, page).AsText());
     }
 
     [Fact]

@@ -123,7 +123,7 @@ internal sealed class NameChecker(Theme theme) : AstVisitor
     {
         if (theme.FindPartial(render.Path) is not { Path: var path })
         {
-            Report($"partials/{render.Path}.liquid is missing.");
+            Report($"partials/{render.Path}.liquid is missing. Name a partial without its folder and extension.");
             return;
         }
         hasLearned |= rendered.Add(path);
@@ -162,12 +162,29 @@ internal sealed class NameChecker(Theme theme) : AstVisitor
             Report($"assets/{asset} is missing.");
         var input = Infer(filter.Input);
         var arguments = filter.Parameters.SelectMany(argument => Infer(argument.Expression)).ToList();
+        CheckField(filter, input);
         return filter.Name switch
         {
             "first" or "last" or "find" => input.ConvertAll(GetItemType),
             "concat" or "default" => [.. input.Union(arguments)],
             _ => ListFilters.Contains(filter.Name) ? input : [Any],
         };
+    }
+
+    // Some filters take the name of a field of the list's items.
+    private void CheckField(FilterExpression filter, List<Type> lists)
+    {
+        if (
+            filter.Name is not ("map" or "where" or "reject" or "find" or "sort")
+            || filter.Parameters is not [var first, ..]
+            || FindText(first.Expression) is not { } field
+        )
+            return;
+        var types = field
+            .Split('.')
+            .Aggregate(lists.ConvertAll(GetItemType), (owners, name) => Select(owners, "an item", name));
+        if (filter.Name == "sort" && types.Contains(typeof(TimeModel)))
+            Report($"sort by '{field}.iso' instead.");
     }
 
     private List<Type> InferMember(MemberExpression member)

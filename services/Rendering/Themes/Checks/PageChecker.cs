@@ -64,9 +64,14 @@ internal sealed class PageChecker(SamplePage sample, string html)
         if (document.QuerySelector($"[{SampleContent.Trap}]") is { } element)
             yield return $"{Locate(element)}: text became markup in a <{element.LocalName}> here or in a partial. "
                 + "Put quotation marks around each attribute value.";
+        if (
+            sample.Page.Model is ArticleModel { Label: { } label }
+            && !document.Body!.TextContent.Contains(label.Text, StringComparison.OrdinalIgnoreCase)
+        )
+            yield return $"{template}: a sponsored article has no label. Show article.label.text.";
         if (FindUnlabelled() is { } headline)
-            yield return $"{Locate(headline)}: a sponsored story has no label beside its <{headline.LocalName}> here or in a "
-                + "partial. Show its label, its labelled_headline, or the kicker of a search hit.";
+            yield return $"{Locate(headline)}: a sponsored story has no label beside its <{headline.LocalName}>, "
+                + "here or in a partial. Show the card's label, or the kicker of a search hit.";
     }
 
     public IEnumerable<string> ListWarnings()
@@ -74,9 +79,9 @@ internal sealed class PageChecker(SamplePage sample, string html)
         if (!Has("html[lang][dir]"))
             yield return $"{Layout}: write <html{{{{ page.lang }}}}>, for screen readers and right-to-left text.";
         if (!Has("dialog.breaking"))
-            yield return $"{Layout}: without {{{{ page.breaking }}}} in it or its masthead, readers see no breaking news.";
+            yield return $"{Layout}: without {{{{ page.breaking }}}} in the masthead, readers see no breaking news.";
         if (!Has("a[href^='/_account/me']"))
-            yield return $"{Layout}: without site.reader_links in it or its masthead, members cannot find their account.";
+            yield return $"{Layout}: without site.reader_links in the masthead, members cannot find their account.";
         if (document.QuerySelectorAll("h1").Length != 1)
             yield return $"{template}: the page should have exactly one h1.";
         if (sample.Page.Model is ArticleModel && !Has(".story .body"))

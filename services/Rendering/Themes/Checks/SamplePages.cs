@@ -49,7 +49,13 @@ internal static class SamplePages
         };
         var author = list with { Kind = context.Strings.Author, Author = new(Markup, Markup, null) };
         var related = new RelatedContent { SameStory = articles[1..3], Related = articles[3..7] };
-        var teaser = Paywall.Split(first with { RestrictedTo = ["friend"] });
+        // A page may repeat its own headline, and needs its label only once.
+        var own = first with
+        {
+            Headline = CreateBare(0, language).Headline,
+            SponsoredBy = first.SponsoredBy is null ? null : "Dairy",
+        };
+        var teaser = Paywall.Split(own with { RestrictedTo = ["friend"] });
         var about = new HousePage(context.Edition, "/about", Markup, SafeHtml.FromTrusted(first.Body))
         {
             Standfirst = Markup,
@@ -58,7 +64,7 @@ internal static class SamplePages
         yield return Create("home", "a full home page", HomeView.Render(context, articles, sections, PageRange.Size));
         yield return Create("home", "a small home page", HomeView.Render(context, articles[..5], []));
         yield return Create("home", "an empty home page", HomeView.Render(context with { MostRead = [] }, [], []));
-        yield return Create("article", "an article", ArticleView.Render(context, first, related));
+        yield return Create("article", "an article", ArticleView.Render(context, own, related));
         yield return Create(
             "article",
             "a teaser",

@@ -12,7 +12,7 @@ public static class ThemeChecker
 {
     internal const int MaxFindings = 30;
 
-    // Parsing takes many times the memory of a page. The built-in theme's largest sample has a tenth of this.
+    // Parsing takes many times the memory of a page.
     private const int MaxSampleBytes = 1_000_000;
 
     // Leaves room for longer pages and a busier machine.
@@ -22,9 +22,9 @@ public static class ThemeChecker
 
     public static ThemeReport Check(ThemePackage package)
     {
-        var assets = AssetChecker.Check(package);
-        List<string> errors = [.. assets.Errors];
-        List<string> warnings = [.. package.Warnings, .. assets.Warnings];
+        var markup = MarkupChecker.Check(package);
+        List<string> errors = [.. markup.Errors];
+        List<string> warnings = [.. package.Warnings, .. markup.Warnings];
         try
         {
             var theme = new Theme(package.Version, package.Files) { TimeLimit = TimeLimit };
@@ -61,7 +61,10 @@ public static class ThemeChecker
             // The machine may have been busy, or compiling the code of a filter.
             if (exception.IsTimeout && attempt < Attempts)
                 return Render(sample, theme, attempt + 1);
-            throw new TemplateException($"{exception.Message} It failed on {sample.Description}.", exception);
+            throw new TemplateException(
+                $"{exception.Message.TrimEnd('.')}. It failed on {sample.Description}.",
+                exception
+            );
         }
     }
 }

@@ -8,10 +8,12 @@ using Broadsheet.Themes;
 namespace Broadsheet.Rendering.Themes.Checks;
 
 /// <summary>
-/// Finds the references that a browser will not load: missing files, and whatever the security policy blocks.
+/// Reads a theme's HTML and CSS for missing files, unquoted attributes, and whatever the security policy blocks.
 /// </summary>
-internal static partial class AssetChecker
+internal static partial class MarkupChecker
 {
+    private const char ValueMark = '\uE000';
+
     private static readonly Uri Root = new("https://theme.invalid/theme/");
 
     public static ThemeReport Check(ThemePackage package)
@@ -22,7 +24,19 @@ internal static partial class AssetChecker
             if (path.EndsWith(".css", StringComparison.OrdinalIgnoreCase))
                 CheckStylesheet(package, path, errors, warnings);
             else if (ThemePaths.IsTemplate(path))
-                warnings.AddRange(ListBlocked(Encoding.UTF8.GetString(content)).Select(advice => $"{path}: {advice}"));
+            {
+                var template = Encoding.UTF8.GetString(content);
+                using var document = ParseMarkup(template);
+                errors.AddRange(
+                    ListUnquoted(document)
+                        .Select(name =>
+                            $"{path}: put quotation marks around the value of {name}, or its text can become markup."
+                        )
+                );
+                warnings.AddRange(ListBlocked(document).Select(advice => $"{path}: {advice}"));
+                if (template.StartsWith("---\n", StringComparison.Ordinal))
+                    warnings.Add($"{path}:1: front matter is not read, and appears on the page.");
+            }
         if (package.Files.ContainsKey(ThemePaths.Script))
             warnings.Add(
                 $"{ThemePaths.Script}: it runs only if the newsroom has its own host name, and never in previews."
@@ -59,9 +73,20 @@ internal static partial class AssetChecker
         }
     }
 
-    private static IEnumerable<string> ListBlocked(string template)
+    // Has all branches at once. Each printed value becomes a mark and a space, which ends an unquoted attribute.
+    private static IDocument ParseMarkup(string template) =>
+        new HtmlParser().ParseDocument(
+            LiquidMarkup().Replace(template, tag => tag.ValueSpan[1] == '{' ? ValueMark + " " : "")
+        );
+
+    private static IEnumerable<string> ListUnquoted(IDocument document) =>
+        document
+            .All.SelectMany(element => element.Attributes)
+            .Where(attribute => attribute.Value.EndsWith(ValueMark))
+            .Select(attribute => attribute.Name);
+
+    private static IEnumerable<string> ListBlocked(IDocument document)
     {
-        using var document = new HtmlParser().ParseDocument(template);
         if (document.QuerySelector("style, [style]") is not null)
             yield return "browsers ignore style elements and attributes. Move the rules to assets/theme.css.";
         if (document.QuerySelector("script:not([type$=json])") is not null || document.All.Any(HasHandler))
@@ -70,13 +95,18 @@ internal static partial class AssetChecker
             .QuerySelectorAll("img[src], iframe[src], link[rel=stylesheet][href]")
             .Select(element => element.GetAttribute("src") ?? element.GetAttribute("href")!);
         foreach (
-            var url in files.Where(url => !url.StartsWith('{') && !url.StartsWith("/media/", StringComparison.Ordinal))
+            var url in files.Where(url =>
+                !url.StartsWith(ValueMark) && !url.StartsWith("/media/", StringComparison.Ordinal)
+            )
         )
-            yield return $"{url[..Math.Min(url.Length, 60)]} will not load. Put the file into assets, and use asset_url.";
+            yield return $"{url[..Math.Min(url.Length, 60)]} will not load. Put it into assets, and use asset_url.";
 
         static bool HasHandler(IElement element) =>
             element.Attributes.Any(attribute => attribute.Name.StartsWith("on", StringComparison.Ordinal));
     }
+
+    [GeneratedRegex(@"\{[{%](?s:.*?)(?:[%}]\}|\z)", RegexOptions.None, RegexTimeout.Milliseconds)]
+    private static partial Regex LiquidMarkup();
 
     // A comment is matched too, so that the URLs in it are skipped.
     [GeneratedRegex(
