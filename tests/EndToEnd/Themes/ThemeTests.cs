@@ -162,6 +162,6 @@ public sealed class ThemeTests(ThemeTests.ThemedSite site) : IClassFixture<Theme
     /// <summary>A site of its own, because a theme changes every page.</summary>
     public sealed class ThemedSite : OneProcessSite
     {
-        public ThemedSite() => Settings["Cdn__Life"] = "01:00:00";
+        public ThemedSite() => Settings["Cdn__Life"] = "00:01:00";
     }
 }
