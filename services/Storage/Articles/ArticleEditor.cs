@@ -23,6 +23,9 @@ internal sealed partial class ArticleEditor(
     // Well below the time for which Ingestion waits for the response.
     private static readonly TimeSpan AnnounceTimeout = TimeSpan.FromSeconds(5);
 
+    // Translations are restricted before their original, which must still be stored in time while the broker is down.
+    private static readonly TimeSpan TranslationAnnounceTimeout = TimeSpan.FromSeconds(1);
+
     /// <summary>The article with this id or copy, migrated if need be; null if there is none.</summary>
     public async Task<StoredArticle?> FindAsync(string id, CancellationToken cancellation) =>
         await store.FindAsync(id, cancellation) is { } stored ? await UpgradeAsync(stored, cancellation) : null;
@@ -85,8 +88,9 @@ internal sealed partial class ArticleEditor(
                 return new Transition(current, current);
             if (await SaveAsync(decision.Value, current, cancellation, command) is not { } saved)
                 continue;
+            var patience = command is ArticleCommand.FollowRestriction ? TranslationAnnounceTimeout : AnnounceTimeout;
             if (!saved.Announced)
-                await AnnounceAsync(saved, current, cancellation);
+                await AnnounceAsync(saved, current, patience, cancellation);
             return new Transition(current!, saved);
         }
     }
@@ -147,8 +151,8 @@ internal sealed partial class ArticleEditor(
     )
     {
         var translations = await ListTranslationsAsync(follow.OriginalId, cancellation);
-        foreach (var translation in translations.Where(translation => translation.Id != follow.RootId))
-            await ExecuteAsync(translation.Id, follow, cancellation);
+        var others = translations.Where(translation => translation.Id != follow.RootId);
+        await Task.WhenAll(others.Select(translation => ExecuteAsync(translation.Id, follow, cancellation)));
     }
 
     private Task<IReadOnlyList<StoredArticle>> ListTranslationsAsync(string id, CancellationToken cancellation)
@@ -176,10 +180,15 @@ internal sealed partial class ArticleEditor(
     }
 
     // The change is stored, so its sender must not be told of a failure. The sweep repeats the announcement.
-    private async Task AnnounceAsync(StoredArticle saved, StoredArticle? before, CancellationToken cancellation)
+    private async Task AnnounceAsync(
+        StoredArticle saved,
+        StoredArticle? before,
+        TimeSpan patience,
+        CancellationToken cancellation
+    )
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        timeout.CancelAfter(AnnounceTimeout);
+        timeout.CancelAfter(patience);
         try
         {
             await announcer.AnnounceAsync(saved, timeout.Token, before);

@@ -42,8 +42,10 @@ public sealed class TakedownOutageTests(TakedownOutageTests.Site site) : IClassF
         var (killed, killedPath) = await PublishAsync("News");
         var (withdrawn, withdrawnPath) = await PublishAsync("News");
         var (restricted, restrictedPath) = await PublishAsync("News");
-        string[] pages = [killedPath, withdrawnPath, restrictedPath, .. Lists];
-        string[] hidden = [killed.Marker, withdrawn.Marker, GetSecret(restricted)];
+        var (translation, translationPath) = await PublishAsync("News", restricted);
+        await PublishAsync("News", restricted);
+        string[] pages = [killedPath, withdrawnPath, restrictedPath, translationPath, .. Lists];
+        string[] hidden = [killed.Marker, withdrawn.Marker, GetSecret(restricted), GetSecret(translation)];
         foreach (var path in pages.Append("/sport/feed.xml"))
             await site.ExpectAsync($"{path} in the cache", async () => await ReadAsync(path) is (200, "hit", _));
 
@@ -61,7 +63,14 @@ public sealed class TakedownOutageTests(TakedownOutageTests.Site site) : IClassF
             Assert.Equal(200, (await restricted.SendAsync("PATCH", new { restrictedTo = "paid" })).Status);
             Assert.Equal(202, (await new TestStory(site).PostAsync(new { restrictedTo = "paid" })).Status);
 
-            int[] statuses = [killedStatus, withdrawnStatus, restrictedStatus, .. Lists.Select(_ => listStatus)];
+            int[] statuses =
+            [
+                killedStatus,
+                withdrawnStatus,
+                restrictedStatus,
+                restrictedStatus,
+                .. Lists.Select(_ => listStatus),
+            ];
             foreach (var (path, status) in pages.Zip(statuses))
                 await site.ExpectAsync($"{status} and no hidden word at {path}", async () =>
                 {
@@ -94,7 +103,7 @@ public sealed class TakedownOutageTests(TakedownOutageTests.Site site) : IClassF
 
     private static string GetSecret(TestStory story) => "secret" + story.Marker[1..9];
 
-    private async Task<(TestStory Story, string Path)> PublishAsync(string section)
+    private async Task<(TestStory Story, string Path)> PublishAsync(string section, TestStory? original = null)
     {
         var story = new TestStory(site);
         await story.PostAsync(
@@ -104,6 +113,7 @@ public sealed class TakedownOutageTests(TakedownOutageTests.Site site) : IClassF
                 slug = "story",
                 topics = "Trials",
                 bylines = "Ada Berg",
+                translationOf = original is null ? null : new { id = original.Id, version = 1 },
                 body = $"<p>{GetSecret(story)}</p>",
             }
         );
