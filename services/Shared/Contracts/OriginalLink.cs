@@ -18,6 +18,9 @@ public sealed record OriginalLink : ExtensibleRecord
     /// <summary>Whether an editor has confirmed that the translation is free while its original is not.</summary>
     public bool? IsKeptFree { get; init; }
 
+    /// <summary>Whether a text has the form of an article's id.</summary>
+    public static bool IsId(string? text) => text is { Length: 16 } && text.All(char.IsAsciiLetterOrDigit);
+
     /// <summary><see cref="Restricted"/> if a translation gives away its original's text, otherwise null.</summary>
     public static string? FindRestriction(Article translation, Article? original) =>
         translation is { RestrictedTo: null, Status: ArticleStatus.Published } && original?.RestrictedTo is not null

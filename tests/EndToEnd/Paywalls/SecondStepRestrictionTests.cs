@@ -34,6 +34,15 @@ public sealed class SecondStepRestrictionTests(MemberSite site) : MemberTestBase
     }
 
     [Fact]
+    public async Task A_translation_that_names_no_version_takes_the_restriction_too()
+    {
+        await story.PostAsync(new { restrictedTo = "paid" });
+        await translation.PostAsync(new { translationOf = story.Id });
+
+        Assert.Equal("paid", (await translation.ReadAsync())["article.restrictedTo.0"]);
+    }
+
+    [Fact]
     public async Task A_translation_of_an_erased_article_waits_in_review()
     {
         await story.PostAsync(new { restrictedTo = "paid" });

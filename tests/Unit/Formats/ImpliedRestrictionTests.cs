@@ -29,4 +29,21 @@ public sealed class ImpliedRestrictionTests
         Assert.Equal(level, draft.RestrictedTo?.SingleOrDefault());
         Assert.Equal(doubts, draft.Doubts.Count);
     }
+
+    [Theory]
+    [InlineData("'abcdefgh23456777'", 1)]
+    [InlineData("{'ID':'abcdefgh23456777'}", 1)]
+    [InlineData("{'id':'abcdefgh23456777','version':0}", 1)]
+    [InlineData("{'id':'abcdefgh23456777','version':'latest'}", 1)]
+    [InlineData("{'id':'abcdefgh23456777','version':3}", 3)]
+    [InlineData("'my-own-guid'", null)]
+    [InlineData("{'guid':'abcdefgh23456777'}", null)]
+    [InlineData("17", null)]
+    public void An_original_without_a_version_is_linked_and_any_other_value_is_ignored(string value, int? version)
+    {
+        var json = $"{{'translationOf':{value}}}".Replace('\'', '"');
+        var sent = ArticleRequest.Parse(Encoding.UTF8.GetBytes(json), null).Value!;
+        Assert.Equal(version, sent.TranslationOf?.Version);
+        Assert.Equal(version is null, sent.Unknown?.ContainsKey("translationOf") == true);
+    }
 }

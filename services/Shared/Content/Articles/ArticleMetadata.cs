@@ -71,6 +71,5 @@ public static class ArticleMetadata
         };
     }
 
-    private static bool IsValid(OriginalLink original) =>
-        original is { Id.Length: 16, Version: > 0 } && original.Id.All(char.IsAsciiLetterOrDigit);
+    private static bool IsValid(OriginalLink original) => original.Version > 0 && OriginalLink.IsId(original.Id);
 }

@@ -151,7 +151,10 @@ public sealed record ArticleRequest
     /// <summary>Reads a request, or says what is wrong with it.</summary>
     /// <param name="json">The request.</param>
     /// <param name="timeZone">Time zone of the publication (<c>Site:TimeZone</c>), if it is known.</param>
-    public static Result<ArticleRequest> Parse(byte[] json, string? timeZone)
+    public static Result<ArticleRequest> Parse(byte[] json, string? timeZone) =>
+        ParseLeniently(json, timeZone).Then<ArticleRequest>(sent => UnversionedOriginal.Apply(sent));
+
+    private static Result<ArticleRequest> ParseLeniently(byte[] json, string? timeZone)
     {
         var parsed = ParseStrictly(json, timeZone);
         if (parsed.Ok || JsonInput.Parse<Dictionary<string, JsonElement>>(json).Value is not { } fields)
