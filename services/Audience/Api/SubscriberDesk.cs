@@ -92,9 +92,10 @@ internal sealed class SubscriberDesk(
         var reason = request.Reason ?? Suppression.Blocked;
         if (!Enum.IsDefined(reason))
             return new Problem("reason: give Blocked, Bounce or Complaint.");
-        return (await ApplyAsync(request.Email, email => new(email, [], reason), null)).Then<SubscriberReport>(reader =>
-            SubscriberReport.From(reader)
-        );
+        Choice[] choices =
+            reason == Suppression.Complaint ? [Choice.No(Choice.All, ConsentOrigin.Api, time.Now())] : [];
+        var suppressed = await ApplyAsync(request.Email, email => new(email, choices, reason), null);
+        return suppressed.Then<SubscriberReport>(reader => SubscriberReport.From(reader));
     }
 
     public async Task<Result<SubscriberReport>> AllowAsync(string id) =>

@@ -186,6 +186,13 @@ internal sealed class ListReader
         }
         if (ToSuppression(status) is { } reason && !(entry.Suppression > reason))
             entry = entry with { Suppression = reason, SuppressionTime = ReadTime([ColumnRole.BounceTime], cells) };
+        if (status == RowStatus.Complained)
+        {
+            // Lists have no column for the time of a complaint, and give it as that of the opt-out.
+            var time = entry.SuppressionTime ?? entry.Choices.LastOrDefault(choice => !choice.IsSubscribed)?.Time;
+            var no = new Choice(Choice.All, false, ConsentOrigin.Import, time, now);
+            entry = entry with { Choices = [.. entry.Choices, no], SuppressionTime = time };
+        }
         Entries[email] = entry;
 
         string GetCell(int column) => cells.ElementAtOrDefault(column) ?? "";

@@ -94,8 +94,6 @@ internal sealed class ReaderImporter(
     private async Task ForwardOptOutsAsync(ReaderEntry entry, Reader? former)
     {
         var optOuts = entry.Choices.Where(choice => !choice.IsSubscribed).ToList();
-        if (entry.Suppression == Suppression.Complaint)
-            optOuts.Add(Choice.No(Choice.All, ConsentOrigin.Provider, time.Now()));
         if (optOuts is not [] && await store.FindSuccessorAsync(former) is { } successor)
             await readers.ChangeAsync(successor.Id, known => known.Choose(optOuts, time.Now()), default);
     }

@@ -27,15 +27,11 @@ internal static class ReaderChanges
         return reader.ListNewsletters().Except(changed.ListNewsletters()).Any() ? changed with { Left = now } : changed;
     }
 
-    /// <summary>Stops all mail and keeps the choices. A complaint is also a no to every newsletter.</summary>
+    /// <summary>Stops all mail and keeps the choices. The caller records a complaint's no, with its time.</summary>
     public static Reader Suppress(this Reader reader, Suppression reason, DateTimeOffset now, string? sendingId = null)
     {
-        if (reason == reader.Suppression)
-            return reader;
-        if (reason == Suppression.Complaint)
-            reader = reader.Choose([Choice.No(Choice.All, ConsentOrigin.Provider, now)], now);
         // Undoing a bounce must not lift a block or a complaint.
-        if (reader.Suppression > reason)
+        if (reader.Suppression >= reason)
             return reader;
         var suppressed = reader with { Choices = reader.ListChoices(), Suppression = reason, SuppressedIn = sendingId };
         return Complete(suppressed, ConsentOrigin.Suppression, now);

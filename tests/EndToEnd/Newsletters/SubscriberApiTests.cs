@@ -21,6 +21,8 @@ public sealed class SubscriberApiTests(MailSite site) : MailTestBase(site)
         Assert.Equal(Letter.Id, (await SendAsync("DELETE", $"/{id}/suppression"))["newsletters.0"]);
         Assert.Contains($"{email},true,{Letter.Id}", (await SendAsync("GET", "/export")).Text);
         Assert.Equal(email, (await SendAsync("GET", $"/{id}/export"))["email"]);
+        await SendAsync("POST", "/suppress", new { email, reason = "Complaint" });
+        Assert.Null((await SendAsync("DELETE", $"/{id}/suppression"))["newsletters.0"]);
         Assert.Equal(204, (await SendAsync("DELETE", "/" + id)).Status);
         Assert.Equal(404, (await SendAsync("GET", "/" + id)).Status);
 

@@ -1,3 +1,4 @@
+using Broadsheet.Audience.Lists;
 using Broadsheet.Audience.Readers;
 using Broadsheet.Clients.Audience;
 using Xunit;
@@ -83,16 +84,47 @@ public sealed class ConsentTests
     }
 
     [Theory]
-    [InlineData(Suppression.Bounce, true)]
-    [InlineData(Suppression.Blocked, true)]
-    [InlineData(Suppression.Complaint, false)]
-    public void Allowing_a_reader_again_restores_the_newsletters_except_after_a_complaint(Suppression reason, bool gets)
+    [InlineData("bounced", "Import yes a ?", true)]
+    [InlineData("blocked", "Import yes a ?", true)]
+    [InlineData("complained", "Import yes a ?", false)]
+    [InlineData("complained", "Confirmation yes a 1", true)]
+    public void Allowing_a_listed_reader_again_restores_the_newsletters_unless_a_complaint_overruled_them(
+        string status,
+        string choice,
+        bool gets
+    )
     {
-        var suppressed = Reader
-            .Create(Email, "en", Start)
-            .Choose([Parse("Import yes a ?")], Start)
-            .Suppress(reason, Start);
+        var known = Reader.Create(Email, "en", Start).Choose([Parse(choice)], Start);
+        var suppressed = Import(known, status, new());
         Assert.Equal((false, gets), (suppressed.Gets("a"), suppressed.Allow(Start).Gets("a")));
+    }
+
+    [Fact]
+    public void A_complaint_that_was_imported_by_mistake_can_be_undone()
+    {
+        var allowed = Import(Import(null, "subscribed", new()), "complained", new()).Allow(Start);
+
+        Assert.False(Import(allowed, "subscribed", new()).Gets("a"));
+        Assert.True(Import(allowed, "subscribed", new() { ReplacesLists = true }).Gets("a"));
+    }
+
+    [Theory]
+    [InlineData("2020-01-01", true)]
+    [InlineData("2026-05-05", false)]
+    public void A_dated_complaint_in_a_list_counts_only_if_it_is_later_than_the_confirmation(string day, bool gets)
+    {
+        var confirmed = Reader.Create(Email, "en", Start).Choose([Parse("Confirmation yes a 1")], Start);
+        var known = confirmed with { Allowed = Start.AddDays(1) };
+
+        Assert.Equal(gets, Import(known, "complained", new(), day).Gets("a"));
+    }
+
+    private static Reader Import(Reader? known, string status, ListMapping mapping, string day = "")
+    {
+        var now = Start.AddDays(10);
+        var csv = ReaderCsv.Read($"email,status,unsubscribed_at\n{Email},{status},{day}").Value!;
+        var list = new ListReader(csv, mapping, "a", now);
+        return list.Entries[Email].Apply(known, "en", now)!;
     }
 
     private static Choice Parse(string text)
