@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Audience;
 using Broadsheet.Clients.Rendering;
+using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Site;
@@ -21,6 +22,7 @@ internal sealed partial class Dispatcher<TChannel>(
     ScheduleFollower follower,
     BounceRecorder bounces,
     RenderingServiceClient rendering,
+    TimelineClient timelines,
     IOptions<SiteOptions> site,
     TimeProvider time,
     ILogger<SendingBatch> logger
@@ -197,7 +199,7 @@ internal sealed partial class Dispatcher<TChannel>(
     }
 
     private SendingBatch CreateBatch(Sending sending) =>
-        new(sending, channel, store, recipients, bounces, rendering, site, time);
+        new(sending, channel, store, recipients, bounces, rendering, timelines, site, time);
 
     private Sending Advance(Sending sending) => sending.Activate(time.Now()) with { Due = sending.Due };
 

@@ -78,7 +78,7 @@ internal sealed record Sending : ExtensibleRecord, IDocument
 
     public bool HasMassBounce { get; init; }
 
-    /// <summary>Whether it was ordered to go out at once, so that it need not wait for Storage.</summary>
+    /// <summary>Whether it was ordered to go out at once, so that it has no schedule to wait for.</summary>
     public bool IsImmediate { get; init; }
 
     /// <summary>Id of the scheduled change for which it waits.</summary>

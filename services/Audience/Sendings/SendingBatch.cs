@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Broadsheet.Clients.Audience;
 using Broadsheet.Clients.Rendering;
+using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Mail;
 using Broadsheet.Site;
@@ -21,6 +22,7 @@ internal sealed class SendingBatch(
     DocumentCollection<Recipient> recipients,
     BounceRecorder bounces,
     RenderingServiceClient rendering,
+    TimelineClient timelines,
     IOptions<SiteOptions> site,
     TimeProvider time
 )
@@ -287,6 +289,12 @@ internal sealed class SendingBatch(
         if (sending.Newsletter is not null && site.Value.FindNewsletter(sending.Newsletter) is null)
         {
             Stop(null, notice: SendingNotice.NewsletterDeleted);
+            return null;
+        }
+        // A kill that is accepted while Storage is down reaches Rendering only later, and mail cannot be recalled.
+        if (!(await timelines.ListAsync(articleIds.Take(1), CancellationToken.None)).Ok)
+        {
+            Stop(SendingObstacle.RenderingDown);
             return null;
         }
         string[] newsletters = newsletter is null ? [] : [newsletter];

@@ -27,18 +27,38 @@ public sealed class EditorDecisionTests : ModelTestBase
     }
 
     [Fact]
-    public async Task Only_scheduled_mail_waits_while_Storage_is_down()
+    public async Task Mail_waits_while_Storage_is_down()
     {
         await Site.AddReadersAsync(1);
         await Site.SendAsync(await Site.Articles.AddAsync(Site.Time.Now().AddHours(1)));
         Site.Articles.IsStorageDown = true;
         await Site.SendAsync();
         await Site.RunAsync(61);
-        AssertEachHas(1, 1);
+        AssertEachHas(0, 1);
 
         Site.Articles.IsStorageDown = false;
         await Site.RunAsync(1);
         AssertEachHas(2, 1);
+    }
+
+    [Fact]
+    public async Task A_running_sending_stops_when_Storage_goes_down_and_resumes_without_a_double()
+    {
+        await Site.AddReadersAsync(5);
+        Site.Relay.Reply = (_, _) =>
+        {
+            Site.Articles.IsStorageDown = Site.Relay.Messages.Count >= 1;
+            Site.Time.Advance(TimeSpan.FromSeconds(1));
+            return Task.FromResult<string?>(null);
+        };
+        await Site.SendAsync();
+        await Site.RunAsync(1);
+        Assert.InRange(Site.Relay.Messages.Count, 1, 2);
+
+        Site.Relay.Answer("RCPT", null);
+        Site.Articles.IsStorageDown = false;
+        await Site.RunAsync(1);
+        AssertEachHas(1, 5);
     }
 
     [Fact]
@@ -123,6 +143,7 @@ public sealed class EditorDecisionTests : ModelTestBase
     [InlineData("complaint by mail", false)]
     [InlineData("provider's link", false)]
     [InlineData("list", false)]
+    [InlineData("complaint in a list", false)]
     [InlineData("bounce", true)]
     [InlineData("hash as a token", true)]
     public async Task A_no_for_an_earlier_address_follows_the_reader_but_its_bounce_does_not(string way, bool stays)
@@ -141,10 +162,23 @@ public sealed class EditorDecisionTests : ModelTestBase
                 "provider's link" => reports.RecordAsync(new(ReportKind.Unsubscription, old, null)),
                 "bounce" => reports.RecordAsync(new(ReportKind.HardBounce, old, null)),
                 "list" => Site.ImportAsync($"email,subscribed\n{old},no"),
+                "complaint in a list" => Site.ImportAsync($"email,status\n{old},complained"),
                 _ => Site.UnsubscribeAsync(Reader.DeriveId(old), null),
             }
         );
 
         Assert.Equal(stays, (await Site.FindReaderAsync("new@example.org"))!.Gets("morning"));
+    }
+
+    [Fact]
+    public async Task Allowing_a_reader_after_a_reported_complaint_restores_no_newsletter()
+    {
+        var email = ModelSite.GetAddress(0);
+        await Site.ConfirmAsync(email, "morning");
+        await Site.Get<ReportRecorder>().RecordAsync(new(ReportKind.Complaint, email, null));
+
+        var allowed = await Site.Get<ReaderStore>().SuppressAsync(Reader.DeriveId(email), null, default);
+
+        Assert.Empty(allowed!.ListNewsletters());
     }
 }

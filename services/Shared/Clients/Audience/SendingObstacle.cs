@@ -12,7 +12,7 @@ public enum SendingObstacle
     /// <summary>The relay rejects the mail of every reader. The sending goes on by itself when that ends.</summary>
     RelayRejects,
 
-    /// <summary>Rendering cannot say which stories are public. The sending goes on by itself when it can.</summary>
+    /// <summary>Rendering or Storage cannot say which stories are public. The sending resumes when both can.</summary>
     RenderingDown,
 
     /// <summary>None of its stories is public.</summary>
