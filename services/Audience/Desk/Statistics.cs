@@ -31,6 +31,8 @@ internal sealed class Statistics(
 
     protected override long Writes => readers.Writes + devices.Writes;
 
+    protected override string Scope => string.Join(' ', site.Value.Newsletters.Select(newsletter => newsletter.Id));
+
     public async Task<AudienceOverview> ReadOverviewAsync(bool hasCharts, CancellationToken cancellation)
     {
         var totals = await ReadAsync(cancellation);

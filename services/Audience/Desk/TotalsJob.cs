@@ -25,11 +25,15 @@ internal abstract class TotalsJob<T>(string name, DocumentCollection<Marker> mar
     private static readonly TimeSpan RoutineInterval = TimeSpan.FromHours(1);
 
     private long countedWrites;
+    private string countedScope = "";
     private long countedAt = time.GetTimestamp();
     private volatile bool isRequested;
 
     /// <summary>The sum of <see cref="DocumentCollection{T}.Writes"/> of the counted collections.</summary>
     protected abstract long Writes { get; }
+
+    /// <summary>The settings on which the totals depend. A restore brings them after the records.</summary>
+    protected virtual string Scope => "";
 
     public async Task<T> ReadAsync(CancellationToken cancellation)
     {
@@ -45,12 +49,15 @@ internal abstract class TotalsJob<T>(string name, DocumentCollection<Marker> mar
     public override async Task RunAsync(CancellationToken stopping)
     {
         var writes = Writes;
-        if (writes == countedWrites && !isRequested && time.GetElapsedTime(countedAt) < RoutineInterval)
+        var scope = Scope;
+        var isUnchanged = writes == countedWrites && scope == countedScope;
+        if (isUnchanged && !isRequested && time.GetElapsedTime(countedAt) < RoutineInterval)
             return;
 
         var started = time.GetTimestamp();
         await RefreshAsync(stopping);
         countedWrites = writes;
+        countedScope = scope;
         countedAt = started;
         isRequested = false;
         NextPause = Interval + time.GetElapsedTime(started) * RestFactor;

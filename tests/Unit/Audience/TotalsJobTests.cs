@@ -11,7 +11,7 @@ namespace Broadsheet.Tests.Unit.Audience;
 public sealed class TotalsJobTests
 {
     [Fact]
-    public async Task A_large_site_is_counted_after_writes_and_when_its_totals_are_old_but_not_for_a_page()
+    public async Task A_large_site_is_counted_after_changes_and_when_its_totals_are_old_but_not_for_a_page()
     {
         var folder = Directory.CreateTempSubdirectory();
         var time = new FakeTimeProvider();
@@ -36,6 +36,11 @@ public sealed class TotalsJobTests
             Assert.Equal(1_001, await job.ReadAsync(default));
             await job.RunAsync(default);
             Assert.Equal(1_002, await job.ReadAsync(default));
+
+            job.Records = 1_003;
+            job.Newsletters = "morning";
+            await job.RunAsync(default);
+            Assert.Equal(1_003, await job.ReadAsync(default));
         }
         folder.Delete(recursive: true);
     }
@@ -47,7 +52,11 @@ public sealed class TotalsJobTests
 
         public long OwnWrites { get; set; }
 
+        public string Newsletters { get; set; } = "";
+
         protected override long Writes => OwnWrites;
+
+        protected override string Scope => Newsletters;
 
         protected override Task<(long Totals, long Records)> CountAsync(
             DateTimeOffset now,
