@@ -12,6 +12,7 @@ using Broadsheet.Audience.Sendings;
 using Broadsheet.Clients;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Jobs;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Mail;
 using Broadsheet.Site.Newsletters;
@@ -161,5 +162,6 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
         services.AddJob<StripeSetupCheck>();
         services.AddJob<StripeSync>();
         services.AddJob<Reconciler>();
+        services.AddSingleton<ISiteRecordListener>(provider => provider.GetRequiredService<Reconciler>());
     }
 }

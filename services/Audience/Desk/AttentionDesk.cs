@@ -114,8 +114,14 @@ internal sealed class AttentionDesk(
             return cancelled.Problem;
         if (member is not null)
         {
-            var ended = new Discrepancy(DiscrepancyKind.EndedEarly, customerId) { Subscription = subscriptionId };
-            await AcceptAsync(member, [ended, .. member.Findings.Where(found => found.Subscription == subscriptionId)]);
+            var settled = MemberAudit
+                .List(member, time.Now())
+                .Where(found => found.Subscription == subscriptionId && found.IsDismissible())
+                .ToList();
+            // In every other case the member has paid for the time that is left, so it must be listed.
+            if (settled.Exists(found => found.Kind is DiscrepancyKind.PayingTwice or DiscrepancyKind.Disputed))
+                settled.Add(new(DiscrepancyKind.EndedEarly, customerId) { Subscription = subscriptionId });
+            await AcceptAsync(member, settled);
         }
         await RefreshAsync(customerId);
         return null;

@@ -75,7 +75,7 @@ internal sealed class CustomerMatcher(
                         .Where(paid => paid.Tier is not null && !owner.HasNewAddress)
                         .Select(paid => Discrepancy.Create(DiscrepancyKind.OtherAccount, paid))
                 );
-            else if (running is not [])
+            else if (running is not [] || await MayPayClaimedTierAsync(lease, id))
                 await lease.ChangeAsync(known => known.Link(id) with { Changed = time.Now() });
         }
         await lease.ChangeAsync(known =>
@@ -101,4 +101,8 @@ internal sealed class CustomerMatcher(
                 .Select(one => StripeRecords.Read(one, site.Value)!),
         ];
     }
+
+    // Until an imported member's subscription is found, one to any product may be it.
+    private async Task<bool> MayPayClaimedTierAsync(RecordLease<Member> lease, string customerId) =>
+        lease.Record.ClaimedTier is not null && await ledger.ListRunningAsync(customerId, lease.Token) is not [];
 }

@@ -4,6 +4,7 @@ using Broadsheet.Audience.Sendings;
 using Broadsheet.Clients.Audience;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Jobs;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Mail;
 using Broadsheet.Site;
 using Broadsheet.Site.Members;
@@ -39,7 +40,8 @@ internal sealed class Reconciler(
             ExclusiveIn = AudienceService.Name,
             Timeout = TimeSpan.FromHours(4),
         }
-    )
+    ),
+        ISiteRecordListener
 {
     /// <summary>The marker that is set from the release of a restored site until its customers are recovered.</summary>
     public const string RecoveryId = "stripe recovery";
@@ -78,6 +80,13 @@ internal sealed class Reconciler(
     {
         await markers.RemoveAsync(DoneId, default);
         Wake();
+    }
+
+    public Task OnChangedAsync(IReadOnlyList<SiteRecord> changed, CancellationToken cancellation)
+    {
+        if (changed.Any(record => record.Kind == SiteRecordKinds.Settings))
+            Wake();
+        return Task.CompletedTask;
     }
 
     public override async Task RunAsync(CancellationToken stopping)

@@ -52,10 +52,14 @@ internal sealed class StripeLedger(StripeApi stripe, IOptions<SiteOptions> site,
                 member.Subscriptions.FirstOrDefault(known => known.Id == subscription.Id)
             );
             statement.HasSubscribed |= paid?.Tier is not null && subscription.Status != "incomplete_expired";
+            if (StripeRecords.HasEnded(subscription))
+            {
+                if (paid?.Tier is not null && await FindPaidTimeAsync(subscription, paid, cancellation) is { } left)
+                    statement.Findings.Add(left);
+                continue;
+            }
             if (paid is not null && FindDiscrepancy(subscription, paid) is { } finding)
                 statement.Findings.Add(finding);
-            if (StripeRecords.HasEnded(subscription))
-                continue;
             var product = StripeRecords.GetItem(subscription, site.Value).Price.ProductId;
             statement.HasListedProduct |= site.Value.Tiers.Exists(tier => tier.StripeProducts.Contains(product));
             if (paid is null)
@@ -109,10 +113,7 @@ internal sealed class StripeLedger(StripeApi stripe, IOptions<SiteOptions> site,
     {
         if (StripeRecords.IsPaidUp(subscription))
             return paid;
-        var query = new InvoiceListOptions { Subscription = subscription.Id, Limit = StripeApi.PageSize };
-        var invoices = await stripe
-            .V1.Invoices.ListAutoPagingAsync(query, cancellationToken: cancellation)
-            .ToListAsync(cancellation);
+        var invoices = await ListInvoicesAsync(subscription, cancellation);
         var limited = StripeRecords.ApplyInvoices(paid, subscription, invoices, site.Value);
         // Otherwise one failing debit after another would give access for ever.
         return hasDefaulted && invoices.TrueForAll(invoice => invoice.Status != "paid")
@@ -123,21 +124,42 @@ internal sealed class StripeLedger(StripeApi stripe, IOptions<SiteOptions> site,
             : limited;
     }
 
+    private ValueTask<List<Invoice>> ListInvoicesAsync(Subscription subscription, CancellationToken cancellation)
+    {
+        var query = new InvoiceListOptions { Subscription = subscription.Id, Limit = StripeApi.PageSize };
+        return stripe.V1.Invoices.ListAutoPagingAsync(query, cancellationToken: cancellation).ToListAsync(cancellation);
+    }
+
+    // The last invoice may be that of a failed upgrade, while an earlier one has paid for months to come.
+    private async Task<Discrepancy?> FindPaidTimeAsync(
+        Subscription ended,
+        PaidSubscription paid,
+        CancellationToken cancellation
+    )
+    {
+        if (ended.LatestInvoice is null || ended.Status != "canceled")
+            return null;
+        var invoices = StripeRecords.IsPaidUp(ended)
+            ? [ended.LatestInvoice]
+            : await ListInvoicesAsync(ended, cancellation);
+        if (invoices.Find(invoice => invoice.Status == "paid") is not { Total: not 0 })
+            return null;
+        var limited = StripeRecords.ApplyInvoices(paid, ended, invoices, site.Value);
+        var until = limited.PayBy is null ? paid.PeriodEnd : limited.LastPaid?.End;
+        if (until is null || until <= time.Now())
+            return null;
+        return Discrepancy.Create(DiscrepancyKind.EndedEarly, paid) with
+        {
+            Tier = limited.LastPaid?.Tier ?? paid.Tier,
+            Price = limited.PayBy is null ? paid.Price : null,
+            Until = until,
+        };
+    }
+
     private Discrepancy? FindDiscrepancy(Subscription subscription, PaidSubscription paid)
     {
         if (paid.Tier is null)
             return null;
-        if (StripeRecords.HasEnded(subscription))
-        {
-            var isPaidAhead =
-                subscription.LatestInvoice is { Status: "paid", Total: not 0 } && paid.PeriodEnd > time.Now();
-            return isPaidAhead
-                ? Discrepancy.Create(DiscrepancyKind.EndedEarly, paid) with
-                {
-                    Until = paid.PeriodEnd,
-                }
-                : null;
-        }
         if (site.Value.FindTier(paid.Tier) is null)
             return Discrepancy.Create(DiscrepancyKind.RemovedTier, paid);
         // Release 0.4 sent each price with its checkout, and Stripe archives those. An active one was put there later.

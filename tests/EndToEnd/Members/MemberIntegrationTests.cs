@@ -44,6 +44,22 @@ public sealed class MemberIntegrationTests(MemberSite site) : MemberTestBase(sit
     }
 
     [Fact]
+    public async Task Removing_a_tier_lists_its_payers_without_waiting_for_the_next_comparison()
+    {
+        var reader = await SignInAsync();
+        Site.Stripe.Pay(await reader.CheckOutAsync());
+        await Site.Stripe.DeliverAsync();
+        using var desk = await OpenDeskAsync();
+
+        await ApiCall.SendAsync(Site, "PATCH /api/site/settings", new { tiers = Array.Empty<object>() });
+
+        // Settling would run the job by itself.
+        await Poll.UntilAsync("the payer", async () =>
+            (await desk.GetPageAsync(Desk + "/attention")).Contains(reader.Email)
+        );
+    }
+
+    [Fact]
     public async Task The_list_and_the_export_need_the_scope_or_an_administrator()
     {
         var reader = CreateReader();

@@ -116,6 +116,40 @@ public sealed class BookkeepingTests : BillingTestBase
         Assert.Equal("canceled", (string?)paying["status"]);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_second_customer_with_an_unlisted_product_stops_a_sale_and_an_erasure(bool isSaleFirst)
+    {
+        var ended = Fake.Cancel(AddPayer(Ada));
+        var paying = AddPayer(Ada, "prod_old");
+        await Shop.PassAsync(40);
+        await ImportPayerAsync(ended);
+
+        if (isSaleFirst)
+            Assert.Equal(AccountNotice.Unmatched, (await Shop.OrderAsync(Ada))!.Refusal);
+        Assert.Equal(409, (await Shop.EraseAsync(Ada))?.Status);
+        await AssertStateAsync("", DiscrepancyKind.UnlistedProduct);
+
+        Site.Settings.Tiers[0].StripeProducts.Add("prod_old");
+        await Shop.ReconcileAsync();
+        await AssertStateAsync("supporter");
+        Assert.Null(await Shop.EraseAsync(Ada));
+        Assert.Equal("canceled", (string?)paying["status"]);
+    }
+
+    [Fact]
+    public async Task A_reader_who_buys_only_another_product_can_join_and_be_erased()
+    {
+        var coffee = AddPayer(Ada, "prod_coffee");
+
+        await Shop.BuyAsync(Ada);
+
+        await AssertStateAsync("supporter");
+        Assert.Null(await Shop.EraseAsync(Ada));
+        Assert.Equal("active", (string?)coffee["status"]);
+    }
+
     [Fact]
     public async Task A_second_customer_with_another_address_is_listed_and_can_be_linked_and_moved()
     {

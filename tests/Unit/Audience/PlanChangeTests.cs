@@ -3,6 +3,7 @@ using Broadsheet.Audience.Payments;
 using Broadsheet.Clients.Audience;
 using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
+using Broadsheet.Tests.EndToEnd.Members;
 using Broadsheet.Tests.Unit.Audience.Model;
 using Xunit;
 
@@ -57,6 +58,35 @@ public sealed class PlanChangeTests : BillingTestBase
 
         await AssertStateAsync("supporter", DiscrepancyKind.Overdue);
         Assert.Equal(AccountNotice.CannotChange, (await Shop.OrderAsync(Ada))!.Refusal);
+    }
+
+    [Theory]
+    [InlineData("failed debit")]
+    [InlineData("open debit")]
+    [InlineData("declined card")]
+    public async Task The_paid_year_is_listed_when_a_subscription_ends_after_an_unpaid_upgrade(string payment)
+    {
+        var subscription = await Shop.BuyAsync(Ada, "supporter.year");
+        var yearEnd = (long)FakeStripeApi.GetItem(subscription)["current_period_end"]!;
+        if (payment == "declined card")
+            Fake.ConfirmChange((await Shop.OrderAsync(Ada, "patron.year"))!.Url!, "void");
+        else
+            await Shop.BuyAsync(Ada, "patron.year", isDebit: true);
+
+        if (payment == "failed debit")
+        {
+            Fake.SettleInvoice(subscription, isPaid: false);
+            var customer = (string)subscription["customer"]!;
+            Assert.Null(await Shop.Desk.CancelAsync(customer, FakeStripeApi.GetId(subscription)));
+        }
+        else
+            Fake.Cancel(subscription);
+        await Shop.DeliverAsync();
+
+        await AssertStateAsync("", DiscrepancyKind.EndedEarly);
+        var found = (await Shop.ListAttentionAsync())[0];
+        Assert.Equal("supporter", found.Tier);
+        Assert.Equal(yearEnd, found.Until!.Value.ToUnixTimeSeconds());
     }
 
     [Fact]
