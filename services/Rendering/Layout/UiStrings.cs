@@ -150,6 +150,10 @@ internal sealed record UiStrings
 
     public required string RenewsOn { get; init; }
 
+    public required string TrialUntil { get; init; }
+
+    public required string SaveChanges { get; init; }
+
     public required string PaymentDue { get; init; }
 
     public required string ManagePayments { get; init; }

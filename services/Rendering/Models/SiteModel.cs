@@ -57,6 +57,6 @@ internal sealed record SiteModel
     /// <summary>The list of the latest stories.</summary>
     public required string LatestUrl { get; init; }
 
-    /// <summary>The list of the most read stories.</summary>
+    /// <summary>The list of the most read stories. It exists only while there are some.</summary>
     public required string MostReadUrl { get; init; }
 }

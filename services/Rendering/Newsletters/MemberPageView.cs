@@ -105,7 +105,7 @@ internal sealed class MemberPageView(PageContext context, AccountView view, IRea
                 Membership = SafeHtml.Join(ListMembership(member)),
                 Gifts = SafeHtml.Join(view.Gifts.Select(RenderGift)),
                 Sessions = sessions.ToList(),
-                AddressForm = RenderAddressForm(AccountPaths.OwnAddress, Strings.Save),
+                AddressForm = RenderAddressForm(AccountPaths.OwnAddress, Strings.SaveChanges),
                 SignOutUrl = Visit.GetUrl(AccountPaths.SignOut),
                 ExportUrl = AccountPaths.OwnExport,
                 EraseUrl = Visit.GetUrl(AccountPaths.OwnErasure),
@@ -160,6 +160,7 @@ internal sealed class MemberPageView(PageContext context, AccountView view, IRea
             { Status: not ("active" or "trialing") } => Strings.PaymentDue,
             { CancelAt: { } end } => FillDate(Strings.EndsOn, end),
             { PayBy: not null } => Strings.PaymentDue,
+            { Status: "trialing" } => FillDate(Strings.TrialUntil, paid.PeriodEnd),
             _ => FillDate(Strings.RenewsOn, paid.PeriodEnd),
         };
 
