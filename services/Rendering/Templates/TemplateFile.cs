@@ -1,5 +1,6 @@
 using System.Text.Encodings.Web;
 using Fluid;
+using Fluid.Ast.BinaryExpressions;
 
 namespace Broadsheet.Rendering.Templates;
 
@@ -13,7 +14,13 @@ internal sealed class TemplateFile
             TrackStatementLocations = true,
             MaxRecursionDepth = 100,
         }
-    );
+    )
+    {
+        RegisteredOperators =
+        {
+            ["contains"] = (text, sought) => new ContainsBinaryExpression(new SearchedText(text, sought), sought),
+        },
+    };
 
     private readonly string source;
 

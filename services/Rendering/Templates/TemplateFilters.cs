@@ -1,7 +1,10 @@
 using System.Net;
+using System.Text.RegularExpressions;
+using Broadsheet.Contracts;
 using Broadsheet.Rendering.Models;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
+using Broadsheet.Themes;
 using Fluid;
 using Fluid.Filters;
 using Fluid.Values;
@@ -9,25 +12,35 @@ using Fluid.Values;
 namespace Broadsheet.Rendering.Templates;
 
 /// <summary>Liquid's standard filters and our own. None turns text into markup.</summary>
-internal static class TemplateFilters
+internal static partial class TemplateFilters
 {
     private static readonly string[] Standard =
     [
         .. "abs append at_least at_most capitalize ceil compact concat divided_by downcase find".Split(' '),
-        .. "find_index first floor has join last lstrip map minus modulo plus prepend reject remove".Split(' '),
-        .. "remove_first remove_last replace replace_first replace_last reverse round rstrip size slice".Split(' '),
-        .. "sort sort_natural split strip_newlines sum times truncate truncatewords uniq upcase".Split(' '),
-        .. "url_decode url_encode where".Split(' '),
+        .. "find_index first floor has join last lstrip map minus modulo plus prepend reject reverse".Split(' '),
+        .. "round rstrip size slice sort sort_natural strip_newlines sum times truncate truncatewords".Split(' '),
+        .. "uniq upcase url_decode url_encode where".Split(' '),
+    ];
+
+    private static readonly string[] Searches =
+    [
+        .. "remove remove_first remove_last replace replace_first replace_last split".Split(' '),
     ];
 
     public static void AddTo(FilterCollection filters)
     {
+        // Fluid would append a headline to markup without encoding it. So these get only the words of markup.
         foreach (var name in Standard)
-            // Fluid would append a headline to markup without encoding it. So these get only the words of markup.
             if (TemplateOptions.Default.Filters.TryGetValue(name, out var filter))
-                Add(name, async (input, arguments, context) =>
-                    await filter(await ToWordsAsync(input, context), arguments, context)
-                );
+                Add(name, (input, arguments, context) => filter(ToWords(input, context), arguments, context));
+        foreach (var name in Searches)
+            if (TemplateOptions.Default.Filters.TryGetValue(name, out var filter))
+                Add(name, (input, arguments, context) =>
+                {
+                    var words = ToWords(input, context);
+                    ((TemplateRenderer)context).CheckSearch(words, arguments.At(0));
+                    return filter(words, arguments, context);
+                });
         Add("default", MiscFilters.Default);
         Add("date", (input, arguments, context) =>
             MiscFilters.Date(
@@ -39,7 +52,7 @@ internal static class TemplateFilters
         Add("strip", StringFilters.Strip);
         // Text is encoded when it is written.
         foreach (var name in new[] { "escape", "escape_once", "strip_html" })
-            Add(name, (input, _, context) => ToWordsAsync(input, context));
+            Add(name, (input, _, context) => ToWords(input, context));
         Add("newline_to_br", (input, _, context) => BreakLines(input, context));
         Add("fill", (input, arguments, context) => Fill(input, arguments, context));
         Add("picture_tag", (input, arguments, context) => RenderPicture(input, arguments, context));
@@ -51,13 +64,21 @@ internal static class TemplateFilters
             );
     }
 
-    private static async ValueTask<FluidValue> ToWordsAsync(FluidValue value, TemplateContext context)
+    private static FluidValue ToWords(FluidValue value, TemplateContext context)
     {
         if (value is not StringValue { Encode: false })
             return value;
-        var words = await MiscFilters.StripHtml(value, FilterArguments.Empty, context);
-        return StringValue.Create(WebUtility.HtmlDecode(words.ToStringValue(context)));
+        var words = Markup().Replace(value.ToStringValue(context), "");
+        return StringValue.Create(WebUtility.HtmlDecode(words));
     }
+
+    // Whatever is not closed runs to the end, as in a browser. Fluid's strip_html takes quadratic time over it.
+    [GeneratedRegex(
+        @"<(script|style)\b.*?(</\1>|\z)|<!--.*?(-->|\z)|<[a-z/!][^>]*>?",
+        RegexOptions.Singleline | RegexOptions.IgnoreCase,
+        RegexTimeout.Milliseconds
+    )]
+    private static partial Regex Markup();
 
     private static string ToMarkup(FluidValue value, TemplateContext context)
     {
@@ -84,10 +105,14 @@ internal static class TemplateFilters
         return StringValue.Create(markup, encode: false);
     }
 
-    private static FluidValue GetAssetUrl(string name, TemplateRenderer renderer) =>
-        StringValue.Create(
-            renderer.FindAssetUrl?.Invoke(name) ?? throw new FluidException($"assets/{name} is missing.")
-        );
+    private static FluidValue GetAssetUrl(string name, TemplateRenderer renderer)
+    {
+        // The layout is also that of account pages, which get no script of a theme.
+        if (ThemePaths.IsScript(name))
+            throw new FluidException($"{ThemePaths.Script} is loaded automatically. Let it import other scripts.");
+        var url = renderer.FindAssetUrl?.Invoke(name) ?? throw new FluidException($"assets/{name} is missing.");
+        return StringValue.Create(url);
+    }
 
     private static FluidValue RenderPicture(FluidValue input, FilterArguments arguments, TemplateContext context)
     {

@@ -15,6 +15,7 @@ internal sealed class TemplateRenderer : TemplateContext
     private const int CharacterLimit = 8_000_000;
     private const int ItemLimit = 20_000;
     private const int AllocationLimitBytes = 64_000_000;
+    private const long ComparisonLimit = 1_000_000_000;
 
     private static readonly HtmlEncoder Encoder = HtmlEncoder.Create(UnicodeRanges.All);
 
@@ -44,6 +45,8 @@ internal sealed class TemplateRenderer : TemplateContext
 
     public Func<string, string?>? FindAssetUrl { get; init; }
 
+    private bool IsLimited => CancellationToken.CanBeCanceled;
+
     public static bool HasFilter(string name) => Shared.Filters.TryGetValue(name, out _);
 
     /// <summary>Empty markup becomes nil, which is false in a condition.</summary>
@@ -70,7 +73,18 @@ internal sealed class TemplateRenderer : TemplateContext
             throw new FluidException(
                 $"the page needs more than {AllocationLimitBytes / 1_000_000} MB. Do less in its loops."
             );
+        // A list can hold one long text many times without taking memory, and sorting it would read them all.
+        if (IsLimited && value is ArrayValue list && list.Values.Sum(GetLength) > CharacterLimit)
+            throw new FluidException($"a list has more than {CharacterLimit / 1_000_000} million characters.");
         return value;
+    }
+
+    /// <summary>Rejects a search that could outlast the deadline, which is checked only between steps.</summary>
+    public void CheckSearch(FluidValue text, FluidValue sought)
+    {
+        CancellationToken.ThrowIfCancellationRequested();
+        if (IsLimited && GetLength(text) * GetLength(sought) > ComparisonLimit)
+            throw new FluidException("the search takes too long. Search for a shorter text.");
     }
 
     public SafeHtml Render(TemplateFile template)
@@ -86,4 +100,12 @@ internal sealed class TemplateRenderer : TemplateContext
         template.Write(buffer, Encoder, this);
         return buffer.ToUtf8();
     }
+
+    private long GetLength(FluidValue value) =>
+        value switch
+        {
+            StringValue => value.ToStringValue(this).Length,
+            ArrayValue list => list.Values.Sum(GetLength),
+            _ => 0,
+        };
 }

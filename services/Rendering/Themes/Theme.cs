@@ -50,7 +50,8 @@ internal sealed record Theme
     /// <exception cref="TemplateException">A template failed, or exceeded a limit.</exception>
     public byte[] Render(ThemeVariables variables, DateTimeOffset now, TimeZoneInfo zone)
     {
-        using var deadline = IsBuiltIn ? null : new CancellationTokenSource(TimeLimit);
+        // Only a stalled machine could make a shipped theme miss a deadline.
+        using var deadline = ShippedThemes.Ids.Contains(Version.Id) ? null : new CancellationTokenSource(TimeLimit);
         if (Find($"templates/{variables.Page.Template}.liquid") is { } template)
             variables = variables with { Content = CreateRenderer().Render(template) };
         return CreateRenderer().RenderUtf8(Find("templates/layout.liquid")!);

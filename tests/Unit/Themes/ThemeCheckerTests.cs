@@ -14,6 +14,7 @@ public sealed class ThemeCheckerTests
 {
     private const string Footer = "partials/footer.liquid";
     private const string Long = "{% assign s = 'ab' %}{% for i in (1..20) %}{% assign s = s | append: s %}{% endfor %}";
+    private const string NearMatch = "{% assign n = s | slice: 0, 20000 | append: 'ba' %}";
 
     [Theory]
     [InlineData("services/Shared/Themes/Shipped/broadsheet")]
@@ -51,8 +52,11 @@ public sealed class ThemeCheckerTests
     [InlineData("\n{% if false %}\n{{ site.nmae }}{% endif %}", ":3: site has no “nmae”")]
     [InlineData("{% for one in home.top %}{{ one.section.titel }}{% endfor %}", ":1: one.section has no “titel”")]
     [InlineData("{{ home.top | map: 'headlin' }}", ":1: an item has no")]
-    [InlineData("{{ home.top | sort: 'published' }}", ":1: sort by 'published.iso'")]
+    [InlineData("{{ home.top | sort: 'published' | size }}", ":1: sort by 'published.iso'")]
     [InlineData("{% if false %}<a href=/x/{{ search.query }}>{% endif %}", ": put quotation marks")]
+    [InlineData("{{ article.authors }}", ":1: this value is not text. Loop over it")]
+    [InlineData("{{ home.top.first.section }}", ":1: this value is not text. Print one of its fields")]
+    [InlineData("{% if site.nmae contains 'a' %}{% endif %}", ":1: site has no “nmae”")]
     [InlineData("{{ sight.name }}", ":1: there is no variable “sight”")]
     [InlineData("{{ text.lastest }}", ":1: text has no")]
     [InlineData("{{ theme.settings.rule }}", ":1: theme.settings has no")]
@@ -62,6 +66,13 @@ public sealed class ThemeCheckerTests
     [InlineData("{{ home.top.first.picture | picture_tag: 'huge' }}", ": give picture_tag a size")]
     public void A_mistake_is_named_with_its_file_and_line(string template, string message) =>
         Assert.StartsWith(Footer + message, Assert.Single(ThemeChecker.Check(Create((Footer, template))).Errors));
+
+    [Fact]
+    public void A_template_cannot_load_a_script_past_the_rules_for_scripts()
+    {
+        var theme = Create((Footer, "<script src=\"{{ 'a.js' | asset_url }}\"></script>"), ("assets/a.js", ""));
+        Assert.Contains("import", Assert.Single(ThemeChecker.Check(theme).Errors));
+    }
 
     [Theory]
     [InlineData("templates/layout.liquid", "{{ page.head }}", "", "page.head")]
@@ -112,6 +123,9 @@ public sealed class ThemeCheckerTests
     [InlineData(Long + "{% for i in (1..20000) %}{% if s contains 'abbb' %}x{% endif %}{% endfor %}")]
     [InlineData(Long + "{{ s | replace: 'a', s }}")]
     [InlineData(Long + "{{ s | split: '' | size }}")]
+    [InlineData(Long + NearMatch + "{% if s contains n %}{% endif %}")]
+    [InlineData(Long + NearMatch + "{{ s | remove: n | size }}")]
+    [InlineData(Long + "{% assign a = s | split: ' ' %}{{ a | concat: a | concat: a | concat: a | uniq | size }}")]
     [InlineData("{{ 'now' | date: '%999999999Y' }}{% render 'footer' %}")]
     public void Endless_or_slow_work_is_stopped_in_bounded_memory(string template)
     {

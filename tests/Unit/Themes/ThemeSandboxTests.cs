@@ -114,6 +114,9 @@ public sealed class ThemeSandboxTests
     [InlineData("{% capture b %}{{ h }}{% endcapture %}{{ b | upcase }}", "&lt;I&gt;É")]
     [InlineData("{{ text.by | fill: names: h | newline_to_br }}", "By &lt;i&gt;é")]
     [InlineData("{{ article.body | strip_html | strip }}", "Words.")]
+    [InlineData("{% capture b %}1 < 2<!-- a > b --><STYLE>p>i{}</STYLE> > 0{% endcapture %}{{ b | size }}", "9")]
+    [InlineData("{% capture b %}a<b>b</b><script>c{% endcapture %}{{ b | strip_html }}", "ab")]
+    [InlineData("{% if article.body contains 'Words' and h contains '<i>' %}yes{% endif %}", "yes")]
     [InlineData("{{ article.published | date: '%Y %H:%M' }}", "2026 11:59")]
     public void Filters_encode_text_exactly_once(string template, string expected)
     {

@@ -50,6 +50,9 @@ internal sealed class NameChecker(Theme theme) : AstVisitor
             case AssignStatement assignment:
                 Declare(file.Path, assignment.Identifier, Infer(assignment.Value));
                 return statement;
+            case OutputStatement output:
+                CheckPrintable(Infer(output.Expression));
+                return statement;
             case RenderStatement render:
                 VisitPartial(render);
                 return statement;
@@ -80,6 +83,8 @@ internal sealed class NameChecker(Theme theme) : AstVisitor
     }
 
     private static Type GetItemType(Type type) => type.GenericTypeArguments is [var item] ? item : Any;
+
+    private static bool IsModel(Type type) => type.Namespace == typeof(ThemeVariables).Namespace;
 
     private static string? FindText(Expression expression) =>
         expression is LiteralExpression { Value: StringValue text } ? text.ToStringValue(new TemplateContext()) : null;
@@ -117,6 +122,16 @@ internal sealed class NameChecker(Theme theme) : AstVisitor
             .Templates.Keys.Except(rendered)
             .Select(path => $"{path}: no page uses this file. Check its name.");
         return new([.. errors], [.. unused]);
+    }
+
+    // Readers would get the model's debugging text.
+    private void CheckPrintable(List<Type> types)
+    {
+        var items = types.ConvertAll(type => type.GenericTypeArguments is [var item] ? item : type);
+        if (items is not [var first, ..] || !items.TrueForAll(type => IsModel(type) && type != typeof(TimeModel)))
+            return;
+        var advice = first == types[0] ? "Print one of its fields" : "Loop over it, and print a field of each item";
+        Report($"this value is not text. {advice}: {string.Join(", ", FindMembers(first)!.Keys)}.");
     }
 
     private void VisitPartial(RenderStatement render)
@@ -234,7 +249,7 @@ internal sealed class NameChecker(Theme theme) : AstVisitor
                 setting => setting.Key,
                 setting => setting.Value.Type == ThemeSettingType.Picture ? typeof(ImageModel) : typeof(string)
             );
-        if (type.Namespace == typeof(ThemeVariables).Namespace)
+        if (IsModel(type))
             return ModelAccess
                 .ListProperties(type)
                 .ToDictionary(member => member.Key, member => member.Value.PropertyType);
