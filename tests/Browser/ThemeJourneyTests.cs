@@ -54,6 +54,11 @@ public sealed class ThemeJourneyTests
                 await page.EmulateMediaAsync(new() { ColorScheme = ColorScheme.Dark });
                 await page.AssertAppearanceAsync($"{theme}-{name}-dark");
             }
+
+            await using var desk = await NewsroomPage.OpenAsync(browser, "editor", "/newsroom/fronts");
+            await desk.Page.GetByRole(AriaRole.Link, new() { Name = "Home page" }).First.ClickAndWaitAsync();
+            await Expect(desk.Page.Locator(".fronts-row.is-placed").First).ToBeVisibleAsync();
+            await desk.CheckAsync(theme + "-front-editor");
         }
     }
 
@@ -98,6 +103,13 @@ public sealed class ThemeJourneyTests
 
         await page.GotoAsync("/topics");
         await Expect(page.Locator("h1")).ToHaveCSSAsync("font-family", "monospace");
+
+        var file = (await ApiCall.SendAsync(site, "GET /api/site/settings"))["settings.fonts.0.file"];
+        var forAllText = new { fonts = new[] { new { file } }, editions = new[] { new { language = "fa" } } };
+        await ApiCall.SendAsync(site, "PATCH /api/site/settings", forAllText);
+        await site.ExpectTextAsync("/fa", "site-font");
+        await page.GotoAsync("/fa");
+        await Expect(page.Locator("body")).ToHaveCSSAsync("font-family", new Regex("^site-font-1, Vazirmatn"));
 
         Task PressAsync(string name) => page.GetByRole(AriaRole.Button, new() { Name = name }).ClickAndWaitAsync();
 

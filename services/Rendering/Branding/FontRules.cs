@@ -27,9 +27,9 @@ internal static class FontRules
                 rules.Add($":is(h1,h2,h3,h4){condition},.name{condition}{{font-family:{name},var(--serif)}}");
                 continue;
             }
-            // The stylesheet gives some scripts, such as Arabic, other variables than the root has.
-            var selector = language is "" ? $":root,:lang({site.Language.Split('-')[0]})" : language;
-            rules.Add($"{selector}{{--serif:{name},{preset.Text};--sans:{name},{preset.Labels}}}");
+            // Some scripts, such as Arabic, have their own fonts in the stylesheet, which puts --uploaded before them.
+            var selector = language is "" ? ":root" : language;
+            rules.Add($"{selector}{{--uploaded:{name},;--serif:{name},{preset.Text};--sans:{name},{preset.Labels}}}");
         }
         return string.Concat(rules);
     }

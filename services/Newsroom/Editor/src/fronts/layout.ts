@@ -79,7 +79,7 @@ export function placeRows(): void {
 /** The first card of each article. Its URL ends with its id. */
 function listCards(page: Document | null): Map<string, Element> {
   const cards = new Map<string, Element>();
-  for (const link of page?.querySelectorAll<HTMLAnchorElement>('main .card > h3 > a') ?? []) {
+  for (const link of page?.querySelectorAll<HTMLAnchorElement>('main .card :is(h2, h3) > a') ?? []) {
     const [id, card] = [link.pathname.split(/[/-]/).at(-1), link.closest('.card')];
     if (id && card && !cards.has(id)) cards.set(id, card);
   }
