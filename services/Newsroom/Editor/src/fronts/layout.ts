@@ -43,6 +43,8 @@ export function placeRows(): void {
   frame.hidden = cards.size === 0;
   list.style.paddingBlockEnd = '';
   if (!page || frame.hidden) return;
+  // An uploaded font loads only once the page is shown, and then moves the stories.
+  page.fonts.onloadingdone = placeRows;
 
   const rows = [...list.children] as HTMLElement[];
   const placed = new Map<HTMLElement, Element>();
