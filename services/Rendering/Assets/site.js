@@ -86,7 +86,7 @@
   for (const event of ['click', 'keyup'])
     document.addEventListener(event, ({ target, key }) =>
       all('.masthead details[open]').forEach(menu => {
-        if (key === 'Escape') menu.firstChild.focus();
+        if (key === 'Escape') menu.firstElementChild.focus();
         else if (menu.contains(target)) return;
         menu.open = false;
       }),
