@@ -80,7 +80,9 @@ public sealed class OutsideScriptTests() : WebServerTestBase("127.0.0.1")
             );
         await page.GetByRole(AriaRole.Button, new() { Name = "Save" }).ClickAndWaitAsync();
         await site.ExpectTextAsync("/", "<template");
-        await TestTheme.ActivateAsync(site, "<script src=\"{{ 'theme.js' | asset_url }}\"></script>");
+        // The filter gives no URL of a script, but a template can put one together.
+        const string ScriptUrl = "{{ 'theme.css' | asset_url | replace: 'assets/themes', '_theme' | remove: 'css' }}js";
+        await TestTheme.ActivateAsync(site, $"<script src=\"{ScriptUrl}\"></script>");
         await site.ExpectTextAsync("/", "theme.js");
         await page.GotoAsync(desk + "/newsroom/settings/preview");
         await Expect(page.Locator("footer script")).ToBeAttachedAsync();
