@@ -87,6 +87,8 @@ public sealed class NewsroomLiveBlogTests(BrowserFixture browser) : IClassFixtur
         await ExpectTextAsync("dialog[open]", "From a colleague.");
         await editor.CheckAsync("live-withdraw");
         await page.Locator("dialog[open] .primary").TapAsync();
+        // The page gets shorter and scrolls when the post leaves it, which would move a button from under the finger.
+        await Assertions.Expect(page.Locator("#posts")).Not.ToContainTextAsync("From a colleague.");
         await browser.Site.ExpectAsync("the withdrawal", async () =>
             await browser.Site.GetArticlePageAsync(blog.Id) is { } html
             && html.Contains("Trams run on", StringComparison.Ordinal)
