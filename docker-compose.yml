@@ -42,6 +42,7 @@ x-environment: &environment
   ConnectionStrings__MongoDB: ${ConnectionStrings__MongoDB:-${BROADSHEET_MONGODB:-mongodb://broadsheet:${MONGODB_PASSWORD:?run deploy/up first}@mongo/?authSource=admin&directConnection=true}}
   Services__Newsroom: http://newsroom:8080
   Services__Audience: http://audience:8080
+  Services__Transcoder: http://transcoder:8080
   Services__Token: ${Services__Token:-${SERVICES_TOKEN:?run deploy/up first}}
   Shutdown__Drain: ${Shutdown__Drain:-00:00:03}
   Site__Address: ${Site__Address:-${BROADSHEET_ADDRESS:-}}
@@ -66,6 +67,14 @@ x-environment: &environment
   Audience__MailgunSigningKey: ""
   Stripe__SecretKey: ""
   Stripe__WebhookSecret: ""
+
+x-build: &build
+  context: .
+  dockerfile: deploy/Dockerfile
+  args:
+    DOTNET_SDK_IMAGE: ${DOTNET_SDK_IMAGE:-mcr.microsoft.com/dotnet/sdk:10.0}
+    DOTNET_RUNTIME_IMAGE: ${DOTNET_RUNTIME_IMAGE:-mcr.microsoft.com/dotnet/aspnet:10.0-noble-chiseled-extra}
+    DEBIAN_IMAGE: ${DEBIAN_IMAGE:-debian:13-slim}
 
 x-mail: &mail
   ConnectionStrings__Smtp: ${ConnectionStrings__Smtp:-}
@@ -182,16 +191,28 @@ services:
       Audience__WebhookPassword: ${Audience__WebhookPassword:-}
       Audience__MailgunSigningKey: ${Audience__MailgunSigningKey:-}
 
+  # Converts video and audio. Each process converts one file at a time.
+  transcoder:
+    <<: *service
+    image: ${BROADSHEET_TRANSCODER_IMAGE:-broadsheet-transcoder}
+    build: { <<: *build, target: transcoder }
+    pull_policy: missing
+    command: [Broadsheet.Transcoder.dll]
+    # ffmpeg needs up to 1.5 GB for 4K. When the cores are busy, the other containers come first.
+    mem_limit: 2g
+    cpu_shares: 64
+    environment:
+      <<: [*environment, *without-keys]
+      ConnectionStrings__MongoDB: ""
+      # Each process has its own folder in the volume, for the file that it converts.
+      DataShared: "true"
+    volumes: ["./publication:/publication:ro", transcoder:/data]
+
   gateway:
     <<: *service
     command: [Broadsheet.Gateway.dll]
     networks: [inside, edge]
-    build:
-      context: .
-      dockerfile: deploy/Dockerfile
-      args:
-        DOTNET_SDK_IMAGE: ${DOTNET_SDK_IMAGE:-mcr.microsoft.com/dotnet/sdk:10.0}
-        DOTNET_RUNTIME_IMAGE: ${DOTNET_RUNTIME_IMAGE:-mcr.microsoft.com/dotnet/aspnet:10.0-noble-chiseled-extra}
+    build: *build
     pull_policy: missing
     environment:
       <<: [*environment, *without-keys]
@@ -276,6 +297,7 @@ volumes:
   mongo:
   ingestion:
   search:
+  transcoder:
   backups:
   caddy:
   opensearch:

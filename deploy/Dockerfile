@@ -1,11 +1,13 @@
 # One image with every program of the site: docker build -f deploy/Dockerfile -t broadsheet .
 #   docker run broadsheet Broadsheet.AllInOne.dll serve   the whole site in one process; without arguments, with samples
-#   docker run broadsheet Broadsheet.Storage.dll          one of the five services, or Gateway
+#   docker run broadsheet Broadsheet.Storage.dll          one of the services, or Gateway
 #   docker exec CONTAINER broadsheet status               the command line
+# With --target transcoder it builds a second image, which also has ffmpeg and starts the Transcoder.
 # deploy/pin-images replaces the tags of the base images by digests. Any image with the ASP.NET runtime, ICU and time
 # zones can be the runtime image. This one has no shell and no package manager.
 ARG DOTNET_SDK_IMAGE=mcr.microsoft.com/dotnet/sdk:10.0
 ARG DOTNET_RUNTIME_IMAGE=mcr.microsoft.com/dotnet/aspnet:10.0-noble-chiseled-extra
+ARG DEBIAN_IMAGE=debian:13-slim
 
 FROM --platform=$BUILDPLATFORM $DOTNET_SDK_IMAGE AS build
 # No default: it would replace the value that the builder sets for the platform.
@@ -23,7 +25,35 @@ RUN --mount=type=cache,target=/root/.nuget/packages \
        -p:Version="$VERSION" -p:SourceRevisionId="$COMMIT" \
     && find /app -name '*.pdb' -delete && mkdir /data /backups && cp LICENSE /app/
 
-FROM $DOTNET_RUNTIME_IMAGE
+FROM $DOTNET_RUNTIME_IMAGE AS runtime
+
+# ffmpeg brings about 200 packages and needs a shell, so it stays out of the image that readers can reach.
+FROM $DEBIAN_IMAGE AS transcoder
+RUN apt-get update -qq \
+    && apt-get install -qq -y --no-install-recommends ca-certificates ffmpeg libicu76 libssl3t64 tzdata >/dev/null \
+    && rm -rf /var/lib/apt/lists/*
+ARG VERSION=0.5.0
+ARG COMMIT=
+LABEL org.opencontainers.image.title="Broadsheet Transcoder" \
+      org.opencontainers.image.description="Converts the video and audio of a Broadsheet site with ffmpeg" \
+      org.opencontainers.image.licenses="Apache-2.0 AND GPL-2.0-or-later" \
+      org.opencontainers.image.version="$VERSION" \
+      org.opencontainers.image.revision="$COMMIT"
+ENV Data=/data ASPNETCORE_HTTP_PORTS=8080 DOTNET_RUNNING_IN_CONTAINER=true DOTNET_ROOT=/usr/share/dotnet \
+    PATH=/app:/usr/share/dotnet:$PATH
+WORKDIR /app
+COPY --from=runtime /usr/share/dotnet /usr/share/dotnet
+COPY --from=build --chown=1654:1654 /data /data
+COPY --from=build /app ./
+USER 1654
+EXPOSE 8080
+HEALTHCHECK --interval=15s --timeout=10s --retries=3 --start-period=120s \
+  CMD ["dotnet", "Broadsheet.Transcoder.dll", "--health"]
+ENTRYPOINT ["dotnet"]
+CMD ["Broadsheet.Transcoder.dll"]
+
+# The last stage is the one that is built without --target.
+FROM runtime
 ARG VERSION=0.5.0
 ARG COMMIT=
 LABEL org.opencontainers.image.title="Broadsheet" \

@@ -1,4 +1,4 @@
-# A tag such as v0.1.0 makes a draft release with the packages and the image. A maintainer publishes it.
+# A tag such as v0.1.0 makes a draft release with the packages and the images. A maintainer publishes it.
 name: Release
 
 on:
@@ -30,16 +30,19 @@ jobs:
           global-json-file: global.json
       - run: deploy/packaging/build "$RUNNER_TEMP/release"
       - run: tests/packages/run "$RUNNER_TEMP/release"
-      - name: Build the image
+      - name: Build the images
         shell: bash
         run: |
           version=${GITHUB_REF_NAME#v}
-          docker build -f deploy/Dockerfile -t "broadsheet:$version" \
-            --build-arg VERSION="$version" --build-arg COMMIT="$GITHUB_SHA" .
-          docker run --rm "broadsheet:$version" Broadsheet.AllInOne.dll --version
+          options=(-f deploy/Dockerfile --build-arg VERSION="$version" --build-arg COMMIT="$GITHUB_SHA")
+          docker build "${options[@]}" -t "broadsheet:$version" .
+          docker build "${options[@]}" -t "broadsheet-transcoder:$version" --target transcoder .
           cd "$RUNNER_TEMP/release"
-          docker save "broadsheet:$version" | gzip -n >"broadsheet-$version-image-amd64.tar.gz"
-          sha256sum "broadsheet-$version-image-amd64.tar.gz" >>SHA256SUMS
+          for image in broadsheet broadsheet-transcoder; do
+            docker run --rm "$image:$version" Broadsheet.AllInOne.dll --version
+            docker save "$image:$version" | gzip -n >"$image-$version-image-amd64.tar.gz"
+            sha256sum "$image-$version-image-amd64.tar.gz" >>SHA256SUMS
+          done
       - uses: actions/upload-artifact@v6
         with:
           name: release

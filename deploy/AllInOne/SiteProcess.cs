@@ -9,6 +9,7 @@ using Broadsheet.Rendering;
 using Broadsheet.Search;
 using Broadsheet.Site;
 using Broadsheet.Storage;
+using Broadsheet.Transcoder;
 using Broadsheet.Web;
 using MassTransit;
 using Microsoft.AspNetCore.Authorization;
@@ -31,6 +32,7 @@ public static class SiteProcess
         new RenderingService(),
         new NewsroomService(),
         new AudienceService(),
+        new TranscoderService(),
     ];
 
     /// <summary>Runs the site until it is stopped, and returns the exit code.</summary>
@@ -83,6 +85,11 @@ public static class SiteProcess
         renderingPort.HandToServer(builder.Services);
         builder.UseListeningAddress(publicUrls);
         builder.GenerateServiceToken();
+        if (!TranscoderService.IsWanted(builder.Configuration))
+        {
+            modules = [.. modules.Where(module => module is not TranscoderService)];
+            builder.Configuration[$"Services:{ServiceOptions.TranscoderName}"] = "";
+        }
         foreach (var service in modules.Select(module => module.Manifest.Service))
             builder.Configuration[$"Services:{service}"] =
                 $"http://127.0.0.1:{(service == "rendering" ? renderingPort : servicesPort).Number}";

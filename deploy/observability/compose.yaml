@@ -29,6 +29,7 @@ services:
   rendering: { environment: *watched }
   newsroom: { environment: *watched }
   audience: { environment: *watched }
+  transcoder: { environment: *watched }
 
   collector:
     <<: *tool

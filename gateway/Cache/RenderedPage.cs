@@ -84,6 +84,8 @@ internal sealed class RenderedPage
             JoinHeader(PageHeaderNames.InlineScripts)
         );
         SecurityPolicy = SecurityHeaders.AllowScriptHosts(SecurityPolicy, JoinHeader(PageHeaderNames.ScriptHosts));
+        if (response.Headers.Contains(PageHeaderNames.LiveChannel))
+            SecurityPolicy = SecurityHeaders.AllowStreams(SecurityPolicy);
         if (response.Content.Headers.ContentType?.MediaType == "image/svg+xml")
             SecurityPolicy = SecurityHeaders.SvgPolicy;
         Tags = response.Headers.TryGetValues(PageHeaderNames.CacheTag, out var tags)

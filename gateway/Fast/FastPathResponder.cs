@@ -6,6 +6,7 @@ using Broadsheet.Gateway.Hosts;
 using Broadsheet.Gateway.Reads;
 using Broadsheet.Gateway.Tls;
 using Broadsheet.Hosting;
+using Broadsheet.Site;
 
 namespace Broadsheet.Gateway.Fast;
 
@@ -66,6 +67,8 @@ internal sealed class FastPathResponder(
             || !Fits(request.AcceptEncoding)
             || ContentNegotiation.ChooseCoding(DecodeAscii(request.AcceptEncoding, buffer)) is not { } coding
             || !Fits(request.Target)
+            || (host.Kind == HostKind.Mirror && BroadcastPaths.Matches(DecodeAscii(request.Target, buffer)))
+            || request.Target.IndexOf("mirror="u8) >= 0
             || !TryServe(DecodeAscii(request.Target, buffer), out var result)
         )
             return 0;

@@ -79,6 +79,15 @@ internal static partial class SecurityHeaders
             : policy;
 
     /// <summary>
+    /// Lets hls.js fetch a stream and hand it to the player. A playlist may name any host for its segments, as a video
+    /// may come from any host.
+    /// </summary>
+    public static string AllowStreams(string policy) =>
+        policy
+            .Replace("connect-src 'self'", "connect-src 'self' http: https:", StringComparison.Ordinal)
+            .Replace("media-src 'self'", "media-src 'self' blob:", StringComparison.Ordinal);
+
+    /// <summary>
     /// Lets a page show the site's pages in frames. If <paramref name="mayBeFramed"/>, they may show it in turn.
     /// </summary>
     public static string AllowOwnFrames(string policy, bool mayBeFramed)

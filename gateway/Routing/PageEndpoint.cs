@@ -7,6 +7,7 @@ using Broadsheet.Gateway.Members;
 using Broadsheet.Gateway.Reads;
 using Broadsheet.Gateway.Responses;
 using Broadsheet.Site;
+using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Extensions.Options;
 using Yarp.ReverseProxy.Transforms;
 
@@ -23,6 +24,7 @@ internal sealed class PageEndpoint(
     ReadCounter reads,
     VisitCounter visits,
     NewsroomHost newsroom,
+    SiteHosts hosts,
     IOptions<SiteOptions> site
 )
 {
@@ -86,7 +88,7 @@ internal sealed class PageEndpoint(
 
         var start = PageMetrics.StartTiming(isFastPath: false);
         var isMissing = route.Kind == RequestRouteKind.Missing;
-        var target = isMissing ? RequestRoute.MissingPage.Target : route.Target;
+        var target = isMissing ? RequestRoute.MissingPage.Target : AddMirror(route.Target, request);
         if (!cache.TryServe(target, out var result))
         {
             if (!limits.Allows(context, RequestRoute.IsSearch(target) ? RateLimitKind.Search : RateLimitKind.ColdPage))
@@ -250,5 +252,14 @@ internal sealed class PageEndpoint(
         if (HttpMethods.IsGet(request.Method))
             for (var sent = 0; sent < body.Length; sent += MaxWriteBytes)
                 await response.BodyWriter.WriteAsync(body.Slice(sent, Math.Min(MaxWriteBytes, body.Length - sent)));
+    }
+
+    // Readers cannot send this parameter, so only configured mirrors get an entry in the cache.
+    private string AddMirror(string target, HttpRequest request)
+    {
+        if (!BroadcastPaths.Matches(target) || hosts.Table.GetKind(request.Host.Value) != HostKind.Mirror)
+            return target;
+        var name = HostTable.ParseHostName(request.Host.Value).ToString().ToLowerInvariant();
+        return QueryHelpers.AddQueryString(target, BroadcastPaths.MirrorParameter, name);
     }
 }

@@ -112,7 +112,7 @@ internal readonly partial record struct RequestRoute(RequestRouteKind Kind, stri
         {
             ["search"] or [_, "search"] => SearchParameters,
             ["articles", _] => [],
-            ["tv", _] => ListParameters,
+            ["tv", _] or [_, "tv", "mrss.xml" or "roku-search.json"] => ListParameters,
             [.., var last] when IsFeedName(last) => ListParameters,
             [.., var last] when last.Contains('.') => FileParameters,
             [.., var last] when last.Length > 17 && last[^17] == '-' && IsArticleId(last[^16..]) => [],

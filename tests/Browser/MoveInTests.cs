@@ -118,7 +118,7 @@ public sealed class MoveInTests
         await page.Locator("#toggle-panel").ClickAndWaitAsync();
         await page.GetByText("Add audio").ClickAndWaitAsync();
         await page.Locator(".library-picker [data-item]").ClickAndWaitAsync();
-        await Expect(page.Locator("#recordings")).ToContainTextAsync("constant.mp3");
+        await Expect(page.Locator(".text-recording audio")).ToBeVisibleAsync();
         await tab.CheckAsync("move-in-audio");
         await FindButton("Publish").ClickAndWaitAsync();
         await FindButton("Publish now").ClickAndWaitAsync();

@@ -68,8 +68,8 @@ public sealed class TextPictureTests(BrowserFixture browser) : IClassFixture<Bro
     public async Task A_dropped_picture_keeps_its_place_while_a_colleague_types_and_a_bad_file_gets_an_error()
     {
         await using var editor = await TextEditorPage.OpenAsync(browser, "<p>Here</p><p>Last</p>", "Last");
-        await SendFileAsync(editor, "drop", "comet.webm");
-        await Expect(editor.Page.Locator("#toast")).ToContainTextAsync("comet.webm was not uploaded.");
+        await SendFileAsync(editor, "drop", "drawings.js");
+        await Expect(editor.Page.Locator("#toast")).ToContainTextAsync("drawings.js was not uploaded.");
 
         var upload = new TaskCompletionSource<IRoute>();
         await editor.Page.RouteAsync("**/newsroom/api/media?*", route => upload.SetResult(route));

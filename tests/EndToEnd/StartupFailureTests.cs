@@ -112,7 +112,7 @@ public sealed class StartupFailureTests
         );
         await site.WaitForPathAsync(id);
         await site.Server.StopAsync();
-        var (store, model) = (Path.Combine(site.Data, "storage.db"), Path.Combine(site.Data, "rendering5.db"));
+        var (store, model) = (Path.Combine(site.Data, "storage.db"), Path.Combine(site.Data, "rendering6.db"));
         var whole = await File.ReadAllBytesAsync(store);
 
         foreach (var (content, sentence) in new[] { (new byte[whole.Length], "is damaged"), ([], "is empty") })
@@ -128,8 +128,8 @@ public sealed class StartupFailureTests
         await site.ExpectAsync("the page from the new read model", async () =>
             await site.GetArticlePageAsync(id) is not null
         );
-        Assert.NotEmpty(Directory.GetFiles(site.Data, "rendering5.db.damaged-*"));
-        Assert.Contains("rendering5.db is damaged", site.Server.Output);
+        Assert.NotEmpty(Directory.GetFiles(site.Data, "rendering6.db.damaged-*"));
+        Assert.Contains("rendering6.db is damaged", site.Server.Output);
     }
 
     private static Task<string> StartAndReadErrorAsync(

@@ -18,6 +18,7 @@ install_debian_packages() {
   if wants browser && [ -z "${BROADSHEET_TEST_CHROMIUM:-}" ] && ! has chromium-headless-shell; then
     packages+=(chromium-headless-shell fonts-dejavu-core fonts-noto-core)
   fi
+  if wants endtoend browser && ! has ffmpeg; then packages+=(ffmpeg); fi
   if wants format && ! has shellcheck; then packages+=(shellcheck); fi
   if wants packages && ! has jq; then packages+=(jq); fi
   [ ${#packages[@]} -gt 0 ] || return 0

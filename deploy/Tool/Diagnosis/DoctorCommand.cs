@@ -7,6 +7,11 @@ namespace Broadsheet.Tool.Diagnosis;
 /// <summary><c>broadsheet doctor</c>: says what is wrong with a site, and what to do.</summary>
 internal static class DoctorCommand
 {
+    // No problem, because a site without video needs none. Scripts read the standard output, so it is not there.
+    private const string WithoutTranscoder =
+        "Video and audio are published as they are. With ffmpeg, or the Transcoder on a distributed site, "
+        + "files from any phone or studio play, and videos get a poster and a light copy.";
+
     public static Command Create()
     {
         var backup = new Option<string?>("--backup")
@@ -29,6 +34,8 @@ internal static class DoctorCommand
                 else
                     foreach (var trouble in troubles)
                         Console.WriteLine($"{trouble.Problem}\n  {trouble.Remedy}");
+                if (facts.Status?.HasTranscoder == false && !parsed.GetValue(GlobalOptions.Json))
+                    Console.Error.WriteLine(WithoutTranscoder);
                 return troubles.Count == 0 ? 0 : 1;
             }
         );

@@ -16,6 +16,7 @@ internal sealed record SiteState
     public string Database { get; init; } = "sqlite";
     public bool HasWeakBrokerPassword { get; init; }
     public bool HasOpenDatabase { get; init; }
+    public bool? HasTranscoder { get; init; }
     public IReadOnlyList<ServiceState> Services { get; init; } = [];
     public IReadOnlyList<ServiceState> Processes { get; init; } = [];
     public int? Waiting { get; init; }

@@ -14,6 +14,7 @@ components:
   - rendering
   - newsroom
   - audience
+  - transcoder
 labels:
   - pairs:
       app.kubernetes.io/part-of: broadsheet

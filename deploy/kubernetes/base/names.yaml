@@ -8,7 +8,7 @@ metadata:
   annotations: { config.kubernetes.io/local-config: "true" }
 # Every service uses the broker, is monitored, calls Ingestion and is called by it.
 all: []
-# The gateway calls these. Their workloads have the label broadsheet/role=backend, by which ../tls finds them.
+# The gateway calls these. ../tls finds them, and the Transcoder, by the label broadsheet/role=backend.
 backends: []
 # These reach MongoDB. Their workloads have the label broadsheet/database=true, by which overlays set its secret.
 databaseClients: []

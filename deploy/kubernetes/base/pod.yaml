@@ -31,7 +31,6 @@ spec:
           matchLabelKeys: [app.kubernetes.io/name]
       containers:
         - name: service
-          image: broadsheet
           imagePullPolicy: IfNotPresent
           ports:
             - { name: http, containerPort: 8080, protocol: TCP }

@@ -1,4 +1,4 @@
-# Your own site. Copy this folder to one beside it, and set the image here and the domain in settings.env.
+# Your own site. Copy this folder to one beside it, and set the images here and the domain in settings.env.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: broadsheet
@@ -7,6 +7,9 @@ resources:
 images:
   - name: broadsheet
     newName: registry.example/broadsheet
+    newTag: 0.5.0
+  - name: broadsheet-transcoder
+    newName: registry.example/broadsheet-transcoder
     newTag: 0.5.0
 configMapGenerator:
   - name: settings

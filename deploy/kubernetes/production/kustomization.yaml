@@ -15,6 +15,8 @@ resources:
 images:
   - name: broadsheet
     newTag: 0.5.0
+  - name: broadsheet-transcoder
+    newTag: 0.5.0
 configMapGenerator:
   # ../hosts reads each of these keys. The site ignores empty ones.
   - name: settings

@@ -16,6 +16,8 @@ configMapGenerator:
 images:
   - name: broadsheet
     newTag: 0.5.0
+  - name: broadsheet-transcoder
+    newTag: 0.5.0
 replacements:
   - source: { kind: ServiceNames, fieldPath: databaseClients }
     targets:

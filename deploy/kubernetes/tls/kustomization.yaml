@@ -18,3 +18,9 @@ patches:
 replacements:
   - source: { kind: ServiceNames, fieldPath: backends }
     targets: [{ select: { kind: Certificate, name: services }, fieldPaths: [spec.dnsNames] }]
+  # The gateway does not call the Transcoder, so that list lacks it.
+  - source: { kind: Service, name: transcoder, fieldPath: metadata.name }
+    targets:
+      - select: { kind: Certificate, name: services }
+        fieldPaths: ["spec.dnsNames.[=transcoder]"]
+        options: { create: true }

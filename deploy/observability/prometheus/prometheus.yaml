@@ -9,7 +9,7 @@ scrape_configs:
   # Each name resolves to the addresses of all processes of the service.
   - job_name: broadsheet
     dns_sd_configs:
-      - names: [gateway, ingestion, storage, search, rendering, newsroom, audience]
+      - names: [gateway, ingestion, storage, search, rendering, newsroom, audience, transcoder]
         type: A
         port: 9464
         refresh_interval: 15s

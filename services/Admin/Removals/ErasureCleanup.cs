@@ -46,7 +46,7 @@ internal sealed class ErasureCleanup(
     {
         if (ids.Count == 0)
             return null;
-        var statuses = await storage.ListMediumStatusesAsync(ids, cancellation);
+        var statuses = await storage.Media.ListStatusesAsync(ids, cancellation);
         foreach (var deleted in statuses.Value?.Where(status => !status.IsStored) ?? [])
             await RemovePictureAsync(deleted.Id, isDeleted: true, cancellation);
         return statuses.Problem;

@@ -29,7 +29,7 @@ internal static class MediaDeletionApi
         CancellationToken cancellation
     )
     {
-        var statuses = await storage.ListMediumStatusesAsync([id], cancellation);
+        var statuses = await storage.Media.ListStatusesAsync([id], cancellation);
         if (statuses.Value is not [{ IsStored: true }])
             return statuses.Problem ?? new("The media library has no such file.", StatusCodes.Status404NotFound);
         // The erasure of no article deletes nothing, and tells which of the media the modules use.

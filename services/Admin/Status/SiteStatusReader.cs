@@ -58,6 +58,7 @@ internal sealed class SiteStatusReader(
             Database = database is null ? "sqlite" : "mongodb",
             HasWeakBrokerPassword = broker is { Length: > 0 } && HasWeakPassword(broker),
             HasOpenDatabase = database is not null && IsOpen(MongoUrl.Create(database)),
+            HasTranscoder = configuration.HasTranscoder(),
             Services = [.. services.OfType<ServiceStatus>()],
             Processes = await processesTask,
             Unannounced = late?.Unannounced,

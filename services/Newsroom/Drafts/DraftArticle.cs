@@ -80,7 +80,7 @@ internal static class DraftArticle
         new JsonObject(
             Fields
                 .Where(name => !IsEmpty(article[name]))
-                .Select(name => KeyValuePair.Create(name, (JsonNode?)article[name]!.DeepClone()))
+                .Select(name => KeyValuePair.Create(name, CopyField(article, name)))
         ).ToJsonString(JsonDefaults.Options);
 
     /// <summary>Whether a content has no words and no media, as that of a new article.</summary>
@@ -152,11 +152,21 @@ internal static class DraftArticle
             name => name,
             name =>
                 Convert.ToHexStringLower(
-                    SHA256.HashData(Encoding.UTF8.GetBytes(article[name]?.ToJsonString() ?? "")),
+                    SHA256.HashData(Encoding.UTF8.GetBytes(CopyField(article, name)?.ToJsonString() ?? "")),
                     0,
                     8
                 )
         );
+
+    // Storage changes the playback of a recording when its conversion ends. That is no edit, and so no conflict.
+    private static JsonNode? CopyField(JsonObject article, string name)
+    {
+        var value = article[name]?.DeepClone();
+        if (name is "videos" or "audio" && value is JsonArray recordings)
+            foreach (var recording in recordings.OfType<JsonObject>())
+                recording.Remove("playback");
+        return value;
+    }
 
     private static bool IsEmpty(JsonNode? value) => value is null or JsonArray { Count: 0 } || GetText(value) is "";
 }

@@ -64,6 +64,18 @@ for (const name of readdirSync(`${rendering}/Assets`).filter((name) => /\.(js|cs
   emit(`${rendering}/Minified/${name}`, code.trimEnd());
 }
 
+// Readers get hls.js from the site itself. The full build has alternative audio tracks and subtitles, which channels
+// use.
+const hls = await build({
+  entryPoints: ["node_modules/hls.js/dist/hls.mjs"],
+  minify: true,
+  format: "esm",
+  target: "es2020",
+  legalComments: "none",
+  write: false,
+});
+emit(`${rendering}/Minified/hls.js`, hls.outputFiles[0].text + licenceNotices(["node_modules/hls.js/"]));
+
 // The lint skips these folders, so a file without a source would never be checked.
 for (const name of readdirSync("../Assets").filter((name) => name.endsWith(".js"))) {
   if (existsSync(`src/${name.replace(/\.js$/, ".ts")}`)) continue;
@@ -71,7 +83,7 @@ for (const name of readdirSync("../Assets").filter((name) => name.endsWith(".js"
   process.exitCode = 1;
 }
 for (const name of readdirSync(`${rendering}/Minified`)) {
-  if (existsSync(`${rendering}/Assets/${name}`)) continue;
+  if (name === "hls.js" || existsSync(`${rendering}/Assets/${name}`)) continue;
   console.error(`${rendering}/Minified/${name} has no source in Assets. Delete it, or move its code there.`);
   process.exitCode = 1;
 }

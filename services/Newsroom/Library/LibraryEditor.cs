@@ -1,6 +1,7 @@
 using System.Globalization;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Audit;
@@ -21,6 +22,7 @@ internal sealed class LibraryEditor(
     Actor actor,
     UiText text,
     HttpContext context,
+    IConfiguration configuration,
     IOptions<SiteOptions> site
 )
 {
@@ -32,7 +34,7 @@ internal sealed class LibraryEditor(
     private IngestionClient Uploader =>
         clients.Create(actor with { Permissions = Permissions.Read | Permissions.Publish });
 
-    private LibraryClient Librarian => Uploader.Library;
+    public LibraryClient Librarian => Uploader.Library;
 
     public UploadsClient Uploads => Uploader.Uploads;
 
@@ -96,10 +98,11 @@ internal sealed class LibraryEditor(
     )
     {
         if (request.ContentLength > Recording.MaxBytes)
-            return Recording.TooLarge;
+            return Translate(Recording.TooLarge);
         var uploaded = await Librarian.UploadRecordingAsync(request.Body, name, upload, isDocument);
-        if (uploaded.Ok)
-            await RecordAsync("uploaded", uploaded.Value.Id);
+        if (!uploaded.Ok)
+            return isDocument ? uploaded : Translate(uploaded.Problem);
+        await RecordAsync("uploaded", uploaded.Value.Id);
         return uploaded;
     }
 
@@ -156,6 +159,21 @@ internal sealed class LibraryEditor(
             await RecordAsync("deleted", id);
         return problem;
     }
+
+    private Problem Translate(Problem rejection) =>
+        rejection with
+        {
+            Detail = rejection.Status switch
+            {
+                StatusCodes.Status413PayloadTooLarge => text["media.upload.tooLarge"],
+                StatusCodes.Status415UnsupportedMediaType when configuration.HasTranscoder() => text[
+                    "media.fault.Unsupported"
+                ],
+                StatusCodes.Status415UnsupportedMediaType => text["media.upload.notWebFormat"],
+                StatusCodes.Status422UnprocessableEntity => text["media.fault.Damaged"],
+                _ => rejection.Detail,
+            },
+        };
 
     // The form shows the focal point and the end rounded, so they are sent only if they were changed.
     private Result<MediaChange> CreatePatch(MediaForm form, MediaForm stored)

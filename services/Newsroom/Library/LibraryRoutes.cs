@@ -49,6 +49,7 @@ internal static class LibraryRoutes
                 (await editor.Uploads.AppendAsync(id, offset ?? 0, request.Body)).ToResult()
             )
             .WithMetadata(new DisableRequestSizeLimitAttribute());
+        pages.MapRecordingEndpoints();
         pages.MapPost(FilePath, SaveAsync).Require(Permissions.Write);
         pages.MapPost("/media/delete", DeleteUnusedAsync).Require(Permissions.Publish);
         pages.MapPost(FilePath + "/kill", KillAsync).Require(Permissions.Kill);

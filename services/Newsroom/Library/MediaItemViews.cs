@@ -10,6 +10,15 @@ internal static class MediaItemViews
     public static string DocumentFiles { get; } =
         string.Join(',', Recording.DocumentTypes.Keys.Select(extension => "." + extension));
 
+    /// <summary>The files of a picker, for the attribute <c>accept</c>. Its script adds those of recordings.</summary>
+    public static string? FindAcceptedFiles(string kind) =>
+        kind switch
+        {
+            "picture" => "image/*",
+            "document" => DocumentFiles,
+            _ => null,
+        };
+
     public static string GetPageUrl(this MediaItem item) => "/newsroom/media/" + item.Id;
 
     /// <summary>A rendition of a picture, or the editors' own copy if readers cannot load it.</summary>

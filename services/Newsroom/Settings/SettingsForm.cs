@@ -12,6 +12,8 @@ namespace Broadsheet.Newsroom.Settings;
 /// <summary>Reads the form of the settings, and finds what a person has changed in it.</summary>
 internal static class SettingsForm
 {
+    private const StringSplitOptions Tidy = StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries;
+
     /// <summary>The values that are typed into the form. An empty row of a list is no entry.</summary>
     public static SiteSettings Read(IFormCollection form) =>
         new()
@@ -43,6 +45,7 @@ internal static class SettingsForm
                     })
                     .Where(file => file is not { Name: "", Content: "" }),
             ],
+            Channels = SettingsGroup.Find(form)?.Fields.Contains("channels") == true ? ReadChannels(form) : null,
             Menu = ReadLinks(form, "menu"),
             Links = ReadLinks(form, "links"),
             Editions =
@@ -121,6 +124,31 @@ internal static class SettingsForm
                 .Select(entry => entry.Split("://")[^1].Split('/')[0])
                 .Distinct(),
         ];
+
+    private static List<ChannelOptions> ReadChannels(IFormCollection form)
+    {
+        var channels = Enumerable
+            .Range(0, form["channels.name"].Count)
+            .Select(row => new ChannelOptions
+            {
+                Id = ReadCell(form, "channels.id", row) ?? "",
+                Name = ReadCell(form, "channels.name", row) ?? "",
+                Language = ReadCell(form, "channels.language", row),
+                Description = ReadCell(form, "channels.description", row),
+                OffAirMessage = ReadCell(form, "channels.offAirMessage", row),
+                Streams = [.. (ReadCell(form, "channels.streams", row) ?? "").Split(['\r', '\n'], Tidy)],
+            })
+            .Where(channel => channel is not { Name: "", Streams: [] })
+            .ToList();
+        // A new channel takes its id from its name. It keeps it, because articles and TV apps refer to it.
+        foreach (var channel in channels.Where(channel => channel.Id == ""))
+        {
+            var stem = Slug.Create(channel.Name, 40) is { Length: > 0 } slug ? slug : "live";
+            var candidates = Enumerable.Range(2, channels.Count).Select(number => $"{stem}-{number}").Prepend(stem);
+            channel.Id = candidates.First(id => !channels.Exists(other => other.Id == id));
+        }
+        return channels;
+    }
 
     private static List<LinkOptions> ReadLinks(IFormCollection form, string list)
     {

@@ -17,6 +17,7 @@ public sealed record SettingsGroup(string Name, params IReadOnlyList<string> Fie
         Fonts,
         new("navigation", "menu", "footer", "rights", "links"),
         new("languages", "language", "timeZone", "editions"),
+        new("live", "channels"),
         new("services", "verification", "files", "adsTxt", "embedHosts", "analytics", "analyticsHosts", "aiTraining"),
     ];
 

@@ -48,7 +48,7 @@ internal sealed class FrontSlotChecker(StorageClient storage, SiteRecords record
     {
         if (records.Find<PictureRule>(SiteRecordKinds.Picture, picture.MediaId!)?.RightsEnd <= time.GetUtcNow())
             return true;
-        var statuses = await storage.ListMediumStatusesAsync([picture.MediaId!], cancellation);
+        var statuses = await storage.Media.ListStatusesAsync([picture.MediaId!], cancellation);
         return (statuses.Value ?? throw new HttpRequestException(statuses.Problem!.Detail)).Any(status =>
             status.IsWithdrawn || !status.IsStored
         );

@@ -199,7 +199,7 @@ internal sealed class MediaLibrary(
         CancellationToken cancellation
     ) =>
         some.Select(entry => entry.Id).ToList() is { Count: > 0 } ids
-        && (await storage.ListMediumStatusesAsync(ids, cancellation)).Value is { } statuses
+        && (await storage.Media.ListStatusesAsync(ids, cancellation)).Value is { } statuses
             ? statuses.ToDictionary(status => status.Id)
             : [];
 
@@ -226,11 +226,13 @@ internal sealed class MediaLibrary(
                 RightsEnd = rule?.RightsEnd,
                 Focus = rule?.Focus ?? entry.Focus,
                 IsOffline = status is { IsWithdrawn: true } || rule?.RightsEnd <= time.GetUtcNow(),
-                Width = entry.Width,
-                Height = entry.Height,
+                Width = status?.Playback?.Width ?? entry.Width,
+                Height = status?.Playback?.Height ?? entry.Height,
                 Type = entry.Type,
-                Size = entry.Size,
-                Duration = entry.Duration,
+                Size = status?.Playback?.Size ?? entry.Size,
+                Duration = status?.Playback?.Duration ?? entry.Duration,
+                Playback = status?.Playback,
+                Conversion = status?.Conversion,
             };
     }
 

@@ -19,9 +19,10 @@ internal static class RecordingsApi
             .Accepts<byte[]>(isOptional: true, "video/mp4", "video/webm", "audio/mpeg", "*/*")
             .WithSummary("Upload a video or an audio file")
             .WithDescription(
-                "Send an MP4, WebM or MP3 file of at most 8 GB as the body; its type is detected. It is not "
-                    + "transcoded. The response's url goes in videos[].address or audio[].address, beside its type, "
-                    + "size and duration. The parameter name is the file's name in the media library. "
+                "Send a file of at most 8 GB as the body; its type is detected. A site without ffmpeg takes MP4, WebM "
+                    + "and MP3. The response's url goes in videos[].address or audio[].address at once. With "
+                    + "isPending, it plays when the conversion has ended: GET /api/media/{id} has the progress. "
+                    + "The parameter name is the file's name in the media library. "
                     + "upload takes a file from /api/uploads instead of the body."
             )
             .ProducesProblem(404)
@@ -46,6 +47,8 @@ internal static class RecordingsApi
             .ProducesProblem(415)
             .ProducesProblem(422)
             .ProducesProblem(503);
+        api.MapConversions();
+        api.MapSubtitles();
         api.MapDelete("/recordings/{id}", DeleteAsync)
             .WithSummary("Delete a video, an audio file or a document, also if articles use it")
             .ProducesProblem(404)
@@ -84,7 +87,7 @@ internal static class RecordingsApi
                 Id = recording.Id,
                 Kind =
                     isDocument ? MediaKind.Document
-                    : recording.Type.StartsWith("video/", StringComparison.Ordinal) ? MediaKind.Video
+                    : recording.IsVideo() ? MediaKind.Video
                     : MediaKind.Audio,
                 FileName = name,
                 Url = recording.Url,

@@ -43,6 +43,8 @@ internal static class SettingsValidator
         ?? CheckList("links", own.Links, CheckLink)
         ?? CheckList("newsletters", own.Newsletters, _ => null)
         ?? (NewsletterOptions.FindProblem(own.Newsletters ?? []) is { } problem ? $"newsletters, {problem}" : null)
+        ?? CheckList("channels", own.Channels, _ => null)
+        ?? (ChannelOptions.FindProblem(own.Channels ?? []) is { } invalid ? $"channels, {invalid}" : null)
         ?? CheckList("tiers", own.Tiers, _ => null)
         ?? (TierOptions.FindProblem(own.Tiers ?? []) is { } fault ? $"tiers, {fault}" : null)
         ?? Label(

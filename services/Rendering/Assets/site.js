@@ -216,8 +216,25 @@
     };
   }
 
-  // Share: always the canonical address, even if the reader came by a mirror.
-  const share = { title: document.title, url: canonical };
+  // The still would show beside a video whose shape differs from its player's.
+  all('.film video').forEach(video => video.addEventListener('play', () => (video.style.background = '#000')));
+
+  // Share. A reader who came by a mirror probably shares with somebody behind the same block, but may choose.
+  const share = { title: document.title, url: canonical },
+    choice = document.querySelector('[data-share-mirror]'),
+    field = document.querySelector('.share #address');
+  if (choice && new URL(field.value).origin !== location.origin) {
+    const main = field.value,
+      links = all('.share li a').map(link => [link, link.href]);
+    choice.parentElement.hidden = false;
+    choice.onchange = () => {
+      field.value = choice.checked ? location.origin + new URL(main).pathname : main;
+      share.url = choice.checked ? field.value : canonical;
+      const [from, to] = [main, field.value].map(url => encodeURIComponent(new URL(url).origin));
+      for (const [link, href] of links) link.href = href.replace(from, to);
+    };
+    choice.onchange();
+  }
   all('[data-share-sheet]').forEach(button => {
     button.hidden = !navigator.canShare?.(share);
     button.onclick = () => navigator.share(share).catch(() => {});
@@ -225,7 +242,7 @@
   all('[data-copy]').forEach(button => {
     button.hidden = !navigator.clipboard;
     button.onclick = () =>
-      navigator.clipboard.writeText(canonical).then(() => {
+      navigator.clipboard.writeText(share.url).then(() => {
         button.textContent = copied;
       });
   });

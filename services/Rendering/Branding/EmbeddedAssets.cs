@@ -17,6 +17,8 @@ internal static class EmbeddedAssets
         PageScript.Script,
         PageScript.Posts,
         PageScript.Push,
+        PageScript.Channel,
+        PageScript.Hls,
         PageScript.PrefetchRules,
         PageScript.NoPicture,
         SampleVideo,

@@ -24,7 +24,7 @@ internal sealed class PublicationProfile
     private static readonly string[] ClassesOfArticles =
     [
         .. "about authors body breadcrumb byline comment company corrected credit dateline embed filters".Split(' '),
-        .. "found heading leading shots".Split(' '),
+        .. "found heading leading shots light upright square portrait-3-4 landscape-4-3 mirror".Split(' '),
         .. "media named notes number pages pills points quoted rows share split story tall turn updated wide".Split(
             ' '
         ),
@@ -35,6 +35,7 @@ internal sealed class PublicationProfile
     [
         .. "about comment company corrected credit dateline embed leading media number points quoted share".Split(' '),
         .. "dated few shots split story tall tier turn updated wide".Split(' '),
+        .. "light upright square portrait-3-4 landscape-4-3 mirror".Split(' '),
     ];
 
     // Classes that no article has.
@@ -103,10 +104,16 @@ internal sealed class PublicationProfile
         Icon = ownIcon ?? EmbeddedAssets.Icon;
         Icons = (ownIcon ?? Logo?.File) is { } picture ? DrawIcons(picture) : IconSet.Default;
         var signUp =
-            site.Newsletters.Count > 0 || site.Notifications || site.HasAccounts() || site.HasDonations()
+            site.Newsletters.Count > 0
+            || site.Notifications
+            || site.HasAccounts()
+            || site.HasDonations()
+            || site.Channels.Count > 0
                 ? EmbeddedAssets.ReadText("signup.css")
                 : "";
-        Style = (AccentColours.BuildCss(site) + Typefaces.BuildCss(site.Typeface) + signUp) is { Length: > 0 } rules
+        var channel = site.Channels.Count > 0 ? EmbeddedAssets.ReadText("channel.css") : "";
+        Style = (AccentColours.BuildCss(site) + Typefaces.BuildCss(site.Typeface) + signUp + channel)
+            is { Length: > 0 } rules
             ? InlineStyle.Create(InlineStyle.Site.Text + rules)
             : InlineStyle.Site;
         OwnStyle = string.IsNullOrWhiteSpace(site.Css) ? null : InlineStyle.FromEditor(site.Css);

@@ -23,6 +23,12 @@ internal static class PageScript
     /// <summary>The script of pages with posts of a live blog.</summary>
     public static Asset Posts { get; } = Load("posts.js");
 
+    /// <summary>The player of live channels.</summary>
+    public static Asset Channel { get; } = Load("channel.js");
+
+    /// <summary>The library hls.js, which that player loads in browsers without their own HLS.</summary>
+    public static Asset Hls { get; } = Load("hls.js");
+
     /// <summary>The script of the form for notifications.</summary>
     public static Asset Push { get; } = Load("push.js");
 

@@ -1,3 +1,5 @@
+using Broadsheet.Site;
+
 namespace Broadsheet.Rendering.Layout;
 
 /// <summary>Validates addresses from outside.</summary>
@@ -11,4 +13,16 @@ internal static class SafeUrl
         && (uri.Scheme == Uri.UriSchemeHttp || uri.Scheme == Uri.UriSchemeHttps)
             ? uri.AbsoluteUri
             : null;
+
+    /// <summary>The same, but relative if it is on this site, so that a reader on a mirror stays there.</summary>
+    public static string? ToPageUrl(string? address, SiteOptions site)
+    {
+        var url = RequireHttp(address);
+        var root = RequireHttp(site.AddressOf("/"))!;
+        // A path that begins with two slashes would lead to another site.
+        var isOwn =
+            url?.StartsWith(root, StringComparison.Ordinal) == true
+            && !url.StartsWith(root + "/", StringComparison.Ordinal);
+        return isOwn ? url![(root.Length - 1)..] : url;
+    }
 }

@@ -96,6 +96,14 @@ internal static class SiteView
     // The same for every reader, so that pages stay cached.
     private static IEnumerable<LinkModel> ListReaderLinks(PageContext context, UiStrings strings)
     {
+        foreach (
+            var channel in context.Site.Channels.Where(one => one.FindEdition(context.Site) == context.Edition.Segment)
+        )
+            yield return LinkView.Create(
+                channel.Name,
+                channel.GetPath(context.Site),
+                SafeHtml.Attribute("data-channel", channel.Id)
+            );
         var visit = new AccountVisit(context.Edition.Language);
         var relation = SafeHtml.Attribute("rel", "nofollow");
         if (context.Site.HasDonations())

@@ -300,6 +300,16 @@ internal sealed record UiStrings
 
     public required string Download { get; init; }
 
+    public required string NotReady { get; init; }
+
+    public required string LightCopy { get; init; }
+
+    public required string WatchLive { get; init; }
+
+    public required string OffAir { get; init; }
+
+    public required string ShareMirror { get; init; }
+
     public required string Table { get; init; }
 
     public required string Pages { get; init; }

@@ -46,6 +46,9 @@ internal sealed record WebPage
     /// <summary>Host and path of frames that the page may load, for its Content-Security-Policy.</summary>
     public IReadOnlyList<string> Frames { get; init; } = [];
 
+    /// <summary>Whether it has the player of a live channel, whose script must reach the stream's servers.</summary>
+    public bool HasChannel { get; init; }
+
     /// <summary>The model for one of the theme's templates, such as an <see cref="ArticleModel"/>.</summary>
     public object? Model { get; init; }
 

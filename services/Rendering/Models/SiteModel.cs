@@ -39,7 +39,7 @@ internal sealed record SiteModel
     /// <summary>This page in the other editions, or their home pages.</summary>
     public IReadOnlyList<LinkModel> Editions { get; init; } = [];
 
-    /// <summary>Donate and Account, if the site has them.</summary>
+    /// <summary>The edition's live channels, Donate and Account, if the site has them.</summary>
     public IReadOnlyList<LinkModel> ReaderLinks { get; init; } = [];
 
     /// <summary>Latest, topics, authors, search, corrections, saved articles, the feed and other editions.</summary>

@@ -57,10 +57,10 @@ internal sealed class MailView(SiteOptions site, Edition edition, MessageOrder o
             .Select(RenderFigure)
             .ToList();
         var text = MailBody.Prepare(
-            isWhole ? body + FeedBodyWriter.Media(article) : "",
+            isWhole ? body + FeedPlayers.WriteLoose(site, article) : "",
             site,
             accent,
-            article.Pictures
+            article.Pictures.Concat(article.Videos.Select(PictureView.FindPoster).OfType<Picture>())
         );
         var by = Whisper(names.IsEmpty ? names : PageLayout.Fill(Strings.By, "{names}", names));
         return SafeHtml.Format(

@@ -61,6 +61,9 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
     /// <summary>Frames that the page may load: see <see cref="WebPage.Frames"/>.</summary>
     public IReadOnlyList<string> Frames { get; init; } = [];
 
+    /// <inheritdoc cref="WebPage.HasChannel"/>
+    public bool HasChannel { get; init; }
+
     /// <summary>Origins of analytics that the page may call.</summary>
     public IReadOnlyList<string> ScriptHosts { get; init; } = [];
 
@@ -112,6 +115,7 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
         new(status, "text/html; charset=utf-8", PageLayout.Render(context, page))
         {
             Frames = page.Frames,
+            HasChannel = page.HasChannel,
             Scripts =
             [
                 .. BreakingView.FindArticle(context, page) is null ? Array.Empty<string>() : [BreakingView.ScriptHash],
@@ -150,6 +154,8 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
             response.Headers[PageHeaderNames.InlineScripts] = string.Join(' ', Scripts);
         if (Frames.Count > 0)
             response.Headers[PageHeaderNames.InlineFrames] = string.Join(' ', Frames);
+        if (HasChannel)
+            response.Headers[PageHeaderNames.LiveChannel] = "true";
         if (ScriptHosts.Count > 0)
             response.Headers[PageHeaderNames.ScriptHosts] = string.Join(' ', ScriptHosts);
         if (SponsorId is not null)

@@ -154,13 +154,14 @@ internal static partial class PageRoutes
         bool? isPage,
         ArticlePages pages,
         PictureRules pictures,
+        IOptions<SiteOptions> site,
         CancellationToken cancellation
     ) =>
         article is { Path: not null, Section.Count: > 0 }
             ? await (
                 isPage is true
                     ? pages.PreviewAsPageAsync(pictures.Apply(article), cancellation)
-                    : pages.PreviewAsync(pictures.Apply(article), cancellation)
+                    : pages.PreviewAsync(RecordingUrls.Apply(site.Value, pictures.Apply(article)), cancellation)
             )
             : Results.Problem("Send the article of a response of POST /api/preview.", statusCode: 400);
 

@@ -123,6 +123,8 @@ internal sealed class SitePages(
             return address == edition.Home
                 ? await GetHomeAsync(edition, cancellation)
                 : PageResponse.Redirect(edition.Home, permanent: true);
+        if (site.Value.Channels.Find(one => rest == $"{ChannelOptions.Segment}/{one.Id}") is { } channel)
+            return await GetChannelAsync(edition, channel, cancellation);
         var builtIn = await FindBuiltInAsync(edition, rest, cancellation);
         // A static page stands above the list of corrections, or of a section, that has the same URL.
         if (
@@ -162,6 +164,21 @@ internal sealed class SitePages(
         if (!isNumberValid)
             return await messages.BadRequestAsync(edition, cancellation);
         return await GetListAsync(edition, list.List, list.Page, number, cancellation);
+    }
+
+    private async Task<PageResponse> GetChannelAsync(
+        Edition edition,
+        ChannelOptions channel,
+        CancellationToken cancellation
+    )
+    {
+        if (channel.FindEdition(site.Value) != edition.Segment)
+            return PageResponse.Redirect(channel.GetPath(site.Value), permanent: false);
+        var context = await contexts.BuildAsync(edition, cancellation);
+        return PageResponse.FromPage(context, ChannelView.RenderPage(context, channel)) with
+        {
+            Tags = [PageTags.House],
+        };
     }
 
     // A section that had the URL before the built-in page existed keeps it, for its links and its feeds' subscribers.

@@ -12,7 +12,7 @@ internal interface IReadModel
     /// Suffix of the file, the collections and the queues. Raise it whenever the stored shape or the names of lists
     /// change. The new ones are filled from Storage; the old ones can be deleted.
     /// </summary>
-    const string Shape = "5";
+    const string Shape = "6";
 
     /// <summary>
     /// Raised when all data was lost and must be read from Storage again. Handlers must return at once.

@@ -60,9 +60,9 @@ internal static class ListNames
         if (article.Urgency == 1)
             lists.Add(Breaking(edition));
         if (article.Videos.Count > 0)
-            lists.Add(TvVideo.List);
+            lists.AddRange([TvVideo.List, TvVideo.List + Edition(edition)]);
         if (article.Audio.Count > 0)
-            lists.Add(PodcastFeed.List);
+            lists.AddRange([PodcastFeed.List, PodcastFeed.List + Edition(edition)]);
         return [All, .. lists.Distinct()];
     }
 
@@ -149,7 +149,8 @@ internal static class ListNames
         || list.StartsWith("copy:", StringComparison.Ordinal)
         || list.StartsWith(FormerUrlPrefix, StringComparison.Ordinal)
         || list.StartsWith("breaking:", StringComparison.Ordinal)
-        || list is TvVideo.List or PodcastFeed.List
+        || list.StartsWith(TvVideo.List, StringComparison.Ordinal)
+        || list.StartsWith(PodcastFeed.List, StringComparison.Ordinal)
             ? null
         : list.StartsWith(WithdrawnPrefix, StringComparison.Ordinal) ? PageTagOf(list[WithdrawnPrefix.Length..])
         : list.StartsWith(SlugPrefix, StringComparison.Ordinal) ? PageTagOf(list[SlugPrefix.Length..])

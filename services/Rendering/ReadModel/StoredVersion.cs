@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Rendering.Views;
 
 namespace Broadsheet.Rendering.ReadModel;
 
@@ -46,6 +47,7 @@ internal sealed record StoredVersion(Article Article, IReadOnlyList<string> List
                 isHeadlineChanged
                 || before.Standfirst != article.Standfirst
                 || !before.Bylines.SequenceEqual(article.Bylines)
+                || PictureView.FindFirst(before) != PictureView.FindFirst(article)
                 || !before.Pictures.SequenceEqual(article.Pictures),
         };
     }
@@ -62,6 +64,7 @@ internal sealed record StoredVersion(Article Article, IReadOnlyList<string> List
             string.Join('/', article.Section),
             (string.Join(' ', article.RestrictedTo ?? []), article.SponsoredBy),
             (article.Kind, article.LiveEnded, article.Notes.Count),
-            (article.FirstPublished, article.Videos.FirstOrDefault()?.Duration, article.Pictures.Count)
+            (article.FirstPublished, article.Videos.FirstOrDefault()?.Duration, article.Pictures.Count),
+            article.Videos.FirstOrDefault()?.Playback?.Duration
         );
 }

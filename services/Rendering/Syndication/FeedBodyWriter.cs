@@ -29,7 +29,7 @@ internal static class FeedBodyWriter
         var lead = article.Pictures.Take(1).Select(picture => Figure(feed.Site, article, picture));
         var text = SafeHtml.FromTrusted(WriteText(feed.Site, article));
         var posts = feed.Posts[article.Id].Select(post => Post(feed.Site, article, post, strings));
-        var html = SafeHtml.Format($"{notes}{lead}{text}{posts}{Media(article)}");
+        var html = SafeHtml.Format($"{notes}{lead}{text}{posts}{FeedPlayers.WriteLoose(feed.Site, article)}");
         return html.IsEmpty ? null : html.ToString();
     }
 
@@ -75,7 +75,13 @@ internal static class FeedBodyWriter
             .Pictures.Where(picture => PictureView.HasOwnCopy(picture) && PictureView.IsInText(picture, article))
             .Aggregate(
                 FigureView.ForFeed(
-                    Paywall.RemoveMarker(PaidLinks.Mark(WithAbsoluteNoteLinks(site, article), article, site)),
+                    Paywall.RemoveMarker(
+                        PaidLinks.Mark(
+                            FeedPlayers.ReplacePlaced(site, article, WithAbsoluteNoteLinks(site, article)),
+                            article,
+                            site
+                        )
+                    ),
                     article.Pictures
                 ),
                 (body, picture) =>
@@ -104,17 +110,4 @@ internal static class FeedBodyWriter
         article.Path is { } path
             ? article.Body.Replace("<a href=\"#", $"<a href=\"{site.AddressOf(path)}#", StringComparison.Ordinal)
             : article.Body;
-
-    /// <summary>Links to an article's video and audio. Feed readers and mail programs remove players.</summary>
-    public static SafeHtml Media(Article article) =>
-        SafeHtml.Join(
-            article
-                .Videos.Select(video => (video.Address, Title: video.Title ?? video.Caption))
-                .Concat(article.Audio.Select(audio => (audio.Address, audio.Title)))
-                .Select(medium => (Address: SafeUrl.RequireHttp(medium.Address), medium.Title))
-                .Where(medium => medium.Address is not null)
-                .Select(medium =>
-                    SafeHtml.Format($"\n<p>▶ <a href=\"{medium.Address}\">{medium.Title ?? article.Headline}</a></p>")
-                )
-        );
 }

@@ -70,5 +70,7 @@ internal sealed record FeedContent
 
     /// <summary>One or two sentences of plain text.</summary>
     public static string SummaryOf(Article article) =>
-        article.Standfirst is { Length: > 0 } standfirst ? standfirst : BodyView.Excerpt(article.Body, 300);
+        article.Standfirst is { Length: > 0 } standfirst
+            ? standfirst
+            : BodyView.Excerpt(PlacedRecordings.RemoveUnnamed(article.Body), 300);
 }

@@ -67,7 +67,7 @@ internal static class FeedXmlWriter
             xml.WriteText("description", video.Caption, XmlDocumentWriter.MediaNamespace);
             if (PictureUrls.FindPoster(site, article, video) is { } still)
                 xml.WriteEmptyElement("thumbnail", XmlDocumentWriter.MediaNamespace, ("url", still));
-            Captions(xml, site, CaptionFile.List(article, place));
+            Captions(xml, site.AddressOf, CaptionFile.List(article, place));
             xml.WriteEndElement();
         }
         foreach (var audio in article.Audio)
@@ -90,7 +90,7 @@ internal static class FeedXmlWriter
     }
 
     /// <summary>Writes captions into a <c>media:content</c> element.</summary>
-    public static void Captions(XmlWriter xml, SiteOptions site, IEnumerable<CaptionFile> files)
+    public static void Captions(XmlWriter xml, Func<string, string> toUrl, IEnumerable<CaptionFile> files)
     {
         foreach (var file in files)
             xml.WriteEmptyElement(
@@ -98,7 +98,7 @@ internal static class FeedXmlWriter
                 XmlDocumentWriter.MediaNamespace,
                 ("type", CaptionFile.MediaType),
                 ("lang", file.Language),
-                ("href", site.AddressOf(file.Path))
+                ("href", toUrl(file.Path))
             );
     }
 

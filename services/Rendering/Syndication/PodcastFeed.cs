@@ -18,12 +18,9 @@ internal sealed class PodcastFeed(
     IReadModel model,
     ReadModelUpdater updater,
     MessagePages messages,
-    IOptions<SiteOptions> options,
     IOptions<SyndicationOptions> syndication
 )
 {
-    public const string Path = "/podcast.xml";
-
     /// <summary>Name of the list of all articles with audio.</summary>
     public const string List = "audio:";
 
@@ -31,51 +28,54 @@ internal sealed class PodcastFeed(
     private const int MaxEpisodes = 500;
     private const string Itunes = "http://www.itunes.com/dtds/podcast-1.0.dtd";
 
-    public async Task<PageResponse> GetAsync(CancellationToken cancellation)
+    public async Task<PageResponse> GetAsync(BroadcastScope scope, CancellationToken cancellation)
     {
         if (!updater.IsComplete)
             return messages.Unavailable();
-        var articles = await model.ListArticlesAsync(List, 0, MaxEpisodes, bodies: false, cancellation);
-        var content = XmlDocumentWriter.Write(xml => WriteChannel(xml, options.Value, articles));
+        var articles = await model.ListArticlesAsync(scope.GetList(List), 0, MaxEpisodes, bodies: false, cancellation);
+        var content = XmlDocumentWriter.Write(xml => WriteChannel(xml, scope, articles));
         return new(StatusCodes.Status200OK, "application/rss+xml; charset=utf-8", content)
         {
             Tags = [PageTags.Feed, ArticleTag.Any],
         };
     }
 
-    private void WriteChannel(XmlWriter xml, SiteOptions site, IReadOnlyList<Article> articles)
+    private void WriteChannel(XmlWriter xml, BroadcastScope scope, IReadOnlyList<Article> articles)
     {
-        var cover = syndication.Value.PodcastCover ?? site.AddressOf(PublicationProfile.For(site).Icons.Large.Path);
+        var site = scope.Site;
+        var cover = scope.Move(
+            syndication.Value.PodcastCover ?? site.AddressOf(PublicationProfile.For(site).Icons.Large.Path)
+        );
         xml.WriteStartElement("rss");
         xml.WriteAttributeString("version", "2.0");
         xml.WriteAttributeString("xmlns", "atom", null, XmlDocumentWriter.AtomNamespace);
         xml.WriteAttributeString("xmlns", "itunes", null, Itunes);
         xml.WriteStartElement("channel");
-        xml.WriteText("title", site.Name);
-        xml.WriteText("link", site.AddressOf("/"));
-        xml.WriteDescription(string.IsNullOrWhiteSpace(site.Description) ? site.Name : site.Description);
-        xml.WriteText("language", site.Language);
+        xml.WriteText("title", scope.Name);
+        xml.WriteText("link", scope.HomeUrl);
+        xml.WriteDescription(string.IsNullOrWhiteSpace(scope.Description) ? scope.Name : scope.Description);
+        xml.WriteText("language", scope.Language);
         xml.WriteText("copyright", site.Rights);
         xml.WriteEmptyElement(
             "link",
             XmlDocumentWriter.AtomNamespace,
             ("rel", "self"),
             ("type", "application/rss+xml"),
-            ("href", site.AddressOf(Path))
+            ("href", scope.GetFeedUrl(BroadcastPaths.Podcast))
         );
-        xml.WriteText("author", site.Name, Itunes);
+        xml.WriteText("author", scope.Name, Itunes);
         xml.WriteEmptyElement("image", Itunes, ("href", cover));
         xml.WriteEmptyElement("category", Itunes, ("text", "News"));
         xml.WriteText("explicit", XmlConvert.ToString(syndication.Value.PodcastExplicit), Itunes);
         if (syndication.Value.PodcastEmail is { } email)
         {
             xml.WriteStartElement("owner", Itunes);
-            xml.WriteText("name", site.Name, Itunes);
+            xml.WriteText("name", scope.Name, Itunes);
             xml.WriteText("email", email, Itunes);
             xml.WriteEndElement();
         }
         foreach (var article in articles)
-            WriteEpisode(xml, site, article);
+            WriteEpisode(xml, scope, article);
     }
 
     // Feeds state many types for one format, so the extension decides where the stated type does not.
@@ -91,17 +91,17 @@ internal sealed class PodcastFeed(
             _ => null,
         };
 
-    private static void WriteEpisode(XmlWriter xml, SiteOptions site, Article article)
+    private static void WriteEpisode(XmlWriter xml, BroadcastScope scope, Article article)
     {
         if (
-            article.Audio.FirstOrDefault(file => FindType(file) is not null) is not { } audio
+            article.Audio.FirstOrDefault(file => file.Address != "" && FindType(file) is not null) is not { } audio
             || SafeUrl.RequireHttp(audio.Address) is not { } address
         )
             return;
         var type = FindType(audio)!;
         xml.WriteStartElement("item");
-        xml.WriteTitle(article.LabelHeadline(site));
-        xml.WriteText("link", site.AddressOf(article.Path!));
+        xml.WriteTitle(article.LabelHeadline(scope.Site));
+        xml.WriteText("link", scope.GetUrl(article.Path!));
         xml.WriteStartElement("guid");
         xml.WriteAttributeString("isPermaLink", "false");
         xml.WriteString(article.Id);
@@ -109,7 +109,7 @@ internal sealed class PodcastFeed(
         xml.WriteText("pubDate", article.FirstPublished.ToRfc822());
         xml.WriteDescription(article.Standfirst ?? article.Headline);
         var size = audio.Size > 0 ? audio.Size : audio.FoundSize;
-        xml.WriteEmptyElement("enclosure", null, ("url", address), ("length", size ?? 0), ("type", type));
+        xml.WriteEmptyElement("enclosure", null, ("url", scope.Move(address)), ("length", size ?? 0), ("type", type));
         if (audio.Duration is { } seconds)
             xml.WriteText("duration", XmlConvert.ToString((int)Math.Ceiling(seconds)), Itunes);
         xml.WriteEndElement();

@@ -34,23 +34,17 @@ internal static class SyndicationRoutes
                         ? Task.FromResult(File(own))
                         : sitemaps.GetFileAsync(name, cancellation)
             );
-        routes.MapMethods(PodcastFeed.Path, PageRoutes.Reading, (PodcastFeed feed, CancellationToken cancellation) =>
-            feed.GetAsync(cancellation)
+        MapBroadcast<PodcastFeed>(routes, BroadcastPaths.Podcast, (feed, scope, context) =>
+            feed.GetAsync(scope, context.RequestAborted)
         );
-        routes.MapMethods("/tv/roku.json", PageRoutes.Reading, (TvPages tv, CancellationToken cancellation) =>
-            tv.GetRokuChannelAsync(cancellation)
+        MapBroadcast<TvPages>(routes, BroadcastPaths.Roku, (tv, scope, context) =>
+            tv.GetRokuChannelAsync(scope, context.RequestAborted)
         );
-        routes.MapMethods(
-            "/tv/roku-search.json",
-            PageRoutes.Reading,
-            (HttpRequest request, TvPages tv, CancellationToken cancellation) =>
-                tv.GetRokuSearchAsync(request.Query["page"], cancellation)
+        MapBroadcast<TvPages>(routes, BroadcastPaths.RokuSearch, (tv, scope, context) =>
+            tv.GetRokuSearchAsync(scope, context.Request.Query["page"], context.RequestAborted)
         );
-        routes.MapMethods(
-            "/tv/mrss.xml",
-            PageRoutes.Reading,
-            (HttpRequest request, TvPages tv, CancellationToken cancellation) =>
-                tv.GetMrssAsync(request.Query["page"], cancellation)
+        MapBroadcast<TvPages>(routes, BroadcastPaths.Mrss, (tv, scope, context) =>
+            tv.GetMrssAsync(scope, context.Request.Query["page"], context.RequestAborted)
         );
 
         routes.MapMethods("/robots.txt", PageRoutes.Reading, (IOptions<SiteOptions> site) =>
@@ -89,6 +83,30 @@ internal static class SyndicationRoutes
             routes.MapMethods(name, PageRoutes.Reading, (IOptions<SiteOptions> site) =>
                 File(PublicationProfile.For(site.Value).Icons.Touch)
             );
+    }
+
+    // Maps a feed of all editions, and the same below each edition's language.
+    private static void MapBroadcast<T>(
+        IEndpointRouteBuilder routes,
+        string path,
+        Func<T, BroadcastScope, HttpContext, Task<PageResponse>> write
+    )
+        where T : notnull
+    {
+        foreach (var pattern in new[] { path, "/{edition}" + path })
+            routes.MapMethods(pattern, PageRoutes.Reading, (HttpContext context, IOptions<SiteOptions> site) =>
+            {
+                var services = context.RequestServices;
+                var language = context.GetRouteValue("edition") as string;
+                var scope = BroadcastScope.Find(
+                    site.Value,
+                    language,
+                    context.Request.Query[BroadcastPaths.MirrorParameter]
+                );
+                return scope is null
+                    ? services.GetRequiredService<MessagePages>().NotFoundAsync(context.RequestAborted)
+                    : write(services.GetRequiredService<T>(), scope, context);
+            });
     }
 
     /// <summary>A file that may be cached for an hour.</summary>

@@ -11,15 +11,15 @@ internal sealed record ArticleMedia(SafeHtml Lead, bool HasLeadPicture, SafeHtml
     // Characters of the body, markup included, of a text that only accompanies a video.
     private const int TextOfVideo = 1_500;
 
-    public static ArticleMedia Create(Article article, UiStrings strings, EmbedView embeds)
+    public static ArticleMedia Create(Article article, UiStrings strings, EmbedView embeds, PlayerView players)
     {
         // A picture without a copy of our own, as in a page saved as text, still has a caption worth reading.
         var pictures = article
             .Pictures.Where(picture => PictureView.HasOwnCopy(picture) || !string.IsNullOrWhiteSpace(picture.Caption))
             .Where(picture => !PictureView.IsInText(picture, article))
             .ToList();
-        if (article.Videos.Count > 0 && article.Body.Length < TextOfVideo)
-            return LeadWithVideo(article, pictures, strings, embeds);
+        if (players.LooseVideos.Count > 0 && article.Body.Length < TextOfVideo)
+            return LeadWithVideo(players, pictures, strings, embeds);
 
         var lead = pictures.FirstOrDefault();
         var others = pictures.Skip(1).ToList();
@@ -27,8 +27,8 @@ internal sealed record ArticleMedia(SafeHtml Lead, bool HasLeadPicture, SafeHtml
             lead is null ? SafeHtml.None : MediaView.Lead(lead, others, strings),
             PictureView.HasOwnCopy(lead),
             SafeHtml.Join([
-                MediaView.Audio(article),
-                MediaView.Videos(article, strings, embeds),
+                players.RenderLooseAudio(),
+                players.RenderLooseVideos(embeds),
                 MediaView.Pictures(lead, others, strings),
             ])
         );
@@ -36,21 +36,21 @@ internal sealed record ArticleMedia(SafeHtml Lead, bool HasLeadPicture, SafeHtml
 
     // A video without a still of its own shows the first picture in its player.
     private static ArticleMedia LeadWithVideo(
-        Article article,
+        PlayerView players,
         List<Picture> pictures,
         UiStrings strings,
         EmbedView embeds
     )
     {
-        var video = article.Videos[0];
-        var still =
-            video.Still is null && Embed.Find(video.Address) is null ? pictures.Find(PictureView.HasOwnCopy) : null;
+        var video = players.LooseVideos[0];
+        var hasPlayer = video.Playback is not { IsReady: false } && Embed.Find(video.Address) is null;
+        var still = video.Still is null && hasPlayer ? pictures.Find(PictureView.HasOwnCopy) : null;
         if (still is not null)
             pictures.Remove(still);
         return new(
-            MediaView.Videos(article, strings, embeds, isLead: true, still),
+            players.RenderLooseVideos(embeds, isLead: true, still),
             HasLeadPicture: false,
-            SafeHtml.Join([MediaView.Audio(article), MediaView.Pictures(null, pictures, strings)])
+            SafeHtml.Join([players.RenderLooseAudio(), MediaView.Pictures(null, pictures, strings)])
         );
     }
 }

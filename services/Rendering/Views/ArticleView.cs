@@ -23,11 +23,15 @@ internal static class ArticleView
     {
         // The page is in the article's language if the site has texts in it, else in the edition's.
         var strings = context.FindStrings(article.Language) ?? context.Strings;
+        var players = new PlayerView(article, context.Site, strings);
         var embeds = new EmbedView(
             strings,
             [.. article.Pictures, .. article.Videos.Select(video => video.Still).OfType<Picture>()],
             context.Site.EmbedHosts
-        );
+        )
+        {
+            Players = players,
+        };
         var text = BodyView.Render(
             BodyView.WithRelativeLinks(article.Body, context.Site),
             strings,
@@ -35,7 +39,7 @@ internal static class ArticleView
             article.Language,
             embeds
         );
-        var media = ArticleMedia.Create(article, strings, embeds);
+        var media = ArticleMedia.Create(article, strings, embeds, players);
         var body = Component.Render(
             "body",
             strings,
@@ -54,12 +58,13 @@ internal static class ArticleView
         );
         var summary = article.Standfirst is { Length: > 0 } standfirst
             ? standfirst
-            : BodyView.Excerpt(article.Body, DescriptionLength);
+            : BodyView.Excerpt(PlacedRecordings.RemoveUnnamed(article.Body), DescriptionLength);
         var teaserStyle = article.Restricted is null ? null : PaywallView.Style;
         return new WebPage
         {
             Strings = strings,
             Frames = embeds.Frames,
+            HasChannel = players.HasChannel,
             Title = article.MetaTitle ?? article.Headline,
             CanonicalUrl = article.CanonicalUrl,
             NoIndex = article.NoIndex is true,

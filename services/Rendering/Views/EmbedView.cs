@@ -23,6 +23,9 @@ internal sealed partial class EmbedView(UiStrings strings, IReadOnlyList<Picture
     /// <summary>Host and path of the frames that the cards can load, for the page's Content-Security-Policy.</summary>
     public IReadOnlyList<string> Frames => frames;
 
+    /// <summary>The players of an article's own recordings, which take the place of their links.</summary>
+    public PlayerView? Players { get; init; }
+
     /// <summary>A card with a title and a link.</summary>
     public SafeHtml Card(Embed embed, string? title)
     {
@@ -81,6 +84,12 @@ internal sealed partial class EmbedView(UiStrings strings, IReadOnlyList<Picture
             )
         )
             return null;
+        if (
+            links is [var only]
+            && only.Text.StartsWith(Mark, StringComparison.Ordinal)
+            && Players?.RenderPlaced(only.Address) is { IsEmpty: false } player
+        )
+            return (player, link.Index + link.Length);
         var cards = links.ConvertAll(one => ToCard(one.Address, one.Text));
         return cards[0].IsEmpty ? null : (SafeHtml.Join(cards), link.Index + link.Length);
 

@@ -57,5 +57,12 @@ internal static class PictureUrls
             video.Still is { } still && PictureView.HasOwnCopy(still)
                 ? Find(site, still, AspectRatio.Wide)?.Address
                 : SafeUrl.RequireHttp(video.Poster)
-        ) ?? ForCard(site, article)?.Image.Address;
+        )
+        // The article's picture stands for its first video.
+        ?? (
+            video.Playback?.Poster is { } frame && video != article.Videos[0]
+                ? Find(site, frame, AspectRatio.Wide)?.Address
+                : null
+        )
+        ?? ForCard(site, article)?.Image.Address;
 }

@@ -24,8 +24,13 @@ internal static partial class PictureView
     /// <summary>Whether the picture is higher than wide.</summary>
     public static bool IsPortrait(Picture picture) => picture.Height > picture.Width;
 
-    /// <summary>The first picture of an article that can be shown.</summary>
-    public static Picture? FindFirst(Article article) => article.Pictures.FirstOrDefault(HasOwnCopy);
+    /// <summary>The first picture of an article that can be shown, or else the poster of an uploaded video.</summary>
+    public static Picture? FindFirst(Article article) =>
+        article.Pictures.FirstOrDefault(HasOwnCopy)
+        ?? article.Videos.Where(video => video.MediaId is not null).Select(FindPoster).FirstOrDefault(HasOwnCopy);
+
+    /// <summary>The poster that an editor has chosen for a video, or else one of its frames.</summary>
+    public static Picture? FindPoster(Video video) => video.Still ?? video.Playback?.Poster;
 
     /// <summary>Whether the picture is in the article's text.</summary>
     public static bool IsInText(Picture picture, Article article) =>

@@ -207,7 +207,7 @@ internal sealed record IndexedArticle
 
     private static (string Text, IReadOnlyList<PostPlace> Posts) JoinTexts(Article article, IndexedLiveBlog? liveBlog)
     {
-        var text = new StringBuilder(HtmlText.ExtractText(article.Body));
+        var text = new StringBuilder(HtmlText.ExtractText(PlacedRecordings.RemoveUnnamed(article.Body)));
         var posts = new List<PostPlace>();
         foreach (var post in liveBlog?.PublishedPosts ?? [])
         {

@@ -22,6 +22,9 @@ public static class ClientRegistration
     public static void AddTimelineClient(this IHostApplicationBuilder builder) =>
         builder.AddClient<TimelineClient>("storage", TimeSpan.FromSeconds(5));
 
+    public static void AddConversionClient(this IHostApplicationBuilder builder) =>
+        builder.AddClient<ConversionClient>("storage", TimeSpan.FromSeconds(10));
+
     public static void AddSearchClient(this IHostApplicationBuilder builder)
     {
         builder.AddClient<SearchClient>("search", TimeSpan.FromSeconds(3));

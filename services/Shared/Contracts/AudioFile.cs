@@ -23,4 +23,16 @@ public sealed record AudioFile : ExtensibleRecord
 
     /// <summary>Size in bytes as its server has told it, if the source has stated none.</summary>
     public long? FoundSize { get; init; }
+
+    /// <summary>Description of the recording.</summary>
+    public string? Caption { get; init; }
+
+    /// <summary>Its maker or agency.</summary>
+    public string? Credit { get; init; }
+
+    /// <summary>The file that readers get of an upload. Only Storage sets it.</summary>
+    public Playback? Playback { get; init; }
+
+    /// <summary>True if only the text names it: see <see cref="PlacedRecordings"/>. Otherwise null.</summary>
+    public bool? IsImplicit { get; init; }
 }

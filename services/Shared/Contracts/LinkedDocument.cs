@@ -2,26 +2,33 @@ using System.Text.RegularExpressions;
 
 namespace Broadsheet.Contracts;
 
-/// <summary>An uploaded PDF or office document that a text links to.</summary>
+/// <summary>An uploaded document, video or audio file that a text links to.</summary>
 public sealed partial record LinkedDocument : ExtensibleRecord
 {
     /// <summary>Its id in the media library.</summary>
     public required string MediaId { get; init; }
 
     /// <summary>
-    /// Ids of the documents that a cleaned body links to. Any host counts, because the site's URL may have changed.
+    /// Ids of the files that a cleaned body links to. Any host counts, because the site's URL may have changed.
     /// </summary>
     public static IEnumerable<string> ListIds(string body) =>
         !body.Contains("/media/", StringComparison.Ordinal)
             ? []
             : Link()
                 .Matches(body)
-                .Where(link => Recording.DocumentTypes.ContainsKey(link.Groups["extension"].Value))
+                .Where(link =>
+                    Recording.DocumentTypes.ContainsKey(link.Groups["extension"].Value)
+                    || Recording.FindId(link.Groups["path"].Value) is not null
+                )
                 .Select(link => link.Groups["id"].Value)
                 .Distinct();
 
+    /// <summary>The files with these ids; null if there are none.</summary>
+    public static IReadOnlyList<LinkedDocument>? FromIds(IEnumerable<string> ids) =>
+        ids.Select(id => new LinkedDocument { MediaId = id }).ToList() is [_, ..] files ? files : null;
+
     [GeneratedRegex(
-        "<a href=\"https?://[^/\"]+/media/(?<id>[0-9a-f]{32})/[^/\".]+\\.(?<extension>[a-z]+)[\"?#]",
+        "<a href=\"https?://[^/\"]+(?<path>/media/(?<id>[0-9a-f]{32})/[^/\".]+\\.(?<extension>[a-z0-9]+))[\"?#]",
         RegexOptions.None,
         RegexTimeout.Milliseconds
     )]

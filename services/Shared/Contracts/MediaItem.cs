@@ -60,6 +60,12 @@ public sealed record MediaItem : IRedactable
     /// <summary>Length of a video or sound file in seconds.</summary>
     public double? Duration { get; init; }
 
+    /// <summary>The files that readers get of a video or sound file.</summary>
+    public Playback? Playback { get; init; }
+
+    /// <summary>Its conversion, while that is unfinished.</summary>
+    public ConversionStatus? Conversion { get; init; }
+
     object IRedactable.Redact() =>
         new MediaItem
         {

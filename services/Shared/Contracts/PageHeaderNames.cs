@@ -18,6 +18,9 @@ public static class PageHeaderNames
     /// <summary>Frames of other sites that a reader can open on the page, for the Content-Security-Policy.</summary>
     public const string InlineFrames = "Inline-Frames";
 
+    /// <summary>Present if the page has the player of a live channel, for the Content-Security-Policy.</summary>
+    public const string LiveChannel = "Live-Channel";
+
     /// <summary>Origins of the analytics on a reader's page, for the Content-Security-Policy.</summary>
     public const string ScriptHosts = "Script-Hosts";
 

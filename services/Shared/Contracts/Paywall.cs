@@ -16,8 +16,8 @@ public static partial class Paywall
     public const string Marker = $"<hr id=\"{MarkerId}\">";
 
     /// <summary>
-    /// The teaser: the text before the marker with its pictures, and the lead picture. Without a marker it has no text.
-    /// A free or split article is returned as it is.
+    /// The teaser: the text before the marker with its pictures and recordings, and the lead picture. Without a marker
+    /// it has no text. A free or split article is returned as it is.
     /// </summary>
     public static Article Split(Article article)
     {
@@ -35,8 +35,11 @@ public static partial class Paywall
                         || (place == 0 && !EmptyLead.Matches(picture) && !IsBehindMarker(picture, article, teaser))
                 ),
             ],
-            Videos = [],
-            Audio = [],
+            Videos =
+            [
+                .. article.Videos.Where(video => PlacedRecordings.Contains(teaser, video.Address, video.MediaId)),
+            ],
+            Audio = [.. article.Audio.Where(file => PlacedRecordings.Contains(teaser, file.Address, file.MediaId))],
             Documents = null,
             Notes = [.. article.Notes.Select(note => note with { Changes = null })],
             Restricted = new()

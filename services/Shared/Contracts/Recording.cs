@@ -1,6 +1,6 @@
 namespace Broadsheet.Contracts;
 
-/// <summary>Facts about an uploaded video, audio file or document, which Storage keeps and serves as it is.</summary>
+/// <summary>Facts about an uploaded video, audio file or document, which Storage keeps and serves.</summary>
 public sealed record Recording : ExtensibleRecord
 {
     /// <summary>Largest file in bytes.</summary>
@@ -69,20 +69,35 @@ public sealed record Recording : ExtensibleRecord
     /// <summary>The name under which readers save a document, without the extension. Any name leads to it.</summary>
     public string? Name { get; init; }
 
+    /// <summary>
+    /// True while the upload waits for its conversion: its URL returns 404, and its other facts may change. False after
+    /// that, and null if the upload itself is public.
+    /// </summary>
+    public bool? IsPending { get; init; }
+
+    /// <summary>A fault of a file that is published without conversion.</summary>
+    public RecordingFault? Fault { get; init; }
+
+    /// <summary>That fault and its remedy in English.</summary>
+    public string? Warning => Fault is { } fault ? RecordingFaults.Describe(fault) : null;
+
     /// <summary>Its path on the site.</summary>
     public string Url =>
         FindDocumentExtension() is { } extension
             ? $"/media/{Id}/{Uri.EscapeDataString(Name ?? "document")}.{extension}"
             : $"/media/{Id}/{FileNames[Type]}";
 
+    /// <summary>Whether it is a video.</summary>
+    public bool IsVideo() => Type.StartsWith("video/", StringComparison.Ordinal);
+
     /// <summary>The extension of a document's file; null for a video or an audio file.</summary>
     public string? FindDocumentExtension() => DocumentTypes.FirstOrDefault(known => known.Value == Type).Key;
 
-    /// <summary>The id in a path like <c>/media/{id}/video.mp4</c>; null for any other path.</summary>
+    /// <summary>The id in a path like <c>/media/{id}/video.mp4</c>, or in that of a copy; otherwise null.</summary>
     public static string? FindId(string path) =>
         path.Split('/') is ["", "media", { Length: 32 } id, var name]
         && id.All(char.IsAsciiHexDigitLower)
-        && FileNames.ContainsValue(name)
+        && (FileNames.ContainsValue(name) || name is "web.mp4" or "web.m4a" or "light.mp4")
             ? id
             : null;
 }

@@ -25,6 +25,9 @@ public sealed record SiteStatus
     /// <summary>Whether MongoDB is reached over a network without a password.</summary>
     public required bool HasOpenDatabase { get; init; }
 
+    /// <summary>Whether uploaded video and audio are converted.</summary>
+    public bool HasTranscoder { get; init; }
+
     public required IReadOnlyList<ServiceStatus> Services { get; init; }
 
     /// <summary>This process, and every other that reports through the broker.</summary>

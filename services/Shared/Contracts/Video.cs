@@ -21,6 +21,9 @@ public sealed record Video : ExtensibleRecord
     /// <summary>Description of the video.</summary>
     public string? Caption { get; init; }
 
+    /// <summary>Its maker or agency.</summary>
+    public string? Credit { get; init; }
+
     /// <summary>Address of a still picture.</summary>
     public string? Poster { get; init; }
 
@@ -38,4 +41,10 @@ public sealed record Video : ExtensibleRecord
 
     /// <summary>Height in pixels, if known.</summary>
     public int? Height { get; init; }
+
+    /// <summary>The files that readers get of an upload. Only Storage sets it.</summary>
+    public Playback? Playback { get; init; }
+
+    /// <summary>True if only the text names it: see <see cref="PlacedRecordings"/>. Otherwise null.</summary>
+    public bool? IsImplicit { get; init; }
 }

@@ -37,6 +37,10 @@ public static class ServiceClients
     public static bool HasAudience(this IConfiguration configuration) =>
         !string.IsNullOrWhiteSpace(configuration[$"Services:{ServiceOptions.AudienceName}"]);
 
+    /// <summary>Whether the site converts recordings: <c>Services:Transcoder</c> is set.</summary>
+    public static bool HasTranscoder(this IConfiguration configuration) =>
+        !string.IsNullOrWhiteSpace(configuration[$"Services:{ServiceOptions.TranscoderName}"]);
+
     /// <summary>The address at which a service answers other services.</summary>
     /// <exception cref="StartException">The configured address is not an http or https address.</exception>
     public static Uri GetServiceAddress(this IConfiguration configuration, string service)

@@ -15,6 +15,9 @@ public sealed class ServiceOptions
     /// <summary>The name of Audience, which a site may lack.</summary>
     public const string AudienceName = "audience";
 
+    /// <summary>The name of the Transcoder, which a site may lack.</summary>
+    public const string TranscoderName = "transcoder";
+
     /// <summary>The names of all services. The URL of each is the setting <c>Services:NAME</c>.</summary>
     public static readonly IReadOnlyList<string> Names =
     [
@@ -74,6 +77,14 @@ public sealed class ServiceOptions
     /// <summary>URL of Audience. Without it a distributed site has no newsletters and no notifications.</summary>
     [Url]
     public string? Audience
+    {
+        get;
+        set => field = string.IsNullOrWhiteSpace(value) ? null : value;
+    }
+
+    /// <summary>URL of the Transcoder. Without it a distributed site publishes recordings as they are.</summary>
+    [Url]
+    public string? Transcoder
     {
         get;
         set => field = string.IsNullOrWhiteSpace(value) ? null : value;

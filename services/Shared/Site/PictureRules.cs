@@ -63,7 +63,7 @@ public sealed class PictureRules(SiteRecords records, TimeProvider time)
         var (body, pictures) = Apply(article.Body, article.Pictures);
         return article with
         {
-            Body = body,
+            Body = PlacedRecordings.Replace(body, link => HasEnded(PlacedRecordings.FindId(link)) ? "" : null),
             Pictures = pictures,
             SharePicture = Apply(article.SharePicture),
             Audio = [.. article.Audio.Where(audio => !HasEnded(audio.MediaId))],

@@ -103,6 +103,9 @@ public sealed partial class SiteOptions : IValidatableObject
     /// <summary>Editions in other languages, each below its own path, such as <c>/fa</c>.</summary>
     public List<EditionOptions> Editions { get; set; } = [];
 
+    /// <summary>Live channels, each with <c>Id</c>, <c>Name</c> and <c>Streams</c>.</summary>
+    public List<ChannelOptions> Channels { get; set; } = [];
+
     /// <summary>
     /// Weight of each source on the home page, by the source's name: from -5 to 5, 0 by default. One point moves an
     /// article up as far as being six hours newer.
@@ -237,6 +240,11 @@ public sealed partial class SiteOptions : IValidatableObject
     /// <summary>The absolute address of a path below the site.</summary>
     public string AddressOf(string path) => Address.TrimEnd('/') + path;
 
+    /// <summary>Whether an absolute URL has the host of the site or of one of its mirrors.</summary>
+    public bool IsOwnUrl(string url) =>
+        url.StartsWith(AddressOf("/"), StringComparison.Ordinal)
+        || MirrorsByHost().Values.Any(mirror => url.StartsWith(mirror.AbsoluteUri, StringComparison.Ordinal));
+
     /// <summary>The absolute address of a path of the newsroom or the operators' pages.</summary>
     public string NewsroomAddressOf(string path) => (NewsroomAddress ?? Address).TrimEnd('/') + path;
 
@@ -306,6 +314,8 @@ public sealed partial class SiteOptions : IValidatableObject
                 yield return new($"Menu, number {place + 1}: {problem}");
         if (NewsletterOptions.FindProblem(Newsletters) is { } invalid)
             yield return new($"Newsletters, {invalid}");
+        if (ChannelOptions.FindProblem(Channels) is { } invalidChannel)
+            yield return new($"Channels, {invalidChannel}");
         if (TierOptions.FindProblem(Tiers) is { } invalidTier)
             yield return new($"Tiers, {invalidTier}");
         if (HasDonations() && !Money.IsCurrency(DonationCurrency))

@@ -55,6 +55,9 @@ public sealed record SiteSettings
     /// <summary>Editions in other languages.</summary>
     public IReadOnlyList<EditionOptions>? Editions { get; init; }
 
+    /// <summary>Live channels, each with <c>Id</c>, <c>Name</c> and <c>Streams</c>.</summary>
+    public IReadOnlyList<ChannelOptions>? Channels { get; init; }
+
     /// <summary>Plain text in the footer.</summary>
     public string? Footer { get; init; }
 
@@ -132,6 +135,7 @@ public sealed record SiteSettings
             EditionLogos = site.Design.EditionLogos,
             Menu = site.Menu,
             Editions = site.Editions,
+            Channels = site.Channels,
             Footer = site.Footer ?? "",
             Rights = site.Rights ?? "",
             Links = site.Links,

@@ -62,6 +62,7 @@ public sealed record StoredSettings(SiteSettings Values)
         site.Analytics = ChooseText(values.Analytics, site.Analytics);
         site.AnalyticsHosts = values.AnalyticsHosts?.ToList() ?? site.AnalyticsHosts;
         site.Newsletters = values.Newsletters?.ToList() ?? site.Newsletters;
+        site.Channels = values.Channels?.ToList() ?? site.Channels;
         site.Accounts = values.Accounts ?? site.Accounts;
         site.Tiers = values.Tiers?.ToList() ?? site.Tiers;
         site.DonationCurrency = ChooseText(values.DonationCurrency, site.DonationCurrency);

@@ -43,6 +43,9 @@ internal abstract record ArticleCommand
 
     public sealed record RemovePicture(string MediumId, string? By) : ArticleCommand;
 
+    /// <summary>The files of an uploaded recording have changed. Null means that it was deleted.</summary>
+    public sealed record FollowRecording(string RecordingId, Playback? Playback) : ArticleCommand;
+
     public sealed record LinkStory(string Story) : ArticleCommand;
 
     /// <summary>The original of this translation is stopped or postponed.</summary>

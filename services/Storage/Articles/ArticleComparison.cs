@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
+using Broadsheet.Storage.Copies;
 
 namespace Broadsheet.Storage.Articles;
 
@@ -40,9 +41,56 @@ internal static partial class ArticleComparison
             == RemoveQueries(SerializeContent(RemoveAdditions(after)));
     }
 
+    /// <summary>
+    /// Whether readers read, see and hear the same, so that a translation is still right. Markup, filing, crops and the
+    /// site's own copies and conversions do not count.
+    /// </summary>
+    public static bool SaysTheSame(Article a, Article b) =>
+        CopySimilarity.HaveSameWords(a, b)
+        && !ArticleMerge.IsPictureReplaced(a, b)
+        && SerializeMessage(a) == SerializeMessage(b);
+
     /// <summary>Whether a source gives a copy a time of change of its own, later than a known one.</summary>
     public static bool IsRedated(Article copy, DateTimeOffset known) =>
         copy.Updated > known && copy.Updated > copy.FirstPublished;
+
+    private static string SerializeMessage(Article article)
+    {
+        var own = LocalPictures.RemoveFrom(article);
+        var message = new
+        {
+            own.KeyPoints,
+            own.Dateline,
+            own.SponsoredBy,
+            own.MetaTitle,
+            own.MetaDescription,
+            Bylines = own.Bylines.Select(byline => byline.Name),
+            SharePicture = own.SharePicture?.MediaId,
+            InText = Reference().Matches(own.Body).Select(reference => reference.Value),
+            Pictures = own
+                .Pictures.Where(picture => !EmptyLead.Matches(picture))
+                .Select(picture =>
+                    new[] { picture.Address ?? picture.MediaId, picture.Caption, picture.Credit, picture.Alt ?? "" }
+                ),
+            Videos = own.Videos.Select(video => new
+            {
+                File = video.MediaId ?? video.Address,
+                video.Title,
+                video.Caption,
+                video.Credit,
+                video.Poster,
+                video.Captions,
+            }),
+            Audio = own.Audio.Select(file =>
+                new[] { file.MediaId ?? file.Address, file.Title, file.Caption, file.Credit }
+            ),
+        };
+        return JsonSerializer.Serialize(message, JsonDefaults.Options);
+    }
+
+    // Pictures, their descriptions, and the targets of links, which may be embeds or documents.
+    [GeneratedRegex(" (?:src|alt|href)=\"[^\"]+\"", RegexOptions.None, RegexTimeout.Milliseconds)]
+    private static partial Regex Reference();
 
     private static string GetLetters(Article article) =>
         Spacing().Replace($"{article.Headline}|{article.Standfirst}|{BodyPictures.AddEmptyAlts(article.Body)}", "");

@@ -134,12 +134,22 @@ internal static class ArticleDecision
                 null,
                 "Linked to near copies or translations of the same report"
             ),
+            FollowRecording(var id, var playback) => SetPlayback(stored, id, playback),
             HoldTranslation hold => TranslationHold.Apply(stored, hold),
             FollowRestriction follow => RestrictionRules.Follow(stored, follow),
             DisplacePin(var place) => ArticleOrders.DisplacePin(stored, place),
             ApplyDue => ArticleSchedule.ApplyDue(stored, now),
             _ => throw new ArgumentException($"{command.GetType().Name} needs a new article.", nameof(command)),
         };
+
+    private static StoredArticle SetPlayback(StoredArticle stored, string recordingId, Playback? playback)
+    {
+        var article = stored.Article;
+        var changed = Playbacks.Set(article, id => id == recordingId ? playback : Playbacks.Find(article, id));
+        return ReferenceEquals(changed, article)
+            ? stored
+            : stored.Change(changed, null, "The files of a video or audio recording have changed");
+    }
 
     private static Problem DescribeOutdated(StoredArticle current, int expected) =>
         new(

@@ -2,6 +2,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
 using Broadsheet.Storage.Copies;
+using Broadsheet.Storage.Recordings.Conversions;
 using MassTransit;
 using Microsoft.Extensions.Options;
 
@@ -14,7 +15,8 @@ internal sealed partial class ArticleEditor(
     IBus bus,
     IOptions<SiteOptions> site,
     TimeProvider time,
-    ILogger<ArticleEditor> logger
+    ILogger<ArticleEditor> logger,
+    PlaybackReader? playbacks = null
 )
 {
     // Far more than a site has editions.
@@ -114,6 +116,9 @@ internal sealed partial class ArticleEditor(
         ArticleCommand? cause = null
     )
     {
+        // Only with a new version, because the other services would not learn of a change without one.
+        if (playbacks is not null && next.Article.Version != current?.Article.Version)
+            next = next with { Article = await playbacks.AddToAsync(next.Article, cancellation) };
         if (next.Article.Body != current?.Article.Body && (current is not null || next.Bands.Count == 0))
             next = next with { Bands = TextSignature.FromArticle(next.Article).GetBands() };
         // First, so that a crash in between leaves no translation on its way out.

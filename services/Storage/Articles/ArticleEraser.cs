@@ -107,10 +107,9 @@ internal sealed class ArticleEraser(
             .. (await store.FindVersionsAsync(id, cancellation))
                 .SelectMany(ListMedia)
                 .Union(
-                    (await posts.ListAsync(id, null, LivePostRules.MaxPosts, cancellation))
-                        .SelectMany(stored => stored.Post.Pictures)
-                        .Select(picture => picture.MediaId)
-                        .OfType<string>()
+                    (await posts.ListAsync(id, null, LivePostRules.MaxPosts, cancellation)).SelectMany(stored =>
+                        stored.ListMediaIds()
+                    )
                 ),
         ];
 
@@ -142,8 +141,9 @@ internal sealed class ArticleEraser(
                 && !(keepsKills && await media.FindKilledAsync(id, cancellation) is not null)
             )
             {
-                await media.DeleteAsync(id, cancellation);
+                // In this order, because no poster is added once its recording is gone.
                 await recordings.DeleteAsync(id, cancellation);
+                await media.DeleteAsync(id, cancellation);
                 tags.Add(PictureKill.GetPageTag(id));
             }
         if (tags.Count > 0)

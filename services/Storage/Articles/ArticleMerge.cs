@@ -41,17 +41,20 @@ internal static class ArticleMerge
     public static IReadOnlyList<string> FindChanges(Article from, Article to)
     {
         var changes = FindChanges(ToJson(from), ToJson(to));
-        var isPictureReplaced = from
+        if (IsPictureReplaced(from, to))
+            changes = [.. changes.Union([Pictures])];
+        return from.Notes.SequenceEqual(to.Notes) ? changes : [.. changes, Notes];
+    }
+
+    /// <summary>Whether a source has put another picture at a URL that it had used before.</summary>
+    public static bool IsPictureReplaced(Article from, Article to) =>
+        from
             .Pictures.Zip(to.Pictures)
             .Any(pair =>
                 pair is ({ MediaId: { } before }, { MediaId: { } after })
                 && before != after
                 && pair.First.Address == pair.Second.Address
             );
-        if (isPictureReplaced)
-            changes = [.. changes.Union([Pictures])];
-        return from.Notes.SequenceEqual(to.Notes) ? changes : [.. changes, Notes];
-    }
 
     /// <summary>
     /// Gives <paramref name="current"/> some fields of <paramref name="to"/>. Notes are merged one by one: those that

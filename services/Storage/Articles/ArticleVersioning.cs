@@ -23,6 +23,13 @@ internal static class ArticleVersioning
         ArticleCommand? command = null
     )
     {
+        wanted = wanted with { Article = PlacedRecordings.AddUploads(wanted.Article, site.IsOwnUrl) };
+        // No sender decides these, so their absence from a copy or an edit is no change.
+        if (command is not ArticleCommand.FollowRecording)
+            wanted = wanted with
+            {
+                Article = Playbacks.Set(wanted.Article, id => Playbacks.Find(current?.Article, id)),
+            };
         if (wanted.Article.Status == ArticleStatus.Published && wanted.Article.UnpublishAt <= now)
             wanted = wanted with
             {
@@ -36,9 +43,9 @@ internal static class ArticleVersioning
         {
             Version = (current?.Article.Version ?? 0) + 1,
             Notes = CompleteNotes(current, next.Article, earlierText),
-            Documents = LinkedDocument.ListIds(next.Article.Body).ToList() is [_, ..] ids
-                ? ids.ConvertAll(id => new LinkedDocument { MediaId = id })
-                : null,
+            Documents = LinkedDocument.FromIds(
+                LinkedDocument.ListIds(next.Article.Body).Except(Playbacks.ListIds(next.Article))
+            ),
         };
         next = next with { Article = article, Revision = (current?.Revision ?? 0) + 1 };
         next = MarkPublication(current, current is null ? next : ChooseVersion(current, next, now), now);
@@ -82,7 +89,7 @@ internal static class ArticleVersioning
             Announced = false,
             ContentVersion = isEdited ? null : current.ContentVersion ?? before.Version,
             TextVersion =
-                CopySimilarity.HaveSameWords(before, after) && after.Notes.All(note => before.Notes.Any(note.IsSameAs))
+                ArticleComparison.SaysTheSame(before, after) && after.Notes.All(note => before.Notes.Any(note.IsSameAs))
                     ? current.TextVersion
                     : after.Version,
             EarlierTextVersion = FindReplacedText(current, after)?.Version ?? current.EarlierTextVersion,

@@ -86,7 +86,16 @@ internal static class LocalPictures
                         }
                     ),
             ],
-            Videos = [.. article.Videos.Select(video => VideoCaptions.RemoveFetched(video) with { Still = null })],
-            Audio = [.. article.Audio.Select(file => file with { FoundSize = null })],
+            Videos =
+            [
+                .. article.Videos.Select(video =>
+                    VideoCaptions.RemoveFetched(video) with
+                    {
+                        Still = null,
+                        Playback = null,
+                    }
+                ),
+            ],
+            Audio = [.. article.Audio.Select(file => file with { FoundSize = null, Playback = null })],
         };
 }

@@ -94,7 +94,7 @@ internal sealed record StoredArticle
     /// <summary>The last version in which readers had other words than now; null if there is none.</summary>
     public int? EarlierTextVersion { get; init; }
 
-    /// <summary>The last version that changed the words or the notes; null if none did.</summary>
+    /// <summary>The last version that changed the notes, or what readers read, see or hear; null if none did.</summary>
     public int? TextVersion { get; init; }
 
     /// <summary>

@@ -41,10 +41,11 @@ internal sealed class LivePostEditor(IArticleStore articles, ILivePostStore post
             var next = decision.Value;
             if (ReferenceEquals(next, current))
                 return next.Post;
+            next = next with { Documents = LinkedDocument.FromIds(LinkedDocument.ListIds(next.Post.Body)) };
             if (!await posts.SaveAsync(next, current?.Post.Revision ?? 0, cancellation))
                 continue;
             if (current is not null)
-                await PurgePicturesAsync(current.Post.Pictures.Except(next.Post.Pictures), cancellation);
+                await PurgePicturesAsync(current.ListMediaIds().Except(next.ListMediaIds()), cancellation);
             await AnnounceAsync(next, cancellation);
             if (next.Post.IsPinned && current is not { Post.IsPinned: true })
                 foreach (var other in await posts.FindPinnedAsync(article.Id, cancellation))
@@ -67,18 +68,12 @@ internal sealed class LivePostEditor(IArticleStore articles, ILivePostStore post
     }
 
     // The post may have been the last use of a withdrawn article's picture.
-    private Task PurgePicturesAsync(IEnumerable<Picture> pictures, CancellationToken cancellation) =>
-        PicturePurge.PurgeAsync(
-            articles.MediumUses,
-            bus,
-            pictures.Select(picture => picture.MediaId).OfType<string>(),
-            time.Now(),
-            cancellation
-        );
+    private Task PurgePicturesAsync(IEnumerable<string> ids, CancellationToken cancellation) =>
+        PicturePurge.PurgeAsync(articles.MediumUses, bus, ids, time.Now(), cancellation);
 
     private async Task AnnounceAsync(StoredLivePost stored, CancellationToken cancellation)
     {
-        await PurgePicturesAsync(stored.Post.Pictures, cancellation);
+        await PurgePicturesAsync(stored.ListMediaIds(), cancellation);
         await bus.PublishCancellableAsync(
             new LivePostChanged { Post = stored.ToPublic(), StoredAt = stored.StoredAt },
             cancellation

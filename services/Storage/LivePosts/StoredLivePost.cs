@@ -13,6 +13,11 @@ internal sealed record StoredLivePost
     /// <summary>The post. A withdrawn one keeps its text here, for the desk.</summary>
     public required LivePost Post { get; init; }
 
+    /// <summary>
+    /// The uploads that its text links to, by which a kill or an erasure of the live blog finds them.
+    /// </summary>
+    public IReadOnlyList<LinkedDocument>? Documents { get; init; }
+
     /// <summary>Time at which this revision was stored.</summary>
     public required DateTimeOffset StoredAt { get; init; }
 
@@ -25,6 +30,9 @@ internal sealed record StoredLivePost
     /// <summary>Only written, and only to MongoDB, which stamps it with its own time for backups.</summary>
     [SuppressMessage("Performance", "CA1822", Justification = "The driver maps no static property.")]
     internal BsonTimestamp Written => MongoWriteJournal.Unstamped;
+
+    internal IEnumerable<string> ListMediaIds() =>
+        Post.Pictures.Select(picture => picture.MediaId).OfType<string>().Concat(LinkedDocument.ListIds(Post.Body));
 
     /// <summary>The post as other services get it: a withdrawn one without its words.</summary>
     internal LivePost ToPublic() =>

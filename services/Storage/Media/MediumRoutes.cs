@@ -3,6 +3,7 @@ using Broadsheet.Site;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Storage.LivePosts;
 using Broadsheet.Storage.Recordings;
+using Broadsheet.Storage.Recordings.Conversions;
 
 namespace Broadsheet.Storage.Media;
 
@@ -25,19 +26,28 @@ internal static class MediumRoutes
         string[] ids,
         IMediaStore store,
         RecordingStore recordings,
+        PlaybackReader playbacks,
         PictureRules rules,
         IArticleStore articles,
         CancellationToken cancellation
-    ) =>
-        Task.WhenAll(
-            ids.Where(Rendition.IsMediumId)
-                .Select(async id => new MediumStatus(
-                    id,
-                    await store.FindAsync(id, cancellation) is not null
-                        || await recordings.FindAsync(id, cancellation) is not null,
-                    await MediaRoutes.IsWithdrawnAsync(id, articles, rules, cancellation)
-                ))
-        );
+    )
+    {
+        return Task.WhenAll(ids.Where(Rendition.IsMediumId).Select(ReadStatusAsync));
+
+        async Task<MediumStatus> ReadStatusAsync(string id)
+        {
+            var isWithdrawn = await MediaRoutes.IsWithdrawnAsync(id, articles, rules, cancellation);
+            if (await recordings.FindAnyAsync(id, cancellation) is null)
+                return new(id, await store.FindAsync(id, cancellation) is not null, isWithdrawn);
+            // Read first, so that a conversion which has ended is never reported with the earlier files.
+            var conversion = await playbacks.FindStatusAsync(id, cancellation);
+            return new(id, IsStored: true, isWithdrawn)
+            {
+                Conversion = conversion,
+                Playback = await playbacks.FindAsync(id, cancellation),
+            };
+        }
+    }
 
     // One more than are listed, so that the caller can tell whether there are more.
     private static async Task<List<MediumUse>> ListUsesAsync(

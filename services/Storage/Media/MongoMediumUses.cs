@@ -33,7 +33,7 @@ internal sealed class MongoMediumUses(IMongoDatabase database) : IMediumUses
         "versions",
         [.. MediaFields.Select(field => "stored.article." + field)]
     );
-    private readonly UseIndex posts = new(database, "livePosts", ["post.pictures.mediaId"]);
+    private readonly UseIndex posts = new(database, "livePosts", ["post.pictures.mediaId", "documents.mediaId"]);
 
     // A kill also looks into schedules and copies. One field of its query without an index would scan all articles.
     private static readonly string[] PendingFields =

@@ -4,6 +4,7 @@ using Broadsheet.Hosting.Messaging;
 using Broadsheet.S3;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Storage.LivePosts;
+using Broadsheet.Storage.Recordings;
 using MassTransit;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
@@ -44,6 +45,7 @@ internal static class PictureKill
         string? reason,
         [FromServices] S3MediaStore media,
         [FromServices] WriteJournal journal,
+        [FromServices] RecordingStore recordings,
         IArticleStore articles,
         ArticleEditor editor,
         ILivePostStore posts,
@@ -54,7 +56,9 @@ internal static class PictureKill
     )
     {
         var killed = await media.FindKilledAsync(id, requestAborted);
-        if (killed is null && await media.FindAsync(id, requestAborted) is null)
+        // A poster has the id of its video, and leaves only with that.
+        var isPoster = await recordings.FindAnyAsync(id, requestAborted) is not null;
+        if (isPoster || (killed is null && await media.FindAsync(id, requestAborted) is null))
             return TypedResults.Problem($"There is no picture {id}.", statusCode: StatusCodes.Status404NotFound);
         killed ??= new KilledPicture
         {

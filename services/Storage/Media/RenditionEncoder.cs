@@ -7,7 +7,7 @@ namespace Broadsheet.Storage.Media;
 
 /// <summary>
 /// Encodes a rendition of a master: crops it around the focal point, resizes and compresses it. Pure function. Masters
-/// were made by Ingestion, so no untrusted file is decoded.
+/// were made by Ingestion or the Transcoder, so no untrusted file is decoded.
 /// </summary>
 internal static class RenditionEncoder
 {
@@ -54,6 +54,32 @@ internal static class RenditionEncoder
         catch (VipsException)
         {
             return false;
+        }
+    }
+
+    /// <summary>The facts about a JPEG file that the Transcoder has made; null if it is none.</summary>
+    public static Medium? DescribeMaster(string id, byte[] master)
+    {
+        if (!master.AsSpan().StartsWith(JpegHeader))
+            return null;
+        VipsSetup.Prepare();
+        try
+        {
+            using var image = Image.NewFromBuffer(master, access: Enums.Access.Sequential);
+            using var pixel = Image.ThumbnailBuffer(master, 1, height: 1, size: Enums.Size.Force);
+            var mean = pixel.WriteToMemory<byte>();
+            return new()
+            {
+                Id = id,
+                Width = image.Width,
+                Height = image.Height,
+                Focus = new() { X = 0.5, Y = 0.5 },
+                Colour = mean.Length == 3 ? "#" + Convert.ToHexStringLower(mean) : null,
+            };
+        }
+        catch (VipsException)
+        {
+            return null;
         }
     }
 

@@ -27,6 +27,9 @@ internal sealed partial class SqliteMediumUses : IMediumUses
         this.database = database;
         CreateTable("medium_uses", Schema, logger);
         CreateTable("pending_medium_uses", PendingSchema, logger);
+        // Those of earlier releases know only pictures.
+        if (!Ask("EXISTS (SELECT 1 FROM sqlite_schema WHERE name = 'post_changed' AND sql LIKE '%documents%')"))
+            database.Define(PostTriggers);
     }
 
     private void CreateTable(string name, string schema, ILogger? logger)
@@ -63,10 +66,16 @@ internal sealed partial class SqliteMediumUses : IMediumUses
                 WHERE article = new.id;
                 {AddArticles("a.id = new.id")}
             END;
-            CREATE TRIGGER IF NOT EXISTS post_added AFTER INSERT ON live_posts BEGIN
+            """;
+
+    private static string PostTriggers =>
+        $"""
+            DROP TRIGGER IF EXISTS post_added;
+            DROP TRIGGER IF EXISTS post_changed;
+            CREATE TRIGGER post_added AFTER INSERT ON live_posts BEGIN
                 {AddPosts("p.id = new.id")}
             END;
-            CREATE TRIGGER IF NOT EXISTS post_changed AFTER UPDATE OF json ON live_posts BEGIN
+            CREATE TRIGGER post_changed AFTER UPDATE OF json ON live_posts BEGIN
                 DELETE FROM medium_uses WHERE article = old.article AND post = old.id;
                 {AddPosts("p.id = new.id")}
             END;
@@ -135,7 +144,8 @@ internal sealed partial class SqliteMediumUses : IMediumUses
             INSERT INTO medium_uses
                 SELECT DISTINCT p.article, p.id, atom,
                     a.json ->> '$.article.status' IS 'Withdrawn', p.json ->> '$.post.status' IS 'Withdrawn'
-                FROM live_posts p LEFT JOIN articles a ON a.id = p.article, json_tree(p.json, '$.post.pictures')
+                FROM live_posts p LEFT JOIN articles a ON a.id = p.article,
+                    json_tree(json_extract(p.json, '$.post.pictures', '$.documents'))
                 WHERE {condition} AND key = 'mediaId' AND atom IS NOT NULL;
             """;
 

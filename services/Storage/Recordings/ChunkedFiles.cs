@@ -5,9 +5,9 @@ using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Storage.Recordings;
 
-/// <summary>Chooses the store of a file's chunks, and deletes chunks that no recording has.</summary>
+/// <summary>Writes, opens and deletes files in chunks, and deletes chunks that no recording has.</summary>
 internal sealed class ChunkedFiles(
-    DocumentCollection<StoredRecording> recordings,
+    RecordingCollections recordings,
     DocumentCollection<LooseChunks> loose,
     IChunkStore local,
     TimeProvider time,
@@ -52,10 +52,54 @@ internal sealed class ChunkedFiles(
         await loose.RemoveAsync(chunks.Id, CancellationToken.None);
     }
 
-    public async Task<StoredRecording?> FindOwnerAsync(string file, CancellationToken cancellation) =>
-        await recordings.ListAsync(new(StoredRecording.ByFile.Is(file)), cancellation) is [var owner, ..]
-            ? owner
-            : null;
+    public async Task<StoredRecording?> FindOwnerAsync(string file, CancellationToken cancellation)
+    {
+        DocumentQuery<StoredRecording> query = new(StoredRecording.ByFile.Is(file));
+        return (await recordings.Published.ListAsync(query, cancellation)).SingleOrDefault()
+            ?? (await recordings.Originals.ListAsync(query, cancellation)).SingleOrDefault();
+    }
+
+    public ChunkStream Open(StoredRecording stored) => new(GetStore(stored.IsInS3), stored.File, stored.Facts.Size);
+
+    public ChunkStream Open(LooseChunks file, long size) => new(GetStore(file.IsInS3), file.Id, size);
+
+    /// <summary>Stores a file while it arrives. Returns its id and size, or null if it is too large.</summary>
+    public async Task<(string Id, long Size)?> WriteAsync(
+        LooseChunks file,
+        byte[] first,
+        Stream rest,
+        CancellationToken cancellation
+    )
+    {
+        var size = 0L;
+        var index = 0;
+        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        for (var chunk = first; chunk.Length > 0; chunk = await ReadChunkAsync(rest, cancellation))
+        {
+            size += chunk.Length;
+            if (size > Recording.MaxBytes)
+                return null;
+            hash.AppendData(chunk);
+            await GetStore(file.IsInS3).WriteAsync(file.Id, index++, chunk, cancellation);
+        }
+        return (Convert.ToHexStringLower(hash.GetHashAndReset(), 0, 16), size);
+    }
+
+    /// <summary>Deletes a file with its chunks. Returns whether it was stored.</summary>
+    public async Task<bool> DeleteAsync(
+        DocumentCollection<StoredRecording> collection,
+        string key,
+        CancellationToken cancellation
+    )
+    {
+        if (await collection.FindAsync(key, cancellation) is not { } stored)
+            return false;
+        var chunks = new LooseChunks(stored.File, stored.IsInS3, time.Now());
+        await loose.SetAsync(chunks, cancellation);
+        await collection.RemoveAsync(key, cancellation);
+        await ReleaseAsync(chunks);
+        return true;
+    }
 
     public async Task DeleteAbandonedAsync(CancellationToken cancellation)
     {

@@ -1,6 +1,7 @@
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Storage.Media;
+using Broadsheet.Storage.Recordings.Conversions;
 using Broadsheet.Stores;
 using MongoDB.Driver;
 
@@ -12,7 +13,11 @@ internal static class RecordingRegistration
     public static void AddRecordings(this WebApplicationBuilder builder)
     {
         var services = builder.Services;
-        services.AddSingleton(provider => MediaRegistration.Open(provider, StoredRecording.Schema));
+        services.AddSingleton(provider => new RecordingCollections(
+            MediaRegistration.Open(provider, StoredRecording.Schema),
+            MediaRegistration.Open(provider, StoredRecording.OriginalSchema),
+            MediaRegistration.Open(provider, Conversion.Schema)
+        ));
         services.AddSingleton(provider => MediaRegistration.Open(provider, LooseChunks.Schema));
         if (builder.Configuration.GetMongoConnection() is null)
             services.AddSingleton<IChunkStore>(provider => new FileChunkStore(
@@ -22,7 +27,10 @@ internal static class RecordingRegistration
             services.AddSingleton<IChunkStore>(provider => new MongoChunkStore(
                 provider.GetRequiredService<Lazy<IMongoDatabase>>().Value
             ));
-        services.AddSingleton<RecordingStore>().AddSingleton<UploadStore>();
+        services.AddSingleton<RecordingStore>().AddSingleton<UploadStore>().AddSingleton<RecordingRemover>();
+        services.AddSingleton<ConversionQueue>().AddSingleton<ConversionFiles>().AddSingleton<PlaybackReader>();
+        services.AddJob<RecordingFollower>();
+        services.AddJob<ArchiveScrubber>();
         services.AddJob<ChunkedFiles>(
             new("upload-expiry", TimeSpan.FromHours(1)) { FirstPause = TimeSpan.FromMinutes(1) },
             (files, stopping) => files.DeleteAbandonedAsync(stopping)

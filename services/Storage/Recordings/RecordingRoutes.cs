@@ -1,9 +1,8 @@
 using Broadsheet.Contracts;
-using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Storage.Media;
-using MassTransit;
+using Broadsheet.Storage.Recordings.Conversions;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.Net.Http.Headers;
 
@@ -23,10 +22,12 @@ internal static class RecordingRoutes
         routes.MapPost("/articles/recordings", SaveAsync).WithMetadata(new DisableRequestSizeLimitAttribute());
         routes.MapDelete("/articles/recordings/{id}", DeleteAsync);
         routes.MapUploads();
+        routes.MapConversions();
     }
 
     private static async Task<IResult> ServeAsync(
         string id,
+        string name,
         string extension,
         HttpContext context,
         RecordingStore store,
@@ -35,17 +36,30 @@ internal static class RecordingRoutes
         CancellationToken cancellation
     )
     {
+        var isDerived = name is StoredRecording.Web or StoredRecording.Light && extension is "mp4" or "m4a";
         if (
-            await store.FindAsync(id, cancellation) is not { } stored
-            || (stored.Facts.Url != context.Request.Path && stored.Facts.FindDocumentExtension() != extension)
+            await store.FindAsync(isDerived ? StoredRecording.GetKey(id, name) : id, cancellation) is not { } stored
+            || (stored.GetPath() != context.Request.Path && stored.Facts.FindDocumentExtension() != extension)
+            // An earlier release erases a recording without its copies.
+            || (isDerived && await store.FindAsync(id, cancellation) is null)
         )
+        {
+            // Not cached, because a recording that is being converted has its URL already.
+            context.Response.Headers.CacheControl = "no-store";
             return Results.Problem("There is no such file.", statusCode: StatusCodes.Status404NotFound);
+        }
         if (rules.HasEnded(id) || await MediaRoutes.IsWithdrawnAsync(id, articles, rules, cancellation))
         {
             // Not cached, because the recording returns with its article.
             context.Response.Headers.CacheControl = "no-store";
             return Results.Problem("This file has been taken down.", statusCode: StatusCodes.Status410Gone);
         }
+        // Such a file could not be cleaned in place.
+        if (
+            stored.Facts.Fault == RecordingFault.HiddenData
+            && await store.FindAsync(StoredRecording.GetKey(id, StoredRecording.Web), cancellation) is { } clean
+        )
+            return Results.Redirect(clean.GetPath());
         context.Response.Headers.CacheControl = MediaRoutes.LimitToRights(id, context.Response, TimeSpan.FromDays(1))
             ?? "public, max-age=31536000, immutable";
         MediaRoutes.AddCdnTags(id, context.Response);
@@ -68,15 +82,15 @@ internal static class RecordingRoutes
     private static async Task<IResult> DeleteAsync(
         string id,
         RecordingStore store,
-        IBus bus,
-        TimeProvider time,
+        RecordingRemover remover,
+        RecordingFollower follower,
         CancellationToken cancellation
     )
     {
-        if (!await store.DeleteAsync(id, cancellation))
+        if (!Rendition.IsMediumId(id) || await store.FindAnyAsync(id, cancellation) is null)
             return Results.Problem("There is no such recording.", statusCode: StatusCodes.Status404NotFound);
-        string[] tags = [PictureKill.GetPageTag(id)];
-        await bus.PublishCancellableAsync(new PagesChanged { Tags = tags, ChangedAt = time.Now() }, cancellation);
+        await remover.RemoveAsync(id, cancellation);
+        await follower.UpdateArticlesAsync(id, cancellation);
         return Results.NoContent();
     }
 }

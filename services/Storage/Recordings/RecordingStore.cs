@@ -1,33 +1,36 @@
-using System.Security.Cryptography;
 using Broadsheet.Contracts;
-using Broadsheet.Stores.Documents;
+using Broadsheet.Storage.Recordings.Containers;
+using Broadsheet.Storage.Recordings.Conversions;
 
 namespace Broadsheet.Storage.Recordings;
 
 /// <summary>
-/// Stores video and audio files and documents as they are. New ones go to S3 if the site has a bucket. A parameter
-/// <c>document</c> is the name of a file that must be a document; null for one that must be a recording.
+/// Stores uploaded video, audio and documents. A recording that browsers play is public at once, without its metadata.
+/// Any other is held back for the Transcoder. A parameter <c>document</c> is the name of a file that must be a
+/// document; null for one that must be a recording.
 /// </summary>
 internal sealed class RecordingStore(
-    DocumentCollection<StoredRecording> recordings,
-    DocumentCollection<LooseChunks> loose,
+    RecordingCollections recordings,
     ChunkedFiles files,
     UploadStore uploads,
-    TimeProvider time
+    ConversionQueue conversions
 )
 {
-    private static readonly Problem Unsupported = new(
-        "The file is not MP4, WebM or MP3. Export it in one of these formats; the site does not convert it.",
-        StatusCodes.Status415UnsupportedMediaType
-    );
+    /// <summary>A public file, by the id of its recording or the key of a derived file.</summary>
+    public Task<StoredRecording?> FindAsync(string key, CancellationToken cancellation) =>
+        recordings.Published.FindAsync(key, cancellation);
 
-    public Task<StoredRecording?> FindAsync(string id, CancellationToken cancellation) =>
-        recordings.FindAsync(id, cancellation);
+    /// <summary>The file at a recording's URL, or else the upload that waits for its conversion.</summary>
+    public async Task<StoredRecording?> FindAnyAsync(string id, CancellationToken cancellation)
+    {
+        // The original leaves only after its result has come, so this order cannot miss both.
+        var original = await recordings.Originals.FindAsync(id, cancellation);
+        return await FindAsync(id, cancellation) ?? original;
+    }
 
-    public ChunkStream Open(StoredRecording stored) =>
-        new(files.GetStore(stored.IsInS3), stored.File, stored.Facts.Size);
+    public ChunkStream Open(StoredRecording stored) => files.Open(stored);
 
-    /// <summary>Stores a file while it arrives. The same file again changes nothing.</summary>
+    /// <summary>Stores a file while it arrives. The same file again only retries a failed conversion.</summary>
     public async Task<Result<Recording>> SaveAsync(Stream content, string? document, CancellationToken cancellation)
     {
         var first = await ChunkedFiles.ReadChunkAsync(content, cancellation);
@@ -36,11 +39,9 @@ internal sealed class RecordingStore(
         var upload = await files.BeginAsync(null, cancellation);
         try
         {
-            return await KeepAsync(
-                upload,
-                await WriteAsync(upload, document, first, content, cancellation),
-                cancellation
-            );
+            return await files.WriteAsync(upload, first, content, cancellation) is var (id, size)
+                ? await KeepAsync(id, upload, size, document, cancellation)
+                : Recording.TooLarge;
         }
         finally
         {
@@ -57,104 +58,96 @@ internal sealed class RecordingStore(
     {
         // The response to an earlier request may have been lost.
         if (await files.FindOwnerAsync(uploadId, cancellation) is { } saved)
-            return saved.Facts;
+            return await QueueAsync(saved.Facts, uploadId, cancellation);
+        if (
+            await conversions.FindByUploadAsync(uploadId, cancellation) is { } conversion
+            && await FindAnyAsync(conversion.Id, cancellation) is { } converted
+        )
+            return converted.Facts;
         var found = await uploads.FindCompleteAsync(uploadId, cancellation);
         if (found.Value is not { } upload)
             return found.Problem!;
         var id = Convert.ToHexStringLower(upload.Digest, 0, 16);
         var first = (await files.GetStore(upload.IsInS3).ReadAsync(upload.Id, 0, cancellation))!;
-        var read = CheckStart(first, document)
-            ?? await ReadFactsAsync(id, upload, document, first, upload.Received, cancellation);
-        await KeepAsync(upload, read, cancellation);
+        var kept = CheckStart(first, document) ?? await KeepAsync(id, upload, upload.Received, document, cancellation);
         // Not after an exception, so that an outage costs no second upload.
         await files.ReleaseAsync(upload);
-        return read;
+        return kept;
     }
 
-    /// <summary>Deletes a recording. Returns whether it was stored.</summary>
+    /// <summary>Deletes a recording with its original and its copies. Returns whether it was stored.</summary>
     public async Task<bool> DeleteAsync(string id, CancellationToken cancellation)
     {
-        if (await FindAsync(id, cancellation) is not { } stored)
-            return false;
-        var chunks = new LooseChunks(stored.File, stored.IsInS3, time.Now());
-        await loose.SetAsync(chunks, cancellation);
-        await recordings.RemoveAsync(id, cancellation);
-        await files.ReleaseAsync(chunks);
-        return true;
-    }
-
-    /// <summary>Writes one chunk of a backup. They come in any order.</summary>
-    public async Task RestoreAsync(Recording facts, int index, byte[] content, CancellationToken cancellation)
-    {
-        var stored = await recordings.UpsertAsync(
-            facts.Id,
-            known => known ?? new(facts.Id, facts, Guid.NewGuid().ToString("N"), files.UsesS3),
-            cancellation
-        );
-        await files.GetStore(stored!.IsInS3).WriteAsync(stored.File, index, content, cancellation);
-    }
-
-    private async Task<Result<Recording>> WriteAsync(
-        LooseChunks upload,
-        string? document,
-        byte[] first,
-        Stream rest,
-        CancellationToken cancellation
-    )
-    {
-        var (chunks, size) = (files.GetStore(upload.IsInS3), 0L);
-        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        for (
-            var (chunk, index) = (first, 0);
-            chunk.Length > 0;
-            chunk = await ChunkedFiles.ReadChunkAsync(rest, cancellation)
-        )
-        {
-            if ((size += chunk.Length) > Recording.MaxBytes)
-                return Recording.TooLarge;
-            hash.AppendData(chunk);
-            await chunks.WriteAsync(upload.Id, index++, chunk, cancellation);
-        }
-        var id = Convert.ToHexStringLower(hash.GetHashAndReset(), 0, 16);
-        return await ReadFactsAsync(id, upload, document, first, size, cancellation);
-    }
-
-    private async Task<Result<Recording>> ReadFactsAsync(
-        string id,
-        LooseChunks upload,
-        string? document,
-        byte[] first,
-        long size,
-        CancellationToken cancellation
-    )
-    {
-        await using var file = new ChunkStream(files.GetStore(upload.IsInS3), upload.Id, size);
-        if (document is not null)
-            return await OfficeFileReader.ReadAsync(id, document, first, file, cancellation);
-        return Mp4Reader.Detect(first) ? await Mp4Reader.ReadAsync(id, file, cancellation)
-            : WebmReader.Detect(first) ? WebmReader.Read(id, first, size)
-            : await Mp3Reader.ReadAsync(id, file, cancellation);
+        // First, so that no result is added meanwhile. The main file is last, so that a repetition finds the rest.
+        await recordings.Conversions.RemoveAsync(id, cancellation);
+        var wasStored = await files.DeleteAsync(recordings.Originals, id, cancellation);
+        foreach (var key in Enumerable.Reverse(StoredRecording.ListKeys(id)))
+            wasStored |= await files.DeleteAsync(recordings.Published, key, cancellation);
+        return wasStored;
     }
 
     private async Task<Result<Recording>> KeepAsync(
+        string id,
         LooseChunks upload,
-        Result<Recording> read,
+        long size,
+        string? document,
         CancellationToken cancellation
     )
     {
-        if (read.Ok)
-            await recordings.UpsertAsync(
-                read.Value.Id,
-                known => known ?? new(read.Value.Id, read.Value, upload.Id, upload.IsInS3),
-                cancellation
-            );
-        return read;
+        await using var file = files.Open(upload, size);
+        var read = document is null
+            ? await ReadRecordingAsync(id, file, cancellation)
+            : await ReadDocumentAsync(id, document, file, cancellation);
+        if (!read.Ok)
+            return read;
+        var stored = await FindAnyAsync(id, cancellation);
+        var collection = read.Value.IsPending == true ? recordings.Originals : recordings.Published;
+        stored ??= await collection.UpsertAsync(
+            id,
+            known => known ?? new(id, read.Value, upload.Id, upload.IsInS3),
+            cancellation
+        );
+        return await QueueAsync(stored!.Facts, stored.File == upload.Id ? upload.Id : null, cancellation);
     }
 
-    private static Problem? CheckStart(byte[] first, string? document)
+    private async Task<Result<Recording>> ReadRecordingAsync(
+        string id,
+        ChunkStream file,
+        CancellationToken cancellation
+    )
+    {
+        var read = await Container.ReadAsync(id, file, cancellation);
+        if (!read.Ok)
+            return read.Problem;
+        var facts = read.Value.Facts;
+        if (read.Value.IsForeign || (facts.Fault is not null && conversions.HasTranscoder))
+            return facts with { Type = facts.IsVideo() ? "video/mp4" : "audio/mp4", IsPending = true, Fault = null };
+        await Container.ScrubAsync(facts, file, cancellation);
+        return facts;
+    }
+
+    private static async Task<Result<Recording>> ReadDocumentAsync(
+        string id,
+        string name,
+        ChunkStream file,
+        CancellationToken cancellation
+    )
+    {
+        var first = await file.ReadAtAsync(0, IChunkStore.ChunkBytes, cancellation);
+        return await OfficeFileReader.ReadAsync(id, name, first, file, cancellation);
+    }
+
+    private async Task<Recording> QueueAsync(Recording facts, string? uploadId, CancellationToken cancellation)
+    {
+        if (facts.FindDocumentExtension() is null)
+            await conversions.AddAsync(facts.Id, uploadId, cancellation);
+        return facts;
+    }
+
+    private Problem? CheckStart(byte[] first, string? document)
     {
         if (document is not null)
             return OfficeFileReader.Detect(first) ? null : OfficeFileReader.Unsupported;
-        return Mp4Reader.Detect(first) || WebmReader.Detect(first) || Mp3Reader.Detect(first) ? null : Unsupported;
+        return Container.CheckStart(first, conversions.HasTranscoder);
     }
 }

@@ -35,6 +35,8 @@ public sealed class TranslationTests(TranslationTests.BilingualSite fixture)
     [InlineData("POST /notes", """{"kind":"Correction","text":"It was wrong."}""", "corrected")]
     [InlineData("PATCH", """{"status":"Withdrawn"}""", "withdrawn")]
     [InlineData("POST /kill", """{"reason":"Libel"}""", "killed")]
+    [InlineData("PATCH", """{"keyPoints":["Two hurt"]}""", "corrected")]
+    [InlineData("PATCH", """{"videos":[{"address":"https://video.example/blurred.mp4"}]}""", "corrected")]
     [InlineData("PATCH", """{"topics":["Bins"]}""", null)]
     public async Task A_change_of_the_original_flags_the_translation(string line, string change, string? flag)
     {

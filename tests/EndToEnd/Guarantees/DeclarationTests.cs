@@ -32,6 +32,9 @@ public sealed class DeclarationTests(OneProcessSite site) : IClassFixture<OnePro
         "POST /api/media/{id}/kill",
         "POST /api/preview",
         "POST /api/recordings",
+        // It does what uploading the file again would do.
+        "POST /api/recordings/{id}/conversion",
+        "POST /api/subtitles",
         "POST /api/uploads",
         "PATCH /api/uploads/{id}",
         "DELETE /api/uploads/{id}",
@@ -46,6 +49,8 @@ public sealed class DeclarationTests(OneProcessSite site) : IClassFixture<OnePro
         "POST /api/media/documents",
         "POST /api/preview",
         "POST /api/recordings",
+        "POST /api/recordings/{id}/conversion",
+        "POST /api/subtitles",
         "POST /api/uploads",
         "PATCH /api/uploads/{id}",
         "DELETE /api/uploads/{id}",

@@ -7,7 +7,7 @@ using MongoDB.Driver;
 namespace Broadsheet.Tests.EndToEnd.Journeys;
 
 /// <summary>
-/// All six services and the gateway as real processes, Audience twice, with a relay and a fake of Stripe.
+/// The gateway and the services with data as real processes, Audience twice, with a relay and a fake of Stripe.
 /// </summary>
 public sealed class CompleteSite : DistributedSite
 {

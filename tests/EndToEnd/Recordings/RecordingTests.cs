@@ -23,7 +23,7 @@ public sealed class RecordingTests(OneProcessSite site)
     [InlineData("constant.mp3", "audio/mpeg", 2.0, null, null)]
     public async Task A_file_is_known_by_its_content(string name, string type, double? seconds, int? width, int? height)
     {
-        var file = ReadSample(name);
+        var file = TestRecording.ReadSample(name);
 
         var stored = await UploadAsync(site, file);
 
@@ -47,7 +47,7 @@ public sealed class RecordingTests(OneProcessSite site)
     [InlineData("upright.mp4", "+52.5200+013.4050")]
     public async Task The_location_leaves_an_MP4_file_and_its_samples_stay(string name, string location)
     {
-        var file = ReadSample(name);
+        var file = TestRecording.ReadSample(name);
 
         var served = await site.Reader.GetByteArrayAsync((string)(await UploadAsync(site, file))["url"]!);
 
@@ -59,6 +59,20 @@ public sealed class RecordingTests(OneProcessSite site)
     }
 
     [Theory]
+    [InlineData("clip.webm", "ENCODER")]
+    [InlineData("variable.mp3", "TSSE")]
+    public async Task The_tags_leave_a_WebM_or_MP3_file(string name, string tag)
+    {
+        var file = TestRecording.ReadSample(name);
+
+        var served = await site.Reader.GetByteArrayAsync((string)(await UploadAsync(site, file))["url"]!);
+
+        Assert.Contains(tag, Encoding.Latin1.GetString(file));
+        Assert.DoesNotContain(tag, Encoding.Latin1.GetString(served));
+        Assert.Equal(file[^200..], served[^200..]);
+    }
+
+    [Theory]
     [InlineData("phone.mp4", 3_000, 422, "incomplete")]
     [InlineData("upright.mp4", 1_500, 422, "incomplete")]
     [InlineData("clip.webm", 600, 422, "incomplete")]
@@ -67,7 +81,7 @@ public sealed class RecordingTests(OneProcessSite site)
     [InlineData("RecordingTests.cs", 500, 415, "not MP4, WebM or MP3")]
     public async Task A_truncated_or_foreign_file_is_rejected(string name, int length, int status, string message)
     {
-        using var content = new ByteArrayContent(ReadSample(name)[..length]);
+        using var content = new ByteArrayContent(TestRecording.ReadSample(name)[..length]);
 
         using var response = await site.Operator.PostAsync("/api/recordings", content);
 
@@ -83,10 +97,13 @@ public sealed class RecordingTests(OneProcessSite site)
         await using var origin = await StoreSite.StartAsync("sqlite");
         await using var restored = await starting;
         // Larger than the gateway's limit for other bodies, and not a whole number of chunks.
-        var episode = Enumerable.Repeat(ReadSample("constant.mp3"), 2_700).SelectMany(part => part).ToArray();
+        var episode = Enumerable
+            .Repeat(TestRecording.ReadSample("constant.mp3"), 2_700)
+            .SelectMany(part => part)
+            .ToArray();
         var (audio, video) = (
             await UploadAsync(origin.Site, episode),
-            await UploadAsync(origin.Site, ReadSample("phone.mp4"))
+            await UploadAsync(origin.Site, TestRecording.ReadSample("phone.mp4"))
         );
         var (audioUrl, videoUrl) = ((string)audio["url"]!, (string)video["url"]!);
         Assert.Equal(audioUrl, (string?)(await UploadAsync(origin.Site, episode))["url"]);
@@ -120,7 +137,8 @@ public sealed class RecordingTests(OneProcessSite site)
             );
             Assert.Contains(Absolute(videoUrl), await reader.GetStringAsync("/tv/mrss.xml"));
             Assert.Contains(videoUrl, await reader.GetStringAsync(path));
-            Assert.True((await reader.GetByteArrayAsync(audioUrl)).AsSpan().SequenceEqual(episode));
+            // The tag at the start is blanked.
+            Assert.True((await reader.GetByteArrayAsync(audioUrl)).AsSpan(100).SequenceEqual(episode.AsSpan(100)));
             using var request = new HttpRequestMessage(HttpMethod.Get, audioUrl);
             request.Headers.Range = new(1_048_000, 2_100_000);
             using var part = await reader.SendAsync(request);
@@ -141,9 +159,6 @@ public sealed class RecordingTests(OneProcessSite site)
         }
         Assert.Empty(Directory.GetDirectories(Path.Combine(origin.Site.Data, "recordings")));
     }
-
-    private static byte[] ReadSample(string name) =>
-        File.ReadAllBytes(Path.Combine(TestEnvironment.Root, "tests/EndToEnd/Recordings", name));
 
     private static async Task<JsonNode> UploadAsync(TestSite target, byte[] file)
     {

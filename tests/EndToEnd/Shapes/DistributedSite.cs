@@ -53,6 +53,9 @@ public class DistributedSite : TestSite, IScalableSite
     /// <summary>Number of Audience processes. Several stand behind a load balancer.</summary>
     public int AudienceProcesses { get; init; }
 
+    /// <summary>Number of Transcoder processes. They need ffmpeg.</summary>
+    public int TranscoderProcesses { get; init; }
+
     /// <summary>
     /// Services that the test neither stops nor examines. They run in the test process, where they start much faster.
     /// </summary>
@@ -118,6 +121,8 @@ public class DistributedSite : TestSite, IScalableSite
         List<string> services = NewsroomProcesses > 0 ? [.. RequiredServices, "newsroom"] : [.. RequiredServices];
         if (AudienceProcesses > 0)
             services.Add("audience");
+        if (TranscoderProcesses > 0)
+            services.Add("transcoder");
         foreach (var service in services)
             ports[service] = LoopbackPorts.Reserve();
         ports["gateway"] = port;
@@ -139,6 +144,7 @@ public class DistributedSite : TestSite, IScalableSite
         [
             .. Enumerable.Repeat("newsroom", Math.Max(0, NewsroomProcesses - 1)),
             .. Enumerable.Repeat("audience", Math.Max(0, AudienceProcesses - 1)),
+            .. Enumerable.Repeat("transcoder", Math.Max(0, TranscoderProcesses - 1)),
         ];
         foreach (var program in programs)
         {

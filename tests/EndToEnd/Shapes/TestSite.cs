@@ -102,6 +102,8 @@ public abstract partial class TestSite : IAsyncLifetime
             ["Ingestion__WebSub__ShortestPause"] = "00:00:01",
             // The list of the most read articles would otherwise appear on pages in the middle of a slow test.
             ["Gateway__ReadCountInterval"] = "01:00:00",
+            // Results must not depend on whether this machine has ffmpeg. Tests of conversions turn it on.
+            ["Transcoder__Enabled"] = "false",
         };
 
     private SiteActivity RequireActivity() =>

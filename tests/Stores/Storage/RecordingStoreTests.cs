@@ -1,7 +1,10 @@
 using Broadsheet.S3;
 using Broadsheet.Storage.Recordings;
+using Broadsheet.Storage.Recordings.Conversions;
 using Broadsheet.Stores;
 using Broadsheet.Stores.Documents;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
@@ -16,11 +19,17 @@ public sealed class RecordingStoreTests : IAsyncLifetime
     private readonly FakeTimeProvider time = new();
     private readonly SqliteDatabase sqlite;
     private readonly SqliteDocumentCollection<LooseChunks> loose;
+    private readonly RecordingCollections recordings;
 
     public RecordingStoreTests()
     {
         sqlite = new(folder.GetFilePath("test.db"), "SELECT 1");
         loose = new(sqlite, LooseChunks.Schema);
+        recordings = new(
+            new SqliteDocumentCollection<StoredRecording>(sqlite, StoredRecording.Schema),
+            new SqliteDocumentCollection<StoredRecording>(sqlite, StoredRecording.OriginalSchema),
+            new SqliteDocumentCollection<Conversion>(sqlite, Conversion.Schema)
+        );
     }
 
     public async ValueTask InitializeAsync() => await s3.CreateAsync();
@@ -108,7 +117,6 @@ public sealed class RecordingStoreTests : IAsyncLifetime
     public async Task A_part_that_another_overtakes_keeps_the_upload_only_if_both_are_equal(byte other, bool isKept)
     {
         var chunks = new InterruptedChunks(new FileChunkStore(folder.GetFilePath("recordings")));
-        var recordings = new SqliteDocumentCollection<StoredRecording>(sqlite, StoredRecording.Schema);
         var uploads = new UploadStore(loose, new(recordings, loose, chunks, time), time);
         var id = (await uploads.BeginAsync(1, default)).Value!.Id;
         chunks.BeforeWrite = () => uploads.AppendAsync(id, 0, new MemoryStream([other]), default);
@@ -120,21 +128,14 @@ public sealed class RecordingStoreTests : IAsyncLifetime
 
     private RecordingStore Open(S3Bucket? bucket) =>
         new(
-            new SqliteDocumentCollection<StoredRecording>(sqlite, StoredRecording.Schema),
-            loose,
+            recordings,
             OpenFiles(bucket),
             new(loose, OpenFiles(bucket), time),
-            time
+            new(recordings, new ConfigurationBuilder().Build(), null!, time, NullLogger<ConversionQueue>.Instance)
         );
 
     private ChunkedFiles OpenFiles(S3Bucket? bucket) =>
-        new(
-            new SqliteDocumentCollection<StoredRecording>(sqlite, StoredRecording.Schema),
-            loose,
-            new FileChunkStore(folder.GetFilePath("recordings")),
-            time,
-            bucket
-        );
+        new(recordings, loose, new FileChunkStore(folder.GetFilePath("recordings")), time, bucket);
 
     private static async Task<byte[]> ReadAsync(RecordingStore store, string id)
     {

@@ -33,6 +33,25 @@ public sealed class SqliteWithdrawnPictureTests : WithdrawnPictureTests
     }
 
     [Fact]
+    public async Task The_triggers_of_an_earlier_release_are_replaced()
+    {
+        await store.Database.WriteAsync(file =>
+            file.Execute(
+                """
+                DROP TRIGGER post_added;
+                DROP TRIGGER post_changed;
+                CREATE TRIGGER post_added AFTER INSERT ON live_posts BEGIN SELECT 1; END;
+                CREATE TRIGGER post_changed AFTER UPDATE OF json ON live_posts BEGIN SELECT 1; END;
+                """
+            )
+        );
+
+        new SqliteArticleStore(Folder.GetFilePath("storage.db")).Dispose();
+
+        await A_file_that_a_post_links_to_goes_with_the_article();
+    }
+
+    [Fact]
     public async Task A_kill_finds_every_use_of_a_picture_by_index_also_in_a_file_of_an_earlier_release()
     {
         await SaveUsesAsync();

@@ -90,6 +90,15 @@ public abstract class WithdrawnPictureTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_file_that_a_post_links_to_goes_with_the_article()
+    {
+        await SaveAsync('a', "");
+        await AddPostAsync('a', '4', LinkedDocument.FromIds([GetMediumId('5')]));
+        await SaveAsync('a', "", ArticleStatus.Withdrawn);
+        Assert.Equal(("45", "45"), (await ListGoneAsync(), ListPurged()));
+    }
+
+    [Fact]
     public async Task A_picture_stays_only_while_another_article_shows_it()
     {
         await SaveAsync('a', "123");
@@ -213,7 +222,11 @@ public abstract class WithdrawnPictureTests : IAsyncLifetime
             await services.GetRequiredService<ArticleAnnouncer>().AnnounceAsync(next, default);
     }
 
-    private protected async Task<LivePost> AddPostAsync(char article, char picture)
+    private protected async Task<LivePost> AddPostAsync(
+        char article,
+        char picture,
+        IReadOnlyList<LinkedDocument>? files = null
+    )
     {
         var post = new LivePost
         {
@@ -225,7 +238,13 @@ public abstract class WithdrawnPictureTests : IAsyncLifetime
             Published = Noon,
             Updated = Noon,
         };
-        Assert.True(await Posts.SaveAsync(new StoredLivePost { Post = post, StoredAt = Noon }, 0, default));
+        var stored = new StoredLivePost
+        {
+            Post = post,
+            StoredAt = Noon,
+            Documents = files,
+        };
+        Assert.True(await Posts.SaveAsync(stored, 0, default));
         return post;
     }
 

@@ -77,6 +77,19 @@ public sealed class EventFormatTests
                 ],
                 Width = 1920,
                 Height = 1080,
+                Credit = "Northlight",
+                Playback = new()
+                {
+                    IsReady = true,
+                    Path = "/media/7c2e/web.mp4",
+                    Type = "video/mp4",
+                    Size = 3_000_000,
+                    Duration = 12.5,
+                    Width = 1920,
+                    Height = 1080,
+                    LightPath = "/media/7c2e/light.mp4",
+                    LightSize = 400_000,
+                },
             },
         ],
         Audio =
@@ -326,6 +339,7 @@ public sealed class EventFormatTests
                 ],
                 ChangedAt = Noon,
             },
+            new RecordingUploaded { Id = "7c2e", QueuedAt = Noon },
             new RebuildRequested { Service = "search", RequestedAt = Noon },
             new ProcessStateReported
             {

@@ -81,8 +81,23 @@ public sealed partial class ComposeFileTests
     }
 
     [Fact]
-    public void One_service_builds_the_image() =>
-        Assert.Single(Services, service => ((Dictionary<object, object>)service.Value).ContainsKey("build"));
+    public void One_service_builds_each_image()
+    {
+        var builders = Services
+            .Values.Cast<Dictionary<object, object>>()
+            .Where(service => service.ContainsKey("build"));
+        Assert.Equal(
+            ["${BROADSHEET_TRANSCODER_IMAGE:-broadsheet-transcoder}", "${BROADSHEET_IMAGE:-broadsheet}"],
+            builders.Select(service => (string)service["image"])
+        );
+    }
+
+    [Fact]
+    public void The_Transcoder_has_no_route_to_the_internet_and_no_password_of_the_database()
+    {
+        Assert.Equal(["inside"], (List<object>)((Dictionary<object, object>)Services["transcoder"])["networks"]);
+        Assert.Empty(GetEnvironment("transcoder")["ConnectionStrings__MongoDB"]);
+    }
 
     [Fact]
     public void No_value_hides_a_setting_of_the_env_file() => Assert.All(ServiceOptions.Names.Append("gateway"), name =>
@@ -91,7 +106,10 @@ public sealed partial class ComposeFileTests
             var settings = GetEnvironment(name)
                 .Where(pair => pair.Key.Contains("__") && pair.Value.Length > 0)
                 .Where(pair =>
-                    !Regex.IsMatch(pair.Key, "^(Services__(Newsroom|Audience)|Site__LocalPort|.*Proxies__10.)$")
+                    !Regex.IsMatch(
+                        pair.Key,
+                        "^(Services__(Newsroom|Audience|Transcoder)|Site__LocalPort|.*Proxies__10.)$"
+                    )
                 );
             Assert.All(settings, pair => Assert.StartsWith($"${{{pair.Key}:-", pair.Value));
         });

@@ -132,14 +132,17 @@ public sealed class KubernetesManifestTests
             .Single()
             .Value;
         Assert.Equal(
-            2,
+            3,
             Regex.Count(
                 File.ReadAllText(Path.Combine(root, "deploy/Dockerfile")),
                 $"^ARG VERSION={version}$",
                 RegexOptions.Multiline
             )
         );
-        Assert.Contains($"broadsheet:{version}", Single.Value);
-        Assert.Contains($"broadsheet:{version}", Production.Value);
+        foreach (var image in (string[])["broadsheet", "broadsheet-transcoder"])
+        {
+            Assert.Contains($"{image}:{version}", Single.Value);
+            Assert.Contains($"{image}:{version}", Production.Value);
+        }
     }
 }

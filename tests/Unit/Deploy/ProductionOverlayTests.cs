@@ -65,8 +65,10 @@ public sealed class ProductionOverlayTests
             )
         );
         var pods = NetworkPeer.ListPods(KustomizeOverlay.Parse(yaml)).Where(pod => pod.Pod is not null).ToList();
-        Assert.Equal(8, pods.Count);
-        Assert.All(pods, pod => Assert.StartsWith("bell.test/broadsheet:v", pod.Pod!.Containers.Single().Image));
+        Assert.Equal(9, pods.Count);
+        Assert.All(pods, pod =>
+            Assert.Matches("^bell.test/broadsheet(-transcoder)?:v", pod.Pod!.Containers.Single().Image)
+        );
     }
 
     [Theory]
@@ -85,7 +87,7 @@ public sealed class ProductionOverlayTests
                 .Where(volume => volume.Secret?.Items?.Any(item => item.Path == setting) == true)
                 .Select(volume => volume.Secret.SecretName);
         Assert.Equal(Enumerable.Repeat(database, 5), ListSecrets("ConnectionStrings__MongoDB"));
-        Assert.Equal(Enumerable.Repeat(broker, 7), ListSecrets("ConnectionStrings__RabbitMQ"));
+        Assert.Equal(Enumerable.Repeat(broker, 8), ListSecrets("ConnectionStrings__RabbitMQ"));
         Assert.Equal(
             broker,
             objects.OfType<CustomResources.TriggerAuthentication>().Single().Spec!.SecretTargetRef[0].Name

@@ -31,6 +31,8 @@ internal static class RegisteredClients
         ["Broadsheet.Rendering.dll"] = new RenderingService().Add,
         ["Broadsheet.Search.dll"] = new SearchService().Add,
         ["Broadsheet.Storage.dll"] = new StorageService().Add,
+        // Its module does not start without ffmpeg.
+        ["Broadsheet.Transcoder.dll"] = builder => builder.AddConversionClient(),
     };
 
     /// <summary>Registers the program's services with the given variables. Nothing is started.</summary>

@@ -11,6 +11,7 @@ public sealed class FolderReferenceTests
     [InlineData("services/Admin")]
     [InlineData("services/Newsroom")]
     [InlineData("services/Audience")]
+    [InlineData("services/Transcoder")]
     [InlineData("services/Shared/Hosting")]
     [InlineData("services/Ingestion/Intake")]
     [InlineData("services/Ingestion/Sources")]

@@ -22,6 +22,7 @@ using Broadsheet.Storage;
 using Broadsheet.Stores;
 using Broadsheet.Text;
 using Broadsheet.Tool;
+using Broadsheet.Transcoder;
 using Broadsheet.Web;
 using Broadsheet.Webhooks;
 
@@ -56,6 +57,7 @@ internal static class ProductAssemblies
         typeof(RenderingService).Assembly,
         typeof(NewsroomService).Assembly,
         typeof(AudienceService).Assembly,
+        typeof(TranscoderService).Assembly,
         typeof(GatewayService).Assembly,
     ];
 }

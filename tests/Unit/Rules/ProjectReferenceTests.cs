@@ -61,10 +61,11 @@ public sealed class ProjectReferenceTests
             "Api Clients Contracts Fetching Hosting Mail Site Stores Web",
             "Lib.Net.Http.WebPush Stripe.net"
         ),
+        ["services/Transcoder"] = ("Clients Contracts Hosting", ""),
         ["gateway"] = ("Contracts Hosting Site", "Yarp.ReverseProxy"),
         ["deploy/Tool"] = ("Contracts Formats S3 Themes", "System.CommandLine"),
         ["deploy/AllInOne"] = (
-            "Audience Gateway Ingestion Newsroom Rendering Search Storage",
+            "Audience Gateway Ingestion Newsroom Rendering Search Storage Transcoder",
             "Microsoft.Extensions.Hosting.Systemd"
         ),
     };

@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Text;
 using Broadsheet.Storage.Recordings;
+using Broadsheet.Storage.Recordings.Containers;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Storage;
@@ -46,6 +47,6 @@ public sealed class Mp4ReaderTests : IDisposable
         var chunks = new FileChunkStore(folder);
         await chunks.WriteAsync("file", 0, file, default);
         await using var stream = new ChunkStream(chunks, "file", file.Length);
-        return (await Mp4Reader.ReadAsync("id", stream, default)).Value!.Duration;
+        return (await Mp4Reader.ReadAsync("id", stream, default)).Value!.Facts.Duration;
     }
 }

@@ -17,6 +17,7 @@ spec:
     spec:
       containers:
         - name: service
+          image: broadsheet
           args: [Broadsheet.Gateway.dll]
           # Readers come first: on a busy machine the gateway gets more than twice the CPU of any other process.
           resources:

@@ -18,6 +18,7 @@ spec:
     spec:
       containers:
         - name: service
+          image: broadsheet
           args: [Broadsheet.Newsroom.dll]
           resources:
             requests: { cpu: 100m, memory: 256Mi, ephemeral-storage: 64Mi }

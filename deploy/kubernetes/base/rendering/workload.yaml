@@ -18,6 +18,7 @@ spec:
     spec:
       containers:
         - name: service
+          image: broadsheet
           args: [Broadsheet.Rendering.dll]
           resources:
             requests: { cpu: 200m, memory: 256Mi, ephemeral-storage: 64Mi }

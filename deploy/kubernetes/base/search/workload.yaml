@@ -19,6 +19,7 @@ spec:
     spec:
       containers:
         - name: service
+          image: broadsheet
           args: [Broadsheet.Search.dll]
           resources:
             requests: { cpu: 100m, memory: 384Mi, ephemeral-storage: 64Mi }

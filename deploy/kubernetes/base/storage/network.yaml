@@ -16,6 +16,8 @@ spec:
     - from:
         - podSelector:
             matchExpressions:
-              - { key: app.kubernetes.io/name, operator: In, values: [gateway, rendering, search, ingestion, audience] }
+              - key: app.kubernetes.io/name
+                operator: In
+                values: [gateway, rendering, search, ingestion, audience, transcoder]
       ports:
         - { port: http, protocol: TCP }

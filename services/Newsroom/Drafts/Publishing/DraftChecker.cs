@@ -25,7 +25,7 @@ internal sealed class DraftChecker(
             [
                 .. DraftChecklist.Check(draft, actor, text),
                 .. siteChecklist.Check(draft),
-                .. await siteChecklist.CheckTermsAsync(draft),
+                .. await siteChecklist.CheckFilesAsync(draft),
                 .. await siteChecklist.CheckCopyAsync(draft),
                 .. await siteChecklist.CheckTranslationsAsync(draft),
             ],

@@ -4,6 +4,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Layout;
+using Broadsheet.Newsroom.Library;
 using Broadsheet.Site;
 using Broadsheet.Site.Fronts;
 using Broadsheet.Text;
@@ -167,15 +168,35 @@ internal sealed partial class SiteChecklist(
             (await api.Articles.ListAsync(query)).Value?.Articles ?? [];
     }
 
-    /// <summary>Quotes the terms of the draft's files, which begin with an agency's instructions.</summary>
-    public async Task<IEnumerable<ChecklistItem>> CheckTermsAsync(Draft draft)
+    /// <summary>
+    /// Names the draft's recordings that may not play, and quotes the terms of its files, which begin with an agency's
+    /// instructions.
+    /// </summary>
+    public async Task<IEnumerable<ChecklistItem>> CheckFilesAsync(Draft draft)
     {
         var ids = MediumId().Matches(draft.Article).Select(match => match.Groups[1].Value).Distinct().Take(MaxFiles);
         var found = await Task.WhenAll(ids.Select(api.Library.FindAsync));
-        return from file in found.Select(result => result.Value).OfType<MediaItem>()
+        var files = found.Select(result => result.Value).OfType<MediaItem>().ToList();
+        var terms =
+            from file in files
             where !string.IsNullOrWhiteSpace(file.Rights)
             group file.FileName ?? file.Id by file.Rights into names
             select new ChecklistItem(text["check.terms", string.Join(", ", names), names.Key], null, false);
+        return files.Select(CheckRecording).OfType<ChecklistItem>().Concat(terms);
+    }
+
+    // Never required: the text of breaking news must not wait for its video.
+    private ChecklistItem? CheckRecording(MediaItem file)
+    {
+        var isReady = file.Playback is not { IsReady: false };
+        if (isReady && file.Conversion?.Fault is null)
+            return null;
+        var message = RecordingState.Create(file, text).Message;
+        return new(
+            text[isReady ? "check.recordingFault" : "check.notReady", file.FileName ?? file.Id, message],
+            null,
+            false
+        );
     }
 
     [GeneratedRegex("(?:/media/|\"mediaId\":\")([0-9a-f]{32})", RegexOptions.None, RegexTimeout.Milliseconds)]

@@ -12,7 +12,7 @@ import { Panel } from './draft/panel';
 import { cursors, showColleagues } from './draft/presence';
 import { bindPreview } from './draft/preview';
 import { PublishDialog } from './draft/publish';
-import { bindRecordings } from './draft/recordings';
+import { bindRecordings, createRecordingHost } from './draft/recordings';
 import { Confirmed, Replica, unsentSteps } from './draft/replica';
 import { bindReview } from './draft/review';
 import { Saver } from './draft/saver';
@@ -27,7 +27,7 @@ import { request } from './page/request';
 import { t } from './page/text';
 import { proposeTimeZone } from './page/zone';
 import { openPalette } from './palette';
-import { countWords, createTextEditor, type Download, focusTarget, isPending } from './text';
+import { countWords, createTextEditor, type Download, focusTarget, isPending, type TextHost } from './text';
 
 const countDelayMs = 500;
 const pageTexts: Record<string, string | undefined> = {
@@ -45,22 +45,24 @@ async function openEditor(): Promise<void> {
 
   const toDownload = (file: Parameters<typeof createDownload>[0]): Download =>
     createDownload(file, start.siteUrl, view.state.doc.attrs['language']);
+  const host: TextHost = {
+    t: (key, ...values) => t((start.draft.isPage && pageTexts[key]) || key, ...values),
+    notify,
+    accessLevel: document.querySelector<HTMLElement>('#access')?.dataset['default'],
+    upload: uploadPicture,
+    uploadDocument: async file => toDownload({ ...(await transfer(file)), fileName: file.name }),
+    pickPictures: isMultiple => pickFiles('picture', isMultiple),
+    pickDocument: () => pickMedia('document').then(picked => picked && toDownload(picked)),
+    recordings: start.draft.isPage ? undefined : createRecordingHost(start),
+    clean: paste => request('POST', '/clean', paste),
+    searchArticles: words => searchArticles(start.siteUrl, words),
+    comment: (from, to) => comments.begin(from, to),
+  };
   let countTimer: number | undefined;
   const view = createTextEditor(find('#text'), {
     doc: confirmed.doc,
     plugins: [unsentSteps, cursors, search()],
-    host: {
-      t: (key, ...values) => t((start.draft.isPage && pageTexts[key]) || key, ...values),
-      notify,
-      accessLevel: document.querySelector<HTMLElement>('#access')?.dataset['default'],
-      upload: uploadPicture,
-      uploadDocument: async file => toDownload({ ...(await transfer(file)), fileName: file.name }),
-      pickPictures: isMultiple => pickFiles('picture', isMultiple),
-      pickDocument: () => pickMedia('document').then(picked => picked && toDownload(picked)),
-      clean: paste => request('POST', '/clean', paste),
-      searchArticles: words => searchArticles(start.siteUrl, words),
-      comment: (from, to) => comments.begin(from, to),
-    },
+    host,
     onTransaction(transaction) {
       if (!transaction.docChanged && !transaction.getMeta('reset')) return;
       if (transaction.docChanged && !transaction.getMeta('remote')) saver.record(transaction);
@@ -86,7 +88,7 @@ async function openEditor(): Promise<void> {
   const comments: Comments = new Comments(session, panel);
   const publishing = new PublishDialog(session, panel);
   const displays = [bindFields(view, start.timeZone)];
-  if (!start.draft.isPage) displays.push(bindRecordings(view, start.siteUrl));
+  if (!start.draft.isPage) displays.push(bindRecordings(view, host));
   const showFields = () => displays.forEach(display => display());
   const schedule = new Schedule(session, () => bar.showState(session.draft));
   find('#publish').onclose = () => {

@@ -10,7 +10,13 @@ namespace Broadsheet.Rendering.Syndication.Tv;
 internal static class MrssWriter
 {
     /// <summary>Writes a page; <paramref name="self"/> and <paramref name="next"/> are absolute addresses.</summary>
-    public static byte[] Write(SiteOptions site, IReadOnlyList<TvVideo> videos, string self, string? next) =>
+    public static byte[] Write(
+        BroadcastScope scope,
+        IEnumerable<ChannelOptions> channels,
+        IReadOnlyList<TvVideo> videos,
+        string self,
+        string? next
+    ) =>
         XmlDocumentWriter.Write(xml =>
         {
             xml.WriteStartElement("rss");
@@ -18,10 +24,10 @@ internal static class MrssWriter
             xml.WriteAttributeString("xmlns", "atom", null, XmlDocumentWriter.AtomNamespace);
             xml.WriteAttributeString("xmlns", "media", null, XmlDocumentWriter.MediaNamespace);
             xml.WriteStartElement("channel");
-            xml.WriteText("title", site.Name);
-            xml.WriteText("link", site.AddressOf("/"));
-            xml.WriteText("description", site.Name);
-            xml.WriteText("language", site.Language);
+            xml.WriteText("title", scope.Name);
+            xml.WriteText("link", scope.HomeUrl);
+            xml.WriteText("description", scope.Name);
+            xml.WriteText("language", scope.Language);
             xml.WriteEmptyElement(
                 "link",
                 XmlDocumentWriter.AtomNamespace,
@@ -39,15 +45,42 @@ internal static class MrssWriter
                 );
             if (videos.Count > 0)
                 xml.WriteText("lastBuildDate", videos.Max(video => video.Article.Updated).ToRfc822());
+            foreach (var channel in channels)
+                WriteChannel(xml, scope, channel);
             foreach (var video in videos)
-                Item(xml, site, video);
+                Item(xml, scope, video);
         });
 
-    private static void Item(XmlWriter xml, SiteOptions site, TvVideo video)
+    // Media RSS marks a continuous stream as nonstop, and puts alternatives into a group.
+    private static void WriteChannel(XmlWriter xml, BroadcastScope scope, ChannelOptions channel)
+    {
+        xml.WriteStartElement("item");
+        xml.WriteTitle(channel.Name);
+        xml.WriteText("link", scope.GetUrl(channel.GetPath(scope.Site)));
+        xml.WriteStartElement("guid");
+        xml.WriteAttributeString("isPermaLink", "false");
+        xml.WriteString("live-" + channel.Id);
+        xml.WriteEndElement();
+        xml.WriteDescription(channel.Description ?? channel.Name);
+        xml.WriteEmptyElement("thumbnail", XmlDocumentWriter.MediaNamespace, ("url", scope.DefaultPoster));
+        xml.WriteStartElement("group", XmlDocumentWriter.MediaNamespace);
+        foreach (var (index, stream) in channel.Streams.Index())
+        {
+            FeedXmlWriter.Start(xml, scope.Move(stream), "video", "application/x-mpegURL", null, null, null);
+            xml.WriteAttribute("expression", "nonstop");
+            xml.WriteAttribute("isDefault", XmlConvert.ToString(index == 0));
+            xml.WriteAttribute("lang", channel.Language ?? scope.Site.Language);
+            xml.WriteEndElement();
+        }
+        xml.WriteEndElement();
+        xml.WriteEndElement();
+    }
+
+    private static void Item(XmlWriter xml, BroadcastScope scope, TvVideo video)
     {
         xml.WriteStartElement("item");
         xml.WriteTitle(video.Title);
-        xml.WriteText("link", site.AddressOf(video.Article.Path!));
+        xml.WriteText("link", scope.GetUrl(video.Article.Path!));
         xml.WriteStartElement("guid");
         xml.WriteAttributeString("isPermaLink", "false");
         xml.WriteString(video.Id);
@@ -70,7 +103,7 @@ internal static class MrssWriter
         if (!video.IsAdaptive)
             xml.WriteAttribute("bitrate", video.Bitrate);
         xml.WriteAttribute("lang", video.Article.Language);
-        FeedXmlWriter.Captions(xml, site, video.Captions);
+        FeedXmlWriter.Captions(xml, scope.GetUrl, video.Captions);
         xml.WriteEndElement();
         foreach (var name in video.Article.Section)
             xml.WriteText("category", name, XmlDocumentWriter.MediaNamespace);

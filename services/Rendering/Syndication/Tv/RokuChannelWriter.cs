@@ -1,5 +1,6 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
 
 namespace Broadsheet.Rendering.Syndication.Tv;
@@ -37,21 +38,28 @@ internal static class RokuChannelWriter
         ["gaming"] = "gaming",
     };
 
-    public static byte[] Write(SiteOptions site, IEnumerable<TvVideo> videos, DateTimeOffset updated)
+    public static byte[] Write(BroadcastScope scope, IEnumerable<TvVideo> videos, DateTimeOffset updated)
     {
         using var stream = new MemoryStream();
         using (var json = new Utf8JsonWriter(stream, Plain))
         {
             json.WriteStartObject();
-            json.WriteString("providerName", site.Name);
+            json.WriteString("providerName", scope.Name);
             json.WriteString("lastUpdated", updated.ToRfc3339());
-            json.WriteString("language", site.Language);
+            json.WriteString("language", scope.Language);
+            if (scope.Channels.Any())
+            {
+                json.WriteStartArray("liveFeeds");
+                foreach (var channel in scope.Channels)
+                    WriteChannel(json, scope, channel, updated);
+                json.WriteEndArray();
+            }
             json.WriteStartArray("shortFormVideos");
             foreach (var video in videos)
             {
                 if (json.BytesCommitted + json.BytesPending > Limit - Reserve)
                     break;
-                Write(json, site, video);
+                Write(json, scope, video);
             }
             json.WriteEndArray();
             json.WriteEndObject();
@@ -67,7 +75,7 @@ internal static class RokuChannelWriter
             .Prepend("news")
             .Distinct();
 
-    private static void Write(Utf8JsonWriter json, SiteOptions site, TvVideo video)
+    private static void Write(Utf8JsonWriter json, BroadcastScope scope, TvVideo video)
     {
         json.WriteStartObject();
         json.WriteString("id", video.Id);
@@ -85,7 +93,7 @@ internal static class RokuChannelWriter
             json.WriteNumber("bitrate", video.Bitrate);
         json.WriteEndObject();
         json.WriteEndArray();
-        WriteCaptions(json, site, video.Captions);
+        WriteCaptions(json, scope, video.Captions);
         json.WriteEndObject();
         json.WriteString("thumbnail", video.Poster);
         json.WriteString("shortDescription", video.ShortDescription);
@@ -97,7 +105,40 @@ internal static class RokuChannelWriter
         json.WriteEndObject();
     }
 
-    private static void WriteCaptions(Utf8JsonWriter json, SiteOptions site, IReadOnlyList<CaptionFile> files)
+    private static void WriteChannel(
+        Utf8JsonWriter json,
+        BroadcastScope scope,
+        ChannelOptions channel,
+        DateTimeOffset updated
+    )
+    {
+        var description = channel.Description ?? channel.Name;
+        json.WriteStartObject();
+        json.WriteString("id", "live-" + channel.Id);
+        json.WriteString("title", channel.Name);
+        json.WriteStartObject("content");
+        json.WriteString("dateAdded", updated.ToRfc3339());
+        json.WriteString("language", channel.Language ?? scope.Site.Language);
+        json.WriteStartArray("videos");
+        foreach (var stream in channel.Streams)
+        {
+            json.WriteStartObject();
+            json.WriteString("url", scope.Move(stream));
+            json.WriteString("quality", "HD");
+            json.WriteString("videoType", "HLS");
+            json.WriteEndObject();
+        }
+        json.WriteEndArray();
+        json.WriteEndObject();
+        json.WriteString("thumbnail", scope.DefaultPoster);
+        json.WriteString("brandedThumbnail", scope.DefaultPoster);
+        json.WriteString("shortDescription", BodyView.Truncate(description, 200));
+        json.WriteString("longDescription", description);
+        Array(json, "genres", ["news"]);
+        json.WriteEndObject();
+    }
+
+    private static void WriteCaptions(Utf8JsonWriter json, BroadcastScope scope, IReadOnlyList<CaptionFile> files)
     {
         if (files.Count == 0)
             return;
@@ -105,7 +146,7 @@ internal static class RokuChannelWriter
         foreach (var file in files.Take(MostCaptions))
         {
             json.WriteStartObject();
-            json.WriteString("url", site.AddressOf(file.Path));
+            json.WriteString("url", scope.GetUrl(file.Path));
             json.WriteString("language", file.Language);
             json.WriteString("captionType", "CLOSED_CAPTION");
             json.WriteEndObject();

@@ -2,7 +2,6 @@ using System.Collections.Frozen;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using Broadsheet.Rendering.Views;
-using Broadsheet.Site;
 
 namespace Broadsheet.Rendering.Syndication.Tv;
 
@@ -164,7 +163,7 @@ internal static class RokuSearchWriter
     /// Writes a page; <paramref name="next"/> is the absolute address of the next page, if there is one.
     /// </summary>
     public static byte[] Write(
-        SiteOptions site,
+        BroadcastScope scope,
         SyndicationOptions syndication,
         IEnumerable<TvVideo> videos,
         string? next
@@ -175,7 +174,7 @@ internal static class RokuSearchWriter
         {
             json.WriteStartObject();
             json.WriteString("version", "1");
-            json.WriteString("defaultLanguage", Language(site.Language) ?? "en");
+            json.WriteString("defaultLanguage", Language(scope.Language) ?? "en");
             json.WriteStartArray("defaultAvailabilityCountries");
             foreach (
                 var country in syndication

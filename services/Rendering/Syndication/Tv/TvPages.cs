@@ -11,7 +11,6 @@ internal sealed class TvPages(
     IReadModel model,
     ReadModelUpdater updater,
     MessagePages messages,
-    IOptions<SiteOptions> site,
     IOptions<SyndicationOptions> syndication
 )
 {
@@ -20,50 +19,58 @@ internal sealed class TvPages(
 
     // More than fit in Roku's 500 KB.
     private const int MostOnChannel = 1_000;
-    private const string Search = "/tv/roku-search.json";
-    private const string Media = "/tv/mrss.xml";
 
-    public async Task<PageResponse> GetRokuChannelAsync(CancellationToken cancellation)
+    public async Task<PageResponse> GetRokuChannelAsync(BroadcastScope scope, CancellationToken cancellation)
     {
         if (!updater.IsComplete)
             return messages.Unavailable();
-        var articles = await model.ListArticlesAsync(TvVideo.List, 0, MostOnChannel, bodies: false, cancellation);
+        var articles = await model.ListArticlesAsync(
+            scope.GetList(TvVideo.List),
+            0,
+            MostOnChannel,
+            bodies: false,
+            cancellation
+        );
         var updated = articles.Count > 0 ? articles.Max(article => article.Updated) : DateTimeOffset.UnixEpoch;
         return ToResponse(
             "application/json",
-            RokuChannelWriter.Write(site.Value, articles.SelectMany(ListPlayable), updated)
+            RokuChannelWriter.Write(scope, articles.SelectMany(article => ListPlayable(scope, article)), updated)
         );
     }
 
-    public Task<PageResponse> GetRokuSearchAsync(string? page, CancellationToken cancellation) =>
+    public Task<PageResponse> GetRokuSearchAsync(BroadcastScope scope, string? page, CancellationToken cancellation) =>
         GetPageAsync(
+            scope,
             page,
             "application/json",
             (videos, number, more) =>
                 RokuSearchWriter.Write(
-                    site.Value,
+                    scope,
                     syndication.Value,
                     videos,
-                    more ? AddressOf(Search, number + 1) : null
+                    more ? AddressOf(scope, BroadcastPaths.RokuSearch, number + 1) : null
                 ),
             cancellation
         );
 
-    public Task<PageResponse> GetMrssAsync(string? page, CancellationToken cancellation) =>
+    public Task<PageResponse> GetMrssAsync(BroadcastScope scope, string? page, CancellationToken cancellation) =>
         GetPageAsync(
+            scope,
             page,
             "application/rss+xml",
             (videos, number, more) =>
                 MrssWriter.Write(
-                    site.Value,
+                    scope,
+                    number == 1 ? scope.Channels : [],
                     videos,
-                    AddressOf(Media, number),
-                    more ? AddressOf(Media, number + 1) : null
+                    AddressOf(scope, BroadcastPaths.Mrss, number),
+                    more ? AddressOf(scope, BroadcastPaths.Mrss, number + 1) : null
                 ),
             cancellation
         );
 
     private async Task<PageResponse> GetPageAsync(
+        BroadcastScope scope,
         string? page,
         string mediaType,
         Func<IReadOnlyList<TvVideo>, int, bool, byte[]> write,
@@ -76,7 +83,7 @@ internal sealed class TvPages(
             return await messages.BadRequestAsync(cancellation);
         // One extra article shows whether there is a next page.
         var articles = await model.ListArticlesAsync(
-            TvVideo.List,
+            scope.GetList(TvVideo.List),
             (number - 1) * PageSize,
             PageSize + 1,
             bodies: false,
@@ -84,15 +91,15 @@ internal sealed class TvPages(
         );
         if (articles.Count == 0 && number > 1)
             return await messages.NotFoundAsync(cancellation);
-        var videos = articles.Take(PageSize).SelectMany(ListPlayable).ToList();
+        var videos = articles.Take(PageSize).SelectMany(article => ListPlayable(scope, article)).ToList();
         return ToResponse(mediaType, write(videos, number, articles.Count > PageSize));
     }
 
-    private IEnumerable<TvVideo> ListPlayable(Contracts.Article article) =>
-        TvVideo.ListPlayable(site.Value, site.Value.GetTaxonomy().RemoveHiddenTopics(article));
+    private static IEnumerable<TvVideo> ListPlayable(BroadcastScope scope, Article article) =>
+        TvVideo.ListPlayable(scope, scope.Site.GetTaxonomy().RemoveHiddenTopics(article));
 
-    private string AddressOf(string path, int number) =>
-        site.Value.AddressOf(path + (number == 1 ? "" : $"?page={number}"));
+    private static string AddressOf(BroadcastScope scope, string path, int number) =>
+        scope.GetFeedUrl(path + (number == 1 ? "" : $"?page={number}"));
 
     private static PageResponse ToResponse(string mediaType, byte[] content) =>
         new(StatusCodes.Status200OK, mediaType + "; charset=utf-8", content) { Tags = [PageTags.Feed, ArticleTag.Any] };

@@ -1,9 +1,7 @@
 using Broadsheet.Contracts;
-using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Views;
-using Broadsheet.Site;
 
 namespace Broadsheet.Rendering.Syndication.Tv;
 
@@ -64,9 +62,9 @@ internal sealed record TvVideo
     /// <summary>The stream adapts its quality to the connection.</summary>
     public bool IsAdaptive => Format is VideoFormat.Hls or VideoFormat.Dash;
 
-    /// <summary><c>HD</c>, <c>FHD</c> or <c>UHD</c> by height; HD if the height is unknown.</summary>
+    /// <summary><c>HD</c>, <c>FHD</c> or <c>UHD</c> by the shorter side; HD if that is unknown.</summary>
     public string Quality =>
-        Video.Height switch
+        Math.Min(Video.Height ?? 0, Video.Width ?? int.MaxValue) switch
         {
             >= 2160 => "UHD",
             >= 1080 => "FHD",
@@ -95,7 +93,7 @@ internal sealed record TvVideo
             .Distinct(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>The videos of an article that TV sets can play.</summary>
-    public static IEnumerable<TvVideo> ListPlayable(SiteOptions site, Article article)
+    public static IEnumerable<TvVideo> ListPlayable(BroadcastScope scope, Article article)
     {
         foreach (var (place, video) in article.Videos.Index())
             if (SafeUrl.RequireHttp(video.Address) is { } address && FindFormat(video) is { } playing)
@@ -104,10 +102,9 @@ internal sealed record TvVideo
                     Id = place == 0 ? article.Id : $"{article.Id}-{place + 1}",
                     Article = article,
                     Video = video,
-                    Address = address,
+                    Address = scope.Move(address),
                     Format = playing,
-                    Poster = PictureUrls.FindPoster(site, article, video)
-                        ?? site.AddressOf(PublicationProfile.For(site).Icons.Card.Path),
+                    Poster = scope.Move(PictureUrls.FindPoster(scope.Site, article, video) ?? scope.DefaultPoster),
                     Captions = CaptionFile.List(article, place),
                 };
     }

@@ -41,4 +41,13 @@ public sealed class LibraryClient(IngestionClient api)
 
     public Task<Problem?> DeleteRecordingAsync(string id) =>
         api.ExecuteAsync(HttpMethod.Delete, $"/api/recordings/{id}");
+
+    public Task<Problem?> RetryConversionAsync(string id) =>
+        api.ExecuteAsync(HttpMethod.Post, $"/api/recordings/{id}/conversion");
+
+    public Task<Result<Subtitles>> ReadSubtitlesAsync(byte[] file, string? language) =>
+        api.PostAsync<Subtitles>(
+            $"/api/subtitles{language:language}",
+            IngestionClient.CreateContent(new MemoryStream(file), "application/octet-stream")
+        );
 }

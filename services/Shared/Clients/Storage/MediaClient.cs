@@ -86,7 +86,7 @@ public sealed class MediaClient(IHttpClientFactory clients)
         return response.IsSuccessStatusCode ? await response.Content.ReadAsByteArrayAsync(cancellation) : null;
     }
 
-    /// <summary>Stores an MP4, WebM or MP3 file. Status 415: it is none. Status 422: it is damaged.</summary>
+    /// <summary>Stores a video or an audio file. Status 415: it is none. Status 422: it is damaged.</summary>
     /// <remarks>With the name of a <paramref name="document"/>, the file must be a PDF or office document.</remarks>
     public Task<Result<Recording>> UploadRecordingAsync(
         Stream content,
@@ -119,4 +119,23 @@ public sealed class MediaClient(IHttpClientFactory clients)
             },
             cancellation
         );
+
+    /// <summary>The states of pictures and recordings.</summary>
+    public Task<Result<MediumStatus[]>> ListStatusesAsync(IReadOnlyList<string> ids, CancellationToken cancellation) =>
+        PostAsync<MediumStatus[]>("/articles/media/statuses", ids, cancellation);
+
+    /// <summary>Queues a recording whose conversion has failed or never ran. Status 409: no Transcoder.</summary>
+    public Task<Problem?> RetryConversionAsync(string id, CancellationToken cancellation) =>
+        ExecuteAsync(new(HttpMethod.Post, $"/articles/conversions/{Uri.EscapeDataString(id)}/retry"), cancellation);
+
+    /// <summary>Queues some of the recordings that were never prepared.</summary>
+    public Task<Result<PreparationStep>> PrepareRecordingsAsync(string? after, CancellationToken cancellation) =>
+        PostAsync<PreparationStep>(
+            $"/articles/conversions/backlog{QueryString.Create("after", after ?? "")}",
+            null,
+            cancellation
+        );
+
+    public Task<Result<ConversionReport>> ReportConversionsAsync(CancellationToken cancellation) =>
+        GetAsync<ConversionReport>("/articles/conversions/report", cancellation);
 }

@@ -87,12 +87,6 @@ public sealed class StorageClient(IHttpClientFactory clients, ServiceForwarder f
     public Task<Result<MediumUse[]>> ListMediumUsesAsync(string id, CancellationToken cancellation) =>
         GetAsync<MediumUse[]>($"/articles/media/{Uri.EscapeDataString(id)}/uses", cancellation);
 
-    /// <summary>Tells of some pictures whether they are stored, and whether they are withdrawn.</summary>
-    public Task<Result<MediumStatus[]>> ListMediumStatusesAsync(
-        IReadOnlyList<string> ids,
-        CancellationToken cancellation
-    ) => PostAsync<MediumStatus[]>("/articles/media/statuses", ids, cancellation);
-
     /// <summary>Gives the next articles of a term their new names. Status 409: Storage lacks the rename yet.</summary>
     public Task<Result<RefileProgress>> RefileAsync(RefileRequest request, CancellationToken cancellation) =>
         PostAsync<RefileProgress>(RefileRequest.Path, request, cancellation);

@@ -108,7 +108,7 @@ public static class ArticleNormalizer
             : text;
         var first = KeepIfPlausible(draft.FirstPublished, now) ?? KeepIfPlausible(draft.Updated, now) ?? now;
         var updated = KeepIfPlausible(draft.Updated, now) ?? first;
-        changes?.AddRange(cleaned.Value.Changes.Concat(DescribeCuts(draft)));
+        changes?.AddRange(cleaned.Value.Changes.Concat(DescribeCuts(draft)).Concat(DescribeCaptions(draft)));
         var article = new Article
         {
             Id = ArticleIdentity.GetId(defaults.Key, draft.Guid, address, headline ?? "", idText),
@@ -225,6 +225,22 @@ public static class ArticleNormalizer
                     .Any(text => text?.Length > length && PlainText.ToLine(text, length + 1)?.Length >= length)
             )
                 yield return $"{field}: cut to {length:N0} characters.";
+        }
+    }
+
+    private static IEnumerable<string> DescribeCaptions(ArticleDraft draft)
+    {
+        foreach (var (place, video) in draft.Videos.Take(MaxVideos).Index())
+        {
+            var tracks = video?.Captions ?? [];
+            if (tracks.Count > MaxCaptionTracks)
+                yield return $"videos[{place}].captions: kept the first {MaxCaptionTracks} of {tracks.Count:N0}.";
+            foreach (var (number, track) in tracks.Take(MaxCaptionTracks).Index())
+            {
+                var read = track?.Text is { } text ? CaptionParser.Read(text) : default;
+                if ((read.Problem is null ? read.Value?.Notice : $"Left out. {read.Problem.Detail}") is { } notice)
+                    yield return $"videos[{place}].captions[{number}].text: {notice}";
+            }
         }
     }
 
@@ -356,6 +372,9 @@ public static class ArticleNormalizer
                 Type = PlainText.ToLine(video.Type, MaxName),
                 Title = PlainText.ToLine(video.Title, MaxHeadline),
                 Caption = PlainText.ToLine(video.Caption, MaxCaption),
+                Credit = PlainText.ToLine(video.Credit, MaxLine),
+                IsImplicit = video.IsImplicit == true && mediaId is not null ? true : null,
+                Playback = null,
                 Poster = WebAddress.ResolveToText(video.Poster, page),
                 Captions = CleanCaptions(video.Captions, page),
                 Still = null,
@@ -389,6 +408,10 @@ public static class ArticleNormalizer
                 MediaId = mediaId,
                 Type = PlainText.ToLine(file.Type, MaxName),
                 Title = PlainText.ToLine(file.Title, MaxHeadline),
+                Caption = PlainText.ToLine(file.Caption, MaxCaption),
+                Credit = PlainText.ToLine(file.Credit, MaxLine),
+                IsImplicit = file.IsImplicit == true && mediaId is not null ? true : null,
+                Playback = null,
                 Duration = file.Duration is > 0 and < 1_000_000 ? file.Duration : null,
                 Size = file.Size > 0 ? file.Size : null,
             }

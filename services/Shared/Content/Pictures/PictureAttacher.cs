@@ -34,7 +34,7 @@ public sealed partial class PictureAttacher(
         article.Status == ArticleStatus.Published
         && (
             ListRequests(article).Any()
-            || CaptionImporter.ListAddresses(article).Any()
+            || CaptionImporter.ListMissing(article).Any()
             || AudioSizeFinder.ListAddresses(article).Any()
         );
 
@@ -58,7 +58,10 @@ public sealed partial class PictureAttacher(
                     : FindUploadedId(address) is { } id ? PictureImporter.FindAsync(id, lookup)
                     : desk.ImportAsync(address, wish.Focus, article.Source)
             );
-        var texts = CaptionImporter.ListAddresses(article).ToDictionary(address => address, captions.ImportAsync);
+        var texts = CaptionImporter
+            .ListMissing(article)
+            .Take(CaptionImporter.MaxPerArticle)
+            .ToDictionary(track => track.Address, track => captions.ImportAsync(track.Address, track.Language));
         var sizes = AudioSizeFinder.ListAddresses(article).ToDictionary(address => address, audio.FindAsync);
         var all = Task.WhenAll([.. tasks.Values, .. texts.Values, .. sizes.Values]);
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
@@ -77,8 +80,8 @@ public sealed partial class PictureAttacher(
             .ToDictionary(one => one.Key, one => one.Value.Medium!);
         var killed = imported.Where(one => one.Value.IsKilled).Select(one => one.Key).ToHashSet();
         var fetched = texts
-            .Where(text => text.Value is { IsCompletedSuccessfully: true, Result: not null })
-            .ToDictionary(text => text.Key, text => text.Value.Result!);
+            .Where(text => text.Value is { IsCompletedSuccessfully: true, Result.Ok: true })
+            .ToDictionary(text => text.Key, text => text.Value.Result.Value!.Text);
         var found = sizes
             .Where(size => size.Value is { IsCompletedSuccessfully: true, Result: > 0 })
             .ToDictionary(size => size.Key, size => size.Value.Result!.Value);
@@ -96,13 +99,14 @@ public sealed partial class PictureAttacher(
             imported.Values.Any(one => one.ShouldRetry)
         )
         {
-            Changes = [.. DescribeMissing(article, imported)],
+            Changes = [.. DescribeMissing(article, imported), .. DescribeCaptions(article, texts)],
         };
     }
 
     /// <summary>Adds the masters that Storage has under the ids that the article names. Nothing is fetched.</summary>
     public async Task<PictureAttachResult> AttachStoredAsync(Article article, MediumLookup lookup)
     {
+        article = await AddPlaybackAsync(article);
         var found = new Dictionary<string, PictureImportResult>();
         foreach (var request in ListRequests(article).Take(limits.MostPerArticle))
             if ((request.Address is null ? request.Key : FindUploadedId(request.Address)) is { } id)
@@ -141,6 +145,31 @@ public sealed partial class PictureAttacher(
 
         static string Describe(PictureRequest request, string? reason) =>
             $"The picture {request.Key} was left out. {reason}";
+    }
+
+    private static IEnumerable<string> DescribeCaptions(
+        Article article,
+        Dictionary<string, Task<Result<Subtitles>>> texts
+    )
+    {
+        foreach (var (address, _) in CaptionImporter.ListMissing(article))
+            if (!texts.TryGetValue(address, out var import))
+                yield return $"The subtitles {address} were left out. "
+                    + $"{CaptionImporter.MaxPerArticle} files are fetched for an article.";
+            else if (import is { IsCompletedSuccessfully: true, Result.Problem: { } problem })
+                yield return $"The subtitles {address} were left out. {problem.Detail}";
+            else if (import is { IsCompletedSuccessfully: true, Result.Value.Notice: { } notice })
+                yield return $"The subtitles {address}: {notice}";
+    }
+
+    // A preview does not pass through Storage, which would do this.
+    private async Task<Article> AddPlaybackAsync(Article article)
+    {
+        article = PlacedRecordings.AddUploads(article, url => url.StartsWith(ownMedia, StringComparison.Ordinal));
+        if (Playbacks.ListIds(article) is not [_, ..] ids)
+            return article;
+        var statuses = (await library.ListStatusesAsync(ids, CancellationToken.None)).Value ?? [];
+        return Playbacks.Set(article, id => Array.Find(statuses, status => status.Id == id)?.Playback);
     }
 
     private async Task PrepareLeadAsync(Task<PictureImportResult> import, CancellationToken deadline)

@@ -30,6 +30,11 @@ internal sealed partial record EmbeddedMedium(string Address, string Title)
         && element.FirstElementChild is null
         && (element.ClassList.Contains("fb-post") || element.ClassList.Contains("fb-video"));
 
+    /// <summary>Whether an element plays an uploaded recording, whose place needs a paragraph of its own.</summary>
+    public static bool IsUpload(IElement element) =>
+        element.LocalName is "video" or "audio"
+        && PlacedRecordings.FindId(FindWrittenAddress(element) ?? "") is not null;
+
     /// <summary>Reads an element. Null if readers would not miss it.</summary>
     /// <param name="element">One of <see cref="Tags"/>, or a placeholder.</param>
     /// <param name="page">Base of relative addresses.</param>

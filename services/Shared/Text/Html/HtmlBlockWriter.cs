@@ -80,6 +80,12 @@ internal class HtmlBlockWriter
                     continue;
                 else if (EmbeddedMedium.IsPlaceholder(element))
                     inline.WriteMediumLink(element, run);
+                else if (EmbeddedMedium.IsUpload(element))
+                {
+                    Flush();
+                    inline.WriteNode(element, run);
+                    Flush();
+                }
                 else if (element.LocalName == "br" && HtmlInlineWriter.EndsWithBreak(run))
                     Flush();
                 else if (HtmlTags.BlockTags.Contains(element.NodeName))

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Net.Http.Headers;
 using System.Text.RegularExpressions;
 using Broadsheet.Gateway.Cache;
+using Broadsheet.Site;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 
@@ -111,7 +112,8 @@ public sealed partial class FastPathComparisonTests(MirroredGatewayFixture edge)
                 Assert.True(answer.IsSuccessStatusCode, path);
                 tags.Add(answer.Headers.ETag!.ToString());
             }
-            Assert.True(edge.Services.GetRequiredService<PageCache>().TryServe(path, out var served), path);
+            var target = BroadcastPaths.Matches(path) ? path + "?mirror=plain.example" : path;
+            Assert.True(edge.Services.GetRequiredService<PageCache>().TryServe(target, out var served), path);
             served.Page!.CompressFully();
         }
         return tags;

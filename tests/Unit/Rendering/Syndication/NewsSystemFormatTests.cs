@@ -173,14 +173,14 @@ public sealed class NewsSystemFormatTests
             Assert.True(read.Ok, read.Problem?.Detail);
             Assert.Equal(expected, ReadCaptions(Assert.Single(Assert.Single(read.Value.Items).Videos)));
         }
-        var videos = TvVideo.ListPlayable(SyndicationSamples.Site, article).ToList();
+        var videos = TvVideo.ListPlayable(SyndicationSamples.Scope, article).ToList();
         var address = new Uri("https://site.example/feed");
         foreach (
             var document in new[]
             {
                 FeedFormat.Rss.Write(feed),
                 FeedFormat.Atom.Write(feed),
-                MrssWriter.Write(SyndicationSamples.Site, videos, address.ToString(), null),
+                MrssWriter.Write(SyndicationSamples.Scope, [], videos, address.ToString(), null),
             }
         )
         {
@@ -188,7 +188,7 @@ public sealed class NewsSystemFormatTests
             Assert.True(read.Ok, read.Problem?.Detail);
             Assert.Equal(expected, ReadCaptions(Assert.Single(Assert.Single(read.Value.Items).Videos)));
         }
-        var channel = JsonNode.Parse(RokuChannelWriter.Write(SyndicationSamples.Site, videos, Now))!;
+        var channel = JsonNode.Parse(RokuChannelWriter.Write(SyndicationSamples.Scope, videos, Now))!;
         Assert.Equal(
             expected,
             channel["shortFormVideos"]![0]!["content"]!["captions"]!

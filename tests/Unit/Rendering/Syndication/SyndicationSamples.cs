@@ -11,6 +11,8 @@ internal static class SyndicationSamples
 {
     public static readonly SiteOptions Site = new() { Name = "The Morning Sheet", Address = "https://site.example" };
 
+    public static readonly BroadcastScope Scope = new(Site);
+
     public static readonly DateTimeOffset Noon = new(2026, 5, 3, 12, 0, 0, 125, TimeSpan.Zero);
 
     private const string Film = "https://video.example/owls.mp4";

@@ -58,7 +58,7 @@ public sealed class TvFeedTests
     ];
 
     private static IReadOnlyList<TvVideo> Videos =>
-        [.. Articles.SelectMany(article => TvVideo.ListPlayable(SyndicationSamples.Site, article))];
+        [.. Articles.SelectMany(article => TvVideo.ListPlayable(SyndicationSamples.Scope, article))];
 
     private static Article CreateArticle(int number, Video video) =>
         SyndicationSamples.Bare(number) with
@@ -72,7 +72,7 @@ public sealed class TvFeedTests
     [Fact]
     public async Task The_Roku_channel_feed_matches_its_schema()
     {
-        var feed = RokuChannelWriter.Write(SyndicationSamples.Site, Videos, SyndicationSamples.Noon);
+        var feed = RokuChannelWriter.Write(SyndicationSamples.Scope, Videos, SyndicationSamples.Noon);
         await AssertMatchesSchemaAsync("roku-channel", feed);
         var videos = JsonNode.Parse(feed)!["shortFormVideos"]!.AsArray();
         Assert.Equal(8, videos.Count);
@@ -105,7 +105,7 @@ public sealed class TvFeedTests
         var long500 = string.Concat(Enumerable.Repeat("ا", 490));
         var video = TvVideo
             .ListPlayable(
-                SyndicationSamples.Site,
+                SyndicationSamples.Scope,
                 SyndicationSamples.Full() with
                 {
                     Headline = long500,
@@ -115,7 +115,7 @@ public sealed class TvFeedTests
             )
             .Single();
         var feed = RokuChannelWriter.Write(
-            SyndicationSamples.Site,
+            SyndicationSamples.Scope,
             Enumerable.Repeat(video, 1000),
             SyndicationSamples.Noon
         );
@@ -127,7 +127,7 @@ public sealed class TvFeedTests
     public async Task The_Roku_search_feed_matches_its_schema()
     {
         var feed = RokuSearchWriter.Write(
-            SyndicationSamples.Site,
+            SyndicationSamples.Scope,
             Syndication,
             Videos,
             "https://site.example/tv/roku-search.json?page=2"
@@ -147,7 +147,7 @@ public sealed class TvFeedTests
 
         await AssertMatchesSchemaAsync(
             "roku-search",
-            RokuSearchWriter.Write(SyndicationSamples.Site, Syndication, [], null)
+            RokuSearchWriter.Write(SyndicationSamples.Scope, Syndication, [], null)
         );
     }
 
@@ -163,7 +163,8 @@ public sealed class TvFeedTests
     public void The_Media_RSS_feed_has_all_required_fields()
     {
         var feed = MrssWriter.Write(
-            SyndicationSamples.Site,
+            SyndicationSamples.Scope,
+            [],
             Videos,
             "https://site.example/tv/mrss.xml",
             "https://site.example/tv/mrss.xml?page=2"

@@ -1,57 +1,73 @@
 import type { EditorView } from 'prosemirror-view';
-import { pickMedia } from '../library/picker';
+import { pickMedia, pickRecording } from '../library/picker';
+import { RecordingPreview } from '../library/preview';
+import { transfer } from '../library/transfer';
 import { find, h } from '../page/dom';
+import { request } from '../page/request';
 import { t } from '../page/text';
-import { attempt } from './session';
+import {
+  chooseRecording,
+  findMediaId,
+  insertRecording,
+  readList,
+  type RecordingHost,
+  type RecordingList,
+  recordingLists,
+  type TextHost,
+} from '../text';
+import type { Start } from './session';
 
-/** An entry of an article's `videos` or `audio`. */
-interface Recording {
-  address: string;
-  title?: string;
-  [field: string]: unknown;
+/** Joins the editor's blocks for video and audio to the media library. */
+export function createRecordingHost({ siteUrl, channels }: Start): RecordingHost {
+  const toUrl = (path: string) => new URL(path, siteUrl).href;
+  return {
+    channels,
+    async upload(file, signal, onProgress) {
+      const { id, url = '', type } = await transfer(file, signal, onProgress);
+      return { id, url: toUrl(url), kind: type?.startsWith('audio/') ? 'audio' : 'video' };
+    },
+    async pick(kind) {
+      const picked = await pickRecording(kind);
+      if (!picked || picked instanceof File) return picked;
+      return { id: picked.id, url: toUrl(picked.url), kind, caption: picked.caption, credit: picked.credit };
+    },
+    pickPoster: () => pickMedia('picture').then(picked => picked && toUrl(picked.url)),
+    readSubtitles: (file, language) => request('POST', `/subtitles?${new URLSearchParams({ language })}`, file),
+    createPreview: (id, kind) => new RecordingPreview(id, kind, t(`text.${kind}`)),
+  };
 }
 
-const kinds = [
-  ['videos', 'video'],
-  ['audio', 'audio'],
-] as const;
-
-/** Binds the panel's videos and audio files to the document. Returns the function that shows them. */
-export function bindRecordings(view: EditorView, siteUrl: string): () => void {
-  const read = (field: string) => (view.state.doc.attrs[field] as Recording[] | null | undefined) ?? [];
-  const without = (field: string, address: string) => read(field).filter(other => other.address !== address);
-  const write = (field: string, list: Recording[]) =>
-    view.dispatch(view.state.tr.setDocAttribute(field, list.length > 0 ? list : null).setMeta('addToHistory', false));
-  // An article does not keep the names of its files.
-  const names = new Map<string, string | undefined>();
-  for (const [field, kind] of kinds)
-    find(`#add-${kind}`).onclick = () =>
-      attempt(async () => {
-        const picked = await pickMedia(kind);
-        if (!picked) return;
-        const { id, url, caption, fileName, type, size, duration, width, height } = picked;
-        const address = new URL(url, siteUrl).href;
-        const own = { address, mediaId: id, type, size, duration, ...(kind === 'video' && { width, height }) };
-        names.set(address, fileName);
-        write(field, [...without(field, address), { ...own, ...(caption && { title: caption }) }]);
-      });
+/**
+ * Binds the panel's part for video and audio. It lists those that have no place in the text, as programs and feeds send
+ * them. Returns the function that shows them.
+ */
+export function bindRecordings(view: EditorView, host: TextHost): () => void {
+  const read = (list: RecordingList) => readList(view.state.doc.attrs[list]);
+  const remove = (list: RecordingList, address: string) => {
+    const rest = read(list).filter(other => other.address !== address);
+    view.dispatch(view.state.tr.setDocAttribute(list, rest.length > 0 ? rest : null));
+    find(list === 'videos' ? '#add-video' : '#add-audio').focus();
+  };
+  const createRows = (list: RecordingList) =>
+    read(list).map(recording => {
+      const { address, title, caption } = recording;
+      const name = title ?? caption ?? address.slice(address.lastIndexOf('/') + 1);
+      const place = h('button', { className: 'plain', hidden: !findMediaId(address) }, t('draft.place'));
+      place.onclick = () => {
+        insertRecording(view, list, recording, view.state.selection.to);
+        remove(list, address);
+      };
+      const removal = h('button', { className: 'plain', ariaLabel: t('draft.remove', name) }, '×');
+      removal.onclick = () => remove(list, address);
+      return h('li', {}, h('bdi', {}, name), place, removal);
+    });
+  for (const kind of ['video', 'audio'] as const)
+    find(`#add-${kind}`).onclick = () => chooseRecording(view, host, kind);
   let shown: string | undefined;
   return () => {
-    const state = JSON.stringify(kinds.map(([field]) => read(field)));
+    const state = JSON.stringify(recordingLists.map(read));
     if (state === shown) return;
     shown = state;
-    find('#recordings').replaceChildren(
-      ...kinds.flatMap(([field, kind]) =>
-        read(field).map(({ address, title }) => {
-          const name = title ?? names.get(address) ?? address.slice(address.lastIndexOf('/') + 1);
-          const remove = () => {
-            write(field, without(field, address));
-            find(`#add-${kind}`).focus();
-          };
-          const button = h('button', { className: 'plain', ariaLabel: t('draft.remove', name), onclick: remove }, '×');
-          return h('li', {}, h('bdi', {}, name), button);
-        }),
-      ),
-    );
+    find('#recordings').replaceChildren(...recordingLists.flatMap(createRows));
   };
 }

@@ -9,6 +9,7 @@ export interface Start extends DraftText {
   mayPublish: boolean;
   timeZone: string;
   siteUrl: string;
+  channels: { name: string; url: string }[];
 }
 
 /** The open draft, as the panel and the dialogs share it. */

@@ -1,5 +1,6 @@
 import { find } from '../page/dom';
 import { loadFragment } from '../page/fragment';
+import { recordingFiles } from './files';
 import { uploadPicture } from './picture-upload';
 import { transfer } from './transfer';
 
@@ -30,14 +31,22 @@ export async function pickMedia(kind: Kind): Promise<PickedMedia | null> {
   return (await pickFiles(kind, false))[0] ?? null;
 }
 
+/** Like `pickMedia`. A file from the device is returned as it is, so that the person can write on while it uploads. */
+export async function pickRecording(kind: 'video' | 'audio'): Promise<PickedMedia | File | null> {
+  let chosen: File | null = null;
+  const picked = await pickFiles(kind, false, file => (chosen = file));
+  return picked[0] ?? chosen;
+}
+
 /** Like `pickMedia`, but the person may tick several files. They come in the order of the ticks. */
-export async function pickFiles(kind: Kind, isMultiple: boolean): Promise<PickedMedia[]> {
+export async function pickFiles(kind: Kind, isMultiple: boolean, take?: (file: File) => void): Promise<PickedMedia[]> {
   const mode = isMultiple ? '&several' : '';
   const dialog = find<HTMLDialogElement>('dialog', await loadFragment(`/media/picker?show=${kind}${mode}`));
   // A double click asks twice.
   if (document.querySelector('.library-picker')) return [];
   const [search, notice] = [find<HTMLInputElement>('[name=q]', dialog), find('.notice', dialog)];
   const files = dialog.querySelector<HTMLInputElement>('[type=file]');
+  if (files && take) files.accept = recordingFiles;
   // The ticks outlast a search.
   const ticked = new Map<string, PickedMedia>();
   let picked: PickedMedia[] = [];
@@ -82,6 +91,10 @@ export async function pickFiles(kind: Kind, isMultiple: boolean): Promise<Picked
   files?.addEventListener('change', () => {
     const file = files.files?.[0];
     if (!file) return;
+    if (take) {
+      take(file);
+      return dialog.close();
+    }
     say(dialog.dataset['uploading'] ?? '');
     (kind === 'document' ? transfer(file) : uploadPicture(file))
       .then(({ id }) => findWords(id))

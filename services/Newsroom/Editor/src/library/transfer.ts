@@ -1,6 +1,7 @@
 import { partBytes, sendInParts } from '../page/parts';
+import { RequestError } from '../page/request';
 import { t } from '../page/text';
-import { convertHeic, isDocument } from './files';
+import { convertHeic, isDocument, isRecording, isSubtitles } from './files';
 
 /** The server's answer to an upload. A picture has only its id. */
 export interface Stored {
@@ -23,11 +24,11 @@ export async function transfer(
   signal = new AbortController().signal,
   onProgress?: (share: number) => void,
 ): Promise<Stored> {
+  if (isSubtitles(original)) throw new RequestError(t('media.upload.subtitles'), 415);
   const file = await convertHeic(original);
   // The server stores a document as it does a recording.
-  const isRecording =
-    isDocument(file) || /^(video|audio)\//.test(file.type) || /\.(mp4|m4v|webm|mp3)$/i.test(file.name);
-  const upload = isRecording && file.size > partBytes
+  const isStreamed = isDocument(file) || isRecording(file);
+  const upload = isStreamed && file.size > partBytes
     ? await sendInParts(file, bytes => onProgress?.(bytes / file.size), signal).catch((error: unknown) => {
       throw signal.aborted ? new Error(t('media.upload.cancelled')) : error;
     })
@@ -35,17 +36,18 @@ export async function transfer(
   const query = new URLSearchParams({ name: file.name, ...upload && { upload } });
   if (isDocument(file)) query.set('isDocument', 'true');
   return new Promise((resolve, reject) => {
-    const fail = (message: string) => reject(new Error(message));
+    const fail = (message: string, status = 0) => reject(new RequestError(message, status));
     if (signal.aborted) return fail(t('media.upload.cancelled'));
     // The server would close the connection halfway, and its reason would be lost.
-    if (!isRecording && file.size > maxPictureMegabytes << 20) return fail(t('error.tooLarge', maxPictureMegabytes));
+    if (!isStreamed && file.size > maxPictureMegabytes << 20)
+      return fail(t('error.tooLarge', maxPictureMegabytes), 413);
     const request = new XMLHttpRequest();
     let timer: number | undefined;
     const watch = () => {
       clearTimeout(timer);
       timer = setTimeout(() => request.abort(), silenceMs);
     };
-    request.open('POST', `/newsroom/${isRecording ? 'recordings' : 'api/media'}?${query.toString()}`);
+    request.open('POST', `/newsroom/${isStreamed ? 'recordings' : 'api/media'}?${query.toString()}`);
     request.responseType = 'json';
     request.upload.addEventListener('progress', event => {
       watch();
@@ -57,7 +59,7 @@ export async function transfer(
       if (request.status >= 200 && request.status < 300 && body?.id) resolve(body);
       else if (signal.aborted) fail(t('media.upload.cancelled'));
       else if (request.responseURL.includes('/sign-in')) fail(t('error.signedOut'));
-      else fail(body?.detail ?? t(request.status === 0 ? 'error.offline' : 'error.down'));
+      else fail(body?.detail ?? t(request.status === 0 ? 'error.offline' : 'error.down'), request.status);
     });
     signal.addEventListener('abort', () => request.abort());
     watch();

@@ -1,7 +1,9 @@
 import { find, h } from '../page/dom';
 import { loadFragment } from '../page/fragment';
+import { RequestError } from '../page/request';
 import { t } from '../page/text';
-import { documentEndings } from './files';
+import { documentEndings, recordingFiles } from './files';
+import { RecordingPreview } from './preview';
 import { type Stored, transfer } from './transfer';
 
 // The server decodes two pictures at a time. Browsers have six connections, and thumbnails need some.
@@ -14,7 +16,7 @@ let running = 0;
 export function acceptUploads(): void {
   const [form, button] = [find('#upload-form'), find('#upload')];
   const input = find<HTMLInputElement>('input', form);
-  Object.assign(input, { multiple: true, accept: `image/*,video/mp4,video/webm,audio/mpeg,${documentEndings.join()}` });
+  Object.assign(input, { multiple: true, accept: `image/*,${recordingFiles},${documentEndings.join()}` });
   find('[data-plain]', form).hidden = true;
   find('[data-scripted]', form).hidden = button.hidden = false;
   button.addEventListener('click', () => input.click());
@@ -63,6 +65,8 @@ function add(file: File, row = find('#uploads ul').appendChild(h('li'))): void {
       progress.remove();
       action.textContent = t('media.upload.retry');
       action.onclick = () => add(file, row);
+      // The same file would be rejected again.
+      action.hidden = error instanceof RequestError && [413, 415, 422].includes(error.status);
     }
   });
   showCount();
@@ -90,10 +94,8 @@ function showCount(): void {
   ].join(' ');
 }
 
-function createPlayer({ url, type }: Stored, name: string): HTMLElement[] {
+function createPlayer({ id, url, type }: Stored, name: string): HTMLElement[] {
   if (!url || !/^(video|audio)\//.test(type ?? '')) return [];
-  const { href, pathname } = new URL(url, location.href);
-  const player = h(type?.startsWith('audio/') ? 'audio' : 'video', { controls: true, preload: 'none', src: pathname });
-  player.ariaLabel = name;
-  return [h('code', { dir: 'ltr' }, href), player];
+  const preview = new RecordingPreview(id, type?.startsWith('audio/') ? 'audio' : 'video', name);
+  return [h('code', { dir: 'ltr' }, new URL(url, location.href).href), preview.dom];
 }

@@ -16,6 +16,34 @@ export interface Download {
   text: string;
 }
 
+/** A stored video or audio file. */
+export interface StoredRecording {
+  id: string;
+  /** Its absolute URL. */
+  url: string;
+  kind: 'video' | 'audio';
+  caption?: string | undefined;
+  credit?: string | undefined;
+}
+
+/** The services for the recordings and live channels of an article. */
+export interface RecordingHost {
+  channels: { name: string; url: string }[];
+  /** The progress goes from 0 to 1. */
+  upload(file: File, signal: AbortSignal, onProgress: (share: number) => void): Promise<StoredRecording>;
+  /** Lets the user choose from the media library or the device; null if they cancel. */
+  pick(kind: 'video' | 'audio'): Promise<StoredRecording | File | null>;
+  /** Lets the user choose a picture, and returns its absolute URL; null if they cancel. */
+  pickPoster(): Promise<string | null>;
+  /** Converts a file to WebVTT. `unreadLines` have cues that were left out. */
+  readSubtitles(
+    file: File,
+    language: string,
+  ): Promise<{ text: string; cues: number; unreadLines: number[]; codePage?: string }>;
+  /** A player that follows the file's conversion. */
+  createPreview(id: string, kind: 'video' | 'audio'): { dom: HTMLElement; showPoster(url: string | undefined): void };
+}
+
 /** The services that the editor needs from the page around it. A rejection's `message` is shown to the user. */
 export interface TextHost {
   /** The UI text of a key, with {0}, {1} and so on replaced. */
@@ -25,6 +53,8 @@ export interface TextHost {
   /** Lets the user choose from the media library; none if they cancel. */
   pickPictures(isMultiple: boolean): Promise<StoredPicture[]>;
   pickDocument(): Promise<Download | null>;
+  /** A static page has none. */
+  recordings?: RecordingHost | undefined;
   /** The site's own articles; the latest if there are no words. */
   searchArticles(words: string): Promise<{ headline: string; url: string }[]>;
   /** Converts foreign HTML or Markdown to the subset of a body. `changes` says what was left out. */

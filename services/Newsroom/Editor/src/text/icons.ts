@@ -25,11 +25,15 @@ const paths = {
   definitions: 'M4 5h8M9 9h11M4 15h8M9 19h11',
   footnote: 'M3 10h10M3 15h17M3 20h13M17 5l2-1v6',
   embed: 'M3 5h18v14H3zM10 9l5 3-5 3z',
+  video: 'M3 7h12v10H3zM15 11l6-3v8l-6-3',
+  audio: 'M4 10v4M8 6v12M12 3v18M16 8v8M20 11v2',
+  channel: 'M12 12h.01M8 8a6 6 0 0 0 0 8M16 8a6 6 0 0 1 0 8M5 5a10 10 0 0 0 0 14M19 5a10 10 0 0 1 0 14',
   code: 'M8 7l-5 5 5 5M16 7l5 5-5 5',
   rule: 'M3 12h18',
   paywall: 'M5 11h14v10H5zM8 11V7a4 4 0 018 0v4',
   remove: 'M4 7h16M9 7V4h6v3M6 7l1 13h10l1-13',
   up: 'M12 19V5M6 11l6-6 6 6',
+  down: 'M12 5v14M6 13l6 6 6-6',
   replace: 'M4 9h15l-4-4M20 15H5l4 4',
 };
 

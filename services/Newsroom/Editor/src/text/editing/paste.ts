@@ -1,7 +1,7 @@
 import { Fragment, type ResolvedPos, Slice } from 'prosemirror-model';
 import { Plugin } from 'prosemirror-state';
 import type { EditorView } from 'prosemirror-view';
-import { isDocument } from '../../library/files';
+import { isDocument, isRecording, isSubtitles } from '../../library/files';
 import type { TextHost } from '../host';
 import { findDepth, findPart, isEmptyParagraph, isInBody } from '../model/parts';
 import { markNodes, parseInert, readBlocks } from '../model/readHtml';
@@ -12,6 +12,7 @@ import { hasInlinePictures, markFootnotes, markHeaderRow, uploadInlinePictures }
 import { readEmbedCode, setLink, toUrl } from './links';
 import { awaitAt } from './pending';
 import { isMarkdown, splitParagraphs } from './plainText';
+import { addRecordings } from './recordings';
 import { addPictures, setLead } from './uploads';
 
 const { nodes } = schema;
@@ -65,7 +66,10 @@ function withoutPart(slice: Slice): Slice {
 }
 
 function addFiles(view: EditorView, host: TextHost, files: File[], $pos: ResolvedPos): void {
-  const pictures = files.filter(file => !isDocument(file));
+  const pictures = files.filter(file => !isDocument(file) && !isRecording(file) && !isSubtitles(file));
+  if (files.some(isSubtitles)) host.notify(host.t('text.dropSubtitles'));
+  const posInBody = isInBody($pos) ? $pos.pos : findPart(view.state.doc, 'body').start;
+  addRecordings(view, host, files.filter(isRecording), posInBody);
   addDocuments(view, host, files.filter(isDocument), $pos.pos);
   if (isInBody($pos)) addPictures(view, host, pictures, $pos.pos, false);
   else setLead(view, host, pictures);

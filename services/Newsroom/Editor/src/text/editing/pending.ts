@@ -42,9 +42,11 @@ export async function awaitAt<Result>(
   label: string,
   work: Promise<Result>,
   finish: (result: Result, pos: number) => void,
+  { bar = create('progress'), button }: { bar?: HTMLProgressElement; button?: HTMLElement } = {},
 ): Promise<void> {
-  const bar = create('progress', { 'aria-label': label });
+  bar.ariaLabel = label;
   const progress = create('span', { class: 'text-progress', role: 'status' }, bar, create('bdi', {}, label));
+  if (button) progress.append(button);
   const change = (update: (places: Place[]) => Place[]) => view.dispatch(view.state.tr.setMeta(pendingPlaces, update));
   change(places => [...places, { pos, progress, work }]);
   const result = await work;

@@ -15,7 +15,11 @@ const { nodes } = schema;
 
 /** Lets the user choose picture files. */
 export function choosePictures(view: EditorView, isMultiple: boolean, use: (files: File[]) => void): void {
-  const accept = 'image/jpeg,image/png,image/webp,image/avif,image/gif';
+  chooseFiles(view, 'image/jpeg,image/png,image/webp,image/avif,image/gif', isMultiple, use);
+}
+
+/** Lets the user choose files of some types or endings. */
+export function chooseFiles(view: EditorView, accept: string, isMultiple: boolean, use: (files: File[]) => void): void {
   const input = create('input', { type: 'file', accept, hidden: '', multiple: isMultiple ? '' : null });
   input.addEventListener('change', () => use([...(input.files ?? [])]));
   for (const end of ['change', 'cancel']) input.addEventListener(end, () => input.remove());

@@ -7,6 +7,7 @@ import { chooseDocument } from '../editing/documents';
 import { insertFootnote } from '../editing/footnotes';
 import { removeLink } from '../editing/links';
 import { placePaywall } from '../editing/paywall';
+import { chooseRecording } from '../editing/recordings';
 import { tableCommands } from '../editing/tables';
 import { addPictures, chooseFromLibrary, choosePictures } from '../editing/uploads';
 import type { TextHost } from '../host';
@@ -18,6 +19,8 @@ import { askForComment, askForEmbed, askForLink, askForListStart, askForMark, as
 export interface Entry {
   name: string;
   command: Command;
+  /** The value for {0} in its label. */
+  subject?: string;
   icon?: Icon;
   /** Its Markdown shortcut or its keys. */
   hint?: string;
@@ -48,12 +51,19 @@ export function listInsertEntries(host: TextHost): Entry[] {
     if (dispatch && view) chooseDocument(view, host);
     return true;
   };
+  const recording =
+    (kind: 'video' | 'audio'): Command =>
+    (_, dispatch, view) => {
+      if (dispatch && view) chooseRecording(view, host, kind);
+      return true;
+    };
   const entry = (name: Icon, command: Command, hint?: string): Entry => ({ name, icon: name, command, hint });
   const definitions = () => createEmpty(nodes.definitions, nodes.term.create(), createEmpty(nodes.definition));
   return [
     entry('picture', pictures(false)),
     entry('gallery', pictures(true)),
     entry('library', library),
+    ...(host.recordings ? [entry('video', recording('video')), entry('audio', recording('audio'))] : []),
     { ...entry('document', download), isInline: true },
     entry('heading', toggleHeading(2), '##'),
     entry('subheading', toggleHeading(3), '###'),
@@ -65,6 +75,10 @@ export function listInsertEntries(host: TextHost): Entry[] {
     entry('box', insert(createBox)),
     entry('table', insert(createTable)),
     entry('embed', askForEmbed(host)),
+    ...(host.recordings?.channels ?? []).map(({ name, url }) => ({
+      ...entry('channel', insert(() => nodes.embed.create({ href: url, title: name }))),
+      subject: name,
+    })),
     { name: 'articleLink', icon: 'link', command: askForLink(host), hint: keys('K'), isInline: true },
     { ...entry('footnote', insertFootnote, keys('Alt+F')), isInline: true },
     entry('details', insert(createDetails)),

@@ -112,7 +112,11 @@ class InsertMenu implements PluginView {
     const isAlone = this.view.state.selection.$from.parentOffset === typed.length;
     const choices = this.entries
       .filter(entry => isAlone || entry.isInline)
-      .map(entry => ({ ...entry, label: this.host.t(`text.${entry.name}`), run: () => this.run(entry) }));
+      .map(entry => ({
+        ...entry,
+        label: this.host.t(`text.${entry.name}`, entry.subject ?? ''),
+        run: () => this.run(entry),
+      }));
     const starts = choices.filter(({ label }) => label.toLowerCase().startsWith(query));
     const getWords = ({ name, label }: (typeof choices)[number]) => `${label} ${name} ${synonyms[name] ?? ''}`;
     return [...new Set([...starts, ...choices.filter(choice => getWords(choice).toLowerCase().includes(query))])];

@@ -4,6 +4,7 @@ import { numberNotes } from './notes';
 import { findPart } from './parts';
 import { listInText, writePictures } from './pictures';
 import { markNodes, parseInert, readBlocks } from './readHtml';
+import { listLoose, markRecordings, writeRecordings } from './recordings';
 import { panelFields, schema } from './schema';
 import { writeNode } from './writeHtml';
 
@@ -69,7 +70,7 @@ const isSame = (one: unknown, other: unknown) => JSON.stringify(one) === JSON.st
 function readOriginal(article: Article): Original {
   const pictures = article.pictures ?? [];
   const sources = new Map<Node, string>();
-  const body = schema.node('body', null, readBody(article.body ?? '', pictures, sources));
+  const body = schema.node('body', null, readBody(article, sources));
   const inText = listInText(body);
   const photos = pictures
     .filter(picture => !inText.has(toPictureKey(picture.address)))
@@ -80,6 +81,8 @@ function readOriginal(article: Article): Original {
   const attrs = {
     ...Object.fromEntries(panelFields.map(name => [name, article[name] ?? null])),
     section: typeof section === 'string' ? section.split('/').map(name => name.trim()) : (section ?? null),
+    videos: listLoose(body, 'videos', article['videos']),
+    audio: listLoose(body, 'audio', article['audio']),
     bylines: bylines?.map(byline => (typeof byline === 'string' ? byline : byline.name)) ?? null,
   };
   const head = [line('headline', article.headline), line('standfirst', article.standfirst)];
@@ -91,15 +94,16 @@ function line(type: string, text: string | null | undefined): Node {
   return schema.node(type, null, text ? schema.text(text) : undefined);
 }
 
-function readBody(html: string, pictures: Picture[], sources: Map<Node, string>): readonly Node[] {
-  const root = parseInert(html);
+function readBody(article: Article, sources: Map<Node, string>): readonly Node[] {
+  const root = parseInert(article.body ?? '');
   if (root.childElementCount === 0)
     return root.textContent
       .trim()
       .split(/\s*\n\s*/)
       .map(text => line('paragraph', text));
   const stored = [...root.children].map(element => element.outerHTML);
-  markNodes(root, pictures);
+  markNodes(root, article.pictures ?? []);
+  markRecordings(root, article);
   const blocks = readBlocks(root).content;
   // In a stored body, each element is one block.
   if (blocks.length === stored.length && [...root.childNodes].every(node => !node.nodeValue?.trim()))
@@ -110,6 +114,8 @@ function readBody(html: string, pictures: Picture[], sources: Map<Node, string>)
 function readFields(doc: Node): Record<string, unknown> {
   return {
     ...doc.attrs,
+    videos: writeRecordings(doc, 'videos'),
+    audio: writeRecordings(doc, 'audio'),
     headline: findPart(doc, 'headline').node.textContent.trim(),
     standfirst: findPart(doc, 'standfirst').node.textContent.trim() || null,
   };

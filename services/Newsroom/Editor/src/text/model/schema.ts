@@ -149,6 +149,13 @@ const nodes = {
     leafText: ({ attrs }) => (isLinkable(attrs.href) ? attrs.href : ''),
   }),
 
+  // An uploaded video or audio file. The body has only a link to it, and the rest is in `videos` or `audio`.
+  recording: marked('div', 'recording', ['href', 'list', 'title', 'caption', 'credit', 'poster', 'subtitles', 'rest'], {
+    group: 'block',
+    draggable: true,
+    leafText: ({ attrs }) => (isLinkable(attrs.href) ? attrs.href : ''),
+  }),
+
   // A figure with several pictures is a gallery.
   figure: marked('figure', 'figure', [], {
     group: 'block',

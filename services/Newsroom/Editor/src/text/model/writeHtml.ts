@@ -38,6 +38,7 @@ export function writeNode(node: Node, notes: NoteNumbers): string {
     case schema.nodes.anchor:
       return `${startTag('a', attrs)}</a>`;
     case schema.nodes.embed:
+    case schema.nodes.recording:
       return writeEmbed(node);
     case schema.nodes.image:
     case schema.nodes.picture:
@@ -93,7 +94,8 @@ function writeInline(nodes: readonly Node[], open: Mark[], notes: NoteNumbers): 
 
 function writeEmbed(node: Node): string {
   const href = getText(node, 'href') ?? '';
-  const title = getText(node, 'title')?.trim() || (/\/\/([^/?#:]+)/.exec(href)?.[1] ?? href);
+  const words = getText(node, 'title')?.trim() || getText(node, 'caption')?.trim();
+  const title = words || (/\/\/([^/?#:]+)/.exec(href)?.[1] ?? href);
   return wrap('p', {}, wrap('a', { href }, escape(embedSign + title)));
 }
 

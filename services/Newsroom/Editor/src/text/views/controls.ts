@@ -14,12 +14,14 @@ export interface Owner {
   getPos(): number | undefined;
 }
 
+const controls = 'input, button, label, video, audio';
+
 /** The parts of a node view that keep ProseMirror out of its fields and buttons. */
 export function guardControls(contentDOM?: HTMLElement): Pick<NodeView, 'stopEvent' | 'ignoreMutation'> {
   return {
     // Files may be dropped anywhere.
     stopEvent: ({ target, type }) =>
-      target instanceof Element && target.closest('input, button, label') !== null && !/^dr(ag|op)/.test(type),
+      target instanceof Element && target.closest(controls) !== null && !/^dr(ag|op)/.test(type),
     ignoreMutation: ({ type, target }) =>
       type !== 'selection' && (type === 'attributes' || !contentDOM?.contains(target)),
   };
@@ -50,7 +52,16 @@ export function moveUp(view: EditorView, node: Node, pos: number): void {
   view.focus();
 }
 
-function setAttribute(owner: Owner, name: string, value: string | null): void {
+/** Swaps a node with the one after it. */
+export function moveDown(view: EditorView, node: Node, pos: number): void {
+  const next = view.state.doc.resolve(pos + node.nodeSize).nodeAfter;
+  if (!next) return;
+  const start = pos + next.nodeSize;
+  view.dispatch(moveCursor(view.state.tr.delete(pos, pos + node.nodeSize).insert(start, node), start));
+  view.focus();
+}
+
+export function setAttribute(owner: Owner, name: string, value: string | null): void {
   withNode(owner, (_, pos) => owner.view.dispatch(owner.view.state.tr.setNodeAttribute(pos, name, value)));
 }
 

@@ -18,6 +18,7 @@ import {
   remove,
   withNode,
 } from './controls';
+import { createRecordingView } from './recordingView';
 
 /** A node view without `update`; `show` is called with every version of its node. */
 type MediaView = Pick<NodeView, 'dom' | 'contentDOM'> & { show(node: Node): void };
@@ -44,6 +45,7 @@ export function listMediaViews(host: TextHost): Record<string, NodeViewConstruct
     picture: adapt(pictureView),
     image: adapt(pictureView),
     embed: adapt(embedView),
+    recording: host.recordings ? createRecordingView(host, host.recordings) : adapt(embedView),
   };
 }
 

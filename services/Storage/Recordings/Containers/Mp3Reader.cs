@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using Broadsheet.Contracts;
 
-namespace Broadsheet.Storage.Recordings;
+namespace Broadsheet.Storage.Recordings.Containers;
 
 /// <summary>Reads the length of an MP3 file (MPEG audio, layer III) from its first frame.</summary>
 internal static class Mp3Reader

@@ -1,10 +1,13 @@
 using System.Buffers.Binary;
 using System.Numerics;
+using System.Text;
 using Broadsheet.Contracts;
 
-namespace Broadsheet.Storage.Recordings;
+namespace Broadsheet.Storage.Recordings.Containers;
 
-/// <summary>Reads the length and size of a WebM file from its first bytes (RFC 8794 and RFC 9559).</summary>
+/// <summary>
+/// Reads the length and size of a WebM or Matroska file from its first bytes (RFC 8794 and RFC 9559).
+/// </summary>
 internal static class WebmReader
 {
     private const long Header = 0x1A45DFA3;
@@ -15,13 +18,28 @@ internal static class WebmReader
     private const long Duration = 0x4489;
     private const long Tracks = 0x1654AE6B;
     private const long TrackEntry = 0xAE;
+    private const long TrackType = 0x83;
+    private const long CodecId = 0x86;
     private const long Video = 0xE0;
     private const long PixelWidth = 0xB0;
     private const long PixelHeight = 0xBA;
 
+    // Browsers also record H.264 in WebM, and play it.
+    private static readonly string[] WebCodecs =
+    [
+        "V_VP8",
+        "V_VP9",
+        "V_AV1",
+        "V_MPEG4/ISO/AVC",
+        "A_OPUS",
+        "A_VORBIS",
+        "A_PCM",
+    ];
+
     public static bool Detect(ReadOnlyMemory<byte> start) =>
-        start.Span.StartsWith<byte>([0x1A, 0x45, 0xDF, 0xA3])
-        && Find(Find(start, Header), DocType).Span.StartsWith("webm"u8);
+        DetectMatroska(start.Span) && Find(Find(start, Header), DocType).Span.StartsWith("webm"u8);
+
+    public static bool DetectMatroska(ReadOnlySpan<byte> start) => start.StartsWith<byte>([0x1A, 0x45, 0xDF, 0xA3]);
 
     public static Result<Recording> Read(string id, ReadOnlyMemory<byte> start, long size)
     {
@@ -29,7 +47,7 @@ internal static class WebmReader
         var tracks = ListElements(Find(segment.Content, Tracks)).Where(track => track.Id == TrackEntry).ToList();
         if (tracks.Count == 0 || segment.End > size)
             return new Problem(
-                "The WebM file is incomplete or damaged. Export or copy it again.",
+                RecordingFaults.Describe(RecordingFault.Damaged),
                 StatusCodes.Status422UnprocessableEntity
             );
         var video = tracks.Select(track => Find(track.Content, Video)).FirstOrDefault(found => !found.IsEmpty);
@@ -49,7 +67,18 @@ internal static class WebmReader
             Duration = seconds > 0 && double.IsFinite(seconds) ? seconds : null,
             Width = (int?)ReadNumber(Find(video, PixelWidth).Span),
             Height = (int?)ReadNumber(Find(video, PixelHeight).Span),
+            Fault = FindFault([.. tracks.Select(track => track.Content)]),
         };
+    }
+
+    // Type 1 is video and 2 is audio. The blocks of other tracks lie between theirs.
+    private static RecordingFault? FindFault(List<ReadOnlyMemory<byte>> tracks)
+    {
+        if (tracks.Exists(track => ReadNumber(Find(track, TrackType).Span) > 2))
+            return RecordingFault.HiddenData;
+        var codecs = tracks.Select(track => Encoding.ASCII.GetString(Find(track, CodecId).Span));
+        var isPlayable = codecs.All(codec => WebCodecs.Any(known => codec.StartsWith(known, StringComparison.Ordinal)));
+        return isPlayable ? null : RecordingFault.Unplayable;
     }
 
     private static ReadOnlyMemory<byte> Find(ReadOnlyMemory<byte> elements, long id) =>
@@ -69,8 +98,8 @@ internal static class WebmReader
         }
     }
 
-    // The first set bit marks how many bytes the number has.
-    private static (long Raw, long Marker)? ReadVariable(ReadOnlySpan<byte> bytes, ref int at)
+    /// <summary>Reads an id or a size. The first set bit, the marker, tells how many bytes it has.</summary>
+    public static (long Raw, long Marker)? ReadVariable(ReadOnlySpan<byte> bytes, ref int at)
     {
         var length = at < bytes.Length && bytes[at] != 0 ? 8 - BitOperations.Log2(bytes[at]) : 0;
         if (length == 0 || at + length > bytes.Length)

@@ -1,0 +1,44 @@
+using Broadsheet.Api;
+using Broadsheet.Content.Pictures;
+using Broadsheet.Contracts;
+using Broadsheet.Formats.Text;
+using Broadsheet.Site;
+using Broadsheet.Web;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Publication.Library;
+
+/// <summary>
+/// The endpoint that turns a file of subtitles into the text that an article holds. It stores nothing.
+/// </summary>
+internal static class SubtitlesApi
+{
+    public static void MapSubtitles(this RouteGroupBuilder api) =>
+        api.MapPost("/subtitles", ReadAsync)
+            .Declare(SectionReach.None, EndpointEffect.Private)
+            .Accepts<byte[]>("text/vtt", "application/x-subrip", "*/*")
+            .WithSummary("Convert a file of subtitles to WebVTT")
+            .WithDescription(
+                "Send an SRT, WebVTT or ASS file as the body. The response's text goes in videos[].captions[].text. "
+                    + "A file that is not Unicode is read in the code page of language, by default the site's."
+            )
+            .ProducesProblem(400)
+            .ProducesProblem(413)
+            .ProducesProblem(422);
+
+    private static async Task<Results<Ok<Subtitles>, ProblemHttpResult>> ReadAsync(
+        HttpRequest request,
+        string? language,
+        IOptions<SiteOptions> site
+    )
+    {
+        if (language is not null && !SiteOptions.IsLanguageTag(language))
+            return new Problem("language: give a BCP 47 tag like en, fa or zh-Hant.").ToHttpResult();
+        var file = await LimitedBody.ReadAsync(request, CaptionParser.MaxFileLength, "Split the video.");
+        var read = file.Then(bytes =>
+            CaptionImporter.Read(bytes, language ?? site.Value.Language, request.ContentType)
+        );
+        return read.Ok ? TypedResults.Ok(read.Value) : read.Problem.ToHttpResult();
+    }
+}

@@ -1,0 +1,11 @@
+namespace Broadsheet.Contracts;
+
+/// <summary>An unfinished conversion of a recording.</summary>
+/// <param name="State">Its state.</param>
+/// <param name="Percent">Its progress, from 0 to 100.</param>
+/// <param name="Fault">The reason for the last failure, or for the need of a conversion that is unavailable.</param>
+public sealed record ConversionStatus(ConversionState State, int Percent, RecordingFault? Fault)
+{
+    /// <summary>The fault and its remedy in English.</summary>
+    public string? Problem => Fault is { } fault ? RecordingFaults.Describe(fault) : null;
+}
