@@ -198,7 +198,7 @@ public sealed class ReaderScriptTests(BrowserFixture browser) : IClassFixture<Br
     }
 
     [Fact]
-    public async Task A_page_on_a_mirror_shares_the_main_address()
+    public async Task A_page_on_a_mirror_shares_its_own_URL_or_the_main_one()
     {
         var article = await PostArticleAsync("Shared by its main address");
         await browser.Site.ExpectAsync("the mirror on the page", async () =>
@@ -212,6 +212,9 @@ public sealed class ReaderScriptTests(BrowserFixture browser) : IClassFixture<Br
         var main = site.Address.ToString().TrimEnd('/') + article.Path;
         Assert.Equal(main, await page.Locator("link[rel=canonical]").GetAttributeAsync("href"));
         await page.Locator("details.share summary").ClickAndWaitAsync();
+        await page.Locator("[data-share-sheet]").ClickAndWaitAsync();
+        Assert.Equal(site.Mirror + article.Path[1..], await page.EvaluateAsync<string>("shared.url"));
+        await page.Locator("[data-share-mirror]").UncheckAsync();
         await page.Locator("[data-share-sheet]").ClickAndWaitAsync();
         Assert.Equal(main, (await page.EvaluateAsync<JsonElement>("shared")).GetProperty("url").GetString());
         // In the reader's zone, and how long ago.
