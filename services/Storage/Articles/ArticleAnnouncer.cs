@@ -2,13 +2,14 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting.Concurrency;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Metrics;
+using Broadsheet.Storage.LivePosts;
 using Broadsheet.Storage.Media;
 using MassTransit;
 
 namespace Broadsheet.Storage.Articles;
 
 /// <summary>Publishes new versions on the bus and marks them as announced.</summary>
-internal sealed class ArticleAnnouncer(IArticleStore store, IBus bus)
+internal sealed class ArticleAnnouncer(IArticleStore store, IBus bus, ILivePostStore? posts = null)
 {
     private readonly RequestBatcher<ArticlePublished> publishedBatcher = new(
         (events, cancellation) =>
@@ -27,6 +28,8 @@ internal sealed class ArticleAnnouncer(IArticleStore store, IBus bus)
     {
         if (stored.Announced || stored is { WasPublic: false, Article.Status: ArticleStatus.Published })
             return;
+        if (posts is not null && stored.Article.Status == ArticleStatus.Withdrawn)
+            await LinkIndexer.IndexAsync(posts, stored.Id, cancellation);
         await PicturePurge.PurgeAsync(store.MediumUses, bus, stored, cancellation);
         // Nobody has the article, so nobody may learn of it by its withdrawal.
         if (!stored.WasPublic)

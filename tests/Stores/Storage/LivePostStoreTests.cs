@@ -94,4 +94,19 @@ public abstract class LivePostStoreTests
         Assert.Equal(["2", "3"], Names(page));
         Assert.Equal(["1"], Names(await Store.FindStoredAfterAsync(page[^1].StoredAt, page[^1].Id, 9, none)));
     }
+
+    [Fact]
+    public async Task The_links_of_posts_from_an_earlier_release_are_noted_without_a_new_revision()
+    {
+        var id = new string('c', 32);
+        var link = $"<p><a href=\"https://news.example/media/{id}/video.mp4\">Watch</a></p>";
+        await Store.SaveAsync(Post(1) with { Post = Post(1).Post with { Body = link } }, 0, none);
+        await Store.SaveAsync(Post(2), 0, none);
+
+        await LinkIndexer.IndexAsync(Store, Blog, none);
+
+        var posts = await Store.ListAsync(Blog, null, 9, none);
+        Assert.Equal([null, id], posts.Select(post => post.Documents?.Single().MediaId));
+        Assert.All(posts, post => Assert.Equal(1, post.Post.Revision));
+    }
 }
