@@ -112,7 +112,8 @@ public sealed class StartupFailureTests
         );
         await site.WaitForPathAsync(id);
         await site.Server.StopAsync();
-        var (store, model) = (Path.Combine(site.Data, "storage.db"), Path.Combine(site.Data, "rendering6.db"));
+        var store = Path.Combine(site.Data, "storage.db");
+        var model = Path.Combine(site.Data, "rendering6.db");
         var whole = await File.ReadAllBytesAsync(store);
 
         foreach (var (content, sentence) in new[] { (new byte[whole.Length], "is damaged"), ([], "is empty") })

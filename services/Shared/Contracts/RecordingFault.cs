@@ -9,7 +9,7 @@ public enum RecordingFault
     /// <summary>Many browsers lack its codec.</summary>
     Unplayable,
 
-    /// <summary>It has data tracks or cut footage that only a conversion can remove.</summary>
+    /// <summary>It has data tracks, spare tracks or cut footage that only a conversion can remove.</summary>
     HiddenData,
 
     /// <summary>It is damaged or was cut short.</summary>

@@ -119,14 +119,17 @@ public sealed class ConversionTests(ConversionTests.ConvertingSite fixture)
     }
 
     [Theory]
-    [InlineData("dashboard.mp4")]
-    [InlineData("camcorder.ts")]
-    public async Task A_position_between_the_pictures_is_removed_and_they_still_decode(string name)
+    [InlineData("dashboard.mp4", "")]
+    [InlineData("camcorder.ts", "")]
+    [InlineData("fragments.mp4", "-movflags frag_keyframe")]
+    [InlineData("stream.mp4", "-movflags frag_keyframe+empty_moov+default_base_moof")]
+    [InlineData("chained.mp4", "-movflags frag_keyframe+empty_moov+omit_tfhd_offset")]
+    public async Task A_position_between_the_pictures_is_removed_and_they_still_decode(string name, string layout)
     {
         var message = $"0123456789abcdef0123456789abcdef+{Latitude}{new string('x', 400)}";
         var file = await MakeAsync(
             name,
-            $"{Film()} -c:v libx264 -g 5 -c:a aac -bsf:v h264_metadata=sei_user_data={message}"
+            $"{Film()} -c:v libx264 -g 5 -c:a aac -bsf:v h264_metadata=sei_user_data={message} {layout}".Trim()
         );
         Assert.Contains(Latitude, Encoding.Latin1.GetString(file));
 
@@ -137,10 +140,23 @@ public sealed class ConversionTests(ConversionTests.ConvertingSite fixture)
             Assert.DoesNotContain(Latitude, Encoding.Latin1.GetString(await DownloadAsync(url)));
             var frames = await MakeAsync(
                 "frames.gray",
-                $"-xerror -err_detect explode -i {new Uri(site.Address, url)} -pix_fmt gray -f rawvideo"
+                $"-xerror -err_detect explode -i {new Uri(site.Address, url)} "
+                    + "-fps_mode passthrough -pix_fmt gray -f rawvideo"
             );
             Assert.InRange(frames.Length / (320 * 180), 25, 26);
         }
+    }
+
+    [Fact]
+    public async Task A_second_audio_track_is_not_published()
+    {
+        var file = await MakeAsync("talkback.mp4", $"{Film()} -map 0 -map 1 -map 1 -c:v libx264 -c:a aac");
+        Assert.Equal(["h264", "aac", "aac"], ListCodecs(await ProbeAsync(file)));
+
+        var recording = await TestRecording.UploadAsync(site, file);
+        await recording.WaitForConversionAsync();
+
+        Assert.Equal(["h264", "aac"], ListCodecs(await ProbeAsync(await DownloadAsync(recording.Url))));
     }
 
     [Fact]

@@ -116,6 +116,16 @@ public sealed class CaptionParserTests
     }
 
     [Theory]
+    [InlineData("Yes{check the name}, later", "Yes, later")]
+    [InlineData("Yes (he laughs) [music]", "Yes (he laughs) [music]")]
+    [InlineData("A lone { stays", "A lone { stays")]
+    public void Only_closed_braces_are_a_comment_in_an_ASS_file(string text, string shown) =>
+        Assert.EndsWith(
+            $"\n{shown}\n",
+            CaptionParser.ToWebVtt($"[Events]\nFormat: Start, End, Text\nDialogue: 0:00:01.00,0:00:02.00,{text}")
+        );
+
+    [Theory]
     [InlineData(1200, "fa", "سلام پدر")]
     [InlineData(1201, "fa", "سلام پدر")]
     [InlineData(65001, "fa", "سلام پدر")]

@@ -28,10 +28,10 @@ public sealed class Mp4ReaderTests : IDisposable
 
     public void Dispose() => Directory.Delete(folder, recursive: true);
 
-    private static byte[] Box(string type, byte[] content) =>
+    internal static byte[] Box(string type, byte[] content) =>
         [.. Numbers(content.Length + 8), .. Encoding.ASCII.GetBytes(type), .. content];
 
-    private static byte[] Numbers(params int[] numbers)
+    internal static byte[] Numbers(params int[] numbers)
     {
         var bytes = new byte[4 * numbers.Length];
         foreach (var (index, number) in numbers.Index())

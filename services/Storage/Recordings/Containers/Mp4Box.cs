@@ -11,8 +11,8 @@ namespace Broadsheet.Storage.Recordings.Containers;
 /// <param name="Size">Size with the header.</param>
 internal readonly record struct Mp4Box(string Type, long Start, int HeaderBytes, long Size)
 {
-    // Ten hours of video need about 30 MB.
-    private const int MaxMovieBytes = 64 << 20;
+    /// <summary>The largest index that is read. Ten hours of video need about 30 MB.</summary>
+    public const int MaxIndexBytes = 64 << 20;
 
     /// <summary>The boxes at the top of a file.</summary>
     /// <exception cref="InvalidDataException">A box reaches beyond the file.</exception>
@@ -65,10 +65,10 @@ internal readonly record struct Mp4Box(string Type, long Start, int HeaderBytes,
         return (entry.Type, entry.Content);
     }
 
-    /// <summary>Reads the content of the box <c>moov</c>.</summary>
+    /// <summary>Reads the content of an index: <c>moov</c> or <c>moof</c>.</summary>
     /// <exception cref="InvalidDataException">It is larger than that of any real file.</exception>
     public Task<byte[]> ReadContentAsync(ChunkStream file, CancellationToken cancellation) =>
-        Size > MaxMovieBytes
+        Size > MaxIndexBytes
             ? throw new InvalidDataException()
             : file.ReadAtAsync(Start + HeaderBytes, (int)Size - HeaderBytes, cancellation);
 

@@ -47,6 +47,8 @@ internal static class Mp4Reader
                     movie ??= await box.ReadContentAsync(file, cancellation);
                 else if (box.Type == "mdat" && movie is null)
                     isIndexFirst = false;
+                else if (box is { Type: "moof", Size: > Mp4Box.MaxIndexBytes })
+                    return Incomplete;
         }
         catch (InvalidDataException)
         {
@@ -91,7 +93,9 @@ internal static class Mp4Reader
             return RecordingFault.Unplayable;
         if (tracks.Contains("soun") && !tracks["soun"].Any(HasWebCodec))
             return RecordingFault.Unplayable;
-        return IsTrimmed(movie) ? RecordingFault.HiddenData : null;
+        // Players use one track of each kind. A studio's second one may have talkback, or the words that were bleeped.
+        var hasSpareTrack = videos.Count > 1 || tracks["soun"].Count() > 1;
+        return hasSpareTrack || IsTrimmed(movie) ? RecordingFault.HiddenData : null;
     }
 
     // A cut without encoding keeps the frames, and lets players skip them by an edit list (section 8.6.6).

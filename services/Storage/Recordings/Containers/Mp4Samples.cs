@@ -37,7 +37,7 @@ internal static class Mp4Samples
             yield return (ReadNumber(wide, index) << 32) | ReadNumber(wide, index + 1);
     }
 
-    // A table is a row of 32-bit numbers. Beyond its end they are 0.
-    private static long ReadNumber(Memory<byte> table, long index) =>
+    /// <summary>Reads a box as a row of 32-bit numbers. Beyond its end they are 0.</summary>
+    public static long ReadNumber(Memory<byte> table, long index) =>
         index < table.Length / 4 ? BinaryPrimitives.ReadUInt32BigEndian(table.Span[(int)(index * 4)..]) : 0;
 }

@@ -40,7 +40,7 @@ internal static class Mp4Scrubber
             cleared = Math.Max(cleared, end);
         }
         foreach (var track in Mp4Box.FindAll(movie, "trak"))
-            await H264Scrubber.ScrubAsync(file, track, cancellation);
+            await SeiScrubber.ScrubAsync(file, movie, track, cancellation);
         ScrubBoxes(movie, depth: 0, keepsTracks: Mp4Box.FindAll(movie, "mvex").Any());
         await file.OverwriteAsync(box.Start + box.HeaderBytes, movie, cancellation);
     }

@@ -3,12 +3,11 @@ using System.Buffers.Binary;
 namespace Broadsheet.Storage.Recordings.Containers;
 
 /// <summary>
-/// Turns the makers' own messages between the pictures of an H.264 track into padding of the same size. Dashboard
-/// cameras and camcorders write their position there (ITU-T H.264, annex D: unregistered user data).
+/// Turns the makers' own messages between the pictures of an H.264 or HEVC track into padding of the same size.
+/// Dashboard cameras and camcorders write their position there (annex D of both: unregistered user data).
 /// </summary>
-internal static class H264Scrubber
+internal static class SeiScrubber
 {
-    private const byte MessageUnit = 6;
     private const byte FillerMessage = 3;
     private const byte UserDataMessage = 5;
     private const byte EndOfUnit = 0x80;
@@ -21,27 +20,42 @@ internal static class H264Scrubber
     // x264 begins its settings with this id. Decoders read its version there.
     private static ReadOnlySpan<byte> X264 => [0xDC, 0x45, 0xE9, 0xBD, 0xE6, 0xD9, 0x48, 0xB7];
 
-    public static async Task ScrubAsync(ChunkStream file, Memory<byte> track, CancellationToken cancellation)
+    public static async Task ScrubAsync(
+        ChunkStream file,
+        Memory<byte> movie,
+        Memory<byte> track,
+        CancellationToken cancellation
+    )
     {
-        if (Mp4Box.FindSampleEntry(track).Type is not ("avc1" or "avc3"))
+        var codec = Mp4Box.FindSampleEntry(track).Type;
+        var isHevc = codec is "hvc1" or "hev1" or "dvh1" or "dvhe";
+        if (!isHevc && codec is not ("avc1" or "avc3"))
             return;
         var units = 0;
         var hasFound = false;
-        foreach (var (start, end) in Mp4Samples.ListChunks(track))
+        var fragments = Mp4Fragments.ListRunsAsync(file, movie, track, cancellation);
+        await foreach (var (start, end) in Mp4Samples.ListChunks(track).ToAsyncEnumerable().Concat(fragments))
         {
-            for (var at = start; at + LengthBytes < end && (hasFound || units < SearchedUnits); units++)
+            for (var at = start; at >= 0 && at + LengthBytes < end; units++)
             {
                 var header = await file.ReadAtAsync(at, LengthBytes + 1, cancellation);
-                if (header.Length <= LengthBytes)
+                if (header.Length <= LengthBytes || (!hasFound && units >= SearchedUnits))
                     return;
                 var length = BinaryPrimitives.ReadUInt32BigEndian(header);
                 at += LengthBytes;
-                if (header[^1] == MessageUnit && length <= Math.Min(MaxMessageBytes, end - at))
-                    hasFound |= await ScrubUnitAsync(file, at, (int)length, cancellation);
+                if (IsMessage(header[^1], isHevc) && length <= Math.Min(MaxMessageBytes, end - at))
+                {
+                    // The messages follow the unit's own header.
+                    var skipped = isHevc ? 2 : 1;
+                    hasFound |= await ScrubUnitAsync(file, at + skipped, (int)length - skipped, cancellation);
+                }
                 at += length;
             }
         }
     }
+
+    // The unit's type is in its first byte: table 7-1 of ITU-T H.264 and of H.265.
+    private static bool IsMessage(byte header, bool isHevc) => isHevc ? header >> 1 is 39 or 40 : header == 6;
 
     // Padding counts as found, so that a repetition after a crash reaches the rest.
     private static async Task<bool> ScrubUnitAsync(
@@ -51,16 +65,16 @@ internal static class H264Scrubber
         CancellationToken cancellation
     )
     {
-        var unit = await file.ReadAtAsync(at, length, cancellation);
-        if (!HasUserData(Unescape(unit)))
-            return unit is [_, FillerMessage, ..];
-        await file.OverwriteAsync(at, CreatePadding(unit.Length), cancellation);
+        var messages = await file.ReadAtAsync(at, Math.Max(length, 0), cancellation);
+        if (!HasUserData(Unescape(messages)))
+            return messages is [FillerMessage, ..];
+        await file.OverwriteAsync(at, CreatePadding(messages.Length), cancellation);
         return true;
     }
 
     private static bool HasUserData(ReadOnlySpan<byte> unit)
     {
-        for (var at = 1; at + 2 < unit.Length; )
+        for (var at = 0; at + 2 < unit.Length; )
         {
             var type = ReadNumber(unit, ref at);
             var size = ReadNumber(unit, ref at);
@@ -93,9 +107,8 @@ internal static class H264Scrubber
         const int MaxFiller = 200;
         var unit = new byte[length];
         Array.Fill(unit, byte.MaxValue);
-        unit[0] = MessageUnit;
         unit[^1] = EndOfUnit;
-        for (var at = 1; at < length - 2; at += 2 + unit[at + 1])
+        for (var at = 0; at < length - 2; at += 2 + unit[at + 1])
         {
             var left = length - 3 - at;
             unit[at] = FillerMessage;
