@@ -127,6 +127,14 @@ internal sealed class MemberStore(
         return stored?.ReaderId is null ? null : stored;
     }
 
+    /// <summary>Gives an account the records of another that is merged into it.</summary>
+    public Task TransferRecordsAsync(Member from, Member to) =>
+        personalData.TransferAsync(
+            new(PersonKind.Reader, "", from.Id),
+            new(PersonKind.Reader, to.ReaderId!, to.Id),
+            time.Now()
+        );
+
     /// <summary>
     /// Moves an account and its newsletters to a confirmed address. False if that has another account.
     /// </summary>
@@ -147,6 +155,7 @@ internal sealed class MemberStore(
         );
         // Not recorded, or a restore would repeat it on a backup in which the account still has that address.
         var former = new DataSubject(PersonKind.Reader, from.Id, AccountId: "");
+        await personalData.TransferAsync(former, new(PersonKind.Reader, id, member.Id), now);
         await personalData.TryEraseAsync(new(former, time.Now(), IsRepeated: false), default);
         return true;
 

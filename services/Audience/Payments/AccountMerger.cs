@@ -102,6 +102,7 @@ internal sealed partial class AccountMerger(
         {
             var merged = await members.ChangeAsync(oldest.Id, known => Absorb(known, other));
             await sessions.Store.TransferAsync(other.Id, oldest.Id);
+            await members.TransferRecordsAsync(other, oldest);
             if (merged is not null)
                 await members.ChangeAsync(other.Id, known => known.Changed == other.Changed
                         ? new()

@@ -90,13 +90,14 @@ public static class ModuleHost
             .ExcludeFromDescription();
     }
 
-    /// <summary>The erasers of a service's modules in this process.</summary>
+    /// <summary>The erasers of a service's modules, and those that features have registered under its name.</summary>
     public static IEnumerable<ModuleEraser> CreateErasers(IServiceProvider services, string service) =>
         services
             .GetRequiredService<ModuleCatalog>()
             .ListHosted(service)
             .Select(module => module.CreateEraser(services))
-            .OfType<ModuleEraser>();
+            .OfType<ModuleEraser>()
+            .Concat(services.GetKeyedServices<ModuleEraser>(service));
 
     /// <summary>Asks the erasers of a service in turn, and joins the ids that they return.</summary>
     public static async Task<HashSet<string>> AskErasersAsync(

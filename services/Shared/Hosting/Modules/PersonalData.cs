@@ -53,6 +53,13 @@ public sealed class PersonalData(
         return isComplete;
     }
 
+    /// <summary>Lets the records in this process follow a person to another address or account.</summary>
+    public async Task TransferAsync(DataSubject from, DataSubject to, DateTimeOffset time)
+    {
+        foreach (var part in parts.Where(part => part.TransferAsync is not null))
+            await part.TransferAsync!(from, to, time);
+    }
+
     /// <summary>Maps the internal endpoints through which other processes reach a service's parts.</summary>
     internal static void Map(IEndpointRouteBuilder routes, string service)
     {

@@ -13,4 +13,8 @@ public sealed record PersonalDataPart(
     string Name,
     Func<DataSubject, CancellationToken, Task<List<object>>> ExportAsync,
     Func<PersonErasure, CancellationToken, Task> EraseAsync
-);
+)
+{
+    /// <summary>Gives records the new ids of their person; null if the part has none that follow.</summary>
+    public Func<DataSubject, DataSubject, DateTimeOffset, Task>? TransferAsync { get; init; }
+}

@@ -21,4 +21,10 @@ public sealed record PersonRule<T>(
 
     /// <summary>Gets a record and the time of the erasure, and returns what stays. Without it, nothing does.</summary>
     public Func<T, DateTimeOffset, T>? Anonymise { get; init; }
+
+    /// <summary>
+    /// Gets a record, the person's new ids and the time, when the address changes or two accounts are merged. Without
+    /// it, the record stays with the old address, which is then erased.
+    /// </summary>
+    public Func<T, DataSubject, DateTimeOffset, T>? Transfer { get; init; }
 }

@@ -58,7 +58,10 @@ public static class PersonalDataRegistration
         services.AddSingleton(provider =>
         {
             var records = new PersonalRecords<T>(open(provider), provider.GetKeyedService<SqliteDatabase>(service));
-            return new PersonalDataPart(service, schema.Name, records.ExportAsync, records.EraseAsync);
+            return new PersonalDataPart(service, schema.Name, records.ExportAsync, records.EraseAsync)
+            {
+                TransferAsync = records.TransferAsync,
+            };
         });
         services.AddStartCheck(provider =>
         {

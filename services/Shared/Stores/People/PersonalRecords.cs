@@ -34,6 +34,13 @@ internal sealed class PersonalRecords<T>(DocumentCollection<T> records, SqliteDa
         }
     }
 
+    public async Task TransferAsync(DataSubject from, DataSubject to, DateTimeOffset time)
+    {
+        foreach (var rule in records.Schema.People.Where(rule => rule.Transfer is not null))
+        foreach (var record in await FindAsync(rule, from, default))
+            await records.ChangeAsync(record.Id, known => rule.Transfer!(known, to, time), default);
+    }
+
     private Task EraseAsync(PersonRule<T> rule, string id, DateTimeOffset time, CancellationToken cancellation) =>
         rule.Anonymise is null
             ? records.RemoveAsync(id, cancellation)
