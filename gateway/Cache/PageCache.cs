@@ -210,7 +210,7 @@ internal class PageCache(
             if (reply.IsBusy)
                 return new(null, sequence, IsCached: false, IsFailed: true);
             var page = reply.Page ?? (reply.IsUnchanged ? cachedPage : null);
-            var isFailed = page is null or { Status: 502 or 503 or 504 };
+            var isFailed = page is null or { Status: 502 or 503 or 504, IsSupplement: false };
             if (isFailed)
                 Volatile.Write(ref nextProbeAt, GetNextProbeTime());
             isRenderingDown = isFailed;

@@ -106,7 +106,11 @@ internal sealed class RenderedPage
         RestrictedTo = JoinHeader(PageHeaderNames.RestrictedTo) is { Length: > 0 } levels ? levels.Split(' ') : null;
         IsTeaser = JoinHeader(PageHeaderNames.Variant) == nameof(PageVariant.Teaser);
         SponsorId = JoinHeader(PageHeaderNames.Sponsor) is { Length: > 0 } sponsor ? sponsor : null;
-        IsWebPage = Status == StatusCodes.Status200OK && response.Content.Headers.ContentType?.MediaType == "text/html";
+        IsSupplement = response.Headers.Contains(PageHeaderNames.Supplement);
+        IsWebPage =
+            Status == StatusCodes.Status200OK
+            && response.Content.Headers.ContentType?.MediaType == "text/html"
+            && !IsSupplement;
         ArticleId = IsWebPage && MainArticle?.Tag.Split(':') is [_, var id] ? id : null;
         LastModified = response.Content.Headers.LastModified;
         RenderingETag = response.Headers.ETag;
@@ -162,8 +166,11 @@ internal sealed class RenderedPage
     /// <summary>Whether it is the variant of a restricted page that the public gets.</summary>
     public bool IsTeaser { get; }
 
-    /// <summary>Whether it is a page for people, and no error, feed or file.</summary>
+    /// <summary>Whether it is a page for people, and no error, feed, file or supplement.</summary>
     public bool IsWebPage { get; }
+
+    /// <inheritdoc cref="PageHeaderNames.Supplement"/>
+    public bool IsSupplement { get; }
 
     /// <summary>Id of the article whose text this page shows; null for all other pages.</summary>
     public string? ArticleId { get; }

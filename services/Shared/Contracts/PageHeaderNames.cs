@@ -30,6 +30,12 @@ public static class PageHeaderNames
     /// <summary>The <see cref="PageVariant"/> that the gateway asks for, and that a restricted page is.</summary>
     public const string Variant = "Page-Variant";
 
+    /// <summary>
+    /// Present if the page only accompanies an article, as its comments do. It counts as no read and no visit, and
+    /// its status 503 says nothing about other pages.
+    /// </summary>
+    public const string Supplement = "Page-Supplement";
+
     /// <summary>Id of the sponsor on the page, whose views the gateway counts.</summary>
     public const string Sponsor = "Page-Sponsor";
 
