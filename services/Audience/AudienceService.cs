@@ -1,6 +1,7 @@
 using Broadsheet.Api;
 using Broadsheet.Audience.Account;
 using Broadsheet.Audience.Api;
+using Broadsheet.Audience.Comments;
 using Broadsheet.Audience.Desk;
 using Broadsheet.Audience.Feedback;
 using Broadsheet.Audience.Lists;
@@ -65,6 +66,7 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
         AddMembers(builder.Services);
         builder.AddValidatedOptions<StripeOptions>("Stripe");
         AddPayments(builder.Services);
+        builder.Services.AddComments();
         builder.AddOutsideChecks();
     }
 
@@ -82,6 +84,7 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
         routes.MapMemberDesk();
         routes.MapMembersApi();
         routes.MapSubscribersApi();
+        routes.MapComments();
         ReportRoutes.Map(routes);
     }
 

@@ -5,6 +5,7 @@ using Broadsheet.Hosting.Modules;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Audit;
+using Broadsheet.Newsroom.Comments;
 using Broadsheet.Newsroom.Desk;
 using Broadsheet.Newsroom.Drafts;
 using Broadsheet.Newsroom.Drafts.Api;
@@ -81,6 +82,7 @@ public sealed class NewsroomService() : SiteModule(ModuleManifest.Find("newsroom
         builder.AddLiveBlogs();
         builder.AddNewsletters();
         builder.AddMembers();
+        builder.AddComments();
     }
 
     public override void AddConsumers(IBusRegistrationConfigurator bus) => bus.AddConsumer<RecordAct>();
@@ -125,5 +127,6 @@ public sealed class NewsroomService() : SiteModule(ModuleManifest.Find("newsroom
         routes.MapLiveBlogs(pages);
         pages.MapNewsletters();
         pages.MapMembers();
+        pages.MapComments();
     }
 }

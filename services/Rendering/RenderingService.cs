@@ -7,6 +7,7 @@ using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Rendering.Branding;
+using Broadsheet.Rendering.Comments;
 using Broadsheet.Rendering.Fronts;
 using Broadsheet.Rendering.Newsletters;
 using Broadsheet.Rendering.Pages;
@@ -85,6 +86,7 @@ public sealed class RenderingService() : SiteModule(ModuleManifest.Find("renderi
         );
         builder.Services.AddFronts();
         builder.AddThemes();
+        builder.AddComments();
         builder.Services.AddSingleton<MessageRenderer>().AddSingleton<AudienceRoutes>();
         builder.Services.AddSingleton<SearchPages>();
         builder.Services.AddSingleton<TermUsageReader>().AddSingleton<ISiteRecordListener, TopicListener>();

@@ -78,7 +78,7 @@ internal sealed partial class ApiKeyService(
             return new Problem("sections: name each section, like Sport or News / Local. Leave sections out for all.");
         if (paths is not null)
         {
-            scopes ??= [.. KeyScope.All.Except(KeyScope.SiteWide)];
+            scopes ??= [.. KeyScope.ForArticles];
             if (scopes.Contains(KeyScope.Operate))
                 return new Problem("scopes: operate reaches the whole site. Leave out either operate or sections.");
             if (scopes.Intersect(KeyScope.SiteWide).FirstOrDefault() is { } wide)
@@ -88,7 +88,7 @@ internal sealed partial class ApiKeyService(
             return unknown;
         if (policy.Policy == SourcePolicy.ReviewAll)
         {
-            scopes ??= [.. KeyScope.All.Except(KeyScope.SiteWide)];
+            scopes ??= [.. KeyScope.ForArticles];
             if (scopes.Contains(KeyScope.Operate))
                 return new Problem(
                     "scopes: a key with operate can create a key whose articles are not reviewed. "

@@ -19,8 +19,8 @@ internal sealed class AccountPages(RenderingServiceClient rendering, IOptions<Si
     /// </summary>
     public async Task<IResult> ShowAsync(AccountView view, int status = StatusCodes.Status200OK)
     {
-        if ((await rendering.RenderAccountAsync(view, CancellationToken.None)).Value is { } page)
-            return new Page(page, status);
+        if (await TryRenderAsync(AccountView.RenderPath, view, status) is { } page)
+            return page;
         var key = view.Notice is { } notice ? JsonNamingPolicy.CamelCase.ConvertName($"{notice}") : "startingText";
         return Results.Text(
             GetText(view.Language, key),
@@ -28,6 +28,12 @@ internal sealed class AccountPages(RenderingServiceClient rendering, IOptions<Si
             statusCode: view.Notice is null ? StatusCodes.Status503ServiceUnavailable : status
         );
     }
+
+    /// <summary>The page that an endpoint of Rendering makes of a view; null while Rendering is down.</summary>
+    public async Task<IResult?> TryRenderAsync(string path, object view, int status) =>
+        (await rendering.RenderPageAsync(path, view, CancellationToken.None)).Value is { } page
+            ? new Page(page, status)
+            : null;
 
     public Task<IResult> ShowExpiredAsync() =>
         ShowAsync(new(AccountStep.SignUp, site.Value.Language, AccountNotice.LinkExpired), StatusCodes.Status410Gone);

@@ -43,9 +43,13 @@ internal static class AccountRoutes
         );
     }
 
-    public static async Task<IResult> ReadFormAsync(HttpRequest request, Func<IFormCollection, Task<IResult>> handle)
+    public static async Task<IResult> ReadFormAsync(
+        HttpRequest request,
+        Func<IFormCollection, Task<IResult>> handle,
+        FormLimit? limit = null
+    )
     {
-        var form = await RequestForm.ReadFieldsAsync(request, Limit);
+        var form = await RequestForm.ReadFieldsAsync(request, limit ?? Limit);
         return form.Ok
             ? await handle(form.Value)
             : Results.Problem(form.Problem.Detail, statusCode: form.Problem.Status);

@@ -62,7 +62,8 @@ internal static class MemberRoutes
         own.MapForm<GiftForms>(AccountPaths.RevokeGift, (gifts, form) => gifts.RevokeAsync(form["id"].ToString()));
     }
 
-    private static RouteGroupBuilder MapPages(
+    /// <summary>A group of pages that know their <see cref="Visitor"/>, and exist only if the site offers them.</summary>
+    public static RouteGroupBuilder MapPages(
         this IEndpointRouteBuilder routes,
         Func<SiteOptions, Visitor, bool> isOffered
     ) =>
@@ -99,15 +100,19 @@ internal static class MemberRoutes
         return visitor.AskToSignIn(request.Path == AccountPaths.Gift ? "gift" : null);
     }
 
-    private static void MapForm<T>(
+    /// <summary>Maps the POST of a form to a scoped service. The default limit suits forms without a long text.</summary>
+    public static void MapForm<T>(
         this RouteGroupBuilder group,
         string path,
-        Func<T, IFormCollection, Task<IResult>> handle
+        Func<T, IFormCollection, Task<IResult>> handle,
+        FormLimit? limit = null
     )
         where T : class =>
         group.MapPost(path, (HttpRequest request) =>
-            AccountRoutes.ReadFormAsync(request, form =>
-                handle(request.HttpContext.RequestServices.GetRequiredService<T>(), form)
+            AccountRoutes.ReadFormAsync(
+                request,
+                form => handle(request.HttpContext.RequestServices.GetRequiredService<T>(), form),
+                limit
             )
         );
 }

@@ -73,10 +73,12 @@ internal sealed class SignUpLimits(
     public Task<bool> AllowsStripeVisitAsync(string memberId) =>
         TryCountAsync("stripe " + memberId, StripeVisitsPerHour, Hour);
 
-    private static string GetMailbox(string email) =>
+    /// <summary>The address without its part after a plus sign.</summary>
+    public static string GetMailbox(string email) =>
         $"{email.Split('@', '+')[0]}@{email.Split('@')[1]}".ToLowerInvariant();
 
-    private async Task<bool> TryCountAsync(string name, int most, TimeSpan window)
+    /// <summary>Counts an act under a name, unless its window already has that many.</summary>
+    public async Task<bool> TryCountAsync(string name, int most, TimeSpan window)
     {
         var (id, now, isAllowed) = (Secrets.Hash(name), time.Now(), false);
         await counts.UpsertAsync(

@@ -8,6 +8,7 @@ using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
 using Broadsheet.Stores.Sessions;
 using Microsoft.Extensions.Options;
+using Microsoft.Extensions.Primitives;
 
 namespace Broadsheet.Audience.Account;
 
@@ -23,7 +24,7 @@ internal sealed class Visitor(
     TimeProvider time
 )
 {
-    private const int MaxArticleId = 40;
+    private const int MaxIdLength = 40;
 
     public HttpContext Context { get; private set; } = null!;
 
@@ -53,13 +54,12 @@ internal sealed class Visitor(
         var query = context.Request.Query;
         Visit = new(
             site.Value.GetEditionLanguage((string?)query["language"] ?? Reader?.Language),
-            query["article"] is [{ Length: > 0 and <= MaxArticleId } id] && id.All(char.IsAsciiLetterOrDigit)
-                ? id
-                : null,
-            query["next"] is [("join" or "gift" or "donate") and var next] ? next : null
+            ReadId(query["article"]),
+            query["next"] is [{ Length: > 0 and <= MaxIdLength } next] && next.All(IsPathCharacter) ? next : null
         )
         {
             Plan = MemberPlan.Find(site.Value.Tiers, query["plan"])?.Id,
+            Item = ReadId(query["item"]),
         };
     }
 
@@ -133,4 +133,9 @@ internal sealed class Visitor(
 
     public IResult AskToSignIn(string? next = null) =>
         Results.Redirect((Visit with { Next = next }).GetUrl(AccountPaths.SignIn));
+
+    private static string? ReadId(StringValues values) =>
+        values is [{ Length: > 0 and <= MaxIdLength } id] && id.All(char.IsAsciiLetterOrDigit) ? id : null;
+
+    private static bool IsPathCharacter(char character) => char.IsAsciiLetterLower(character) || character == '/';
 }

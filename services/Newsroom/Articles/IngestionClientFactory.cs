@@ -26,13 +26,15 @@ internal sealed class IngestionClientFactory(
     ];
 
     /// <summary>A client for an actor; by default for that of the request, which need not be known yet.</summary>
-    public IngestionClient Create(Actor? actor = null)
+    /// <param name="actor">The actor.</param>
+    /// <param name="scope">A feature's own scope, for a client whose pages have checked the person's role.</param>
+    public IngestionClient Create(Actor? actor = null, string? scope = null)
     {
         return new(
             clients,
             forwarder,
             new(
-                request => Authorize(request, GetActor()),
+                request => Authorize(request, GetActor(), scope),
                 problem => Explain(problem, GetActor()),
                 context.RequestAborted
             )
@@ -41,7 +43,7 @@ internal sealed class IngestionClientFactory(
         Actor GetActor() => actor ?? context.Features.Get<Actor>()!;
     }
 
-    private void Authorize(HttpRequestMessage request, Actor actor)
+    private void Authorize(HttpRequestMessage request, Actor actor, string? scope)
     {
         request.Headers.TryAddWithoutValidation(
             "Authorization",
@@ -51,7 +53,11 @@ internal sealed class IngestionClientFactory(
         if (actor.Authorization is not null)
             return;
         var granted = Scopes.Where(pair => actor.May(pair.Permission)).Select(pair => pair.Scope);
-        new OnBehalfOf(actor.Name, string.Join(' ', granted), actor.Sections).WriteTo(request);
+        new OnBehalfOf(
+            actor.Name,
+            string.Join(' ', scope is null ? granted : granted.Append(scope)),
+            actor.Sections
+        ).WriteTo(request);
     }
 
     private Problem Explain(Problem problem, Actor actor)

@@ -3,19 +3,11 @@ using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Site;
-using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Newsroom.Desk;
 
 /// <summary>Finds the actions, pages, drafts and articles that <c>Ctrl+K</c> offers.</summary>
-internal sealed class Palette(
-    DeskLists lists,
-    IngestionClient api,
-    Actor actor,
-    IOptions<SiteOptions> site,
-    IConfiguration configuration,
-    UiText text
-)
+internal sealed class Palette(DeskLists lists, IngestionClient api, Actor actor, HttpContext context, UiText text)
 {
     private const int RowsPerView = 5;
     private const int NewestArticles = 200;
@@ -79,7 +71,7 @@ internal sealed class Palette(
                 "/newsroom/drafts",
                 new() { ["kind"] = "Live" }
             );
-        foreach (var link in NavigationLink.ListFor(actor, site.Value, configuration))
+        foreach (var link in NavigationLink.ListFor(context))
             yield return new(text["nav." + link.Name], text["palette.page"], link.Url);
     }
 }

@@ -1,6 +1,7 @@
 using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Site;
+using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Newsroom.Layout;
 
@@ -17,8 +18,9 @@ internal sealed record NavigationLink(string Group, string Name, string Url, Per
     /// <summary>The group that is always shown at the bottom. All other groups are folds.</summary>
     public const string Foot = "foot";
 
+    public const string Site = "site";
+
     private const string Articles = "articles";
-    private const string Site = "site";
     private const string Administration = "administration";
 
     private static readonly NavigationLink[] All =
@@ -61,26 +63,45 @@ internal sealed record NavigationLink(string Group, string Name, string Url, Per
         new(Foot, "account", "/newsroom/account"),
     ];
 
-    public static IEnumerable<NavigationLink> ListFor(Actor actor, SiteOptions site, IConfiguration configuration) =>
-        All.Where(link =>
-            link.Name switch
-            {
-                "outdated" => site.Editions.Count > 0,
-                "newsletters" or "members" => configuration.HasAudience()
-                    && actor.May(link.Needs)
-                    && actor.Sections is null,
-                "live" => actor.May(link.Needs) || actor.LiveBlogs.Count > 0,
-                _ => actor.May(link.Needs),
-            }
-        );
+    /// <summary>The path of its icon, for a link that a feature registers as a singleton.</summary>
+    public string? IconPath { get; init; }
+
+    /// <summary>Whether the site has the page at the moment.</summary>
+    public Func<bool> IsOffered { get; init; } = () => true;
+
+    /// <summary>The built-in links and those of features, as far as a request's actor may use them.</summary>
+    public static IEnumerable<NavigationLink> ListFor(HttpContext context)
+    {
+        var actor = context.Features.Get<Actor>()!;
+        var site = context.RequestServices.GetRequiredService<IOptions<SiteOptions>>().Value;
+        var configuration = context.RequestServices.GetRequiredService<IConfiguration>();
+        return ListAll(context)
+            .Where(link =>
+                link.Name switch
+                {
+                    "outdated" => site.Editions.Count > 0,
+                    "newsletters" or "members" => configuration.HasAudience()
+                        && actor.May(link.Needs)
+                        && actor.Sections is null,
+                    "live" => actor.May(link.Needs) || actor.LiveBlogs.Count > 0,
+                    _ => actor.May(link.Needs) && link.IsOffered(),
+                }
+            );
+    }
 
     /// <summary>The one fold that is open, so that the sidebar fits a laptop's screen.</summary>
     public static string GetOpenGroup(HttpRequest request) =>
-        All.FirstOrDefault(link => link.Group is not (Daily or Foot) && link.IsCurrent(request))?.Group ?? Articles;
+        ListAll(request.HttpContext)
+            .FirstOrDefault(link => link.Group is not (Daily or Foot) && link.IsCurrent(request))
+            ?.Group
+        ?? Articles;
 
     /// <summary>Whether a request is for this page or one below it.</summary>
     public bool IsCurrent(HttpRequest request) =>
         request.Path.Value?.TrimEnd('/') == "/newsroom"
             ? Name == (request.Query["view"] is [{ Length: > 0 } view] ? view : "all")
             : Url.StartsWith("/newsroom/", StringComparison.Ordinal) && request.Path.StartsWithSegments(Url);
+
+    private static IEnumerable<NavigationLink> ListAll(HttpContext context) =>
+        All.Concat(context.RequestServices.GetServices<NavigationLink>());
 }

@@ -53,7 +53,8 @@ internal static class MembershipRoutes
         group.MapPost("/{id}/erase", (string id, MemberForms forms) => forms.EraseAsync(id));
     }
 
-    private static async ValueTask<object?> RequireAudienceAsync(
+    /// <summary>An endpoint filter that explains a site without Audience.</summary>
+    public static async ValueTask<object?> RequireAudienceAsync(
         EndpointFilterInvocationContext call,
         EndpointFilterDelegate next
     )

@@ -8,8 +8,8 @@ const PAGES = 'pages-1',
   MOST_FILES = 250,
   PATIENCE = 8000;
 const offline = language => `/offline.${language}.html`;
-// The newsroom, the operators' pages and the API show what is not public.
-const isPrivate = url => /^\/(newsroom|ops|api)(\/|$)/i.test(new URL(url).pathname);
+// The newsroom, the operators' pages and the API show what is not public. A saved thread would keep removed comments.
+const isPrivate = url => /^\/(newsroom|ops|api|_comments)(\/|$)/i.test(new URL(url).pathname);
 
 self.addEventListener('install', event => event.waitUntil(self.skipWaiting()));
 self.addEventListener('activate', event =>

@@ -12,17 +12,7 @@ internal static class EmbeddedAssets
     private static readonly Asset SampleVideo = new("/assets/sample-comet.webm", "video/webm", Read("comet.webm"));
 
     public static IReadOnlyList<Asset> All { get; } =
-    [
-        Icon,
-        PageScript.Script,
-        PageScript.Posts,
-        PageScript.Push,
-        PageScript.Channel,
-        PageScript.Hls,
-        PageScript.PrefetchRules,
-        PageScript.NoPicture,
-        SampleVideo,
-    ];
+    [Icon, .. ListScripts().Select(PageScript.Load), PageScript.PrefetchRules, PageScript.NoPicture, SampleVideo];
 
     /// <summary>Reads an embedded file as UTF-8.</summary>
     public static string ReadText(string file) => Encoding.UTF8.GetString(Read(file));
@@ -35,4 +25,13 @@ internal static class EmbeddedAssets
         stream.ReadExactly(content);
         return content;
     }
+
+    // The worker has a fixed URL, and the script of breaking news stands in the page.
+    private static IEnumerable<string> ListScripts() =>
+        typeof(EmbeddedAssets)
+            .Assembly.GetManifestResourceNames()
+            .Where(name => name.EndsWith(".js", StringComparison.Ordinal))
+            .Select(name => name["Assets/".Length..])
+            .Except(["sw.js", "breaking.js"])
+            .Order(StringComparer.Ordinal);
 }

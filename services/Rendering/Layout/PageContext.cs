@@ -1,5 +1,6 @@
 using System.Collections.ObjectModel;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Themes;
@@ -13,6 +14,8 @@ namespace Broadsheet.Rendering.Layout;
 /// <param name="Navigation">The edition's outermost sections, in the order of the navigation.</param>
 internal sealed record PageContext(SiteOptions Site, IReadOnlyList<Section> Navigation)
 {
+    private static readonly SiteRecords NoRecords = new();
+
     /// <summary>Sections of the menu: all outermost ones that are shown, in the same order.</summary>
     public IReadOnlyList<Section> AllSections { get; init; } = Navigation;
 
@@ -21,6 +24,9 @@ internal sealed record PageContext(SiteOptions Site, IReadOnlyList<Section> Navi
 
     /// <summary>Values derived from the configuration.</summary>
     public PublicationProfile Publication { get; } = PublicationProfile.For(Site);
+
+    /// <summary>The site records, from which a feature reads its own settings.</summary>
+    public SiteRecords Records { get; init; } = NoRecords;
 
     /// <summary>The theme that writes the page.</summary>
     public Theme Theme { get; init; } = Theme.BuiltIn;

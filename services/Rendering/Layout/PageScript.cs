@@ -71,6 +71,7 @@ internal static class PageScript
             Main = Component.Render("saved", strings, new { }),
         };
 
-    private static Asset Load(string file) =>
+    /// <summary>A script of <c>Assets</c>. The site serves them all.</summary>
+    public static Asset Load(string file) =>
         Asset.Create(file, "text/javascript; charset=utf-8", EmbeddedAssets.Read(file));
 }

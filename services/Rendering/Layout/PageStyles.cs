@@ -25,7 +25,7 @@ internal static class PageStyles
         InlineStyle?[] styles =
         [
             SelectPart(context, page),
-            page.Style,
+            .. page.Styles,
             context.Sponsor is null ? null : SponsorView.Style,
         ];
         return styles.OfType<InlineStyle>().Select(style => context.Theme.IsBuiltIn ? style : style.Layered);

@@ -1,4 +1,5 @@
 using Broadsheet.Rendering.Branding;
+using Broadsheet.Rendering.Comments;
 using Broadsheet.Rendering.Models;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Views;
@@ -34,7 +35,12 @@ internal static class SiteView
             Editions = others.ConvertAll(other => LinkEdition(other, page.Translations)),
             ReaderLinks = [.. ListReaderLinks(context, page.Strings)],
             IndexLinks = [.. ListIndexLinks(context, page), .. others.Select(other => LinkEdition(other, []))],
-            FooterLinks = [.. ListPages(context), .. ListLinks(context.Site.Links, edition)],
+            FooterLinks =
+            [
+                .. ListPages(context),
+                .. CommentLinks.ListInFooter(context, page.Strings),
+                .. ListLinks(context.Site.Links, edition),
+            ],
             SmallPrint =
             [
                 .. ListSmallPrint(context, page.Strings).Where(line => !string.IsNullOrWhiteSpace(line.Text)),

@@ -9,11 +9,6 @@ namespace Broadsheet.Rendering.Layout;
 /// <summary>The site's texts in one language, see <see cref="ReaderText"/>.</summary>
 internal sealed record UiStrings
 {
-    private static readonly JsonSerializerOptions Strict = new(JsonSerializerDefaults.Web)
-    {
-        UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
-    };
-
     private static readonly FrozenDictionary<string, UiStrings> All = ReaderText.Languages.ToFrozenDictionary(
         language => language,
         language => Create(language, []),
@@ -459,6 +454,10 @@ internal sealed record UiStrings
     /// <summary>The language's own name.</summary>
     public required string LanguageName { get; init; }
 
+    /// <summary>All texts by key, so that a feature's own need no property here.</summary>
+    [JsonIgnore]
+    public IReadOnlyDictionary<string, string> Texts { get; init; } = FrozenDictionary<string, string>.Empty;
+
     /// <summary>Time zone of <see cref="FormatDay"/> and <see cref="FormatDayAndTime"/>.</summary>
     [JsonIgnore]
     public TimeZoneInfo Zone { get; init; } = TimeZoneInfo.Utc;
@@ -583,6 +582,6 @@ internal sealed record UiStrings
         json[ReaderText.Months] = JsonSerializer.SerializeToNode(
             texts[ReaderText.Months].Split(',', StringSplitOptions.TrimEntries)
         );
-        return json.Deserialize<UiStrings>(Strict)!;
+        return json.Deserialize<UiStrings>(JsonSerializerOptions.Web)! with { Texts = texts };
     }
 }

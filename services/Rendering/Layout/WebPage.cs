@@ -40,8 +40,8 @@ internal sealed record WebPage
     /// <summary>The live updates that the page subscribes to.</summary>
     public LiveSubscription? Subscription { get; init; }
 
-    /// <summary>Additional stylesheet of this page.</summary>
-    public InlineStyle? Style { get; init; }
+    /// <summary>The stylesheets of the features on this page. Null stands for one that it does not have.</summary>
+    public IReadOnlyList<InlineStyle?> Styles { get; init; } = [];
 
     /// <summary>Host and path of frames that the page may load, for its Content-Security-Policy.</summary>
     public IReadOnlyList<string> Frames { get; init; } = [];

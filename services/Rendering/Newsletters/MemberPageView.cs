@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Rendering.Comments;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Templates;
 using Broadsheet.Rendering.Views;
@@ -104,6 +105,7 @@ internal sealed class MemberPageView(PageContext context, AccountView view, IRea
                 choices,
                 Membership = SafeHtml.Join(ListMembership(member)),
                 Gifts = SafeHtml.Join(view.Gifts.Select(RenderGift)),
+                Comments = CommentLinks.RenderInAccount(context),
                 Sessions = sessions.ToList(),
                 AddressForm = RenderAddressForm(AccountPaths.OwnAddress, Strings.SaveChanges),
                 SignOutUrl = Visit.GetUrl(AccountPaths.SignOut),

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.ReadModel;
@@ -15,6 +16,7 @@ internal sealed class PageContextBuilder(
     MirrorAddresses mirrors,
     StaticPageCatalog staticPages,
     ThemeCatalog themes,
+    SiteRecords records,
     IOptions<SiteOptions> site,
     IOptions<RenderingOptions> options,
     TimeProvider time
@@ -64,6 +66,7 @@ internal sealed class PageContextBuilder(
         return new(site.Value, OrderNavigation(outermost))
         {
             Edition = edition,
+            Records = records,
             Theme = PreviewTheme ?? themes.Active,
             IsPreview = IsPreview,
             AllSections = Publication.OrderSections(outermost, MostInMenu),

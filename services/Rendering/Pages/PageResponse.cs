@@ -40,6 +40,9 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
     /// </summary>
     public PageVariant? Variant { get; init; }
 
+    /// <inheritdoc cref="PageHeaderNames.Supplement"/>
+    public bool IsSupplement { get; init; }
+
     /// <summary>Id of the sponsor on the page.</summary>
     public string? SponsorId { get; init; }
 
@@ -158,6 +161,8 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
             response.Headers[PageHeaderNames.LiveChannel] = "true";
         if (ScriptHosts.Count > 0)
             response.Headers[PageHeaderNames.ScriptHosts] = string.Join(' ', ScriptHosts);
+        if (IsSupplement)
+            response.Headers[PageHeaderNames.Supplement] = "true";
         if (SponsorId is not null)
             response.Headers[PageHeaderNames.Sponsor] = SponsorId;
         if (Location is not null)

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.Rendering.Branding;
+using Broadsheet.Rendering.Comments;
 using Broadsheet.Rendering.Fronts;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.ReadModel;
@@ -70,6 +71,7 @@ internal static partial class PageRoutes
                     ? Task.FromResult(file)
                 : site.GetByAddressAsync(request.Path, request.Query, cancellation, ReadVariant(request))
         );
+        pages.MapComments(routes);
         pages.MapSyndication();
         pages.MapThemes();
         routes.MapPost(ThemeReport.CheckPath, ThemeRoutes.CheckAsync).ExcludeFromDescription();
@@ -127,8 +129,8 @@ internal static partial class PageRoutes
         return null;
     }
 
-    // The gateway makes its own requests, and passes on no header of a reader's.
-    private static PageVariant ReadVariant(HttpRequest request) =>
+    /// <summary>The gateway makes its own requests, and passes on no header of a reader's.</summary>
+    public static PageVariant ReadVariant(HttpRequest request) =>
         Enum.TryParse(request.Headers[PageHeaderNames.Variant], out PageVariant variant) ? variant : PageVariant.Teaser;
 
     private static PageResponse ServeForEver(Asset asset) =>

@@ -12,12 +12,8 @@ internal static class TemplateText
 
     public static Dictionary<string, FluidValue> For(UiStrings strings) => Texts.GetValue(strings, Create);
 
-    private static Dictionary<string, FluidValue> Create(UiStrings strings)
-    {
-        var properties = ModelAccess.ListProperties(typeof(UiStrings));
-        return ReaderText
+    private static Dictionary<string, FluidValue> Create(UiStrings strings) =>
+        ReaderText
             .Keys.Where(key => key != ReaderText.Months)
-            .Select(ModelAccess.ToName)
-            .ToDictionary(key => key, key => StringValue.Create((string?)properties[key].GetValue(strings)));
-    }
+            .ToDictionary(ModelAccess.ToName, key => StringValue.Create(strings.Texts[key]));
 }

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Rendering.Comments;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Models;
 using Broadsheet.Rendering.ReadModel;
@@ -60,6 +61,7 @@ internal static class ArticleView
             ? standfirst
             : BodyView.Excerpt(PlacedRecordings.RemoveUnnamed(article.Body), DescriptionLength);
         var teaserStyle = article.Restricted is null ? null : PaywallView.Style;
+        var responses = CommentLinks.RenderBelow(article, context, strings);
         return new WebPage
         {
             Strings = strings,
@@ -73,14 +75,18 @@ internal static class ArticleView
             Section = SectionAddresses.ForArticle(article),
             Translations = ListTranslations(article, related),
             Subject = new PageSubject.ArticlePage(article) { Posts = related.Posts },
-            Style = LivePostsView.IsShown(article, related.Posts) ? LivePostsView.Style : teaserStyle,
+            Styles =
+            [
+                LivePostsView.IsShown(article, related.Posts) ? LivePostsView.Style : teaserStyle,
+                responses.IsEmpty ? null : CommentLinks.Style,
+            ],
             Subscription = context.IsPreview ? null : LiveSubscription.Create(article),
             Model = CreateModel(article, context, strings) with
             {
                 Lead = media.Lead,
                 HasLeadPicture = media.HasLeadPicture,
                 Body = body,
-                AfterBody = media.Others,
+                AfterBody = SafeHtml.Join([media.Others, responses]),
                 SameStory = [.. ListCoverage(article, related, strings)],
                 Related = FindRelated(related, context, strings),
             },

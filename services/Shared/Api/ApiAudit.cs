@@ -18,20 +18,20 @@ public static partial class ApiAudit
                 var (context, result) = (invocation.HttpContext, await next(invocation));
                 var status = ((result as INestedHttpResult)?.Result ?? result) as IStatusCodeHttpResult;
                 var isDone = status?.StatusCode < 300 || result is IFileHttpResult;
-                if (isDone && !RequestActor.IsSignedInPerson(context.Request))
-                {
-                    var caller = RequestActor.Describe(context.Request);
-                    await RecordAsync(
-                        context.RequestServices,
-                        action,
-                        context.GetRouteValue("id") as string,
-                        caller.Id,
-                        caller.Name
-                    );
-                }
+                if (isDone)
+                    await RecordAsync(context.Request, action, context.GetRouteValue("id") as string);
                 return result;
             }
         );
+
+    /// <summary>Records an act of a request's key. Newsroom records those of people itself.</summary>
+    public static async Task RecordAsync(HttpRequest request, string action, string? subjectId)
+    {
+        if (RequestActor.IsSignedInPerson(request))
+            return;
+        var caller = RequestActor.Describe(request);
+        await RecordAsync(request.HttpContext.RequestServices, action, subjectId, caller.Id, caller.Name);
+    }
 
     /// <summary>Records one act. A failure is only logged.</summary>
     public static async Task RecordAsync(

@@ -76,7 +76,7 @@ public static class ClientRegistration
         };
 
     // The HTTP client has the name of the type. It does not retry, because somebody waits for the answer.
-    private static void AddClient<T>(this IHostApplicationBuilder builder, string? service, TimeSpan timeout)
+    internal static void AddClient<T>(this IHostApplicationBuilder builder, string? service, TimeSpan timeout)
         where T : class
     {
         if (builder.Services.Any(known => known.ServiceType == typeof(T)))

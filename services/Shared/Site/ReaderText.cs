@@ -6,8 +6,8 @@ using Broadsheet.Contracts;
 namespace Broadsheet.Site;
 
 /// <summary>
-/// The interface text of readers' pages, from <c>Words/{language}.json</c>. The setting
-/// <see cref="SiteOptions.InterfaceText"/> replaces single texts, also in a language that has no file.
+/// The interface text of readers' pages, from <c>Words/{language}.json</c> here and in the folders of features. The
+/// setting <see cref="SiteOptions.InterfaceText"/> replaces single texts, also in a language that has no file.
 /// </summary>
 public static partial class ReaderText
 {
@@ -86,19 +86,23 @@ public static partial class ReaderText
         return assembly
             .GetManifestResourceNames()
             .Where(name => name.StartsWith("Words/", StringComparison.Ordinal))
-            .Order(StringComparer.Ordinal)
-            .Select(name =>
-            {
-                using var stream = assembly.GetManifestResourceStream(name)!;
-                return JsonNode
-                    .Parse(stream)!
-                    .AsObject()
-                    .ToDictionary(
-                        text => text.Key,
-                        text => text.Value is JsonArray list ? string.Join(", ", list) : (string)text.Value!
-                    );
-            })
+            .OrderBy(name => name.Length)
+            .ThenBy(name => name, StringComparer.Ordinal)
+            .GroupBy(name => name.Split('.')[0])
+            .Select(files => files.SelectMany(ReadFile).ToDictionary())
             .ToDictionary(file => file["language"], StringComparer.OrdinalIgnoreCase);
+    }
+
+    private static Dictionary<string, string> ReadFile(string name)
+    {
+        using var stream = typeof(ReaderText).Assembly.GetManifestResourceStream(name)!;
+        return JsonNode
+            .Parse(stream)!
+            .AsObject()
+            .ToDictionary(
+                text => text.Key,
+                text => text.Value is JsonArray list ? string.Join(", ", list) : (string)text.Value!
+            );
     }
 
     [GeneratedRegex(@"\{[^{}]*\}", RegexOptions.None, RegexTimeout.Milliseconds)]

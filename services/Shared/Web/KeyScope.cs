@@ -24,11 +24,17 @@ public static class KeyScope
     /// <summary>Reads and changes the mailing list, and reads the results of sendings.</summary>
     public const string Subscribers = "subscribers";
 
+    /// <summary>Moderates comments, and reads the messages of the contact form.</summary>
+    public const string Comments = "comments";
+
+    /// <summary>The default scopes of a key with a section limit, or whose work is reviewed.</summary>
+    public static readonly IReadOnlyList<string> ForArticles = [Read, Write, Kill];
+
     /// <summary>The scopes that no section can limit.</summary>
     public static readonly IReadOnlyList<string> SiteWide = [Operate, Members, Subscribers];
 
     /// <summary>All scopes.</summary>
-    public static readonly IReadOnlyList<string> All = [Read, Write, Kill, Operate, Members, Subscribers];
+    public static readonly IReadOnlyList<string> All = [Read, Write, Kill, Operate, Members, Subscribers, Comments];
 
     /// <summary>Whether a key's scopes include one.</summary>
     /// <param name="scopes">The scopes of the key; null for all.</param>

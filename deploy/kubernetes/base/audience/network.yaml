@@ -9,7 +9,7 @@ spec:
     - from:
         - podSelector:
             matchExpressions:
-              - { key: app.kubernetes.io/name, operator: In, values: [gateway, ingestion, newsroom] }
+              - { key: app.kubernetes.io/name, operator: In, values: [gateway, ingestion, newsroom, rendering] }
       ports:
         - { port: http, protocol: TCP }
   egress:

@@ -16,6 +16,6 @@ spec:
     - to:
         - podSelector:
             matchExpressions:
-              - { key: app.kubernetes.io/name, operator: In, values: [search, storage, ingestion] }
+              - { key: app.kubernetes.io/name, operator: In, values: [search, storage, ingestion, audience] }
       ports:
         - { port: http, protocol: TCP }

@@ -1,9 +1,9 @@
 // The wire inbox: a live list beside the selected item, which one key decides.
 import { ItemPane } from './inbox/pane';
-import { enableShortcuts } from './inbox/shortcuts';
 import { find, h } from './page/dom';
 import { LiveList } from './page/fragment';
 import { request, RequestError } from './page/request';
+import { enableShortcuts } from './page/shortcuts';
 import { t } from './page/text';
 
 interface Outcome {

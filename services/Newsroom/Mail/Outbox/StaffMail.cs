@@ -39,6 +39,9 @@ public sealed record StaffMail(string Id, StaffMailKind Kind, string PersonId, s
     /// <summary>Name of the draft's section, if the site lists it.</summary>
     public string? Section { get; init; }
 
+    /// <summary>The UI text after <c>staffMail.</c>, for a feature's own request; null for that of its kind.</summary>
+    public string? Topic { get; init; }
+
     public DateTimeOffset Queued { get; init; }
 
     /// <summary>Time of the next attempt. While it is claimed, the time at which its process counts as dead.</summary>

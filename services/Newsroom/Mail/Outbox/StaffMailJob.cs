@@ -65,7 +65,13 @@ internal sealed partial class StaffMailJob(
         var message =
             mail.Kind is StaffMailKind.PasswordReset
                 ? composer.ComposePasswordReset(person, await resetLinks.IssueAsync(person))
-                : composer.ComposeNotice(person, $"{mail.Kind}", mail.ActorName!, mail.Section, mail.DraftPath!);
+                : composer.ComposeNotice(
+                    person,
+                    mail.Topic ?? $"{mail.Kind}",
+                    mail.ActorName!,
+                    mail.Section,
+                    mail.DraftPath!
+                );
         using var timeout = new CancellationTokenSource(SendTimeout, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, stopping);
         return await connection.SendAsync(message, either.Token);

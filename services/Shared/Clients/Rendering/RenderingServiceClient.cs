@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Site;
+using Broadsheet.Site.Comments;
 using Broadsheet.Site.Fronts;
 using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
@@ -33,16 +34,18 @@ public sealed class RenderingServiceClient(IHttpClientFactory clients)
         bool isPage = false
     ) => RenderPageAsync(isPage ? "/render?isPage=true" : "/render", article, cancellation);
 
-    /// <summary>One of Audience's pages for readers.</summary>
-    public Task<Result<PreviewPage>> RenderAccountAsync(AccountView view, CancellationToken cancellation) =>
-        RenderPageAsync(AccountView.RenderPath, view, cancellation);
-
     /// <summary>A mail or a notification. Status 404: none of its stories may be sent.</summary>
     public Task<Result<RenderedMessage>> RenderMessageAsync(MessageOrder order, CancellationToken cancellation) =>
         PostAsync<RenderedMessage>(MessageOrder.RenderPath, order, cancellation);
 
     public Task<Result<List<NewStory>>> ListNewStoriesAsync(NewStoryQuery query, CancellationToken cancellation) =>
         PostAsync<List<NewStory>>(NewStoryQuery.Path, query, cancellation);
+
+    /// <summary>The articles that readers have or had, by the ids that were asked for.</summary>
+    public Task<Result<Dictionary<string, CommentedArticle>>> FindCommentedAsync(
+        IEnumerable<string> ids,
+        CancellationToken cancellation
+    ) => PostAsync<Dictionary<string, CommentedArticle>>(CommentedArticle.Path, ids.Distinct(), cancellation);
 
     /// <summary>Whether readers get a page at a path and query, after redirects. False in an outage.</summary>
     public async Task<bool> HasPageAsync(string url, CancellationToken cancellation) =>
@@ -129,7 +132,8 @@ public sealed class RenderingServiceClient(IHttpClientFactory clients)
             cancellation
         );
 
-    private Task<Result<PreviewPage>> RenderPageAsync(string path, object content, CancellationToken cancellation) =>
+    /// <summary>The page that one of Rendering's internal endpoints makes of some content.</summary>
+    public Task<Result<PreviewPage>> RenderPageAsync(string path, object content, CancellationToken cancellation) =>
         SendAsync<PreviewPage>(
             new(HttpMethod.Post, path, content),
             async response => new PreviewPage(

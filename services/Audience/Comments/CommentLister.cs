@@ -1,0 +1,116 @@
+using Broadsheet.Clients.Comments;
+using Broadsheet.Contracts;
+using Broadsheet.Site;
+using Broadsheet.Site.Comments;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Audience.Comments;
+
+/// <summary>Lists comments for editors, with their context and their authors' records.</summary>
+internal sealed class CommentLister(
+    DocumentCollection<Comment> comments,
+    DocumentCollection<CommentReport> reports,
+    DocumentCollection<CommentThread> threads,
+    CommenterStore commenters,
+    DeskReach reach
+)
+{
+    public static readonly Problem Missing = new(
+        "There is no such comment. Its author may have deleted it.",
+        StatusCodes.Status404NotFound
+    );
+
+    private const int MaxReports = 20;
+
+    public async Task<Result<CommentList>> ListAsync(CommentQuery query, string? sections)
+    {
+        if (query.View is not (null or CommentQuery.Queued or CommentQuery.All))
+            return new Problem($"view: give {CommentQuery.Queued} or {CommentQuery.All}.");
+        var isQueue = query.View != CommentQuery.All;
+        var key = isQueue ? Comment.ByQueueKey : Comment.ByOrder;
+        DocumentQuery<Comment> selected = new()
+        {
+            OrderBy = key,
+            IsDescending = !isQueue,
+            Limit = DeskReach.PageSize,
+        };
+        if (query.Author is not null)
+            selected = selected.And(Comment.ByMemberId.Is(query.Author));
+        if (query.Article is not null)
+        {
+            var article = await reach.FindAsync(query.Article, sections);
+            if (!article.Ok)
+                return article.Problem;
+            selected = selected.And(ThreadStore.SelectArticle(article.Value.ListIds()));
+        }
+
+        // Keys begin with a digit, and so are less than any letter.
+        var page = await reach.ReadPageAsync(
+            after =>
+                comments.ListAsync(
+                    selected.And(isQueue ? key.GreaterThan(after ?? "") : key.LessThan(after ?? "z")),
+                    default
+                ),
+            comment => isQueue ? comment.QueueKey : comment.Order,
+            query.After,
+            sections
+        );
+        return page.Ok ? new CommentList(await DescribeAsync(page.Value.Items), page.Value.Next) : page.Problem;
+    }
+
+    public async Task<Result<CommentDetails>> FindAsync(string id, string? sections)
+    {
+        if (await comments.FindAsync(id, default) is not { State: not CommentState.Deleted } comment)
+            return Missing;
+        var articles = await reach.FindAllAsync([comment.ArticleId]);
+        if (!articles.Ok)
+            return articles.Problem;
+        var article = articles.Value.GetValueOrDefault(comment.ArticleId);
+        if (!reach.Includes(sections, article))
+            return SectionLimit.DescribeRefusal(sections!);
+        return (await DescribeAsync([(comment, article)]))[0];
+    }
+
+    private async Task<List<CommentDetails>> DescribeAsync(
+        IReadOnlyList<(Comment Record, CommentedArticle? Article)> items
+    )
+    {
+        var answeredIds = items.Select(item => item.Record.ReplyToId).OfType<string>();
+        var answered = await comments.ListAsync(new(Comment.ById.In(answeredIds)), default);
+        var articleIds = items.Select(item => item.Article?.Id).OfType<string>().Distinct();
+        var chosen = await threads.ListAsync(new(CommentThread.ById.In(articleIds)), default);
+        var featuredIds = chosen.SelectMany(thread => thread.FeaturedIds).ToHashSet();
+        var authors = new Dictionary<string, CommenterDetails>();
+        foreach (var id in items.Select(item => item.Record.MemberId).OfType<string>().Distinct())
+            authors[id] = await commenters.DescribeAsync(await commenters.FindAsync(id) ?? new(id));
+
+        var details = new List<CommentDetails>();
+        foreach (var (comment, article) in items)
+            details.Add(
+                new(comment.Id, comment.ArticleId, comment.Name, comment.Text, comment.State, comment.Created)
+                {
+                    Headline = article?.Headline,
+                    IsQueued = comment.QueueKey is not null,
+                    IsStaff = comment.IsStaff,
+                    IsFeatured = comment.State == CommentState.Published && featuredIds.Contains(comment.Id),
+                    HoldReason = comment.State == CommentState.Held ? comment.HoldReason : null,
+                    Reason = comment.Reason,
+                    Parent = answered.FirstOrDefault(one => one.Id == comment.ReplyToId && !one.IsEmpty())?.Show(),
+                    Reports = comment.QueueKey is null ? [] : await ListReportsAsync(comment),
+                    Author = authors.GetValueOrDefault(comment.MemberId ?? ""),
+                }
+            );
+        return details;
+    }
+
+    private async Task<List<ReportDetails>> ListReportsAsync(Comment comment)
+    {
+        var open = await reports.ListAsync(CommentReport.SelectOpen(comment), default);
+        return
+        [
+            .. open.OrderByDescending(report => report.Created)
+                .Take(MaxReports)
+                .Select(report => new ReportDetails(report.Reason, report.Note, report.Created)),
+        ];
+    }
+}

@@ -1,0 +1,45 @@
+using Broadsheet.Audience.Account;
+using Broadsheet.Audience.Api;
+using Broadsheet.Clients.Comments;
+using Broadsheet.Hosting.Messaging;
+using Broadsheet.Site.Comments;
+using Broadsheet.Web;
+
+namespace Broadsheet.Audience.Comments;
+
+/// <summary>The readers' forms, and the endpoints for the site's other services.</summary>
+internal static class CommentRoutes
+{
+    public static void Map(IEndpointRouteBuilder routes)
+    {
+        var records = routes.ServiceProvider.GetRequiredService<SiteRecords>();
+        // These answer also after comments were switched off, so that a reader gets a typed text back.
+        var own = routes.MapPages((_, visitor) => visitor.HasAccounts);
+        own.MapGet(CommentPaths.Write, (CommentForms forms) => forms.ShowAsync());
+        own.MapForm<CommentForms>(CommentPaths.Write, (forms, form) => forms.SendAsync(form), FormLimit.Fields);
+        own.MapGet(CommentPaths.Own, (string? done, OwnComments comments) => comments.ShowAsync(done));
+        own.MapForm<OwnComments>(CommentPaths.Delete, (comments, form) => comments.DeleteAsync(form["id"]));
+        own.MapForm<OwnComments>(CommentPaths.Mute, (comments, form) => comments.MuteAsync(form["id"]));
+
+        var reports = routes.MapPages((_, _) => CommentSettings.Record.Read(records).Enabled);
+        reports.MapGet(CommentPaths.Report, (ReportForms forms) => forms.ShowAsync());
+        reports.MapForm<ReportForms>(CommentPaths.Report, (forms, form) => forms.SendAsync(form), FormLimit.Fields);
+
+        var contact = routes.MapPages((_, _) => CommentSettings.Record.Read(records).Contact);
+        contact.MapGet(CommentPaths.Contact, (string? version, ContactForms forms) => forms.ShowAsync(version));
+        contact.MapForm<ContactForms>(CommentPaths.Contact, (forms, form) => forms.SendAsync(form), FormLimit.Fields);
+
+        var inner = routes.MapGroup("").ExcludeFromDescription();
+        inner.MapPost(ThreadQuery.Path, (ThreadQuery query, ThreadReader reader, CancellationToken cancellation) =>
+            reader.ReadAsync(query, cancellation)
+        );
+        inner.MapGet(WaitingItem.Path, async (WaitingReader waiting, CancellationToken cancellation) =>
+            ApiResponse.Respond(await waiting.ListAsync(cancellation))
+        );
+        inner.MapPost(
+            CommentImport.Path,
+            (CommentImport batch, CommentImporter importer, CancellationToken cancellation) =>
+                importer.ImportAsync(batch, cancellation)
+        );
+    }
+}

@@ -1,0 +1,141 @@
+using Broadsheet.Site.Comments;
+
+namespace Broadsheet.Audience.Comments;
+
+/// <summary>The life cycle of a comment, as pure functions. One that changes nothing returns the same instance.</summary>
+internal static class CommentRules
+{
+    /// <summary>The number of reports by approved commenters that hides a comment.</summary>
+    public const int ReportsToHide = 3;
+
+    /// <summary>Gives a new comment its place in the thread, and publishes it unless there is a reason to hold it.</summary>
+    public static Comment Begin(this Comment written, Comment? answered, HoldReason? hold, DateTimeOffset now)
+    {
+        var order = RecordKeys.GetOrder(written.Created, written.Id);
+        var placed = written with
+        {
+            State = CommentState.Held,
+            Order = order,
+            Place = answered?.Place?[..RecordKeys.OrderLength] + order,
+            ParentId = answered?.ParentId ?? answered?.Id,
+            ReplyToId = answered?.Id,
+        };
+        var first = hold is null ? Publish(placed, now) : Queue(placed, written.Created) with { HoldReason = hold };
+        return placed.Change(first, now);
+    }
+
+    public static Comment Approve(this Comment comment, DateTimeOffset now)
+    {
+        if (comment is { State: CommentState.Deleted } or { State: CommentState.Published, QueueKey: null })
+            return comment;
+        return comment.Change(Publish(Review(comment), now), now);
+    }
+
+    public static Comment Reject(this Comment comment, CommentReason reason, DateTimeOffset now)
+    {
+        var isRepeated = comment.Reason == reason && comment.StateBeforeBan is null;
+        if (comment.IsEmpty() || isRepeated)
+            return comment;
+        var isMailed = comment.MemberId is not null && reason != CommentReason.Spam;
+        return comment.Change(Remove(Review(comment), reason, now) with { MailAt = isMailed ? now : null }, now);
+    }
+
+    /// <summary>Rejects it with all others of its author. That sends no mail, and keeps its reports open.</summary>
+    public static Comment RemoveByBan(this Comment comment, CommentReason reason, DateTimeOffset now) =>
+        comment.State is CommentState.Held or CommentState.Published
+            ? comment.Change(Remove(comment, reason, now) with { StateBeforeBan = comment.State }, now)
+            : comment;
+
+    public static Comment UndoBan(this Comment comment, DateTimeOffset now)
+    {
+        if (comment.StateBeforeBan is not { } state)
+            return comment;
+        var before = comment with { State = state, StateBeforeBan = null, Reason = null, PurgeAt = null };
+        return comment.Change(comment.QueuedAt is { } queued ? Queue(before, queued) : before, now);
+    }
+
+    /// <summary>Queues a published comment, or hides it.</summary>
+    /// <param name="comment">The comment.</param>
+    /// <param name="trusted">Number of its open reports by approved commenters.</param>
+    /// <param name="now">The current time.</param>
+    public static Comment NoteReport(this Comment comment, long trusted, DateTimeOffset now)
+    {
+        if (comment.State != CommentState.Published)
+            return comment;
+        var queued = comment.QueueKey is null ? Queue(comment, now) : comment;
+        if (trusted >= ReportsToHide && comment is { WasHidden: false, IsStaff: false })
+            queued = queued with { State = CommentState.Held, HoldReason = HoldReason.Reports, WasHidden = true };
+        return ReferenceEquals(queued, comment) ? comment : comment.Change(queued, now);
+    }
+
+    public static Comment Delete(this Comment comment, DateTimeOffset now)
+    {
+        var empty = new Comment
+        {
+            Id = comment.Id,
+            ArticleId = comment.ArticleId,
+            State = CommentState.Deleted,
+        };
+        return comment.IsEmpty() ? comment : comment.Change(empty, now);
+    }
+
+    /// <summary>Chooses between the site's comment and a backup's. A restore sends no mail.</summary>
+    public static Comment Restore(Comment? known, Comment restored)
+    {
+        if (known is not null && ReferenceEquals(IReaderRecord.Merge(known, restored), known))
+            return known;
+        var before = known ?? restored with { State = CommentState.Held };
+        return before.NoteEviction(restored with { MailAt = null }, restored.Changed);
+    }
+
+    /// <summary>Completes the next state with its time, and with the eviction that readers need to see it.</summary>
+    public static Comment Change(this Comment before, Comment next, DateTimeOffset now) =>
+        before.NoteEviction(next with { Changed = RecordKeys.Advance(before.Changed, now) }, now);
+
+    private static Comment NoteEviction(this Comment before, Comment next, DateTimeOffset time)
+    {
+        var wasPublic = before.State == CommentState.Published;
+        var isPublic = next.State == CommentState.Published;
+        return next with
+        {
+            EvictAt = wasPublic == isPublic ? before.EvictAt : time,
+            IsGone = before.IsGone || (wasPublic && !isPublic),
+        };
+    }
+
+    private static Comment Review(Comment comment) =>
+        comment with
+        {
+            Reviews = comment.Reviews + 1,
+            QueueKey = null,
+            QueuedAt = null,
+            HoldReason = null,
+            StateBeforeBan = null,
+        };
+
+    private static Comment Queue(Comment comment, DateTimeOffset time) =>
+        comment with
+        {
+            QueuedAt = time,
+            QueueKey = RecordKeys.GetOrder(time, comment.Id),
+        };
+
+    private static Comment Publish(Comment comment, DateTimeOffset now) =>
+        comment with
+        {
+            State = CommentState.Published,
+            Reason = null,
+            PurgeAt = null,
+            MailAt = comment is { ReplyToId: not null, IsReplyMailed: false } ? now : null,
+        };
+
+    private static Comment Remove(Comment comment, CommentReason reason, DateTimeOffset now) =>
+        comment with
+        {
+            State = CommentState.Rejected,
+            Reason = reason,
+            QueueKey = null,
+            MailAt = null,
+            PurgeAt = now + IReaderRecord.Retention,
+        };
+}

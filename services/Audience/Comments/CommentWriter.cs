@@ -1,0 +1,111 @@
+using Broadsheet.Audience.Account;
+using Broadsheet.Audience.Members;
+using Broadsheet.Contracts;
+using Broadsheet.Site.Comments;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Audience.Comments;
+
+/// <summary>Takes the comments of members.</summary>
+internal sealed class CommentWriter(
+    DocumentCollection<Comment> comments,
+    CommentStore store,
+    ThreadStore threads,
+    CommenterStore commenters,
+    MemberStore members,
+    SignUpLimits limits,
+    TimeProvider time
+)
+{
+    private const int CommentsPerHour = 10;
+    private const int MaxWaiting = 3;
+
+    /// <summary>The reason why nobody can write in an article's thread now; null if members can.</summary>
+    public async Task<Refusal?> CheckThreadAsync(CommentedArticle? article)
+    {
+        if (article is null || !threads.IsOffered(article))
+            return new(CommentNotice.Gone);
+        var thread = await threads.DescribeAsync(article);
+        return thread.Mode is ThreadMode.Closed or ThreadMode.Hidden ? new(CommentNotice.Closed) : null;
+    }
+
+    /// <summary>The reason why this member cannot write below an article; null if nothing speaks against it.</summary>
+    public async Task<Refusal?> CheckMemberAsync(Member member, string email, CommentedArticle article)
+    {
+        if (await commenters.FindBanAsync(member.Id, email) is not null)
+            return new(CommentNotice.Banned);
+        var levels = members.ListLevels(member);
+        var mayRead = article.RestrictedTo is null || AccessLevels.Admit(article.RestrictedTo, levels);
+        return mayRead && AccessLevels.Admit(threads.Settings.Writers, levels) ? null : new(CommentNotice.NotAllowed);
+    }
+
+    /// <summary>Stores a comment after both checks have passed. The same one again returns the first.</summary>
+    public async Task<(Comment? Stored, Refusal? Refusal)> WriteAsync(
+        Member member,
+        CommentedArticle article,
+        CommentInput input
+    )
+    {
+        var commenter = await commenters.FindAsync(member.Id);
+        var name = TypedText.CleanLine(input.Name ?? commenter?.Name);
+        var text = TypedText.Clean(input.Text);
+        if (CheckFields(name, text) is { } fault)
+            return (null, fault);
+        var (id, known) = await RecordKeys.FindAsync(comments, member.Id, article.Id, input.ReplyTo, text);
+        if (known is not null)
+            return (known, null);
+        var answered = await threads.FindPublishedAsync(article, input.ReplyTo);
+        if (input.ReplyTo is not null && answered is null)
+            return (null, new(CommentNotice.Gone));
+
+        var hold = (await CreatePolicyAsync(member.Id, commenter, article)).FindReason(name, text);
+        if (hold is not null && await commenters.CountAsync(member.Id, CommentState.Held) >= MaxWaiting)
+            return (null, new(CommentNotice.TooManyWaiting));
+        if (!await limits.TryCountAsync("comment " + member.Id, CommentsPerHour, TimeSpan.FromHours(1)))
+            return (null, new(CommentNotice.TooMany));
+
+        await commenters.ChangeAsync(member.Id, one => one.MemberId is null ? one : one with { Name = name });
+        var written = new Comment
+        {
+            Id = id,
+            ArticleId = article.Id,
+            Name = name,
+            Text = text,
+            MemberId = member.Id,
+            Version = Math.Min(input.Version ?? article.Version, article.Version),
+            WantsReplies = input.WantsReplies,
+            Created = time.Now(),
+        };
+        var stored = await store.AddAsync(written.Begin(answered, hold, time.Now()));
+        // An erasure that ran meanwhile has not found it.
+        if (await members.FindAsync(member.Id) is null)
+            return (await store.ChangeAsync(id, CommentRules.Delete), new(CommentNotice.Gone));
+        return (stored, null);
+    }
+
+    private static Refusal? CheckFields(string name, string text)
+    {
+        if (Refusal.CheckText(text, CommentLimits.CommentLength) is { } fault)
+            return fault;
+        return TypedText.IsBlank(name) || TypedText.IsLonger(name, CommentLimits.NameLength)
+            ? new(CommentNotice.NeedsName, CommentLimits.NameLength)
+            : null;
+    }
+
+    private async Task<HoldPolicy> CreatePolicyAsync(string memberId, Commenter? commenter, CommentedArticle article)
+    {
+        var newest = CommenterStore.Select(memberId, CommentState.Published) with
+        {
+            IsDescending = true,
+            Limit = HoldPolicy.ApprovalsToTrust,
+        };
+        var published = await comments.ListAsync(newest, default);
+        return new(
+            (await threads.DescribeAsync(article)).Mode,
+            published.Count,
+            published is [var latest, ..] ? latest.Name : null,
+            commenter?.IsWatched == true,
+            threads.Settings.HeldWords
+        );
+    }
+}

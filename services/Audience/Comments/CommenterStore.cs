@@ -1,0 +1,76 @@
+using Broadsheet.Audience.Account;
+using Broadsheet.Clients.Comments;
+using Broadsheet.Contracts;
+using Broadsheet.Hosting.People;
+using Broadsheet.Site.Comments;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Audience.Comments;
+
+/// <summary>Reads and changes the records of the members who comment.</summary>
+internal sealed class CommenterStore(
+    DocumentCollection<Commenter> commenters,
+    DocumentCollection<Comment> comments,
+    TimeProvider time
+)
+{
+    public static string HashMailbox(string email) =>
+        DataSubject.DeriveId(PersonKind.Reader, SignUpLimits.GetMailbox(email));
+
+    public static DocumentQuery<Comment> Select(string memberId, CommentState state) =>
+        new(Comment.ByMemberId.Is(memberId), Comment.ByState.Is(state)) { OrderBy = Comment.ByOrder };
+
+    /// <summary>The member's record, or the one that a merged account has brought; null if there is none.</summary>
+    public async Task<Commenter?> FindAsync(string memberId) =>
+        await commenters.FindAsync(memberId, default)
+        ?? (await commenters.ListAsync(new(Commenter.ByMemberId.Is(memberId)), default)).MaxBy(one => one.Changed);
+
+    /// <summary>The running ban of an account, or of another one with the same mailbox.</summary>
+    public async Task<CommentBan?> FindBanAsync(string memberId, string email)
+    {
+        var sameMailbox = await commenters.ListAsync(new(Commenter.ByMailbox.Is(HashMailbox(email))), default);
+        return sameMailbox
+            .Prepend(await FindAsync(memberId))
+            .Select(commenter => commenter?.FindBan(time.Now()))
+            .FirstOrDefault(ban => ban is not null);
+    }
+
+    public async Task<List<Commenter>> ListBannedAsync()
+    {
+        DocumentQuery<Commenter> banned = new(Commenter.ByMailbox.GreaterThan("")) { OrderBy = Commenter.ByMailbox };
+        var found = await commenters.ListAsync(banned, default);
+        return [.. found.Where(one => one.FindBan(time.Now()) is not null).OrderByDescending(one => one.Changed)];
+    }
+
+    public Task<long> CountAsync(string memberId, CommentState state) =>
+        comments.CountAsync(Select(memberId, state), default);
+
+    public async Task<CommenterDetails> DescribeAsync(Commenter commenter)
+    {
+        var id = commenter.MemberId ?? commenter.Id;
+        return new(
+            id,
+            commenter.Name,
+            await CountAsync(id, CommentState.Published),
+            await CountAsync(id, CommentState.Rejected),
+            commenter.IsWatched,
+            commenter.FindBan(time.Now())
+        );
+    }
+
+    /// <summary>Changes a member's record, which is created if there is none.</summary>
+    public async Task<Commenter> ChangeAsync(string memberId, Func<Commenter, Commenter> change)
+    {
+        var id = (await FindAsync(memberId))?.Id ?? memberId;
+        var stored = await commenters.UpsertAsync(
+            id,
+            known =>
+            {
+                var next = change(known ?? new(id) { MemberId = memberId });
+                return next == known ? known : next with { Changed = RecordKeys.Advance(next.Changed, time.Now()) };
+            },
+            default
+        );
+        return stored!;
+    }
+}

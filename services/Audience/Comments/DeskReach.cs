@@ -1,0 +1,73 @@
+using Broadsheet.Clients.Rendering;
+using Broadsheet.Contracts;
+using Broadsheet.Site;
+using Broadsheet.Site.Comments;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Audience.Comments;
+
+/// <summary>Finds articles for editors, and applies their section limit to them.</summary>
+internal sealed class DeskReach(RenderingServiceClient rendering, IOptions<SiteOptions> site)
+{
+    public const int PageSize = 50;
+
+    // A caller with a narrow limit gets a shorter page instead of a long wait.
+    private const int MaxBatches = 20;
+
+    /// <summary>Whether a caller may see the records of an article. One without an article needs all sections.</summary>
+    public bool Includes(string? sections, CommentedArticle? article) =>
+        sections is null
+        || (
+            article is not null
+            && SectionLimit.Includes(sections, site.Value.GetTaxonomy().ResolveSectionPath(article.Section))
+        );
+
+    /// <summary>Status 404: readers never had the article, or it is erased. 403: it is beyond the limit.</summary>
+    public async Task<Result<CommentedArticle>> FindAsync(string id, string? sections)
+    {
+        var found = await FindAllAsync([id]);
+        if (!found.Ok)
+            return found.Problem;
+        if (found.Value.GetValueOrDefault(id) is not { IsErased: false } article)
+            return new Problem("There is no such article, or it was never published.", StatusCodes.Status404NotFound);
+        return Includes(sections, article) ? article : SectionLimit.DescribeRefusal(sections!);
+    }
+
+    public async Task<Result<Dictionary<string, CommentedArticle>>> FindAllAsync(IEnumerable<string?> ids) =>
+        ids.OfType<string>().ToList() is [_, ..] some
+            ? await rendering.FindCommentedAsync(some, default)
+            : new Dictionary<string, CommentedArticle>();
+
+    /// <summary>Reads records until those within a limit fill a page.</summary>
+    /// <param name="read">Reads a page of records after a key.</param>
+    /// <param name="getKey">The key by which they are sorted.</param>
+    /// <param name="after">The key of the last record of the page before.</param>
+    /// <param name="sections">The caller's limit.</param>
+    public async Task<Result<DeskPage<T>>> ReadPageAsync<T>(
+        Func<string?, Task<IReadOnlyList<T>>> read,
+        Func<T, string?> getKey,
+        string? after,
+        string? sections
+    )
+        where T : IReaderRecord
+    {
+        var items = new List<(T, CommentedArticle?)>();
+        for (var batches = 0; batches < MaxBatches && items.Count < PageSize; batches++)
+        {
+            var batch = await read(after);
+            var articles = await FindAllAsync(batch.Select(record => record.ArticleId));
+            if (!articles.Ok)
+                return articles.Problem;
+            foreach (var record in batch.TakeWhile(_ => items.Count < PageSize))
+            {
+                after = getKey(record);
+                var article = articles.Value.GetValueOrDefault(record.ArticleId ?? "");
+                if (Includes(sections, article))
+                    items.Add((record, article));
+            }
+            if (batch.Count < PageSize && items.Count < PageSize)
+                return new DeskPage<T>(items, null);
+        }
+        return new DeskPage<T>(items, (await read(after)).Count > 0 ? after : null);
+    }
+}

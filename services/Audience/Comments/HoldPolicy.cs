@@ -1,0 +1,74 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Broadsheet.Contracts;
+using Broadsheet.Site.Comments;
+
+namespace Broadsheet.Audience.Comments;
+
+/// <summary>Decides whether a member's comment waits for an editor.</summary>
+/// <param name="Mode">The state of the thread.</param>
+/// <param name="Published">Number of the member's published comments.</param>
+/// <param name="KnownName">The name of the latest of them.</param>
+/// <param name="IsWatched">Whether editors watch the member.</param>
+/// <param name="HeldWords">The words of the settings.</param>
+internal sealed partial record HoldPolicy(
+    ThreadMode Mode,
+    long Published,
+    string? KnownName,
+    bool IsWatched,
+    IReadOnlyList<string> HeldWords
+)
+{
+    /// <summary>The number of published comments with which a member is an approved commenter.</summary>
+    public const int ApprovalsToTrust = 2;
+
+    // From Thai on, most scripts put no spaces between words.
+    private const char FirstUnspacedLetter = '\u0E00';
+
+    private const CompareOptions Lenient =
+        CompareOptions.IgnoreCase | CompareOptions.IgnoreNonSpace | CompareOptions.IgnoreWidth;
+
+    /// <summary>The most telling reason; null if the comment is published at once.</summary>
+    public HoldReason? FindReason(string name, string text)
+    {
+        var all = $"{name}\n{text}";
+        if (HeldWords.Any(word => HasWord(all, word.Trim())))
+            return HoldReason.ListedWord;
+        if (Link().IsMatch(all))
+            return HoldReason.Link;
+        if (IsWatched)
+            return HoldReason.Watched;
+        if (Published < ApprovalsToTrust)
+            return HoldReason.Newcomer;
+        if (name != KnownName)
+            return HoldReason.NewName;
+        return Mode == ThreadMode.PreModerated ? HoldReason.PreModerated : null;
+    }
+
+    private static bool HasWord(string text, string word)
+    {
+        var comparer = CultureInfo.InvariantCulture.CompareInfo;
+        for (var from = 0; from < text.Length; )
+        {
+            var found = comparer.IndexOf(text.AsSpan(from), word, Lenient, out var length);
+            if (found < 0 || length == 0)
+                return false;
+            var start = from + found;
+            if (!IsInsideWord(text, start) && !IsInsideWord(text, start + length))
+                return true;
+            from = start + 1;
+        }
+        return false;
+    }
+
+    private static bool IsInsideWord(string text, int at) =>
+        at > 0 && at < text.Length && IsSpacedLetter(text[at - 1]) && IsSpacedLetter(text[at]);
+
+    private static bool IsSpacedLetter(char character) =>
+        char.IsLetterOrDigit(character)
+        && (character < FirstUnspacedLetter || char.IsUpper(character) || char.IsLower(character));
+
+    // A scheme, "www.", or a host name with a path.
+    [GeneratedRegex(@"[a-z]://|\bwww\.\w|\w\.[a-z]{2,24}/\w", RegexOptions.IgnoreCase, RegexTimeout.Milliseconds)]
+    private static partial Regex Link();
+}

@@ -1,0 +1,77 @@
+using Broadsheet.Audience.Account;
+using Broadsheet.Site.Comments;
+using Broadsheet.Site.Newsletters;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Audience.Comments;
+
+/// <summary>The page of a member's own comments. It works after a ban or a lapsed membership too.</summary>
+internal sealed class OwnComments(
+    Visitor visitor,
+    FormPages pages,
+    DocumentCollection<Comment> comments,
+    CommentStore store,
+    ThreadReader reader
+)
+{
+    private static readonly string Next = CommentPaths.Own[(AccountPaths.Root.Length + 1)..];
+
+    /// <summary>Shows the comments before the visit's item, with the state of the one that was just changed.</summary>
+    public async Task<IResult> ShowAsync(string? done)
+    {
+        if (visitor.Member is null)
+            return visitor.AskToSignIn(Next);
+        DocumentQuery<Comment> own = new(Comment.ByMemberId.Is(visitor.Member.Id))
+        {
+            OrderBy = Comment.ByOrder,
+            IsDescending = true,
+            Limit = CommentLimits.PageSize + 1,
+        };
+        if (await FindAsync(visitor.Visit.Item) is { } first)
+            own = own.And(Comment.ByOrder.AtMost(first.Order));
+        var found = await comments.ListAsync(own, default);
+        var notice = done switch
+        {
+            nameof(CommentState.Published) => CommentNotice.Published,
+            nameof(CommentState.Held) => CommentNotice.Held,
+            nameof(CommentState.Rejected) => CommentNotice.Rejected,
+            nameof(CommentState.Deleted) => CommentNotice.Deleted,
+            _ => (CommentNotice?)null,
+        };
+        return await pages.ShowAsync(
+            new(CommentStep.Own, visitor.Visit, notice)
+            {
+                Own = await Task.WhenAll(found.Take(CommentLimits.PageSize).Select(DescribeAsync)),
+                Next = found.ElementAtOrDefault(CommentLimits.PageSize)?.Id,
+            }
+        );
+    }
+
+    public Task<IResult> DeleteAsync(string? id) => ChangeAsync(id, CommentRules.Delete, "&done=Deleted");
+
+    public Task<IResult> MuteAsync(string? id) =>
+        ChangeAsync(id, (comment, now) => comment.Change(comment with { WantsReplies = false }, now), "");
+
+    private async Task<IResult> ChangeAsync(string? id, Func<Comment, DateTimeOffset, Comment> rule, string outcome)
+    {
+        if (visitor.Member is null)
+            return visitor.AskToSignIn(Next);
+        if (await FindAsync(id) is not { } comment)
+            return await pages.ShowOutcomeAsync(CommentNotice.Gone);
+        await store.ChangeAsync(comment.Id, rule);
+        return visitor.Redirect(CommentPaths.Own, outcome);
+    }
+
+    private async Task<Comment?> FindAsync(string? id) =>
+        id is not null && await comments.FindAsync(id, default) is { } found && found.MemberId == visitor.Member!.Id
+            ? found
+            : null;
+
+    private async Task<OwnComment> DescribeAsync(Comment comment) =>
+        new(comment.Id, comment.ArticleId, comment.Text, comment.State, comment.Created)
+        {
+            Reason = comment.Reason,
+            Url = comment.State == CommentState.Published ? await reader.FindUrlAsync(comment) : null,
+            WantsReplies = comment.WantsReplies,
+        };
+}

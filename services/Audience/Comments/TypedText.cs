@@ -1,0 +1,31 @@
+using System.Globalization;
+using System.Text;
+
+namespace Broadsheet.Audience.Comments;
+
+/// <summary>Prepares the plain text that readers type.</summary>
+internal static class TypedText
+{
+    /// <summary>
+    /// Unifies line ends, and removes control characters and the embeddings, overrides and isolates of Unicode's
+    /// bidirectional algorithm, which could turn the words around them. Joiners and direction marks stay.
+    /// </summary>
+    public static string Clean(string? text) =>
+        string.Concat((text ?? "").ReplaceLineEndings("\n").Where(IsKept)).Trim();
+
+    /// <summary>The same on one line, for a name.</summary>
+    public static string CleanLine(string? text) =>
+        string.Join(' ', Clean(text).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+
+    /// <summary>Whether a reader would see nothing.</summary>
+    public static bool IsBlank(string text) =>
+        text.EnumerateRunes()
+            .All(rune => Rune.IsWhiteSpace(rune) || Rune.GetUnicodeCategory(rune) == UnicodeCategory.Format);
+
+    /// <summary>Counts Unicode characters, so that an emoji or a rare Chinese character is one.</summary>
+    public static bool IsLonger(string text, int limit) => text.Length > limit && text.EnumerateRunes().Count() > limit;
+
+    private static bool IsKept(char character) =>
+        character is '\n' or '\t'
+        || !(char.IsControl(character) || character is >= '\u202A' and <= '\u202E' or >= '\u2066' and <= '\u2069');
+}

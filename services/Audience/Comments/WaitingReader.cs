@@ -1,0 +1,38 @@
+using Broadsheet.Clients.Comments;
+using Broadsheet.Contracts;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Audience.Comments;
+
+/// <summary>Tells Newsroom where something new waits, so that it can mail the editors of those sections.</summary>
+internal sealed class WaitingReader(
+    DocumentCollection<Comment> comments,
+    DocumentCollection<ReaderMessage> messages,
+    DeskReach reach
+)
+{
+    private const int Newest = 500;
+
+    public async Task<Result<List<WaitingItem>>> ListAsync(CancellationToken cancellation)
+    {
+        DocumentQuery<Comment> queue = new(Comment.ByQueueKey.GreaterThan(""))
+        {
+            OrderBy = Comment.ByQueueKey,
+            IsDescending = true,
+            Limit = Newest,
+        };
+        var queued = await comments.ListAsync(queue, cancellation);
+        var open = await messages.ListAsync(MessageInbox.Select(false, null) with { Limit = Newest }, cancellation);
+        var articles = await reach.FindAllAsync(queued.Concat<IReaderRecord>(open).Select(one => one.ArticleId));
+        if (!articles.Ok)
+            return articles.Problem;
+        return queued
+            .Select(comment => new WaitingItem(false, GetSection(comment), comment.QueuedAt!.Value))
+            .Concat(open.Select(message => new WaitingItem(true, GetSection(message), message.Created)))
+            .DistinctBy(item => (item.IsMessage, item.Section))
+            .ToList();
+
+        string GetSection(IReaderRecord record) =>
+            articles.Value.GetValueOrDefault(record.ArticleId ?? "")?.Section ?? "";
+    }
+}

@@ -1,0 +1,86 @@
+using Broadsheet.Clients.Comments;
+using Broadsheet.Hosting;
+using Broadsheet.Hosting.Jobs;
+using Broadsheet.Hosting.Messaging;
+using Broadsheet.Newsroom.Access;
+using Broadsheet.Newsroom.Articles;
+using Broadsheet.Newsroom.Layout;
+using Broadsheet.Newsroom.Members;
+using Broadsheet.Site.Comments;
+using Broadsheet.Stores.Documents;
+using Broadsheet.Web;
+
+namespace Broadsheet.Newsroom.Comments;
+
+/// <summary>The pages of comments and readers' messages. They work through <c>/api/comments</c>.</summary>
+internal static class CommentRoutes
+{
+    public const string Queue = "/newsroom/comments";
+    public const string Bans = Queue + "/bans";
+    public const string Messages = "/newsroom/messages";
+    public const string Settings = "/newsroom/comment-settings";
+
+    private const string Bubble = "M4 5h16v11h-9l-4 4v-4H4z";
+    private const string Envelope = "M3 6h18v12H3zM3 7l9 6 9-6";
+
+    public static void AddComments(this WebApplicationBuilder builder)
+    {
+        CommentsClient.AddTo(builder);
+        var services = builder.Services;
+        services.AddScoped(provider => new ModerationClient(
+            provider.GetRequiredService<IngestionClientFactory>().Create(scope: KeyScope.Comments)
+        ));
+        services
+            .AddScoped<QueueForms>()
+            .AddScoped<AuthorForms>()
+            .AddScoped<MessageForms>()
+            .AddScoped<CommentSettingsForms>();
+        services.AddDocuments(NewsroomService.Name, DeskNotice.Schema);
+        services.AddJob<DeskNotifier>();
+        AddLink(new(NavigationLink.Daily, "comments", Queue, Permissions.Publish), Bubble, site => site.Enabled);
+        AddLink(new(NavigationLink.Daily, "messages", Messages, Permissions.Publish), Envelope, site => site.Contact);
+        AddLink(new(NavigationLink.Site, "commentSettings", Settings, Permissions.Administer), Bubble, _ => true);
+
+        void AddLink(NavigationLink link, string icon, Func<CommentSettings, bool> isOn) =>
+            services.AddSingleton(provider =>
+            {
+                var records = provider.GetRequiredService<SiteRecords>();
+                var hasAudience = provider.GetRequiredService<IConfiguration>().HasAudience();
+                return link with
+                {
+                    IconPath = icon,
+                    IsOffered = () => hasAudience && isOn(CommentSettings.Record.Read(records)),
+                };
+            });
+    }
+
+    public static void MapComments(this RouteGroupBuilder pages)
+    {
+        var all = pages
+            .MapGroup("")
+            .Require(Permissions.Publish)
+            .AddEndpointFilter(MembershipRoutes.RequireAudienceAsync);
+        var comments = all.MapGroup("/comments");
+        comments.MapGet("", (QueueForms forms) => forms.ShowAsync());
+        comments.MapPost("", (IFormCollection form, QueueForms forms) => forms.DecideAsync(form));
+        comments.MapPost("/write", (IFormCollection form, QueueForms forms) => forms.WriteAsync(form));
+        comments.MapPost("/thread", (IFormCollection form, QueueForms forms) => forms.ChangeThreadAsync(form));
+        comments.MapGet("/bans", (AuthorForms forms) => forms.ListBansAsync());
+        comments.MapPost("/ban", (string author, IFormCollection form, AuthorForms forms) =>
+            forms.BanAsync(author, form)
+        );
+        comments.MapPost("/unban", (string author, IFormCollection form, AuthorForms forms) =>
+            forms.LiftAsync(author, form)
+        );
+        comments.MapPost("/watch", (string author, IFormCollection form, AuthorForms forms) =>
+            forms.WatchAsync(author, form)
+        );
+        all.MapGet("/messages", (bool? handled, string? after, MessageForms forms) =>
+            forms.ListAsync(handled == true, after)
+        );
+        all.MapPost("/messages", (IFormCollection form, MessageForms forms) => forms.ChangeAsync(form));
+        var settings = all.MapGroup("/comment-settings").Require(Permissions.Administer);
+        settings.MapGet("", (CommentSettingsForms forms) => forms.ShowAsync());
+        settings.MapPost("", (IFormCollection form, CommentSettingsForms forms) => forms.SaveAsync(form));
+    }
+}

@@ -1,0 +1,102 @@
+using Broadsheet.Clients.Comments;
+using Broadsheet.Contracts;
+using Broadsheet.Newsroom.Access;
+using Broadsheet.Newsroom.Audit;
+using Broadsheet.Newsroom.Layout;
+using Broadsheet.Newsroom.People;
+using Broadsheet.Site.Comments;
+using Microsoft.AspNetCore.WebUtilities;
+
+namespace Broadsheet.Newsroom.Comments;
+
+/// <summary>The page of comments, and the decisions that editors send from it.</summary>
+internal sealed class QueueForms(ModerationClient api, AuditLog audit, Actor actor, HttpContext context, UiText text)
+{
+    private CommentQuery Query => new(Read("view"), Read("article"), Read("author"), Read("after"));
+
+    /// <summary>The selection of the request's URL, with the problem of a form if there was one.</summary>
+    public async Task<IResult> ShowAsync(Problem? problem = null, StaffComment? unsent = null)
+    {
+        var query = Query;
+        var list = await api.ListAsync(query);
+        if (!list.Ok && unsent is null)
+            return PageResults.Error(problem ?? list.Problem);
+        var view = new QueueView(query, list.Value ?? new([], null))
+        {
+            Thread = query.Article is null ? null : (await api.FindThreadAsync(query.Article)).Value,
+            Author = query.Author is null ? null : (await api.FindAuthorAsync(query.Author)).Value,
+            Done = problem is null ? Read("done") : null,
+            Error = problem?.Detail,
+            Unsent = unsent,
+        };
+        return PageResults.Render<QueuePage>(new { View = view }, problem?.Status ?? StatusCodes.Status200OK);
+    }
+
+    /// <summary>Leads back to the selection, or shows it with the problem.</summary>
+    public async Task<IResult> FinishAsync(Problem? problem, string done, string? anchor = null) =>
+        problem is null
+            ? Results.Redirect(QueryHelpers.AddQueryString(QueueView.GetUrl(Query), "done", done) + anchor)
+            : await ShowAsync(problem);
+
+    /// <summary>The field <c>decision</c> is an action, or the reason for a rejection.</summary>
+    public async Task<IResult> DecideAsync(IFormCollection form)
+    {
+        string[] ids = [.. form["id"].OfType<string>()];
+        if (ids is [])
+            return await ShowAsync(new(text["comments.chooseFirst"]));
+        var order = Enum.TryParse(form.GetText("decision"), out CommentReason reason)
+            ? new CommentOrder(ids, CommentAction.Reject, reason)
+            : new(ids, Enum.TryParse(form.GetText("decision"), out CommentAction action) ? action : null, null);
+        var outcomes = await api.DecideAsync(order);
+        if (!outcomes.Ok)
+            return await ShowAsync(outcomes.Problem);
+
+        foreach (var done in outcomes.Value.Where(outcome => outcome.Detail is null))
+            await audit.RecordAsync(actor, order.GetAuditAction(), order.GetAuditSubject(done.Id));
+        var failed = outcomes.Value.FindAll(outcome => outcome.Detail is not null);
+        if (failed is not [var first, ..])
+            return await FinishAsync(null, $"{order.Action}", GetAnchor(form));
+        var detail = Explain(first, order);
+        var summary = ids.Length == 1 ? detail : text["comments.someFailed", failed.Count, ids.Length, detail];
+        return await ShowAsync(new(summary, first.Status));
+    }
+
+    public async Task<IResult> WriteAsync(IFormCollection form)
+    {
+        var answered = form.GetText("replyTo") is [_, ..] id ? id : null;
+        var comment = new StaffComment(form.GetText("articleId"), form.GetText("text"), answered)
+        {
+            PersonId = actor.Id,
+        };
+        var stored = await api.WriteAsync(comment);
+        if (!stored.Ok)
+            return await ShowAsync(stored.Problem, comment);
+        await audit.RecordAsync(actor, "comment.written", stored.Value.Id);
+        return await FinishAsync(null, "written", GetAnchor(form));
+    }
+
+    public async Task<IResult> ChangeThreadAsync(IFormCollection form)
+    {
+        var id = Query.Article ?? "";
+        var mode = Enum.TryParse(form.GetText("mode"), out ThreadMode chosen) ? chosen : (ThreadMode?)null;
+        var problem = await api.ChangeThreadAsync(id, new(mode));
+        if (problem is null)
+            await audit.RecordAsync(actor, "comment.threadChanged", $"{id} {mode}");
+        return await FinishAsync(problem, "saved");
+    }
+
+    private static string? GetAnchor(IFormCollection form) =>
+        form.GetText("then") is [_, ..] id ? "#" + CommentPaths.GetAnchor(Uri.EscapeDataString(id)) : null;
+
+    // The API speaks English, and of keys.
+    private string Explain(CommentOutcome outcome, CommentOrder order) =>
+        outcome.Status switch
+        {
+            StatusCodes.Status403Forbidden => text["error.section"],
+            StatusCodes.Status404NotFound => text["comments.missing"],
+            _ when order.Action == CommentAction.Feature => text["comments.notFeatured", CommentLimits.Featured],
+            _ => outcome.Detail!,
+        };
+
+    private string? Read(string name) => context.Request.Query[name] is [[_, ..] value] ? value : null;
+}

@@ -1,0 +1,192 @@
+using Broadsheet.Contracts;
+using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Models;
+using Broadsheet.Rendering.Templates;
+using Broadsheet.Site.Comments;
+using Broadsheet.Site.Members;
+using Broadsheet.Site.Newsletters;
+
+namespace Broadsheet.Rendering.Comments;
+
+/// <summary>The uncached pages on which readers write. None needs a script.</summary>
+/// <param name="context">The edition.</param>
+/// <param name="form">The content.</param>
+/// <param name="articles">The public articles that it names, by those ids.</param>
+internal sealed class CommentFormView(PageContext context, CommentForm form, Dictionary<string, Article> articles)
+{
+    private readonly Article? article = articles.GetValueOrDefault(form.Visit.Article ?? "");
+
+    private UiStrings Strings => context.Strings;
+
+    private AccountVisit Visit => form.Visit with { Item = null };
+
+    private bool IsErrorReport => form.Visit.Article is not null && form.Notice != CommentNotice.Gone;
+
+    public static string FormatLimit(int limit, UiStrings strings) =>
+        strings.Texts["commentsLimit"].Replace("{limit}", strings.FormatNumber(limit), StringComparison.Ordinal);
+
+    public static SafeHtml RenderFrame(
+        UiStrings strings,
+        string title,
+        Article? article,
+        string? notice,
+        SafeHtml content
+    ) =>
+        Component.Render(
+            "comments-page",
+            strings,
+            new
+            {
+                title,
+                notice,
+                content,
+                article?.Headline,
+                article?.Path,
+                Lang = article is null ? SafeHtml.None : PageLayout.LangAttributes(article.Language, strings),
+            }
+        );
+
+    public WebPage Render()
+    {
+        var (key, content) = form.Step switch
+        {
+            CommentStep.Write => ("commentsWrite", RenderWriting()),
+            CommentStep.Own => ("commentsOwn", RenderOwn()),
+            CommentStep.Report => ("commentsReport", RenderReport()),
+            CommentStep.Contact => (IsErrorReport ? "commentsReportError" : "commentsContact", RenderContact()),
+            _ => (form.Notice == CommentNotice.Sent ? "commentsThanks" : "comments", RenderWayOn()),
+        };
+        var notice = form.Notice is { } known
+            ? Strings
+                .Texts[known.GetTextKey()]
+                .Replace("{limit}", Strings.FormatNumber(form.Limit), StringComparison.Ordinal)
+            : null;
+        var title = Strings.Texts[key];
+        return new()
+        {
+            Strings = Strings,
+            Title = title,
+            Styles = [CommentLinks.Style],
+            Main = RenderFrame(Strings, title, article, notice, SafeHtml.Join([RenderObstacle(), content])),
+        };
+    }
+
+    private string? GetField(string name) => form.Fields.GetValueOrDefault(name);
+
+    private string? Name(CommentReason? reason) => reason is null ? null : Strings.Texts[$"commentsReason{reason}"];
+
+    private string? FindContactUrl() =>
+        CommentSettings.Record.Read(context.Records).Contact
+            ? new AccountVisit(Visit.Language).GetUrl(CommentPaths.Contact)
+            : null;
+
+    private SafeHtml RenderWayOn() =>
+        SafeHtml.If(article is null, () =>
+            Component.Render("account-link", new { Url = context.Edition.Home, Label = Strings.Home })
+        );
+
+    private SafeHtml RenderObstacle()
+    {
+        if (form.Notice == CommentNotice.NotAllowed && context.Site.Tiers.Count > 0)
+            return Component.Render(
+                "account-link",
+                new { Url = Visit.GetUrl(AccountPaths.Join), Label = Strings.Membership }
+            );
+        if (form.Ban is not { } ban)
+            return SafeHtml.None;
+        return Component.Render(
+            "comments-ban",
+            Strings,
+            new
+            {
+                IsNamed = form.Notice == CommentNotice.Banned,
+                Reason = Name(ban.Reason),
+                End = ban.End is { } end ? Strings.FormatDayAndTime(end) : null,
+                ContactUrl = FindContactUrl(),
+            }
+        );
+    }
+
+    private SafeHtml RenderWriting() =>
+        Component.Render(
+            "comments-write",
+            Strings,
+            new
+            {
+                Action = Visit.GetUrl(CommentPaths.Write),
+                form.Parent,
+                Reply = GetField("reply"),
+                Version = GetField("version") ?? $"{article?.Version}",
+                HasName = true,
+                Name = GetField("name"),
+                Typed = GetField("text"),
+                Notify = GetField("notify") is not null,
+                Limit = FormatLimit(CommentLimits.CommentLength, Strings),
+            }
+        );
+
+    private SafeHtml RenderOwn()
+    {
+        var comments = form.Own.Select(comment => new
+        {
+            comment.Id,
+            comment.Text,
+            comment.WantsReplies,
+            IsHeld = comment.State == CommentState.Held,
+            Reason = Name(comment.Reason),
+            articles.GetValueOrDefault(comment.ArticleId)?.Headline,
+            Url = comment.Url ?? articles.GetValueOrDefault(comment.ArticleId)?.Path,
+            Time = new TimeModel(comment.Time, Strings),
+        });
+        return Component.Render(
+            "comments-own",
+            Strings,
+            new
+            {
+                Comments = comments.ToList(),
+                DeleteUrl = Visit.GetUrl(CommentPaths.Delete),
+                MuteUrl = Visit.GetUrl(CommentPaths.Mute),
+                ContactUrl = FindContactUrl(),
+                After = form.Next is null ? null : (Visit with { Item = form.Next }).GetUrl(CommentPaths.Own),
+            }
+        );
+    }
+
+    private SafeHtml RenderReport()
+    {
+        var reasons = Enum.GetValues<CommentReason>()
+            .Select(reason => new { Value = $"{reason}", Label = Name(reason) });
+        return Component.Render(
+            "comments-report",
+            Strings,
+            new
+            {
+                Action = form.Visit.GetUrl(CommentPaths.Report),
+                Reasons = reasons.ToList(),
+                Chosen = GetField("reason"),
+                Typed = GetField("text"),
+                Limit = FormatLimit(CommentLimits.NoteLength, Strings),
+                AccountPaths.TrapField,
+            }
+        );
+    }
+
+    // Without its article, an error report can be sent again as an ordinary message.
+    private SafeHtml RenderContact() =>
+        Component.Render(
+            "comments-contact",
+            Strings,
+            new
+            {
+                Action = (IsErrorReport ? Visit : Visit with { Article = null }).GetUrl(CommentPaths.Contact),
+                HasPassage = IsErrorReport || GetField("passage") is not null,
+                Version = GetField("version"),
+                Passage = GetField("passage"),
+                Typed = GetField("text"),
+                Email = GetField("email"),
+                PassageLimit = FormatLimit(CommentLimits.NoteLength, Strings),
+                Limit = FormatLimit(CommentLimits.MessageLength, Strings),
+                AccountPaths.TrapField,
+            }
+        );
+}

@@ -1,0 +1,37 @@
+using Broadsheet.Clients.Comments;
+using Broadsheet.Rendering.Pages;
+using Broadsheet.Site.Comments;
+using Microsoft.AspNetCore.Mvc;
+
+namespace Broadsheet.Rendering.Comments;
+
+/// <summary>Registers the pages of comments, and the endpoints for Audience's forms.</summary>
+internal static class CommentRegistration
+{
+    public static void AddComments(this WebApplicationBuilder builder)
+    {
+        CommentsClient.AddTo(builder);
+        builder.Services.AddSingleton<ThreadPages>().AddSingleton<CommentForms>();
+    }
+
+    public static void MapComments(this RouteGroupBuilder pages, IEndpointRouteBuilder routes)
+    {
+        pages.MapMethods(
+            CommentPaths.Threads + "{id:regex(^[a-z0-9]{{16}}$)}",
+            PageRoutes.Reading,
+            (string id, HttpRequest request, [FromServices] ThreadPages threads, CancellationToken cancellation) =>
+                threads.GetAsync(id, request.Query["page"], PageRoutes.ReadVariant(request), cancellation)
+        );
+        var inner = routes.MapGroup("").ExcludeFromDescription();
+        inner.MapPost(
+            CommentedArticle.Path,
+            (string[] ids, [FromServices] CommentForms forms, CancellationToken cancellation) =>
+                forms.FindArticlesAsync(ids, cancellation)
+        );
+        inner.MapPost(
+            CommentForm.RenderPath,
+            (CommentForm form, [FromServices] CommentForms forms, CancellationToken cancellation) =>
+                forms.RenderAsync(form, cancellation)
+        );
+    }
+}

@@ -1,0 +1,84 @@
+using Broadsheet.Contracts;
+using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Models;
+using Broadsheet.Rendering.ReadModel;
+using Broadsheet.Rendering.Templates;
+using Broadsheet.Site.Comments;
+using Broadsheet.Site.Members;
+
+namespace Broadsheet.Rendering.Comments;
+
+/// <summary>The page of an article's comments. It is the same for every reader, and needs no script.</summary>
+internal sealed class ThreadView(PageContext context, Article article)
+{
+    private readonly UiStrings strings = context.FindStrings(article.Language) ?? context.Strings;
+    private readonly AccountVisit visit = new(context.Edition.Language, article.Id);
+    private readonly ArticleNote? correction = article
+        .Notes.Where(note => note.Kind is ArticleNoteKind.Correction or ArticleNoteKind.Retraction)
+        .MaxBy(note => (note.Version, note.Time));
+
+    public WebPage RenderTeaser(PageVariant variant) =>
+        RenderMessage(variant == PageVariant.Outage ? strings.PaywallOutage : strings.Texts["commentsTeaser"]);
+
+    public WebPage RenderOutage() => RenderMessage(strings.FailedText);
+
+    public WebPage Render(ThreadPage thread, int number)
+    {
+        var isOpen = thread.Mode is ThreadMode.Open or ThreadMode.PreModerated && context.Site.HasAccounts();
+        var hasMore = number * CommentLimits.PageSize < thread.Count;
+        var content = Component.Render(
+            "comments-thread",
+            strings,
+            new
+            {
+                isOpen,
+                IsPreModerated = thread.Mode == ThreadMode.PreModerated,
+                Count = thread.Count > 0 ? strings.FormatNumber(thread.Count) : null,
+                Featured = thread.Featured.Select(comment => Describe(comment, isOpen, hasAnchor: false)).ToList(),
+                Comments = thread.Comments.Select(comment => Describe(comment, isOpen, hasAnchor: true)).ToList(),
+                Before = number > 1 ? CommentPaths.GetThread(article.Id, number - 1) : null,
+                After = hasMore ? CommentPaths.GetThread(article.Id, number + 1) : null,
+                WriteUrl = visit.GetUrl(CommentPaths.Write),
+                Limit = CommentFormView.FormatLimit(CommentLimits.CommentLength, strings),
+                MainHost = new Uri(context.Site.Address).Host,
+                MirrorHosts = string.Join(' ', context.Site.MirrorsByHost().Keys),
+            }
+        );
+        return CreatePage(content);
+    }
+
+    private WebPage RenderMessage(string message) => CreatePage(SafeHtml.Format($"<p>{message}</p>"));
+
+    private WebPage CreatePage(SafeHtml content) =>
+        new()
+        {
+            Strings = strings,
+            Title = $"{strings.Texts["comments"]}: {article.Headline}",
+            NoIndex = true,
+            Section = SectionAddresses.ForArticle(article),
+            Styles = [CommentLinks.Style],
+            Main = CommentFormView.RenderFrame(strings, strings.Texts["comments"], article, notice: null, content),
+        };
+
+    private object Describe(ShownComment comment, bool isOpen, bool hasAnchor)
+    {
+        var about = visit with { Item = comment.Id };
+        return new
+        {
+            Anchor = hasAnchor ? CommentPaths.GetAnchor(comment.Id) : null,
+            comment.Name,
+            comment.Text,
+            comment.IsStaff,
+            comment.ReplyTo,
+            Time = new TimeModel(comment.Time, strings),
+            CorrectionUrl = IsBeforeCorrection(comment) ? article.Path + "#notes" : null,
+            ReplyUrl = isOpen ? about.GetUrl(CommentPaths.Write) : null,
+            ReportUrl = about.GetUrl(CommentPaths.Report),
+            Replies = comment.Replies.Select(reply => Describe(reply, isOpen, hasAnchor)).ToList(),
+        };
+    }
+
+    // An imported comment has no version of ours.
+    private bool IsBeforeCorrection(ShownComment comment) =>
+        comment.Version is { } version ? version < correction?.Version : comment.Time < correction?.Time;
+}

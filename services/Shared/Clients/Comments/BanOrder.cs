@@ -1,0 +1,9 @@
+using Broadsheet.Site.Comments;
+
+namespace Broadsheet.Clients.Comments;
+
+/// <summary>Bans a member from commenting.</summary>
+/// <param name="Reason">The reason, which the member sees.</param>
+/// <param name="End">Null for a ban without an end.</param>
+/// <param name="RemoveComments">Whether all the member's comments are rejected. Lifting the ban can undo that.</param>
+public sealed record BanOrder(CommentReason? Reason, DateTimeOffset? End, bool RemoveComments);

@@ -1,0 +1,44 @@
+using Broadsheet.Site.Comments;
+
+namespace Broadsheet.Clients.Comments;
+
+/// <summary>A comment with all that an editor needs to decide about it.</summary>
+/// <param name="Id">Its id.</param>
+/// <param name="ArticleId">Id of its article.</param>
+/// <param name="Name">Its author's name.</param>
+/// <param name="Text">Plain text.</param>
+/// <param name="State">Its state.</param>
+/// <param name="Created">The time at which it was written.</param>
+public sealed record CommentDetails(
+    string Id,
+    string ArticleId,
+    string Name,
+    string Text,
+    CommentState State,
+    DateTimeOffset Created
+)
+{
+    /// <summary>The article's headline; null while the article is off the site.</summary>
+    public string? Headline { get; init; }
+
+    /// <summary>Whether it waits for a decision, because it is held or reported.</summary>
+    public bool IsQueued { get; init; }
+
+    public bool IsStaff { get; init; }
+
+    public bool IsFeatured { get; init; }
+
+    public HoldReason? HoldReason { get; init; }
+
+    /// <summary>The reason for a rejection.</summary>
+    public CommentReason? Reason { get; init; }
+
+    /// <summary>The comment that it answers.</summary>
+    public ShownComment? Parent { get; init; }
+
+    /// <summary>The newest 20 reports since the last decision.</summary>
+    public IReadOnlyList<ReportDetails> Reports { get; init; } = [];
+
+    /// <summary>The member who wrote it; null for staff and for imported comments.</summary>
+    public CommenterDetails? Author { get; init; }
+}

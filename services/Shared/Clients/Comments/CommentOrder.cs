@@ -1,0 +1,16 @@
+using Broadsheet.Site.Comments;
+
+namespace Broadsheet.Clients.Comments;
+
+/// <summary>One decision about some comments.</summary>
+/// <param name="Ids">Ids of 1 to 100 comments.</param>
+/// <param name="Action">The decision.</param>
+/// <param name="Reason">The reason for a rejection. Its author gets a mail, unless it is spam.</param>
+public sealed record CommentOrder(IReadOnlyList<string>? Ids, CommentAction? Action, CommentReason? Reason)
+{
+    /// <summary>The name of the act in the audit log.</summary>
+    public string GetAuditAction() => $"comment.{Action}".ToLowerInvariant();
+
+    /// <summary>The audit log gets the id and the reason's code, and no word of a comment.</summary>
+    public string GetAuditSubject(string id) => Action == CommentAction.Reject ? $"{id} {Reason}" : id;
+}

@@ -1,0 +1,11 @@
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Site.Comments;
+
+/// <summary>Stops a member from commenting. Reading, paying and cancelling go on.</summary>
+/// <param name="Reason">The reason, which the member sees.</param>
+/// <param name="End">Null for a ban without an end.</param>
+public sealed record CommentBan(CommentReason Reason, DateTimeOffset? End) : ExtensibleRecord
+{
+    public bool IsRunning(DateTimeOffset now) => End is null || End > now;
+}

@@ -1,0 +1,61 @@
+using System.ComponentModel.DataAnnotations;
+using Broadsheet.Contracts;
+using Broadsheet.Hosting.Modules;
+
+namespace Broadsheet.Site.Comments;
+
+/// <summary>The settings of comments and of the contact form. Both are off by default.</summary>
+public sealed record CommentSettings : IValidatableObject
+{
+    private const int MaxEntries = 1_000;
+    private const int MaxEntryLength = 200;
+
+    public static ModuleSettings<CommentSettings> Record { get; } = new("comments");
+
+    /// <summary>Whether articles have comments. Readers can write only if the site has accounts.</summary>
+    public bool Enabled { get; init; }
+
+    /// <summary>Paths of the sections that have comments, with their subsections; empty for all.</summary>
+    public IReadOnlyList<string> Sections { get; init; } = [];
+
+    /// <summary>The access levels that may write: <c>members</c>, <c>paid</c>, or ids of tiers.</summary>
+    public IReadOnlyList<string> Writers { get; init; } = [AccessLevels.Members];
+
+    /// <summary>Whether every comment waits for an editor.</summary>
+    public bool PreModerate { get; init; }
+
+    /// <summary>Words and phrases that make a comment wait for an editor.</summary>
+    public IReadOnlyList<string> HeldWords { get; init; } = [];
+
+    /// <summary>Days after its publication at which an article's thread closes; 0 for never.</summary>
+    [Range(0, 3_650, ErrorMessage = "closeAfterDays: give 1 to 3,650 days, or 0 for never.")]
+    public int CloseAfterDays { get; init; } = 14;
+
+    /// <summary>Whether the site has the contact form, and articles the link “Report an error”.</summary>
+    public bool Contact { get; init; }
+
+    /// <summary>Whether the articles of a section have comments. The listed ones may have been renamed since.</summary>
+    public bool Covers(string sectionPath, SiteOptions site) =>
+        Enabled
+        && (
+            Sections.Count == 0
+            || SectionLimit.Includes(
+                string.Join(' ', Sections.Select(site.GetTaxonomy().ResolveSectionPath)),
+                site.GetTaxonomy().ResolveSectionPath(sectionPath)
+            )
+        );
+
+    public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
+    {
+        if (!IsList(Sections) || Sections.Any(path => path != SectionLimit.ToPath(path.Split('/'))))
+            yield return new("sections: give paths like sport or news/local.");
+        if (!IsList(Writers) || Writers.Count == 0)
+            yield return new("writers: give members, paid, or the ids of tiers.");
+        if (!IsList(HeldWords))
+            yield return new($"heldWords: give at most {MaxEntries:N0} words of 1 to {MaxEntryLength} characters.");
+    }
+
+    private static bool IsList(IReadOnlyList<string> entries) =>
+        entries.Count <= MaxEntries
+        && entries.All(entry => !string.IsNullOrWhiteSpace(entry) && entry.Length <= MaxEntryLength);
+}

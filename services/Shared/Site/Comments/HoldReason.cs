@@ -1,0 +1,32 @@
+using System.Text.Json.Serialization;
+
+namespace Broadsheet.Site.Comments;
+
+/// <summary>The reason why a comment waits for an editor.</summary>
+[JsonConverter(typeof(JsonStringEnumConverter<HoldReason>))]
+public enum HoldReason
+{
+    /// <summary>Its author has fewer than two published comments.</summary>
+    Newcomer,
+
+    /// <summary>Its thread or the site holds all comments.</summary>
+    PreModerated,
+
+    /// <summary>Editors watch its author.</summary>
+    Watched,
+
+    /// <summary>Its author has changed the name.</summary>
+    NewName,
+
+    /// <summary>It has a link.</summary>
+    Link,
+
+    /// <summary>It has a word that the settings list.</summary>
+    ListedWord,
+
+    /// <summary>Three approved commenters have reported it.</summary>
+    Reports,
+
+    /// <summary>It was waiting on the old site.</summary>
+    Imported,
+}

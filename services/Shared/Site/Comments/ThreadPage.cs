@@ -1,0 +1,13 @@
+namespace Broadsheet.Site.Comments;
+
+/// <summary>The response to a <see cref="ThreadQuery"/>.</summary>
+/// <param name="Mode">Closed also if the thread is too old or full.</param>
+/// <param name="Count">The published comments of all pages.</param>
+/// <param name="Comments">The comments of this page, each with its replies on it.</param>
+/// <param name="Featured">Empty after the first page.</param>
+public sealed record ThreadPage(
+    ThreadMode Mode,
+    int Count,
+    IReadOnlyList<ShownComment> Comments,
+    IReadOnlyList<ShownComment> Featured
+);
