@@ -62,7 +62,9 @@ internal static class MemberRoutes
         own.MapForm<GiftForms>(AccountPaths.RevokeGift, (gifts, form) => gifts.RevokeAsync(form["id"].ToString()));
     }
 
-    /// <summary>A group of pages that know their <see cref="Visitor"/>, and exist only if the site offers them.</summary>
+    /// <summary>
+    /// A group of pages that know their <see cref="Visitor"/>, and exist only if the site offers them.
+    /// </summary>
     public static RouteGroupBuilder MapPages(
         this IEndpointRouteBuilder routes,
         Func<SiteOptions, Visitor, bool> isOffered
@@ -100,7 +102,9 @@ internal static class MemberRoutes
         return visitor.AskToSignIn(request.Path == AccountPaths.Gift ? "gift" : null);
     }
 
-    /// <summary>Maps the POST of a form to a scoped service. The default limit suits forms without a long text.</summary>
+    /// <summary>
+    /// Maps the POST of a form to a scoped service. The default limit suits forms without a long text.
+    /// </summary>
     public static void MapForm<T>(
         this RouteGroupBuilder group,
         string path,

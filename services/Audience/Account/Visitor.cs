@@ -55,7 +55,7 @@ internal sealed class Visitor(
         Visit = new(
             site.Value.GetEditionLanguage((string?)query["language"] ?? Reader?.Language),
             ReadId(query["article"]),
-            query["next"] is [{ Length: > 0 and <= MaxIdLength } next] && next.All(IsPathCharacter) ? next : null
+            query["next"] is [{ Length: > 0 and <= MaxIdLength } next] && next.Split('/').All(IsWord) ? next : null
         )
         {
             Plan = MemberPlan.Find(site.Value.Tiers, query["plan"])?.Id,
@@ -137,5 +137,5 @@ internal sealed class Visitor(
     private static string? ReadId(StringValues values) =>
         values is [{ Length: > 0 and <= MaxIdLength } id] && id.All(char.IsAsciiLetterOrDigit) ? id : null;
 
-    private static bool IsPathCharacter(char character) => char.IsAsciiLetterLower(character) || character == '/';
+    private static bool IsWord(string segment) => segment.Length > 0 && segment.All(char.IsAsciiLetterLower);
 }

@@ -5,7 +5,9 @@ using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Audience.Comments;
 
-/// <summary>Deletes the comments and error reports of erased articles, and keeps restores from bringing them back.</summary>
+/// <summary>
+/// Deletes the comments and error reports of erased articles, and keeps restores from bringing them back.
+/// </summary>
 internal sealed class CommentEraser(
     DocumentCollection<Comment> comments,
     DocumentCollection<CommentReport> reports,

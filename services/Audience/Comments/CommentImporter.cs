@@ -6,7 +6,9 @@ using Broadsheet.Stores.People;
 
 namespace Broadsheet.Audience.Comments;
 
-/// <summary>Stores the comments of an old site. It creates no account, sends no mail, and changes no known comment.</summary>
+/// <summary>
+/// Stores the comments of an old site. It creates no account, sends no mail, and changes no known comment.
+/// </summary>
 internal sealed class CommentImporter(
     DocumentCollection<Comment> comments,
     ThreadStore threads,

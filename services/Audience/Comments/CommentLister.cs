@@ -95,6 +95,7 @@ internal sealed class CommentLister(
                     IsFeatured = comment.State == CommentState.Published && featuredIds.Contains(comment.Id),
                     HoldReason = comment.State == CommentState.Held ? comment.HoldReason : null,
                     Reason = comment.Reason,
+                    IsRemovedByBan = comment.StateBeforeBan is not null,
                     Parent = answered.FirstOrDefault(one => one.Id == comment.ReplyToId && !one.IsEmpty())?.Show(),
                     Reports = comment.QueueKey is null ? [] : await ListReportsAsync(comment),
                     Author = authors.GetValueOrDefault(comment.MemberId ?? ""),

@@ -2,13 +2,17 @@ using Broadsheet.Site.Comments;
 
 namespace Broadsheet.Audience.Comments;
 
-/// <summary>The life cycle of a comment, as pure functions. One that changes nothing returns the same instance.</summary>
+/// <summary>
+/// The life cycle of a comment, as pure functions. One that changes nothing returns the same instance.
+/// </summary>
 internal static class CommentRules
 {
     /// <summary>The number of reports by approved commenters that hides a comment.</summary>
     public const int ReportsToHide = 3;
 
-    /// <summary>Gives a new comment its place in the thread, and publishes it unless there is a reason to hold it.</summary>
+    /// <summary>
+    /// Gives a new comment its place in the thread, and publishes it unless there is a reason to hold it.
+    /// </summary>
     public static Comment Begin(this Comment written, Comment? answered, HoldReason? hold, DateTimeOffset now)
     {
         var order = RecordKeys.GetOrder(written.Created, written.Id);

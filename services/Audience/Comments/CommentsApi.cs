@@ -51,7 +51,7 @@ internal static class CommentsApi
         api.MapPost("/comments", (HttpRequest request, Moderator moderator, CommentLister lister) =>
                 HandleAsync(request, async (StaffComment body) =>
                 {
-                    var stored = await moderator.WriteAsync(body, GetName(request), GetSections(request));
+                    var stored = await moderator.WriteAsync(body, GetSections(request));
                     if (!stored.Ok)
                         return stored.Problem;
                     await ApiAudit.RecordAsync(request, "comment.written", stored.Value.Id);
@@ -59,7 +59,7 @@ internal static class CommentsApi
                 })
             )
             .Accepts<StaffComment>("application/json")
-            .WithSummary("Publish a comment with the staff badge, under the name of the key")
+            .WithSummary("Publish a comment with the staff badge")
             .ProducesProblem(400)
             .ProducesProblem(409);
         api.MapPost("/comments/decisions", (HttpRequest request, Moderator moderator) =>

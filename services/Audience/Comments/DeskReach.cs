@@ -14,7 +14,9 @@ internal sealed class DeskReach(RenderingServiceClient rendering, IOptions<SiteO
     // A caller with a narrow limit gets a shorter page instead of a long wait.
     private const int MaxBatches = 20;
 
-    /// <summary>Whether a caller may see the records of an article. One without an article needs all sections.</summary>
+    /// <summary>
+    /// Whether a caller may see the records of an article. One without an article needs all sections.
+    /// </summary>
     public bool Includes(string? sections, CommentedArticle? article) =>
         sections is null
         || (

@@ -21,7 +21,9 @@ internal sealed class FormPages(Visitor visitor, AccountPages pages, CommenterSt
     public Task<IResult> ShowOutcomeAsync(CommentNotice notice) =>
         ShowAsync(new(CommentStep.Outcome, visitor.Visit, notice));
 
-    /// <summary>The page. While Rendering is down, the reader gets the outcome and the typed words as plain text.</summary>
+    /// <summary>
+    /// The page. While Rendering is down, the reader gets the outcome and the typed words as plain text.
+    /// </summary>
     public async Task<IResult> ShowAsync(CommentForm form)
     {
         if (form.Notice == CommentNotice.Banned || form.Step == CommentStep.Own)
@@ -33,8 +35,14 @@ internal sealed class FormPages(Visitor visitor, AccountPages pages, CommenterSt
         var message = pages
             .GetText(form.Visit.Language, notice.GetTextKey())
             .Replace("{limit}", form.Limit.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal);
+        string?[] paragraphs =
+        [
+            message,
+            form.Fields.GetValueOrDefault("passage"),
+            form.Fields.GetValueOrDefault("text"),
+        ];
         return Results.Text(
-            $"{message}\n\n{form.Fields.GetValueOrDefault("passage")}\n\n{form.Fields.GetValueOrDefault("text")}".Trim(),
+            string.Join("\n\n", paragraphs.OfType<string>()),
             "text/plain; charset=utf-8",
             statusCode: GetStatus(notice)
         );

@@ -2,7 +2,9 @@ using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Audience.Comments;
 
-/// <summary>Something that a reader has written. A deleted one stays as an empty record, which wins every restore.</summary>
+/// <summary>
+/// Something that a reader has written. A deleted one stays as an empty record, which wins every restore.
+/// </summary>
 internal interface IReaderRecord : IDocument
 {
     /// <summary>The time for which the desk keeps what it has finished with.</summary>

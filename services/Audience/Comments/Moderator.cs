@@ -3,6 +3,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Site;
 using Broadsheet.Site.Comments;
 using Broadsheet.Stores.Documents;
+using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Audience.Comments;
 
@@ -13,6 +14,7 @@ internal sealed class Moderator(
     ThreadStore threads,
     ThreadReader reader,
     DeskReach reach,
+    IOptions<SiteOptions> site,
     TimeProvider time
 )
 {
@@ -56,8 +58,11 @@ internal sealed class Moderator(
     }
 
     /// <summary>Publishes a comment with the staff badge, also in a closed thread.</summary>
-    public async Task<Result<Comment>> WriteAsync(StaffComment input, string name, string? sections)
+    public async Task<Result<Comment>> WriteAsync(StaffComment input, string? sections)
     {
+        var name = TypedText.CleanLine(input.Name) is [_, ..] given ? given : site.Value.Name;
+        if (input.PersonId is null && TypedText.IsLonger(input.Name ?? "", CommentLimits.NameLength))
+            return new Problem($"name: give at most {CommentLimits.NameLength} characters.");
         var text = TypedText.Clean(input.Text);
         if (Refusal.CheckText(text, CommentLimits.CommentLength) is not null)
             return new Problem($"text: give 1 to {CommentLimits.CommentLength:N0} characters.");
@@ -75,7 +80,7 @@ internal sealed class Moderator(
         {
             Id = id,
             ArticleId = article.Id,
-            Name = TypedText.CleanLine(name),
+            Name = name,
             Text = text,
             IsStaff = true,
             StaffId = input.PersonId,

@@ -5,7 +5,9 @@ using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Audience.Comments;
 
-/// <summary>Ids and sort keys. An id follows from the content, so that a form that is sent twice makes one record.</summary>
+/// <summary>
+/// Ids and sort keys. An id follows from the content, so that a form that is sent twice makes one record.
+/// </summary>
 internal static class RecordKeys
 {
     /// <summary>The length of every result of <see cref="GetOrder"/>.</summary>

@@ -66,6 +66,7 @@ internal sealed class QueueForms(ModerationClient api, AuditLog audit, Actor act
         var answered = form.GetText("replyTo") is [_, ..] id ? id : null;
         var comment = new StaffComment(form.GetText("articleId"), form.GetText("text"), answered)
         {
+            Name = actor.Name,
             PersonId = actor.Id,
         };
         var stored = await api.WriteAsync(comment);

@@ -11,8 +11,10 @@ async function fetchThread(path) {
   if (gift) url.searchParams.set('gift', gift);
   const response = await fetch(url, { signal: AbortSignal.timeout(15_000) }).catch(() => null);
   if (!response?.ok) return null;
-  const page = new DOMParser().parseFromString(await response.text(), 'text/html');
-  return /** @type {HTMLElement | null} */ (page.querySelector('[data-thread]'));
+  // A whole document would try to apply its styles, which the security policy reports.
+  const page = document.createElement('template');
+  page.innerHTML = await response.text();
+  return /** @type {HTMLElement | null} */ (page.content.querySelector('[data-thread]'));
 }
 
 /**

@@ -27,7 +27,7 @@ internal sealed class CommentFormView(PageContext context, CommentForm form, Dic
 
     public static SafeHtml RenderFrame(
         UiStrings strings,
-        string title,
+        string? title,
         Article? article,
         string? notice,
         SafeHtml content

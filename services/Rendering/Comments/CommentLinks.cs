@@ -10,7 +10,9 @@ using Broadsheet.Site.Members;
 
 namespace Broadsheet.Rendering.Comments;
 
-/// <summary>The links to comments and to the contact form. They have no counts, so no comment changes their pages.</summary>
+/// <summary>
+/// The links to comments and to the contact form. They have no counts, so no comment changes their pages.
+/// </summary>
 internal static class CommentLinks
 {
     private static readonly Asset Script = PageScript.Load("comments.js");

@@ -47,7 +47,8 @@ internal sealed class ThreadView(PageContext context, Article article)
         return CreatePage(content);
     }
 
-    private WebPage RenderMessage(string message) => CreatePage(SafeHtml.Format($"<p>{message}</p>"));
+    private WebPage RenderMessage(string message) =>
+        CreatePage(Component.Render("comments-message", strings, new { message }));
 
     private WebPage CreatePage(SafeHtml content) =>
         new()
@@ -57,7 +58,7 @@ internal sealed class ThreadView(PageContext context, Article article)
             NoIndex = true,
             Section = SectionAddresses.ForArticle(article),
             Styles = [CommentLinks.Style],
-            Main = CommentFormView.RenderFrame(strings, strings.Texts["comments"], article, notice: null, content),
+            Main = CommentFormView.RenderFrame(strings, title: null, article, notice: null, content),
         };
 
     private object Describe(ShownComment comment, bool isOpen, bool hasAnchor)

@@ -12,7 +12,8 @@ function select(item: HTMLElement | undefined): void {
   selected?.classList.remove('selected');
   selected = item;
   item.classList.add('selected');
-  for (const button of item.querySelectorAll<HTMLElement>('[data-key]')) button.dataset['shortcut'] = button.dataset['key'];
+  for (const button of item.querySelectorAll<HTMLElement>('[data-key]'))
+    button.dataset['shortcut'] = button.dataset['key'];
 }
 
 function move(step: 1 | -1): void {

@@ -33,6 +33,11 @@ public sealed record CommentDetails(
     /// <summary>The reason for a rejection.</summary>
     public CommentReason? Reason { get; init; }
 
+    /// <summary>
+    /// Whether it was rejected with all others of its author, so that lifting the ban can bring it back.
+    /// </summary>
+    public bool IsRemovedByBan { get; init; }
+
     /// <summary>The comment that it answers.</summary>
     public ShownComment? Parent { get; init; }
 

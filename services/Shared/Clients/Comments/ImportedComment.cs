@@ -2,7 +2,9 @@ namespace Broadsheet.Clients.Comments;
 
 /// <summary>A comment of an old site.</summary>
 /// <param name="ArticleId">Id of its article, which need not be stored yet.</param>
-/// <param name="Source">Its system and its id there, such as <c>wordpress:12</c>. It is unique within the article.</param>
+/// <param name="Source">
+/// Its system and its id there, such as <c>wordpress:12</c>. It is unique within the article.
+/// </param>
 /// <param name="Name">Its author's name; may be empty.</param>
 /// <param name="Text">Plain text of any length.</param>
 /// <param name="Created">The time at which it was written.</param>

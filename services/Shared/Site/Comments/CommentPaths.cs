@@ -8,7 +8,9 @@ public static class CommentPaths
     /// <summary>The cached page of a thread, followed by the article's id.</summary>
     public const string Threads = "/_comments/";
 
-    /// <summary>Below the account, so that no mirror serves it. Takes <c>article</c> and <c>item</c>, a comment.</summary>
+    /// <summary>
+    /// Below the account, so that no mirror serves it. Takes <c>article</c> and <c>item</c>, a comment.
+    /// </summary>
     public const string Write = AccountPaths.Me + "/comment";
 
     public const string Own = AccountPaths.Me + "/comments";
