@@ -50,6 +50,7 @@ public sealed partial class DocumentExampleTests(OneProcessSite site) : IClassFi
     [InlineData("docs/api/examples.md", 15)]
     [InlineData("docs/api/media.md", 5)]
     [InlineData("docs/api/drafts.md", 3)]
+    [InlineData("docs/api/comments.md", 2)]
     [InlineData("docs/api/read-counts.md", 1)]
     [InlineData("docs/api/site-settings.md", 2)]
     [InlineData("docs/api/redirects-and-pages.md", 11)]

@@ -56,6 +56,11 @@ public sealed class DeclarationTests(OneProcessSite site) : IClassFixture<OnePro
         "DELETE /api/uploads/{id}",
         // Uploads belong to all sections. SectionLimitTests covers the words of articles.
         "PATCH /api/media/{id}",
+        // Each comment or message has the section of its article. ModerationTests covers them.
+        "POST /api/comments/decisions",
+        "PUT /api/comments/messages/{id}/handled",
+        "DELETE /api/comments/messages/{id}/handled",
+        "DELETE /api/comments/messages/{id}",
     ];
 
     private static readonly Dictionary<string, object> Bodies = new()
@@ -66,6 +71,7 @@ public sealed class DeclarationTests(OneProcessSite site) : IClassFixture<OnePro
             body = "<p>Today.</p>",
             section = "Politics",
         },
+        ["PUT /api/comments/threads/{id}"] = new { mode = "Hidden" },
         ["POST /api/site/pages"] = new { title = "Help", path = "politics/help" },
         ["POST /api/site/pages/{id}/merge"] = new { into = "politics.staff" },
         ["PUT /api/site/fronts/{id}/draft"] = new { slots = Array.Empty<object>() },
@@ -174,6 +180,8 @@ public sealed class DeclarationTests(OneProcessSite site) : IClassFixture<OnePro
             async Task CallAsync(string caller, params string[] headers)
             {
                 var body = TakesFile(line) ? TestPicture.CreateFile("") : Bodies.GetValueOrDefault(line, new { });
+                if (line == "POST /api/comments")
+                    body = new { articleId = ids["articles"], text = "Noted." };
                 var reply = await ApiCall.SendAsync(site, Fill(line, ids), body, headers);
                 if (reply.Status != 403)
                     open.Add($"{line} by a {caller}: {reply.Status} {reply.Text}");
@@ -295,6 +303,7 @@ public sealed class DeclarationTests(OneProcessSite site) : IClassFixture<OnePro
         return new()
         {
             ["articles"] = article,
+            ["threads"] = article,
             ["blogs"] = article,
             ["live"] = article,
             ["inbox"] = article,

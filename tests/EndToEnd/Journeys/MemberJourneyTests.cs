@@ -1,3 +1,5 @@
+using Broadsheet.Tests.EndToEnd.Comments;
+using Broadsheet.Tests.EndToEnd.Guarantees;
 using Broadsheet.Tests.EndToEnd.Members;
 using Broadsheet.Tests.EndToEnd.Newsletters;
 using Broadsheet.Tests.EndToEnd.Paywalls;
@@ -18,6 +20,7 @@ public sealed class MemberJourneyTests : IAsyncDisposable
     private const string Secret = "The buyer is Quillfeather.";
     private const string CorrectedSecret = "The buyer is Marrowgate.";
     private const string Note = "We had named the wrong buyer.";
+    private const string Comment = "I know that family.";
 
     private readonly CompleteSite site = new();
     private readonly TestMember reader;
@@ -28,15 +31,19 @@ public sealed class MemberJourneyTests : IAsyncDisposable
 
     public MemberJourneyTests() => reader = new(site, site.Relay);
 
+    private string ThreadUrl => "/_comments/" + articleId;
+
     [Fact]
-    public async Task A_reader_pays_gets_a_correction_outlasts_an_outage_cancels_and_is_erased()
+    public async Task A_reader_pays_comments_gets_a_correction_outlasts_an_outage_cancels_and_is_erased()
     {
         await OpenSiteAsync();
         await SubscribeAsync();
         await PublishAsync();
         await SignInAndPayAsync();
+        await CommentAsync();
         await CorrectAsync();
         await ReadWithoutAudienceAsync();
+        await ReadCommentsWithoutAudienceAsync();
         await CancelAsync();
         await EraseAsync();
 
@@ -118,6 +125,31 @@ public sealed class MemberJourneyTests : IAsyncDisposable
         AssertTeaser(await site.GetTextAsync(path));
     }
 
+    private async Task CommentAsync()
+    {
+        await TestThread.ConfigureAsync(site);
+        await site.ExpectAsync("the link to the comments", async () =>
+            (await reader.Browser.GetPageAsync(path)).Contains(ThreadUrl)
+        );
+        // Each Audience process learns of the settings by itself. The same form again makes no second comment.
+        await site.ExpectAsync("the comment to be taken", async () =>
+            (
+                await reader.Browser.SendFormAsync(
+                    $"{Account}/comment?article={articleId}",
+                    ("name", "Ada"),
+                    ("text", Comment)
+                )
+            ).Status == 302
+        );
+        var id = (await ApiCall.SendAsync(site, "GET /api/comments"))["items.0.id"]!;
+        await letter.Desk.SubmitAsync("/newsroom/comments", ("id", id), ("decision", "Approve"));
+
+        await site.ExpectAsync("the comment", async () =>
+            (await reader.Browser.GetPageAsync(ThreadUrl)).Contains(Comment)
+        );
+        Assert.DoesNotContain(Comment, await site.GetTextAsync(ThreadUrl));
+    }
+
     private async Task CorrectAsync()
     {
         await letter.Desk.SendJsonAsync(HttpMethod.Put, $"{draftUrl}/article", CreateArticle(CorrectedSecret));
@@ -129,6 +161,8 @@ public sealed class MemberJourneyTests : IAsyncDisposable
             (await site.GetTextAsync(path)).Contains(Note)
         );
         AssertTeaser(await site.GetTextAsync(path));
+
+        Assert.Contains("Written before a correction", await reader.Browser.GetPageAsync(ThreadUrl));
 
         await letter.Desk.SubmitAsync($"/newsroom/articles/{articleId}/send-correction");
         Assert.Contains(Note, (await WaitForMailAsync($"Correction: {Headline}")).TextBody);
@@ -154,6 +188,48 @@ public sealed class MemberJourneyTests : IAsyncDisposable
         await site.ResumeAsync(audiences[0]);
     }
 
+    private async Task ReadCommentsWithoutAudienceAsync()
+    {
+        var killed = await PublishCommentedAsync();
+        var restricted = await PublishCommentedAsync();
+        var corrected = await PublishCommentedAsync();
+        var erased = await PublishCommentedAsync();
+        var unread = await TestThread.PublishAsync(site);
+        await erased.Story.SendAsync("POST /kill", new { reason = "Court order" });
+        Assert.Equal(200, (await erased.Story.SendAsync("POST /erase")).Status);
+        var audiences = site.GetRunning("audience");
+        await Task.WhenAll(audiences.Select(process => process.StopAsync()));
+
+        await killed.Story.SendAsync("POST /kill", new { reason = "Wrong" });
+        await restricted.Story.SendAsync("PATCH", new { restrictedTo = "paid" });
+        await corrected.Story.SendAsync("PATCH", new { headline = "Changed meanwhile" });
+        await corrected.Story.WaitForPageAsync("Changed meanwhile");
+        foreach (var thread in new[] { killed, restricted, erased })
+        foreach (var host in new[] { site.Address, site.Mirror })
+            await site.ExpectAsync("a thread without comments", async () =>
+            {
+                using var response = await site.Reader.GetAsync(new Uri(host, thread.Url));
+                return TestThread.ListTexts(await response.Content.ReadAsStringAsync()) is [];
+            });
+        Assert.Equal(["From the desk"], await corrected.ListAsync());
+        using var outage = await site.Reader.GetAsync(unread.Url);
+        Assert.Equal(503, (int)outage.StatusCode);
+        foreach (var process in audiences)
+            await site.ResumeAsync(process);
+    }
+
+    private async Task<TestThread> PublishCommentedAsync()
+    {
+        var thread = await TestThread.PublishAsync(site);
+        await ApiCall.SendAsync(
+            site,
+            "POST /api/comments",
+            new { articleId = thread.Story.Id, text = "From the desk" }
+        );
+        await site.ExpectAsync("the staff comment", async () => await thread.ListAsync() is [_]);
+        return thread;
+    }
+
     private async Task CancelAsync()
     {
         var portal = await reader.Browser.SubmitAsync($"{Account}/portal");
@@ -177,6 +253,7 @@ public sealed class MemberJourneyTests : IAsyncDisposable
         Assert.Contains("Your data is deleted.", page);
         Assert.Single(site.Stripe.List("subscription", "status", "canceled"));
         Assert.Empty(await site.FindCollectionsAsync(reader.Email));
+        Assert.Empty(await site.FindCollectionsAsync(Comment));
         AssertTeaser(await reader.Browser.GetPageAsync(path));
         await site.ExpectAsync("the end of the session", async () =>
             !(await copiedSession.GetPageAsync(path)).Contains(CorrectedSecret)

@@ -238,4 +238,28 @@ public sealed class PageCacheOutageTests : PageCacheTestBase
         Assert.Equal(3, (await Task.WhenAll(made)).Count(served => served.Page is not null));
         Assert.Equal(CacheState.Hit, (await cache.GetPageAsync("/", CancellationToken.None)).State);
     }
+
+    [Fact]
+    public async Task A_supplement_is_no_read_and_its_outage_makes_no_other_page_stale()
+    {
+        SetRenderedPage("one");
+        await ReadPageAsync("/");
+        Rendering.Respond = _ => CreateThread(HttpStatusCode.OK);
+        var thread = (await GetPageAsync("/_comments/a")).Page!;
+        Assert.Equal(("article:a", null, false), (thread.MainArticle?.Tag, thread.ArticleId, thread.IsWebPage));
+
+        Cache.Evict(["home", "comments:a"], []);
+        Rendering.Respond = _ => CreateThread(HttpStatusCode.ServiceUnavailable);
+        Assert.Equal(CacheState.Stale, (await GetPageAsync("/_comments/a")).State);
+        SetRenderedPage("two");
+
+        Assert.Equal(("two", CacheState.Miss), await ReadPageAsync("/"));
+
+        static HttpResponseMessage CreateThread(HttpStatusCode status)
+        {
+            var response = FakeRendering.CreatePage("thread", status, "comments:a", about: "article:a=1");
+            response.Headers.Add("Page-Supplement", "true");
+            return response;
+        }
+    }
 }
