@@ -1,5 +1,7 @@
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
+using Broadsheet.Formats.Archives.Comments;
+using Broadsheet.Formats.Archives.Disqus;
 using Broadsheet.Formats.Archives.Ghost;
 using Broadsheet.Formats.Archives.WordPress;
 
@@ -25,7 +27,7 @@ public abstract partial class Archive
 
     public abstract ArchiveCounts Counts { get; }
 
-    /// <summary>Notes on the file as a whole, such as the number of comments that do not move.</summary>
+    /// <summary>Notes on the file as a whole, such as the number of menu entries that do not move.</summary>
     public abstract IReadOnlyList<ArchiveNote> Notes { get; }
 
     /// <summary>The format of the file that begins with these bytes; null if it is no export.</summary>
@@ -52,10 +54,11 @@ public abstract partial class Archive
         options ??= new ArchiveOptions();
         try
         {
-            return DetectText(file.ReadHead()) switch
+            return ExportDetector.DetectText(file.ReadHead()) switch
             {
                 ArchiveFormat.WordPress => Result.Success<Archive>(new WordPressArchive(file, options, cancellation)),
                 ArchiveFormat.Ghost => Result.Success<Archive>(new GhostArchive(file, options, cancellation)),
+                ArchiveFormat.Disqus => Result.Success<Archive>(new DisqusArchive(file, cancellation)),
                 _ => new Problem(
                     "The file is no export of WordPress (XML, from Tools > Export) or Ghost (JSON, from Settings > "
                         + "Import/Export). If it is compressed, unpack it first."
@@ -83,6 +86,9 @@ public abstract partial class Archive
     /// <summary>Reads the entries from a place on. Those before it cost nothing.</summary>
     public IEnumerable<ArchiveEntry> ReadEntries(int start = 0) =>
         Enumerable.Range(start, Math.Max(0, Counts.Total - start)).Select(ReadEntry);
+
+    /// <summary>Reads the comments, thread by thread. Nothing else decodes them.</summary>
+    public virtual IEnumerable<ArchiveThread> ReadThreads() => [];
 
     /// <summary>
     /// The post or page at an absolute URL of the old site; null if there is none. It lacks the body, so its state

@@ -8,4 +8,7 @@ public enum ArchiveFormat
 
     /// <summary>The JSON export of Ghost.</summary>
     Ghost,
+
+    /// <summary>The XML export of Disqus, which has only comments.</summary>
+    Disqus,
 }

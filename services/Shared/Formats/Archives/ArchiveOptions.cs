@@ -26,6 +26,9 @@ public sealed record ArchiveOptions
     /// <summary>The level for posts that a membership plugin of WordPress guards. Null holds them for review.</summary>
     public string? RestrictTo { get; init; }
 
+    /// <summary>Whether the comments will be read, so that the notes do not list them as a loss.</summary>
+    public bool ReadsComments { get; init; }
+
     /// <summary>Gives the id that a tier with this slug has on the new site.</summary>
     public Func<string, string> GetTierId { get; init; } = slug => slug;
 }

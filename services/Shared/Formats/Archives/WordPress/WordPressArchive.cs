@@ -1,3 +1,4 @@
+using Broadsheet.Formats.Archives.Comments;
 using Broadsheet.Formats.Text;
 using Broadsheet.Text;
 
@@ -46,7 +47,7 @@ internal sealed class WordPressArchive : Archive
             new WordPressAccess(options.HarmlessNames),
             options.RestrictTo
         );
-        Notes = [.. ListNotes()];
+        Notes = [.. ListNotes(options)];
     }
 
     public override ArchiveFormat Format => ArchiveFormat.WordPress;
@@ -71,6 +72,8 @@ internal sealed class WordPressArchive : Archive
             : null;
     }
 
+    public override IEnumerable<ArchiveThread> ReadThreads() => new WordPressComments(index, posts).ReadThreads();
+
     public override void AddAttachment(long id, ArchiveAttachment attachment) => index.Media.Others[id] = attachment;
 
     public override IReadOnlyList<string> ListSources(string mediaUrl) => index.Media.ListSources(mediaUrl);
@@ -86,10 +89,15 @@ internal sealed class WordPressArchive : Archive
             .Allow(harmlessNames)
             .Read(place < Counts.Pages ? index.Pages[place] : index.Posts[place - Counts.Pages], withBody: true);
 
-    private IEnumerable<ArchiveNote> ListNotes()
+    private IEnumerable<ArchiveNote> ListNotes(ArchiveOptions options)
     {
-        if (index.Comments > 0)
-            yield return new("comments", $"Comments do not move ({index.Comments:N0}).", IsLoss: true);
+        if (index.Comments > 0 && !options.ReadsComments)
+            yield return new(
+                "comments",
+                $"Comments are not imported ({index.Comments:N0}). To bring them, import the file again and choose "
+                    + "them under Comments in the form, with --comments, or with the API's parameter comments.",
+                IsLoss: true
+            );
         if (index.Menu.Count - Site.Navigation.Count is > 0 and var entries)
             yield return new("menus", $"Entries of submenus and other menus do not move ({entries:N0}).", IsLoss: true);
         if (index.UnusedFields.Count > 0)

@@ -6,7 +6,7 @@ using Broadsheet.Text;
 
 namespace Broadsheet.Formats.Archives.WordPress;
 
-/// <summary>An element of an export. Its text is decoded when it is asked for, so that of comments never is.</summary>
+/// <summary>An element of an export. Its text is decoded only when it is asked for.</summary>
 /// <param name="Name">Its name with the usual prefix, such as <c>wp:post_id</c>.</param>
 /// <param name="Tag">Its start tag.</param>
 /// <param name="Content">The markup between its tags.</param>
@@ -59,6 +59,13 @@ internal sealed record WxrElement(
     public string? FindLine(string name) => TitleText.Read(Find(name));
 
     public long FindNumber(string name) => ParseNumber(Find(name));
+
+    /// <summary>A time as it is written, or in UTC if it has an offset. Null for the zeros of drafts.</summary>
+    public DateTime? FindTime(string name) =>
+        DateTime.TryParse(Find(name), CultureInfo.InvariantCulture, DateTimeStyles.AdjustToUniversal, out var time)
+        && time.Year is > 1000 and < 9999
+            ? DateTime.SpecifyKind(time, DateTimeKind.Unspecified)
+            : null;
 
     public string? FindAttribute(string name) => PlainText.ToLine(ArchiveHtml.FindAttribute(Tag.ToString(), name));
 

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Broadsheet.Formats.Text;
 
 namespace Broadsheet.Formats.Archives.WordPress;
@@ -38,16 +37,8 @@ internal sealed class WxrItem(WxrElement element)
     /// <summary>The value of the first of these custom fields that has one.</summary>
     public string? FindValue(params IEnumerable<string> keys) => keys.SelectMany(ListValues).FirstOrDefault();
 
-    /// <summary>A time as it is written, without a zone. Null for the zeros of drafts.</summary>
-    public DateTime? FindTime(string name) =>
-        DateTime.TryParse(
-            element.Find(name),
-            CultureInfo.InvariantCulture,
-            DateTimeStyles.AdjustToUniversal,
-            out var time
-        ) && time.Year is > 1000 and < 9999
-            ? DateTime.SpecifyKind(time, DateTimeKind.Unspecified)
-            : null;
+    /// <inheritdoc cref="WxrElement.FindTime"/>
+    public DateTime? FindTime(string name) => element.FindTime(name);
 
     private List<(string Taxonomy, string Slug, string Name)> ReadTerms()
     {

@@ -28,8 +28,15 @@ internal sealed partial class WxrParser
             ? element
             : throw file.DescribeFault(range.Start, "a tag in the element that begins here is not closed");
 
+    /// <summary>An element with its children, also the empty ones. It has none if they are malformed.</summary>
+    public WxrElement Expand(WxrElement element) =>
+        element with
+        {
+            Children = ParseChildren(element.Content, MaxDepth, keepsEmpty: true) ?? [],
+        };
+
     // Null if an element has no end.
-    private List<WxrElement>? ParseChildren(ReadOnlyMemory<char> text, int depth)
+    private List<WxrElement>? ParseChildren(ReadOnlyMemory<char> text, int depth, bool keepsEmpty = false)
     {
         var children = new List<WxrElement>();
         while (FindTag(text.Span, "<") is var start and >= 0)
@@ -39,6 +46,8 @@ internal sealed partial class WxrParser
             if (tag.Length < "<a>".Length || tag.Span[1] == '/')
                 return null;
             text = text[tag.Length..];
+            if (keepsEmpty && tag.Span[^2] == '/')
+                children.Add(new WxrElement(tag.Span[1..tag.Span.IndexOfAny(" \t\r\n/")].ToString(), tag, default, []));
             if (tag.Span[^2] == '/' || !char.IsAsciiLetter(tag.Span[1]))
                 continue;
             var written = tag.Span[1..tag.Span.IndexOfAny(" \t\r\n>")].ToString();

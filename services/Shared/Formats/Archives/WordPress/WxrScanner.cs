@@ -47,8 +47,10 @@ internal static class WxrScanner
             throw file.DescribeTruncation();
     }
 
-    // The name of a start tag, or a slash and the name of an end tag; null for other markup. End is -1 if it has none.
-    private static (string? Name, long End) ReadMarkup(FileWindow window, long start)
+    /// <summary>
+    /// The name of a start tag, or a slash and the name of an end tag; null for other markup. End is -1 if it has none.
+    /// </summary>
+    public static (string? Name, long End) ReadMarkup(FileWindow window, long start)
     {
         var units = window.Peek(start, MaxTagStart);
         if (units.StartsWith("<![CDATA["u8))
