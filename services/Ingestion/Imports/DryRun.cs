@@ -15,6 +15,7 @@ internal sealed class DryRun(
     PagePlacer placer,
     ListImporter lists,
     PostImporter posts,
+    ThreadImporter threads,
     MediaKeeper keeper,
     OldUrlChecker urls,
     IOptions<SiteOptions> site,
@@ -23,6 +24,7 @@ internal sealed class DryRun(
 {
     private readonly UrlForecast forecast = new();
     private readonly ImportSummary summary = new();
+    private readonly HashSet<string> articleIds = [];
 
     public async Task RunAsync(RecordLease<ImportJob> lease)
     {
@@ -35,6 +37,7 @@ internal sealed class DryRun(
                 {
                     Progress = 0,
                     Total = 2 * job.Batches,
+                    Counts = known.Status.Counts with { Comments = null },
                     Notes = new Dictionary<string, int>(),
                 },
             }
@@ -45,6 +48,9 @@ internal sealed class DryRun(
         {
             var batch = await ReleaseHarmlessAsync(job, number, lease.Token);
             summary.Add(batch, job.Order.HarmlessNames);
+            articleIds.UnionWith(
+                batch.Posts.Where(post => !post.IsPage() && !post.IsDraft()).Select(post => post.Article.Id)
+            );
             pages.AddRange(
                 batch
                     .Posts.Where(post => post.IsPage())
@@ -67,7 +73,7 @@ internal sealed class DryRun(
         await store.SetNotesAsync(job.Id, "z", routine, lease.Token);
         await lease.ChangeAsync(known =>
             (known with { Entries = summary.Entries, Status = known.Status with { Doubts = summary.ListDoubts() } })
-                .Advance(0, counts => summary.Counts with { Media = counts.Media }, routine)
+                .Advance(0, counts => summary.Counts with { Media = counts.Media, Comments = counts.Comments }, routine)
                 .FinishDryRun(time.Now())
         );
     }
@@ -105,6 +111,11 @@ internal sealed class DryRun(
     {
         var (job, cancellation, tally) = (lease.Record, lease.Token, new ImportTally());
         var stored = await store.ReadBatchAsync(job.Id, number, cancellation);
+        if (stored.Comments is not null)
+        {
+            await ReportCommentsAsync(lease, number, stored.Comments);
+            return;
+        }
         var batch = stored with
         {
             Posts = stored.Posts.ConvertAll(post => post with { Place = places.GetValueOrDefault(post.Article.Id) }),
@@ -145,6 +156,28 @@ internal sealed class DryRun(
                 Forecast = ImportJob.AddCounts(known.Forecast, tally.Notes),
             }
         );
+    }
+
+    private async Task ReportCommentsAsync(RecordLease<ImportJob> lease, int number, CommentBatch batch)
+    {
+        var notes = new List<ImportNote>();
+        try
+        {
+            var comments = await threads.ForecastAsync(lease.Record, batch, articleIds, notes, lease.Token);
+            await store.SetNotesAsync(lease.Record.Id, $"{ImportStore.ForecastStep}{number:D7}", notes, lease.Token);
+            await lease.ChangeAsync(known =>
+                known.Advance(1, counts => counts with { Comments = comments }, notes) with
+                {
+                    Forecast = ImportJob.AddCounts(known.Forecast, notes),
+                }
+            );
+        }
+        // The worker repeats the dry run until Rendering is back.
+        catch (HttpRequestException outage)
+        {
+            await lease.ChangeAsync(known => known with { Status = known.Status with { Error = outage.Message } });
+            throw;
+        }
     }
 
     // A text that readers get does not wait for an editor.

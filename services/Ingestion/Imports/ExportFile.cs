@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Archives;
@@ -95,6 +96,42 @@ internal static class ExportFile
         return null;
     }
 
+    /// <summary>Whether a file is compressed. The stream is at its start afterwards.</summary>
+    public static bool IsGzip(Stream file)
+    {
+        var start = new byte[2];
+        file.Position = 0;
+        file.ReadAtLeast(start, start.Length, throwOnEndOfStream: false);
+        file.Position = 0;
+        return ExportDetector.IsGzip(start);
+    }
+
+    /// <summary>Unpacks gzip into an empty file. The limit in bytes stops a decompression bomb.</summary>
+    public static async Task<Problem?> UnpackAsync(
+        Stream file,
+        Stream target,
+        long limit,
+        CancellationToken cancellation
+    )
+    {
+        await using var unpacker = new GZipStream(file, CompressionMode.Decompress, leaveOpen: true);
+        var buffer = new byte[BufferSize];
+        try
+        {
+            while (await unpacker.ReadAsync(buffer, cancellation) is > 0 and var count)
+            {
+                if (target.Position + count > limit)
+                    return DescribeExcess(limit);
+                await target.WriteAsync(buffer.AsMemory(0, count), cancellation);
+            }
+            return null;
+        }
+        catch (InvalidDataException)
+        {
+            return new("The gzip file is damaged. Nothing was imported. Download it again.");
+        }
+    }
+
     public static Problem DescribeExcess(long limit) =>
         new(
             $"The export is larger than {limit / 1e6:#,0.###} MB. Nothing was imported. Export it in parts, such as "
@@ -109,10 +146,11 @@ internal static class ExportFile
         file.Position = 0;
         var count = file.ReadAtLeast(start, start.Length, throwOnEndOfStream: false);
         file.Position = 0;
-        return Archive.Detect(start.AsSpan(0, count));
+        return ExportDetector.Detect(start.AsSpan(0, count));
     }
 
-    private static FileStream Create(string folder)
+    /// <summary>An empty file without a name. The caller disposes it.</summary>
+    public static FileStream Create(string folder)
     {
         var path = Path.Combine(DataFolder.CreateFolder(folder), $"upload-{Guid.NewGuid():N}.tmp");
         var file = new FileStream(path, FileMode.CreateNew, FileAccess.ReadWrite, FileShare.Delete, bufferSize: 0);

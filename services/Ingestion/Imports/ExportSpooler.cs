@@ -2,6 +2,8 @@ using Broadsheet.Contracts;
 using Broadsheet.Formats.Archives;
 using Broadsheet.Formats.Archives.Ghost;
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Disk;
+using Broadsheet.Ingestion.Intake;
 using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Publication.Redirects;
 using Broadsheet.Site;
@@ -13,7 +15,7 @@ namespace Broadsheet.Ingestion.Imports;
 
 /// <summary>
 /// Reads an export into the spool. It changes nothing on the site. Only posts, pages, terms and the list of media
-/// are kept; accounts, comments and settings never leave the file.
+/// are kept, and comments if the sender asks for them. Accounts and settings never leave the file.
 /// </summary>
 internal sealed class ExportSpooler(
     ImportStore store,
@@ -21,6 +23,8 @@ internal sealed class ExportSpooler(
     RenderingProbe rendering,
     RestrictionCheck restrictions,
     IOptions<SiteOptions> site,
+    IOptions<IngestionOptions> ingestion,
+    DataFolder data,
     IConfiguration configuration,
     TimeProvider time
 )
@@ -33,6 +37,15 @@ internal sealed class ExportSpooler(
     /// <summary>Spools a file. Null on success.</summary>
     public async Task<Problem?> SpoolAsync(Stream file, RecordLease<ImportJob> lease)
     {
+        if (!ExportFile.IsGzip(file))
+            return await SpoolUnpackedAsync(file, lease);
+        await using var unpacked = ExportFile.Create(data.Root);
+        return await ExportFile.UnpackAsync(file, unpacked, ingestion.Value.LargestExport, lease.Token)
+            ?? await SpoolUnpackedAsync(unpacked, lease);
+    }
+
+    private async Task<Problem?> SpoolUnpackedAsync(Stream file, RecordLease<ImportJob> lease)
+    {
         var (order, options) = (lease.Record.Order, site.Value);
         var opened = Archive.Open(
             file,
@@ -44,6 +57,7 @@ internal sealed class ExportSpooler(
                 HarmlessNames = order.HarmlessNames,
                 AccessLevels = await restrictions.ListLevelsAsync(),
                 RestrictTo = order.RestrictTo,
+                ReadsComments = order.Comments != CommentScope.None,
                 GetTierId = TierOptions.DeriveId,
             },
             lease.Token
@@ -58,6 +72,18 @@ internal sealed class ExportSpooler(
                 Status = job.Status with { Total = archive.Counts.Total, SiteUrl = archive.Site.Url?.AbsoluteUri },
             }
         );
+        if (order.Comments != CommentScope.Only && await SpoolEntriesAsync(archive, lease) is { } problem)
+            return problem;
+        if (order.Comments != CommentScope.None)
+            foreach (var batch in CommentBatcher.Read(archive, order.SiteUrl))
+                await SaveAsync(new() { Comments = batch }, entries: 0, lease);
+        await lease.ChangeAsync(job => job with { IsSpooled = true });
+        return null;
+    }
+
+    private async Task<Problem?> SpoolEntriesAsync(Archive archive, RecordLease<ImportJob> lease)
+    {
+        var (order, options) = (lease.Record.Order, site.Value);
         var takesDrafts = configuration.HasNewsroom() && !order.IsArticlesOnly;
         var converter = new PostConverter(order, options, archive.Site.Language, takesDrafts, time.Now());
         var (map, ids) = (new OldSiteMap(archive, options, lease.Record), new HashSet<string>());
@@ -81,12 +107,7 @@ internal sealed class ExportSpooler(
         }
         foreach (var files in map.ListMedia().Chunk(BatchSize))
             await store.SetMediaAsync(files, lease.Token);
-        await lease.ChangeAsync(job =>
-            job.Advance(0, counts => counts with { Media = map.MediaCount }, []) with
-            {
-                IsSpooled = true,
-            }
-        );
+        await lease.ChangeAsync(job => job.Advance(0, counts => counts with { Media = map.MediaCount }, []));
         return null;
     }
 

@@ -9,6 +9,9 @@ internal sealed record ImportBatch
     public List<ArchiveTerm> Terms { get; init; } = [];
     public List<ImportPost> Posts { get; init; } = [];
 
+    /// <summary>Batches with comments have nothing else, and come after the others.</summary>
+    public CommentBatch? Comments { get; init; }
+
     /// <summary>Old URLs of the home page, if the old site stood in a folder of its host.</summary>
     public List<string> HomeUrls { get; init; } = [];
 

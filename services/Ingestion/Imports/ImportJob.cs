@@ -69,6 +69,7 @@ internal sealed record ImportJob(string Id, ArchiveImport Status, ImportOrder Or
                 State = ArchiveImport.Running,
                 Started = now,
                 Progress = 0,
+                Counts = Status.Counts with { Comments = null },
                 Total = Entries + Status.Counts.Media + Batches,
                 Doubts = [],
             },

@@ -1,3 +1,4 @@
+using Broadsheet.Clients.Comments;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Ingestion.Intake.Api;
@@ -5,7 +6,7 @@ using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Ingestion.Imports;
 
-/// <summary>Registers the import of WordPress' and Ghost's exports.</summary>
+/// <summary>Registers the import of exports of WordPress, Ghost and Disqus.</summary>
 internal static class ImportRegistration
 {
     public static void AddImports(this WebApplicationBuilder builder)
@@ -20,7 +21,10 @@ internal static class ImportRegistration
             .AddSingleton<MediaKeeper>()
             .AddSingleton<PostImporter>()
             .AddSingleton<ListImporter>()
-            .AddSingleton<PagePlacer>();
+            .AddSingleton<PagePlacer>()
+            .AddSingleton<ThreadMatcher>()
+            .AddSingleton<ThreadImporter>();
+        CommentsClient.AddTo(builder);
         services.AddSingleton<IExportIntake, ExportIntake>();
         // A scope is one job.
         services

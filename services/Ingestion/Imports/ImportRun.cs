@@ -17,6 +17,7 @@ internal sealed partial class ImportRun(
     OldUrlChecker urls,
     ListImporter lists,
     PostImporter posts,
+    ThreadImporter threads,
     ImportPace pace,
     IOptions<SiteOptions> site,
     TimeProvider time,
@@ -138,6 +139,11 @@ internal sealed partial class ImportRun(
     {
         var (job, tally) = (lease.Record, new ImportTally());
         var batch = await store.ReadBatchAsync(job.Id, job.NextBatch, lease.Token);
+        if (batch.Comments is not null)
+        {
+            await ImportCommentsAsync(lease, batch.Comments);
+            return;
+        }
         var photos = batch.Terms.Select(term => WebAddress.ResolveToText(term.PictureUrl)).OfType<string>();
         var media = await store.FindMediaAsync(
             job.Id,
@@ -155,6 +161,20 @@ internal sealed partial class ImportRun(
         await store.SetNotesAsync(job.Id, $"d{job.NextBatch:D7}", tally.Notes, lease.Token);
         await lease.ChangeAsync(known =>
             known.Advance(batch.Terms.Count + batch.Posts.Count, tally.AddTo, tally.Notes) with
+            {
+                NextBatch = job.NextBatch + 1,
+            }
+        );
+    }
+
+    private async Task ImportCommentsAsync(RecordLease<ImportJob> lease, CommentBatch batch)
+    {
+        var job = lease.Record;
+        var notes = new List<ImportNote>();
+        var comments = await threads.ImportAsync(job, batch, notes, lease.Token);
+        await store.SetNotesAsync(job.Id, $"d{job.NextBatch:D7}", notes, lease.Token);
+        await lease.ChangeAsync(known =>
+            known.Advance(batch.Threads.Count, counts => counts with { Comments = comments }, notes) with
             {
                 NextBatch = job.NextBatch + 1,
             }

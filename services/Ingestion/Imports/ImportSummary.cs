@@ -18,7 +18,7 @@ internal sealed class ImportSummary
     private readonly HashSet<string> sections = [];
     private ImportCounts counts = new();
 
-    /// <summary>Number of terms, posts and pages.</summary>
+    /// <summary>Number of terms, posts, pages and threads.</summary>
     public int Entries { get; private set; }
 
     public ImportCounts Counts => counts with { Sections = Math.Max(counts.Sections, sections.Count) };
@@ -27,7 +27,7 @@ internal sealed class ImportSummary
     {
         var articles = batch.Posts.FindAll(post => post.Target == ImportTarget.Article);
         sections.UnionWith(articles.Select(post => post.Article.Section[0]));
-        Entries += batch.Terms.Count + batch.Posts.Count;
+        Entries += batch.Terms.Count + batch.Posts.Count + (batch.Comments?.Threads.Count ?? 0);
         counts = counts with
         {
             Published = counts.Published + articles.Count(post => post.IsPublic()),

@@ -65,6 +65,7 @@ internal sealed partial class ImportWorker(
             State = ArchiveImport.Reading,
             Name = order.Name,
             Format = format.ToString(),
+            IsCommentsOnly = order.Comments == CommentScope.Only,
             By = order.By,
             Created = now,
         };

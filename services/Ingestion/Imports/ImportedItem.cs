@@ -4,8 +4,8 @@ using Broadsheet.Stores.Documents;
 namespace Broadsheet.Ingestion.Imports;
 
 /// <summary>
-/// Remembers a draft, page or media file that an import has brought. A later import then neither revives the deleted
-/// draft nor needs the file again. Articles are remembered by their receipts.
+/// Remembers a draft, page, thread or media file that an import has brought. A later import then neither revives the
+/// deleted draft nor needs the file again. Articles are remembered by their receipts.
 /// </summary>
 /// <param name="Id">Id of the draft, or <see cref="ImportMedium.GetKey"/> of the file's old URL, or as below.</param>
 internal sealed record ImportedItem(string Id) : ExtensibleRecord, IDocument
@@ -24,6 +24,15 @@ internal sealed record ImportedItem(string Id) : ExtensibleRecord, IDocument
     /// </summary>
     public static string GetAttachmentId(string? siteUrl, string id) =>
         "attachment-" + ImportMedium.GetKey($"{siteUrl} {id}");
+
+    /// <summary>The id of a record with an <see cref="ArticleId"/> and <see cref="Comments"/>.</summary>
+    public static string GetThreadId(string name) => "thread-" + ImportMedium.GetKey(name);
+
+    /// <summary>The article of a thread. Its URL may later lead to another, where its comments would double.</summary>
+    public string? ArticleId { get; init; }
+
+    /// <summary>The ids that a thread's imported comments had at the old site, for the forecast of a dry run.</summary>
+    public IReadOnlyList<string>? Comments { get; init; }
 
     /// <summary>Id of the file in the media library.</summary>
     public string? MediaId { get; init; }

@@ -4,6 +4,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Archives;
 using Broadsheet.Formats.Archives.Ghost;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Ingestion.Intake;
 using Broadsheet.Ingestion.Intake.Articles;
@@ -14,7 +15,7 @@ using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Ingestion.Imports;
 
-/// <summary>Endpoints for imports from WordPress and Ghost.</summary>
+/// <summary>Endpoints for imports from WordPress, Ghost and Disqus.</summary>
 internal static class ImportsApi
 {
     private const int MaxName = 200;
@@ -32,7 +33,7 @@ internal static class ImportsApi
         api.MapPost("/imports", PostAsync)
             .WithMetadata(new DisableRequestSizeLimitAttribute())
             .Accepts<byte[]>(isOptional: true, "application/xml", "application/json", "*/*")
-            .WithSummary("Import an export of WordPress (WXR) or Ghost (JSON)")
+            .WithSummary("Import an export of WordPress (WXR), Ghost (JSON) or Disqus (XML or gzip)")
             .WithDescription(
                 "Send the file as the body. It is read in the background: follow the Location. With dryRun=true "
                     + "nothing changes until the import is started. siteUrl is the old site's URL, which Ghost does "
@@ -40,9 +41,11 @@ internal static class ImportsApi
                     + "that guard no text, with commas between them. name is the file's name, for lists. "
                     + "routes is the text of Ghost's routes.yaml, or a pattern like /blog/{slug}/. "
                     + "restrictTo is members, paid or the id of a tier, for the paid posts of WordPress. "
+                    + "comments is none (the default), include, or only for a site that has already moved. "
                     + "upload takes a file from /api/uploads instead of the body."
             )
             .ProducesProblem(400)
+            .ProducesProblem(403)
             .ProducesProblem(404)
             .ProducesProblem(409)
             .ProducesProblem(413);
@@ -102,6 +105,41 @@ internal static class ImportsApi
         return levels.Contains(level) ? null : new($"restrictTo: give one of {string.Join(", ", levels)}.");
     }
 
+    private static CommentScope? ParseScope(string? comments) =>
+        comments?.Trim().ToLowerInvariant() switch
+        {
+            null or "" or "none" => CommentScope.None,
+            "include" => CommentScope.Include,
+            "only" => CommentScope.Only,
+            _ => null,
+        };
+
+    private static Problem? CheckScope(
+        CommentScope? scope,
+        ArchiveFormat? format,
+        bool reviewsAll,
+        IConfiguration configuration
+    ) =>
+        (scope, format) switch
+        {
+            (null, _) => new("comments: give none, include or only."),
+            (CommentScope.None, ArchiveFormat.Disqus) => new(
+                "comments: an export of Disqus has only comments. Choose “only” to import them."
+            ),
+            (CommentScope.None, _) => null,
+            (_, ArchiveFormat.Ghost) => new("comments: leave it out. Comments are imported from WordPress and Disqus."),
+            _ when reviewsAll => new(
+                "comments: everything from this key is reviewed, so it cannot import comments. Use another key.",
+                StatusCodes.Status403Forbidden
+            ),
+            _ when !configuration.HasAudience() => new(
+                "comments: this site runs without the Audience service, which stores comments. Start it, and set "
+                    + "Services:Audience.",
+                StatusCodes.Status409Conflict
+            ),
+            _ => null,
+        };
+
     private static async Task<Results<Accepted<ArchiveImport>, ProblemHttpResult>> PostAsync(
         HttpRequest request,
         bool? dryRun,
@@ -110,12 +148,14 @@ internal static class ImportsApi
         string? harmless,
         string? routes,
         string? restrictTo,
+        string? comments,
         string? name,
         string? upload,
         UploadClient uploads,
         RestrictionCheck restrictions,
         ImportWorker worker,
         DataFolder data,
+        IConfiguration configuration,
         IOptions<IngestionOptions> options
     )
     {
@@ -134,7 +174,7 @@ internal static class ImportsApi
         var permalinks = GhostRoutes.Parse(routes);
         var problem =
             format is null
-                ? new("This is no export of WordPress (XML) or Ghost (JSON). If it is a ZIP file, unpack it.")
+                ? new("This is no export of WordPress (XML), Ghost (JSON) or Disqus. If it is compressed, unpack it.")
             : oldSite is null && !string.IsNullOrWhiteSpace(siteUrl)
                 ? new("siteUrl: give the old site's URL, like https://example.org.")
             : format != ArchiveFormat.Ghost && !string.IsNullOrWhiteSpace(routes)
@@ -142,12 +182,14 @@ internal static class ImportsApi
             : permalinks.Problem;
         var level = PlainText.ToLine(restrictTo);
         problem ??= await CheckLevelAsync(level, format, restrictions);
+        var reviewsAll = RequestActor.GetPolicy(request).Policy == SourcePolicy.ReviewAll;
+        var scope = ParseScope(comments);
+        problem ??= CheckScope(scope, format, reviewsAll, configuration);
         if (problem is not null)
         {
             await file.Value.DisposeAsync();
             return problem.ToHttpResult();
         }
-        var reviewsAll = RequestActor.GetPolicy(request).Policy == SourcePolicy.ReviewAll;
         var order = new ImportOrder(RequestActor.GetName(request))
         {
             Name = PlainText.ToLine(name, MaxName),
@@ -157,6 +199,7 @@ internal static class ImportsApi
             Downloads = download ?? true,
             HarmlessNames = SplitNames(harmless),
             RestrictTo = level,
+            Comments = format == ArchiveFormat.Disqus ? CommentScope.Only : scope!.Value,
             ReviewsAll = reviewsAll,
             IsArticlesOnly = reviewsAll,
         };

@@ -37,8 +37,9 @@ internal sealed class PostConverter(
             ? ArticleIdentity.GetId("api", post.Draft.Guid, address, "", "")
             : DeriveId("post", post.Id);
 
-    public static string DeriveId(string id, string purpose) =>
-        ArticleIdentity.GetId("api", $"{id} {purpose}", null, "", "");
+    public static string GetId(string guid) => ArticleIdentity.GetId("api", guid, null, "", "");
+
+    public static string DeriveId(string id, string purpose) => GetId($"{id} {purpose}");
 
     /// <summary>
     /// The post and its withheld passages. <paramref name="lost"/> gets the notes if it does not move.

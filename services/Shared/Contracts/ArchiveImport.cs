@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Broadsheet.Contracts;
 
-/// <summary>The state of an import from WordPress or Ghost.</summary>
+/// <summary>The state of an import from WordPress, Ghost or Disqus.</summary>
 public sealed record ArchiveImport : ExtensibleRecord
 {
     /// <summary>The export is being read. Nothing has changed yet.</summary>
@@ -27,8 +27,11 @@ public sealed record ArchiveImport : ExtensibleRecord
     /// <summary>Name of the file, if the sender gave one.</summary>
     public string? Name { get; init; }
 
-    /// <summary>WordPress or Ghost.</summary>
+    /// <summary>WordPress, Ghost or Disqus.</summary>
     public required string Format { get; init; }
+
+    /// <summary>Whether it imports nothing but comments.</summary>
+    public bool IsCommentsOnly { get; init; }
 
     /// <summary>URL of the old site; null if neither the export nor the sender names it.</summary>
     public string? SiteUrl { get; init; }
@@ -62,6 +65,13 @@ public sealed record ArchiveImport : ExtensibleRecord
 
     /// <summary>The counts in a few sentences, for a terminal or a text file.</summary>
     public string Summarize()
+    {
+        string?[] lines = [IsCommentsOnly ? null : SummarizeEntries(), Counts.Comments?.Summarize()];
+        var summary = string.Join('\n', lines.OfType<string>());
+        return IsCommentsOnly && Started is not null ? $"{summary}\nThe import is {State}." : summary;
+    }
+
+    private string SummarizeEntries()
     {
         var found = string.Create(
             CultureInfo.InvariantCulture,

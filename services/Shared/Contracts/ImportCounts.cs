@@ -34,4 +34,7 @@ public sealed record ImportCounts : ExtensibleRecord
 
     /// <summary>Media files that the site now has.</summary>
     public int MediaStored { get; init; }
+
+    /// <summary>Null unless the import was asked for comments.</summary>
+    public ImportCommentCounts? Comments { get; init; }
 }

@@ -1,3 +1,5 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Tests.EndToEnd.Imports;
 
 /// <summary>The fields of an import that the tests read.</summary>
@@ -13,6 +15,7 @@ internal sealed record ImportState(string State, DateTimeOffset? Ended, string? 
         int Added,
         int Updated,
         int Skipped,
-        int MediaStored
+        int MediaStored,
+        ImportCommentCounts? Comments
     );
 }

@@ -20,12 +20,13 @@ public sealed class ImportsClient(IngestionClient api)
         string? harmless,
         string? routes,
         string? upload,
-        string? restrictTo
+        string? restrictTo,
+        string? comments = null
     ) =>
         api.Within(UploadTimeout)
             .PostAsync<ArchiveImport>(
                 $"/api/imports?dryRun=true{name:name}{siteUrl:siteUrl}{harmless:harmless}{routes:routes}"
-                    + $"{upload:upload}{restrictTo:restrictTo}",
+                    + $"{upload:upload}{restrictTo:restrictTo}{comments:comments}",
                 new StreamContent(file)
             );
 

@@ -1,0 +1,127 @@
+using System.Globalization;
+using Broadsheet.Clients.Comments;
+using Broadsheet.Contracts;
+using Broadsheet.Hosting.Messaging;
+using Broadsheet.Site.Comments;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Ingestion.Imports;
+
+/// <summary>Sends spooled comments to Audience, or forecasts the outcome. A repetition changes nothing.</summary>
+internal sealed class ThreadImporter(
+    ThreadMatcher matcher,
+    CommentsClient audience,
+    DocumentCollection<ImportedItem> imported,
+    SiteRecords records,
+    TimeProvider time
+)
+{
+    private const string SwitchedOff =
+        "Comments are switched off, so readers do not see the imported ones. "
+        + "Switch them on at /newsroom/comment-settings.";
+
+    private CommentSettings Settings => CommentSettings.Record.Read(records);
+
+    /// <summary>The job's counts after a batch in a dry run, which expects the articles with some ids.</summary>
+    public async Task<ImportCommentCounts> ForecastAsync(
+        ImportJob job,
+        CommentBatch batch,
+        IReadOnlySet<string> expected,
+        List<ImportNote> notes,
+        CancellationToken cancellation
+    )
+    {
+        var matches = await matcher.MatchAsync(batch.Threads, expected, cancellation);
+        var open = matches.FindAll(match => !match.IsErased);
+        var added = open.Sum(match => match.ListNewSources().Count());
+        var known = open.Sum(match => match.Thread.Comments.Count) - added;
+        return Report(job, batch, matches, new(added, known, 0), notes);
+    }
+
+    /// <summary>Imports a batch, and returns the job's counts after it.</summary>
+    /// <exception cref="HttpRequestException">Audience or Rendering is down. The batch can be sent again.</exception>
+    public async Task<ImportCommentCounts> ImportAsync(
+        ImportJob job,
+        CommentBatch batch,
+        List<ImportNote> notes,
+        CancellationToken cancellation
+    )
+    {
+        var matches = await matcher.MatchAsync(batch.Threads, new HashSet<string>(), cancellation);
+        var open = matches.FindAll(match => !match.IsErased);
+        var request = new CommentImport(
+            [
+                .. open.SelectMany(match =>
+                    match.Thread.Comments.Select(one => one with { ArticleId = match.ArticleId })
+                ),
+            ],
+            [.. open.Where(match => NeedsClosing(match.Thread)).Select(match => match.ArticleId).Distinct()]
+        );
+        var result = await audience.ImportAsync(request, cancellation);
+        if (!result.Ok)
+            throw new HttpRequestException(result.Problem.Detail);
+        await Task.WhenAll(
+            open.Where(match => match.ListNewSources().Any()).Select(match => RememberAsync(match, cancellation))
+        );
+        return Report(job, batch, matches, result.Value, notes);
+    }
+
+    // Most posts of an archive are closed, have no comments, and are closed by their age here. Those need no record.
+    private bool NeedsClosing(ImportThread thread)
+    {
+        var days = Settings.CloseAfterDays;
+        var isOld = days > 0 && time.Now() - thread.Created >= TimeSpan.FromDays(days);
+        return thread.IsClosed && (thread.Count > 0 || !isOld);
+    }
+
+    private Task RememberAsync(ThreadMatch match, CancellationToken cancellation) =>
+        imported.SetAsync(
+            new(match.Thread.Id) { ArticleId = match.ArticleId, Comments = [.. match.Sent, .. match.ListNewSources()] },
+            cancellation
+        );
+
+    private ImportCommentCounts Report(
+        ImportJob job,
+        CommentBatch batch,
+        List<ThreadMatch> matches,
+        CommentImportResult result,
+        List<ImportNote> notes
+    )
+    {
+        var unmatched = batch
+            .Threads.Where(thread => thread.Count > 0 && !matches.Exists(match => match.Thread.Id == thread.Id))
+            .ToList();
+        notes.AddRange(unmatched.Select(DescribeUnmatched));
+        var erased = result.Erased + matches.Where(match => match.IsErased).Sum(match => match.Thread.Comments.Count);
+        var sent = matches.Where(match => !match.IsErased).SelectMany(match => match.Thread.Comments);
+        var counts = (job.Status.Counts.Comments ?? new()).Add(
+            new()
+            {
+                Added = result.Added,
+                Known = result.Known,
+                Held = sent.Count(comment => comment.IsHeld),
+                Unmatched = unmatched.Sum(thread => thread.Count),
+                Skipped = new Dictionary<string, int> { [SkippedComment.Erased] = erased },
+            }
+        );
+        if (batch.Rest is null)
+            return counts;
+        counts = counts.Add(batch.Rest);
+        notes.Add(new(ImportNote.Changed, null, counts.Summarize()));
+        if (!Settings.Enabled)
+            notes.Add(new(ImportNote.Changed, null, SwitchedOff));
+        return counts;
+    }
+
+    private static ImportNote DescribeUnmatched(ImportThread thread)
+    {
+        var reason = thread switch
+        {
+            { IsPage: true } => "Static pages have no comments here.",
+            { UrlKey: { } url } => $"No article has or had the URL {url}. Add a redirect to one, and import again.",
+            _ => "This site has no article for it.",
+        };
+        var count = thread.Count.ToString("N0", CultureInfo.InvariantCulture);
+        return new(ImportNote.Lost, thread.Title, $"Its comments are not imported ({count}). {reason}");
+    }
+}
