@@ -3,7 +3,7 @@ using Broadsheet.Contracts;
 
 namespace Broadsheet.Tool;
 
-/// <summary>The options of <c>broadsheet import</c> for exports of WordPress and Ghost.</summary>
+/// <summary>The options of <c>broadsheet import</c> for exports of WordPress, Ghost and Disqus.</summary>
 internal sealed class ExportOptions
 {
     private readonly Option<bool> dryRun = new("--dry-run")
@@ -46,9 +46,16 @@ internal sealed class ExportOptions
         HelpName = "LEVEL",
     };
 
+    private readonly Option<string?> comments = new Option<string?>("--comments")
+    {
+        Description = "Import the comments of WordPress or Disqus: with the posts, or alone if the site has moved",
+    }.AcceptOnlyFromAmong("include", "only");
+
     public void AddTo(Command command)
     {
-        foreach (var option in new Option[] { dryRun, media, download, oldSite, harmless, routes, restrictTo })
+        foreach (
+            var option in new Option[] { dryRun, media, download, oldSite, harmless, routes, restrictTo, comments }
+        )
             command.Options.Add(option);
     }
 
@@ -62,7 +69,8 @@ internal sealed class ExportOptions
                 parsed.GetValue(oldSite),
                 parsed.GetValue(harmless),
                 parsed.GetValue(routes) is { } given ? ReadRoutes(given) : null,
-                parsed.GetValue(restrictTo)
+                parsed.GetValue(restrictTo),
+                parsed.GetValue(comments)
             );
 
     private static string ReadRoutes(string given)
@@ -84,10 +92,13 @@ internal sealed class ExportOptions
         string? OldSite,
         string? Harmless,
         string? Routes = null,
-        string? RestrictTo = null
+        string? RestrictTo = null,
+        string? Comments = null
     )
     {
         public bool IsAnyGiven =>
-            IsDryRun || Downloads is not null || (Media ?? OldSite ?? Harmless ?? Routes ?? RestrictTo) is not null;
+            IsDryRun
+            || Downloads is not null
+            || (Media ?? OldSite ?? Harmless ?? Routes ?? RestrictTo ?? Comments) is not null;
     }
 }

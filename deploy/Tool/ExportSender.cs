@@ -5,7 +5,7 @@ using Broadsheet.Formats.Archives;
 
 namespace Broadsheet.Tool;
 
-/// <summary>Uploads an export of WordPress or Ghost and its media, follows the job and prints the report.</summary>
+/// <summary>Uploads an export and its media, follows the job and prints the report.</summary>
 internal sealed class ExportSender(SiteClient site, ExportOptions.Choices choices, ImportOutput output)
 {
     private const int FilesAtOnce = 2;
@@ -22,7 +22,7 @@ internal sealed class ExportSender(SiteClient site, ExportOptions.Choices choice
             return false;
         using var file = File.OpenRead(path);
         var start = new byte[Math.Min(file.Length, Archive.DetectionBytes)];
-        return Archive.Detect(start.AsSpan(0, file.ReadAtLeast(start, start.Length, false))) is not null;
+        return ExportDetector.Detect(start.AsSpan(0, file.ReadAtLeast(start, start.Length, false))) is not null;
     }
 
     public static async Task<bool> MayImportAsync(SiteClient site, CancellationToken cancellation) =>
@@ -36,6 +36,12 @@ internal sealed class ExportSender(SiteClient site, ExportOptions.Choices choice
         var url = $"/api/imports/{job.Id}";
         if (job.State == ArchiveImport.Ready)
         {
+            // An earlier release ignores the parameter, and would import the posts instead.
+            if (choices.Comments is not null && job.Counts.Comments is null)
+            {
+                await site.PostAsync($"{url}/cancel", null, cancellation);
+                throw new CommandException("--comments: upgrade the site first. Nothing was imported.");
+            }
             await SendMediaAsync(job, cancellation);
             var downloads = choices.Downloads ?? choices.Media is null;
             await site.PostAsync(
@@ -92,6 +98,7 @@ internal sealed class ExportSender(SiteClient site, ExportOptions.Choices choice
                 + $"&restrictTo={Uri.EscapeDataString(choices.RestrictTo ?? "")}"
                 + $"&harmless={Uri.EscapeDataString(choices.Harmless ?? "")}"
                 + (choices.Routes is null ? "" : $"&routes={Uri.EscapeDataString(choices.Routes)}")
+                + (choices.Comments is null ? "" : $"&comments={choices.Comments}")
                 + (upload is null ? "" : $"&upload={upload}"),
             upload is null ? new StreamContent(file) : null,
             cancellation

@@ -19,7 +19,8 @@ internal static class ImportCommand
         {
             Description =
                 "Files and folders. Articles as for POST /api/articles and ninjs (.json .ndjson .jsonl), "
-                + "NewsML-G2 and NITF (.xml .nitf), saved pages (.html .htm .txt), exports of WordPress and Ghost",
+                + "NewsML-G2 and NITF (.xml .nitf), saved pages (.html .htm .txt), "
+                + "exports of WordPress, Ghost and Disqus",
             Arity = ArgumentArity.OneOrMore,
         };
         var failed = new Option<string>("--failed")
@@ -74,8 +75,8 @@ internal static class ImportCommand
             exports.Clear();
         if (exports.Count == 0 && choices.IsAnyGiven || exports.Count < files.Count && choices.IsDryRun)
             throw new CommandException(
-                "--dry-run, --media, --download, --old-site, --restrict-to and --harmless are for exports of "
-                    + "WordPress and Ghost only. Nothing was imported."
+                "--dry-run, --media, --download, --old-site, --restrict-to, --comments and --harmless are for "
+                    + "exports of WordPress, Ghost and Disqus only. Nothing was imported."
             );
         // Exports need no journal: the site remembers what it has imported.
         var isComplete = true;

@@ -10,7 +10,7 @@ namespace Broadsheet.Newsroom.Imports;
 /// </summary>
 public sealed record ImportForm
 {
-    private const int MaxFields = 8;
+    private const int MaxFields = 9;
     private const int MaxFieldBytes = 64_000;
     private const int BufferSize = 128 * 1024;
 
@@ -18,6 +18,7 @@ public sealed record ImportForm
     public string? Harmless { get; init; }
     public string? Routes { get; init; }
     public string? RestrictTo { get; init; }
+    public string? Comments { get; init; }
 
     public string? FileName { get; init; }
 
@@ -53,6 +54,7 @@ public sealed record ImportForm
                     "harmless" => form with { Harmless = value },
                     "routes" => form with { Routes = value },
                     "restrictTo" => form with { RestrictTo = value },
+                    "comments" => form with { Comments = value },
                     "upload" => form with { Upload = value },
                     _ => form,
                 };

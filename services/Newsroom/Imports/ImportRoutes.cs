@@ -96,7 +96,8 @@ internal static class ImportRoutes
                 form.Harmless,
                 routes.Value,
                 form.Upload,
-                form.RestrictTo
+                form.RestrictTo,
+                form.Comments
             )
             : routes.Problem;
         if (!job.Ok)
