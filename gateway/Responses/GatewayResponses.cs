@@ -42,6 +42,20 @@ internal static class GatewayResponses
         );
     }
 
+    /// <summary>Writes the page for a reader whose form got no response. The browser still has its text.</summary>
+    public static Task WriteFormUnavailablePageAsync(HttpContext context, SiteOptions site)
+    {
+        context.Response.Headers.RetryAfter = RetryAfterSeconds;
+        return WritePageAsync(
+            context,
+            StatusCodes.Status503ServiceUnavailable,
+            site,
+            "Your form could not be completed just now",
+            "Part of our site is being restarted. Keep this page open, and reload it in a minute: "
+                + "your browser then sends the form again, with all that you have typed."
+        );
+    }
+
     /// <summary>Writes the page for a person who opens the newsroom while it is unreachable.</summary>
     public static Task WriteNewsroomUnavailablePageAsync(HttpContext context, SiteOptions site)
     {

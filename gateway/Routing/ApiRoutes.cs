@@ -210,7 +210,9 @@ internal static class ApiRoutes
         context.Response.Clear();
         var site = context.RequestServices.GetRequiredService<IOptions<SiteOptions>>().Value;
         if (context.Request.Path.StartsWithSegments(AccountPaths.Root))
-            return GatewayResponses.WriteUnavailablePageAsync(context, site);
+            return HttpMethods.IsPost(context.Request.Method)
+                ? GatewayResponses.WriteFormUnavailablePageAsync(context, site)
+                : GatewayResponses.WriteUnavailablePageAsync(context, site);
         return NewsroomRequests.IsNavigation(context.Request)
             ? GatewayResponses.WriteNewsroomUnavailablePageAsync(context, site)
             : GatewayResponses.WriteProblemAsync(

@@ -37,6 +37,8 @@ public sealed class CommentJourneyTests : IAsyncLifetime
         var path = await browser.Site.WaitForPathAsync(thread.Story.Id);
         var page = await browser.OpenAsync(path, 390);
         await page.GetByLabel("Your comment").FillAsync("At last!");
+        await page.ReloadAsync();
+        await Expect(page.GetByLabel("Your comment")).ToHaveValueAsync("At last!");
         await page.GetByLabel("Mail me when").CheckAsync();
         await PressAsync(page, "Send");
         await SignInAsync(page, "ada@readers.example");
@@ -56,7 +58,9 @@ public sealed class CommentJourneyTests : IAsyncLifetime
         await desk.Page.Keyboard.PressAsync("w");
         await Expect(desk.Page.GetByLabel("Your comment, with")).ToBeFocusedAsync();
         await desk.Page.Keyboard.TypeAsync("It sails on Monday.");
+        await desk.Page.ReloadAsync();
         await PressAsync(desk.Page, "Publish");
+        await Expect(desk.Page.Locator("details[open] textarea")).ToHaveCountAsync(0);
         await browser.Site.SettleAsync();
         Assert.Contains("replied", relay.ListTo("ada@readers.example")[^1].Subject);
 
@@ -69,6 +73,7 @@ public sealed class CommentJourneyTests : IAsyncLifetime
             await page.GotoAsync(path);
             await Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Comments (2)" })).ToBeVisibleAsync();
             await Expect(page.Locator(".comments li li")).ToContainTextAsync("Edda Voss Staff");
+            await Expect(page.GetByLabel("Your comment")).ToBeEmptyAsync();
             await CheckAsync(page, theme.Split('-', '@')[0]);
         }
     }

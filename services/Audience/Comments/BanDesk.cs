@@ -39,14 +39,8 @@ internal sealed class BanDesk(
 
         var reason = order.Reason!.Value;
         var reader = await members.FindReaderAsync(await members.FindAsync(commenter.MemberId));
-        var mailbox = reader is null ? commenter.Mailbox ?? id : CommenterStore.HashMailbox(reader.Email!);
-        var stored = await commenters.ChangeAsync(id, one =>
-            one with
-            {
-                Ban = new(reason, order.End),
-                Mailbox = mailbox,
-            }
-        );
+        var mailboxes = reader is null ? [] : CommenterStore.HashMailbox(reader.Email!);
+        var stored = await commenters.ChangeAsync(id, one => one.WithBan(new(reason, order.End), mailboxes));
         if (order.RemoveComments)
             await ChangeAllAsync(id, (comment, now) => comment.RemoveByBan(reason, now));
         return await commenters.DescribeAsync(stored);
@@ -57,7 +51,7 @@ internal sealed class BanDesk(
     {
         if (await FindKnownAsync(id) is null)
             return Missing;
-        var stored = await commenters.ChangeAsync(id, one => one with { Ban = null, Mailbox = null });
+        var stored = await commenters.ChangeAsync(id, one => one.WithBan(null, []));
         if (restoresComments)
             await ChangeAllAsync(id, CommentRules.UndoBan);
         return await commenters.DescribeAsync(stored);

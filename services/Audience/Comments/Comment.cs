@@ -39,7 +39,10 @@ internal sealed record Comment : ExtensibleRecord, IReaderRecord
         [
             CreateRule(PersonKind.Reader, person => ByMemberId.Is(person.AccountId)) with
             {
-                Transfer = (comment, to, time) => comment.Change(comment with { MemberId = to.AccountId }, time),
+                Transfer = (comment, to, time) =>
+                    comment.MemberId == to.AccountId
+                        ? comment
+                        : comment.Change(comment with { MemberId = to.AccountId }, time),
             },
             CreateRule(PersonKind.Reader, person => ByAddressHash.Is(person.Id)) with
             {

@@ -61,7 +61,7 @@ internal sealed class CommentForms(
         return (await unsent.FindAsync(item, default))?.Fields ?? new() { ["reply"] = item };
     }
 
-    private async Task<(CommentedArticle? Article, Refusal? Refusal)> CheckAsync()
+    private async Task<(CommentedArticle? Article, FormRefusal? Refusal)> CheckAsync()
     {
         var found = await articles.FindAsync(visitor.Visit.Article ?? "", sections: null);
         if (found.Problem?.Status == StatusCodes.Status503ServiceUnavailable)
@@ -74,7 +74,10 @@ internal sealed class CommentForms(
 
     private async Task<IResult> KeepForSignInAsync(Dictionary<string, string> fields)
     {
-        var refusal = Refusal.CheckText(TypedText.Clean(fields.GetValueOrDefault("text")), CommentLimits.CommentLength);
+        var refusal = FormRefusal.CheckText(
+            CommentText.Clean(fields.GetValueOrDefault("text")),
+            CommentLimits.CommentLength
+        );
         if (refusal is null && !await limits.AllowsFormAsync(visitor.Context.Connection.RemoteIpAddress))
             refusal = new(CommentNotice.TooMany);
         if (refusal is not null)
@@ -88,7 +91,7 @@ internal sealed class CommentForms(
     private async Task<IResult> ShowAsync(
         CommentedArticle? article,
         Dictionary<string, string> fields,
-        Refusal? refusal
+        FormRefusal? refusal
     )
     {
         if (refusal is { Notice: not CommentNotice.Empty } && !fields.ContainsKey("text"))

@@ -59,8 +59,8 @@ internal sealed class CommentImporter(
         {
             Id = id,
             ArticleId = imported.ArticleId,
-            Name = TypedText.CleanLine(imported.Name),
-            Text = TypedText.Clean(imported.Text),
+            Name = CommentText.CleanLine(imported.Name),
+            Text = CommentText.Clean(imported.Text),
             AddressHash = imported.AddressHash,
             Created = imported.Created,
             IsReplyMailed = true,

@@ -27,12 +27,14 @@ internal sealed partial class CommentMailer(
     AccountPages pages,
     Mailer mailer,
     MailAllowance allowance,
+    SignUpLimits limits,
     IOptions<SiteOptions> site,
     TimeProvider time,
     ILogger<CommentMailer> logger
 ) : Job(new("comment-mail", TimeSpan.FromSeconds(30)) { IsPolling = true })
 {
     private const int BatchSize = 100;
+    private const int RepliesPerHour = 3;
 
     private static readonly TimeSpan RetryPause = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan MailLifetime = TimeSpan.FromDays(1);
@@ -49,7 +51,7 @@ internal sealed partial class CommentMailer(
         foreach (var comment in due)
         {
             var mail = await ComposeAsync(comment, stopping);
-            if (await TryClaimAsync(comment) && mail is not null)
+            if (await TryClaimAsync(comment) && mail is not null && await IsWithinLimitAsync(comment))
                 await FinishAsync(comment, await connection.SendAsync(mail, stopping));
         }
         if (due.Count == BatchSize)
@@ -71,6 +73,11 @@ internal sealed partial class CommentMailer(
         );
         return ReferenceEquals(stored, claimed);
     }
+
+    // A lively thread must not fill its first writer's mailbox. A second attempt has been counted.
+    private async Task<bool> IsWithinLimitAsync(Comment due) =>
+        due is not { State: CommentState.Published, IsReplyMailed: false }
+        || await limits.TryCountAsync("replies " + due.ReplyToId, RepliesPerHour, TimeSpan.FromHours(1));
 
     private async Task FinishAsync(Comment due, MailResult result)
     {

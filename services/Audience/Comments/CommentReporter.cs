@@ -19,9 +19,14 @@ internal sealed class CommentReporter(
     private const int ReportsPerHour = 10;
 
     /// <summary>Stores a report, of which only the reason and the note are set. A member's counts once.</summary>
-    public async Task<Refusal?> ReportAsync(Comment comment, CommentReport written, Reader? reader, IPAddress? client)
+    public async Task<FormRefusal?> ReportAsync(
+        Comment comment,
+        CommentReport written,
+        Reader? reader,
+        IPAddress? client
+    )
     {
-        if (Refusal.CheckLength(written.Note, CommentLimits.NoteLength) is { } fault)
+        if (FormRefusal.CheckLength(written.Note, CommentLimits.NoteLength) is { } fault)
             return fault;
         var memberId = reader?.MemberId;
         var sender = memberId ?? $"{written.Reason} {written.Note}";

@@ -23,8 +23,8 @@ internal sealed class CommentRetention(
         await ChangeAsync(messages, ReaderMessage.ByPurgeAt.AtMost(now), one =>
             one.PurgeAt <= now ? one.Delete() : one
         );
-        await ChangeAsync(commenters, Commenter.ByMailbox.GreaterThan(""), one =>
-            one.FindBan(now) is null ? one with { Ban = null, Mailbox = null } : one
+        await ChangeAsync(commenters, Commenter.ByHasBan.Is(true), one =>
+            one.FindBan(now) is null ? one.WithBan(null, []) : one
         );
 
         async Task ChangeAsync<T>(DocumentCollection<T> records, DocumentCondition<T> due, Func<T, T> change)

@@ -72,6 +72,9 @@ internal static class CommentRules
         return ReferenceEquals(queued, comment) ? comment : comment.Change(queued, now);
     }
 
+    public static Comment AskForReplies(this Comment comment, bool isWanted, DateTimeOffset now) =>
+        comment.IsEmpty() ? comment : comment.Change(comment with { WantsReplies = isWanted }, now);
+
     public static Comment Delete(this Comment comment, DateTimeOffset now)
     {
         var empty = new Comment

@@ -21,16 +21,18 @@ internal sealed class CommentWriter(
     private const int MaxWaiting = 3;
 
     /// <summary>The reason why nobody can write in an article's thread now; null if members can.</summary>
-    public async Task<Refusal?> CheckThreadAsync(CommentedArticle? article)
+    public async Task<FormRefusal?> CheckThreadAsync(CommentedArticle? article)
     {
-        if (article is null || !threads.IsOffered(article))
+        if (article is not { IsPublic: true })
             return new(CommentNotice.Gone);
         var thread = await threads.DescribeAsync(article);
-        return thread.Mode is ThreadMode.Closed or ThreadMode.Hidden ? new(CommentNotice.Closed) : null;
+        return thread is { IsOffered: true, Mode: ThreadMode.Open or ThreadMode.PreModerated }
+            ? null
+            : new(CommentNotice.Closed);
     }
 
     /// <summary>The reason why this member cannot write below an article; null if nothing speaks against it.</summary>
-    public async Task<Refusal?> CheckMemberAsync(Member member, string email, CommentedArticle article)
+    public async Task<FormRefusal?> CheckMemberAsync(Member member, string email, CommentedArticle article)
     {
         if (await commenters.FindBanAsync(member.Id, email) is not null)
             return new(CommentNotice.Banned);
@@ -40,18 +42,20 @@ internal sealed class CommentWriter(
     }
 
     /// <summary>Stores a comment after both checks have passed. The same one again returns the first.</summary>
-    public async Task<(Comment? Stored, Refusal? Refusal)> WriteAsync(
+    public async Task<(Comment? Stored, FormRefusal? Refusal)> WriteAsync(
         Member member,
         CommentedArticle article,
         CommentInput input
     )
     {
         var commenter = await commenters.FindAsync(member.Id);
-        var name = TypedText.CleanLine(input.Name ?? commenter?.Name);
-        var text = TypedText.Clean(input.Text);
+        var name = CommentText.CleanLine(input.Name ?? commenter?.Name);
+        var text = CommentText.Clean(input.Text);
         if (CheckFields(name, text) is { } fault)
             return (null, fault);
         var (id, known) = await RecordKeys.FindAsync(comments, member.Id, article.Id, input.ReplyTo, text);
+        if (known is { WantsReplies: false } && input.WantsReplies)
+            known = await store.ChangeAsync(id, (comment, now) => comment.AskForReplies(isWanted: true, now));
         if (known is not null)
             return (known, null);
         var answered = await threads.FindPublishedAsync(article, input.ReplyTo);
@@ -83,11 +87,11 @@ internal sealed class CommentWriter(
         return (stored, null);
     }
 
-    private static Refusal? CheckFields(string name, string text)
+    private static FormRefusal? CheckFields(string name, string text)
     {
-        if (Refusal.CheckText(text, CommentLimits.CommentLength) is { } fault)
+        if (FormRefusal.CheckText(text, CommentLimits.CommentLength) is { } fault)
             return fault;
-        return TypedText.IsBlank(name) || TypedText.IsLonger(name, CommentLimits.NameLength)
+        return CommentText.IsBlank(name) || CommentText.IsLonger(name, CommentLimits.NameLength)
             ? new(CommentNotice.NeedsName, CommentLimits.NameLength)
             : null;
     }

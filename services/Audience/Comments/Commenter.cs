@@ -10,10 +10,12 @@ namespace Broadsheet.Audience.Comments;
 internal sealed record Commenter(string Id) : ExtensibleRecord, IDocument
 {
     public static readonly DocumentField<Commenter, string?> ByMemberId = new(commenter => commenter.MemberId);
-    public static readonly DocumentField<Commenter, string?> ByMailbox = new(commenter => commenter.Mailbox);
+    public static readonly DocumentField<Commenter, bool> ByHasBan = new(commenter => commenter.HasBan);
+    public static readonly ListIndex<Commenter> ByMailbox = new("mailbox", commenter => commenter.Mailboxes);
 
-    public static readonly DocumentSchema<Commenter> Schema = new("commenters", [ByMemberId], [ByMailbox])
+    public static readonly DocumentSchema<Commenter> Schema = new("commenters", [ByMemberId], [ByHasBan])
     {
+        Lists = [ByMailbox],
         Holds = HeldData.Person,
         People =
         [
@@ -35,6 +37,7 @@ internal sealed record Commenter(string Id) : ExtensibleRecord, IDocument
                     commenter with
                     {
                         MemberId = to.AccountId,
+                        Mailboxes = commenter.HasBan ? [.. commenter.Mailboxes.Union([to.Id])] : [],
                         Changed = RecordKeys.Advance(commenter.Changed, time),
                     },
             },
@@ -59,18 +62,25 @@ internal sealed record Commenter(string Id) : ExtensibleRecord, IDocument
 
     public CommentBan? Ban { get; init; }
 
-    /// <summary>The hash of the banned mailbox, so that a new account there is banned too.</summary>
-    public string? Mailbox { get; init; }
+    /// <summary>Whether it has a ban, which may have ended just now.</summary>
+    public bool HasBan { get; init; }
+
+    /// <summary>Hashes of the addresses that the member had under the ban. A new account there is banned too.</summary>
+    public IReadOnlyList<string> Mailboxes { get; init; } = [];
 
     public DateTimeOffset Changed { get; init; } = DateTimeOffset.UnixEpoch;
 
     public CommentBan? FindBan(DateTimeOffset now) => Ban?.IsRunning(now) == true ? Ban : null;
 
-    private Commenter Erase(DateTimeOffset time) =>
-        new(Id)
+    /// <summary>The record with another ban, or with null without any.</summary>
+    public Commenter WithBan(CommentBan? ban, IEnumerable<string> mailboxes) =>
+        this with
         {
-            Ban = FindBan(time),
-            Mailbox = FindBan(time) is null ? null : Mailbox,
-            Changed = RecordKeys.Advance(Changed, time),
+            Ban = ban,
+            HasBan = ban is not null,
+            Mailboxes = ban is null ? [] : [.. Mailboxes.Union(mailboxes)],
         };
+
+    private Commenter Erase(DateTimeOffset time) =>
+        new Commenter(Id) { Changed = RecordKeys.Advance(Changed, time) }.WithBan(FindBan(time), Mailboxes);
 }

@@ -14,8 +14,13 @@ internal sealed class CommenterStore(
     TimeProvider time
 )
 {
-    public static string HashMailbox(string email) =>
-        DataSubject.DeriveId(PersonKind.Reader, SignUpLimits.GetMailbox(email));
+    /// <summary>The hashes of an address, with and without its part after a plus sign.</summary>
+    public static string[] HashMailbox(string email) =>
+        [
+            .. new[] { email, SignUpLimits.GetMailbox(email) }
+                .Select(one => DataSubject.DeriveId(PersonKind.Reader, one))
+                .Distinct(),
+        ];
 
     public static DocumentQuery<Comment> Select(string memberId, CommentState state) =>
         new(Comment.ByMemberId.Is(memberId), Comment.ByState.Is(state)) { OrderBy = Comment.ByOrder };
@@ -28,17 +33,15 @@ internal sealed class CommenterStore(
     /// <summary>The running ban of an account, or of another one with the same mailbox.</summary>
     public async Task<CommentBan?> FindBanAsync(string memberId, string email)
     {
-        var sameMailbox = await commenters.ListAsync(new(Commenter.ByMailbox.Is(HashMailbox(email))), default);
-        return sameMailbox
-            .Prepend(await FindAsync(memberId))
-            .Select(commenter => commenter?.FindBan(time.Now()))
-            .FirstOrDefault(ban => ban is not null);
+        List<Commenter?> records = [await FindAsync(memberId)];
+        foreach (var hash in HashMailbox(email))
+            records.AddRange(await commenters.ListAsync(new(Commenter.ByMailbox.Has(hash)), default));
+        return records.Select(commenter => commenter?.FindBan(time.Now())).FirstOrDefault(ban => ban is not null);
     }
 
     public async Task<List<Commenter>> ListBannedAsync()
     {
-        DocumentQuery<Commenter> banned = new(Commenter.ByMailbox.GreaterThan("")) { OrderBy = Commenter.ByMailbox };
-        var found = await commenters.ListAsync(banned, default);
+        var found = await commenters.ListAsync(new(Commenter.ByHasBan.Is(true)), default);
         return [.. found.Where(one => one.FindBan(time.Now()) is not null).OrderByDescending(one => one.Changed)];
     }
 

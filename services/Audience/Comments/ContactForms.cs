@@ -29,7 +29,7 @@ internal sealed class ContactForms(Visitor visitor, FormPages pages, MessageInbo
         var message = new ReaderMessage
         {
             Id = "",
-            Text = TypedText.Clean(fields.GetValueOrDefault("text")),
+            Text = CommentText.Clean(fields.GetValueOrDefault("text")),
             Email = ReadOptional(fields, "email"),
             ArticleId = articleId,
             Version = articleId is null ? null : FormPages.ReadVersion(fields.GetValueOrDefault("version")),
@@ -41,5 +41,5 @@ internal sealed class ContactForms(Visitor visitor, FormPages pages, MessageInbo
     }
 
     private static string? ReadOptional(Dictionary<string, string> fields, string name) =>
-        TypedText.Clean(fields.GetValueOrDefault(name)) is [_, ..] text ? text : null;
+        CommentText.Clean(fields.GetValueOrDefault(name)) is [_, ..] text ? text : null;
 }

@@ -15,7 +15,7 @@ internal sealed class FormPages(Visitor visitor, AccountPages pages, CommenterSt
         int.TryParse(text, CultureInfo.InvariantCulture, out var version) && version > 0 ? version : null;
 
     /// <summary>A form with the reader's words, and with the reason why they were not accepted.</summary>
-    public CommentForm Create(CommentStep step, Dictionary<string, string> fields, Refusal? refusal = null) =>
+    public CommentForm Create(CommentStep step, Dictionary<string, string> fields, FormRefusal? refusal = null) =>
         new(step, visitor.Visit, refusal?.Notice) { Fields = fields, Limit = refusal?.Limit ?? 0 };
 
     public Task<IResult> ShowOutcomeAsync(CommentNotice notice) =>

@@ -32,7 +32,8 @@ internal sealed partial record HoldPolicy(
     public HoldReason? FindReason(string name, string text)
     {
         var all = $"{name}\n{text}";
-        if (HeldWords.Any(word => HasWord(all, word.Trim())))
+        var folded = Fold(all);
+        if (HeldWords.Any(word => HasWord(folded, Fold(word))))
             return HoldReason.ListedWord;
         if (Link().IsMatch(all))
             return HoldReason.Link;
@@ -44,6 +45,9 @@ internal sealed partial record HoldPolicy(
             return HoldReason.NewName;
         return Mode == ThreadMode.PreModerated ? HoldReason.PreModerated : null;
     }
+
+    // Arabic and Persian keyboards have different characters for the same two letters.
+    private static string Fold(string text) => CommentText.CleanLine(text).Replace('ي', 'ی').Replace('ك', 'ک');
 
     private static bool HasWord(string text, string word)
     {

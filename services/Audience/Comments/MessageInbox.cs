@@ -29,10 +29,10 @@ internal sealed class MessageInbox(
         };
 
     /// <summary>Stores a message as its sender has typed it. The same one on the same day is stored once.</summary>
-    public async Task<Refusal?> AddAsync(ReaderMessage typed, IPAddress? client)
+    public async Task<FormRefusal?> AddAsync(ReaderMessage typed, IPAddress? client)
     {
-        var fault = Refusal.CheckText(typed.Text, CommentLimits.MessageLength)
-            ?? Refusal.CheckLength(typed.Passage ?? "", CommentLimits.NoteLength);
+        var fault = FormRefusal.CheckText(typed.Text, CommentLimits.MessageLength)
+            ?? FormRefusal.CheckLength(typed.Passage ?? "", CommentLimits.NoteLength);
         if (fault is not null)
             return fault;
         var email = EmailAddress.Parse(typed.Email);

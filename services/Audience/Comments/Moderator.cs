@@ -60,11 +60,11 @@ internal sealed class Moderator(
     /// <summary>Publishes a comment with the staff badge, also in a closed thread.</summary>
     public async Task<Result<Comment>> WriteAsync(StaffComment input, string? sections)
     {
-        var name = TypedText.CleanLine(input.Name) is [_, ..] given ? given : site.Value.Name;
-        if (input.PersonId is null && TypedText.IsLonger(input.Name ?? "", CommentLimits.NameLength))
+        var name = CommentText.CleanLine(input.Name) is [_, ..] given ? given : site.Value.Name;
+        if (input.PersonId is null && CommentText.IsLonger(input.Name ?? "", CommentLimits.NameLength))
             return new Problem($"name: give at most {CommentLimits.NameLength} characters.");
-        var text = TypedText.Clean(input.Text);
-        if (Refusal.CheckText(text, CommentLimits.CommentLength) is not null)
+        var text = CommentText.Clean(input.Text);
+        if (FormRefusal.CheckText(text, CommentLimits.CommentLength) is not null)
             return new Problem($"text: give 1 to {CommentLimits.CommentLength:N0} characters.");
         var found = await reach.FindAsync(input.ArticleId ?? "", sections);
         if (found.Value is not { } article)
@@ -102,14 +102,32 @@ internal sealed class Moderator(
     {
         if (order.Action == CommentAction.Feature)
             return await FeatureAsync(comment, articleId);
+        if (order.Action != CommentAction.Unfeature && await ReviewAsync(comment.Id, order) is { } problem)
+            return problem;
         if (order.Action != CommentAction.Approve)
             await ForgetFeaturedAsync(articleId, [comment.Id]);
-        if (order.Action == CommentAction.Unfeature)
-            return null;
-        var stored = await store.ChangeAsync(comment.Id, (known, now) =>
-            order.Action == CommentAction.Approve ? known.Approve(now) : known.Reject(order.Reason!.Value, now)
-        );
-        return stored?.IsEmpty() == false ? null : CommentLister.Missing;
+        return null;
+    }
+
+    private async Task<Problem?> ReviewAsync(string id, CommentOrder order)
+    {
+        var wanted = order.Action == CommentAction.Approve ? CommentState.Published : CommentState.Rejected;
+        var stored = await store.ChangeAsync(id, (known, now) =>
+        {
+            var hasChanged = order.Seen?.TryGetValue(id, out var seen) == true && seen != known.State;
+            // Only reports make a comment wait again, and those are no colleague's decision.
+            if (hasChanged && known.State != CommentState.Held)
+                return known;
+            return wanted == CommentState.Published ? known.Approve(now) : known.Reject(order.Reason!.Value, now);
+        });
+        if (stored?.IsEmpty() != false)
+            return CommentLister.Missing;
+        return stored.State == wanted
+            ? null
+            : new(
+                "Somebody else has decided about this comment. Read it again.",
+                StatusCodes.Status412PreconditionFailed
+            );
     }
 
     private async Task<Problem?> FeatureAsync(Comment comment, string articleId)

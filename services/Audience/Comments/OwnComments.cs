@@ -50,7 +50,7 @@ internal sealed class OwnComments(
     public Task<IResult> DeleteAsync(string? id) => ChangeAsync(id, CommentRules.Delete, "&done=Deleted");
 
     public Task<IResult> MuteAsync(string? id) =>
-        ChangeAsync(id, (comment, now) => comment.Change(comment with { WantsReplies = false }, now), "");
+        ChangeAsync(id, (comment, now) => comment.AskForReplies(isWanted: false, now), "");
 
     private async Task<IResult> ChangeAsync(string? id, Func<Comment, DateTimeOffset, Comment> rule, string outcome)
     {

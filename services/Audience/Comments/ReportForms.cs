@@ -31,7 +31,7 @@ internal sealed class ReportForms(
         {
             Id = "",
             Reason = Enum.Parse<CommentReason>(reason!),
-            Note = TypedText.Clean(fields.GetValueOrDefault("text")),
+            Note = CommentText.Clean(fields.GetValueOrDefault("text")),
         };
         var isBot = form[AccountPaths.TrapField].ToString() != "";
         var client = visitor.Context.Connection.RemoteIpAddress;

@@ -155,7 +155,14 @@ internal sealed class MemberStore(
         );
         // Not recorded, or a restore would repeat it on a backup in which the account still has that address.
         var former = new DataSubject(PersonKind.Reader, from.Id, AccountId: "");
-        await personalData.TransferAsync(former, new(PersonKind.Reader, id, member.Id), now);
+        await personalData.TransferAsync(
+            former with
+            {
+                AccountId = member.Id,
+            },
+            new(PersonKind.Reader, id, member.Id),
+            now
+        );
         await personalData.TryEraseAsync(new(former, time.Now(), IsRepeated: false), default);
         return true;
 

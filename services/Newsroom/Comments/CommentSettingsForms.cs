@@ -43,8 +43,8 @@ internal sealed class CommentSettingsForms(
         };
         if (await api.SaveSettingsAsync(settings) is { } problem)
             return await ShowAsync(settings, problem);
-        await audit.RecordAsync(actor, "comment.settingsSaved", url: CommentRoutes.Settings);
-        return Results.Redirect(CommentRoutes.Settings + "?saved");
+        await audit.RecordAsync(actor, "comment.settingsSaved", url: ModerationRoutes.Settings);
+        return Results.Redirect(ModerationRoutes.Settings + "?saved");
     }
 
     private async Task<IResult> ShowAsync(CommentSettings settings, Problem? problem) =>

@@ -45,7 +45,7 @@ internal sealed class DeskNotifier(
     // It counts as a request for a review, so the same switch in the account turns it off.
     private static StaffMail CreateMail(Actor editor, List<WaitingItem> news)
     {
-        var path = news.TrueForAll(item => item.IsMessage) ? CommentRoutes.Messages : CommentRoutes.Queue;
+        var path = news.TrueForAll(item => item.IsMessage) ? ModerationRoutes.Messages : ModerationRoutes.Queue;
         return StaffMail.Create(StaffMailKind.ReviewRequest, editor.Id, path) with
         {
             Topic = "comments",

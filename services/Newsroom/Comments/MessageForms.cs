@@ -29,6 +29,6 @@ internal sealed class MessageForms(ModerationClient api, AuditLog audit, Actor a
             return PageResults.Error(problem);
         if (isDeletion)
             await audit.RecordAsync(actor, "comment.messageDeleted", id);
-        return Results.Redirect(CommentRoutes.Messages + context.Request.QueryString);
+        return Results.Redirect(ModerationRoutes.Messages + context.Request.QueryString);
     }
 }

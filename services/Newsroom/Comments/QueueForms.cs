@@ -47,7 +47,7 @@ internal sealed class QueueForms(ModerationClient api, AuditLog audit, Actor act
         var order = Enum.TryParse(form.GetText("decision"), out CommentReason reason)
             ? new CommentOrder(ids, CommentAction.Reject, reason)
             : new(ids, Enum.TryParse(form.GetText("decision"), out CommentAction action) ? action : null, null);
-        var outcomes = await api.DecideAsync(order);
+        var outcomes = await api.DecideAsync(order with { Seen = ReadSeen(form, ids) });
         if (!outcomes.Ok)
             return await ShowAsync(outcomes.Problem);
 
@@ -70,6 +70,11 @@ internal sealed class QueueForms(ModerationClient api, AuditLog audit, Actor act
             PersonId = actor.Id,
         };
         var stored = await api.WriteAsync(comment);
+        if (stored.Problem?.Status == StatusCodes.Status400BadRequest)
+            return await ShowAsync(
+                new(text["comments.badLength", text.FormatNumber(CommentLimits.CommentLength)]),
+                comment
+            );
         if (!stored.Ok)
             return await ShowAsync(stored.Problem, comment);
         await audit.RecordAsync(actor, "comment.written", stored.Value.Id);
@@ -86,6 +91,15 @@ internal sealed class QueueForms(ModerationClient api, AuditLog audit, Actor act
         return await FinishAsync(problem, "saved");
     }
 
+    private static Dictionary<string, CommentState> ReadSeen(IFormCollection form, string[] ids)
+    {
+        var seen = new Dictionary<string, CommentState>();
+        foreach (var id in ids)
+            if (Enum.TryParse(form.GetText("seen." + id), out CommentState state))
+                seen[id] = state;
+        return seen;
+    }
+
     private static string? GetAnchor(IFormCollection form) =>
         form.GetText("then") is [_, ..] id ? "#" + CommentPaths.GetAnchor(Uri.EscapeDataString(id)) : null;
 
@@ -95,6 +109,7 @@ internal sealed class QueueForms(ModerationClient api, AuditLog audit, Actor act
         {
             StatusCodes.Status403Forbidden => text["error.section"],
             StatusCodes.Status404NotFound => text["comments.missing"],
+            StatusCodes.Status412PreconditionFailed => text["comments.decidedMeanwhile"],
             _ when order.Action == CommentAction.Feature => text["comments.notFeatured", CommentLimits.Featured],
             _ => outcome.Detail!,
         };

@@ -34,6 +34,6 @@ public sealed record QueueView(CommentQuery Query, CommentList List)
             ["author"] = query.Author,
             ["after"] = query.After,
         };
-        return QueryHelpers.AddQueryString(CommentRoutes.Queue + action, parameters);
+        return QueryHelpers.AddQueryString(ModerationRoutes.Queue + action, parameters);
     }
 }

@@ -1,4 +1,21 @@
-// Loads an article's comments below it when the reader comes near. Without this script, the link leads to their page.
+// Loads an article's comments below it when the reader comes near, and keeps typed text while the tab is open. Without
+// this script, the link leads to their page.
+
+const sentKey = 'comments.sent';
+
+/**
+ * Keeps the texts of a form, so that a link or an outage does not cost them.
+ * @param {HTMLFormElement} form
+ */
+function keepTexts(form) {
+  const key = `comments ${form.getAttribute('action')} ${new FormData(form).get('reply')}`;
+  const fields = [...form.querySelectorAll('textarea')];
+  const save = () => sessionStorage.setItem(key, JSON.stringify(fields.map(field => field.value)));
+  const kept = /** @type {string[]} */ (JSON.parse(sessionStorage.getItem(key) ?? '[]'));
+  fields.forEach((field, index) => (field.value ||= kept[index] ?? ''));
+  form.addEventListener('input', save);
+  form.addEventListener('submit', () => sessionStorage.setItem(sentKey, key));
+}
 
 /**
  * The thread on one of its pages; null if it cannot be loaded.
@@ -59,6 +76,7 @@ async function show(link) {
   link.remove();
   if (links?.childElementCount === 0) links.remove();
   if (hadFocus) thread.querySelector('h2')?.focus();
+  thread.querySelectorAll('form').forEach(keepTexts);
 }
 
 const link = document.querySelector('a[data-thread-link]');
@@ -74,3 +92,9 @@ if (link instanceof HTMLAnchorElement) {
   );
   observer.observe(link);
 }
+
+if (document.querySelector('[data-sent]')) {
+  sessionStorage.removeItem(sessionStorage.getItem(sentKey) ?? '');
+  sessionStorage.removeItem(sentKey);
+}
+for (const form of document.querySelectorAll('form')) if (form.matches('.comments-page > form')) keepTexts(form);

@@ -67,7 +67,13 @@ internal sealed class CommentFormView(PageContext context, CommentForm form, Dic
             Strings = Strings,
             Title = title,
             Styles = [CommentLinks.Style],
-            Main = RenderFrame(Strings, title, article, notice, SafeHtml.Join([RenderObstacle(), content])),
+            Main = RenderFrame(
+                Strings,
+                title,
+                article,
+                notice,
+                SafeHtml.Join([RenderObstacle(), content, RenderScript()])
+            ),
         };
     }
 
@@ -79,6 +85,13 @@ internal sealed class CommentFormView(PageContext context, CommentForm form, Dic
         CommentSettings.Record.Read(context.Records).Contact
             ? new AccountVisit(Visit.Language).GetUrl(CommentPaths.Contact)
             : null;
+
+    // It forgets the text that it has kept once the site has it.
+    private SafeHtml RenderScript()
+    {
+        var isSent = form.Notice is CommentNotice.Published or CommentNotice.Held or CommentNotice.Sent;
+        return Component.Render("comments-script", new { CommentLinks.Script.Path, isSent });
+    }
 
     private SafeHtml RenderWayOn() =>
         SafeHtml.If(article is null, () =>

@@ -15,7 +15,7 @@ namespace Broadsheet.Rendering.Comments;
 /// </summary>
 internal static class CommentLinks
 {
-    private static readonly Asset Script = PageScript.Load("comments.js");
+    public static Asset Script { get; } = PageScript.Load("comments.js");
 
     public static InlineStyle Style { get; } = InlineStyle.Create(EmbeddedAssets.ReadText("comments.css"));
 

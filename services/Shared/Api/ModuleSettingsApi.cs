@@ -67,7 +67,7 @@ public static class ModuleSettingsApi
                     StatusCodes.Status412PreconditionFailed
                 );
 
-            var values = Apply<T>(current.Value, patch.Value);
+            var values = Apply<T>(current.Value, patch.Value, request.HttpContext.RequestServices);
             if (!values.Ok)
                 return values.Problem;
 
@@ -78,7 +78,11 @@ public static class ModuleSettingsApi
     }
 
     // It changes the JSON, so the settings of a newer release stay.
-    private static Result<JsonObject> Apply<T>(SiteRecord current, Dictionary<string, JsonElement> patch)
+    private static Result<JsonObject> Apply<T>(
+        SiteRecord current,
+        Dictionary<string, JsonElement> patch,
+        IServiceProvider services
+    )
     {
         var known = Strict.GetTypeInfo(typeof(T)).Properties.ToDictionary(property => property.Name);
         var values = current.Read<JsonObject>() ?? [];
@@ -104,7 +108,7 @@ public static class ModuleSettingsApi
 
         object settings = values.Deserialize<T>(JsonDefaults.Options)!;
         var faults = new List<ValidationResult>();
-        return Validator.TryValidateObject(settings, new(settings), faults, validateAllProperties: true)
+        return Validator.TryValidateObject(settings, new(settings, services, null), faults, validateAllProperties: true)
             ? values
             : new Problem(faults[0].ErrorMessage!);
     }

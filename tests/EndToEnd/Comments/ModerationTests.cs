@@ -63,6 +63,51 @@ public sealed class ModerationTests(MemberSite site) : MemberTestBase(site), ICl
     }
 
     [Fact]
+    public async Task An_outdated_queue_does_not_publish_what_a_colleague_has_rejected()
+    {
+        var thread = await OpenAsync();
+        using var editor = await NewsroomClient.CreateAsync(Site);
+        var id = await thread.WriteAsync(await SignInAsync(), "Libel");
+        var queue = await editor.GetPageAsync($"{Queue}?article={thread.Story.Id}");
+        var seen = Regex.Match(queue, "name=\"(seen[^\"]+)\" value=\"(\\w+)\"").Groups;
+        await thread.DecideAsync(id, "Reject", "Illegal");
+
+        var (status, page) = await editor.SendFormAsync(
+            Queue,
+            ("id", id),
+            (seen[1].Value, seen[2].Value),
+            ("decision", "Approve")
+        );
+
+        Assert.Equal((412, true), (status, page.Contains("A colleague has just decided")));
+        Assert.Empty(await thread.ListAsync());
+    }
+
+    [Fact]
+    public async Task Sending_a_comment_again_can_ask_for_mail_about_replies_of_which_three_come_in_an_hour()
+    {
+        var thread = await OpenAsync();
+        var author = await SignInAsync();
+        await author.Browser.SubmitAsync(thread.FormUrl, ("name", "Ada"), ("text", "Question"));
+        var replyTo = await thread.WriteApprovedAsync(author, "Question");
+
+        foreach (var text in new[] { "A", "B", "C", "D", "E" })
+            await ApiCall.SendAsync(
+                Site,
+                "POST /api/comments",
+                new
+                {
+                    articleId = thread.Story.Id,
+                    text,
+                    replyTo,
+                }
+            );
+        await Site.SettleAsync();
+
+        Assert.Equal(3, Site.Relay.ListTo(author.Email).Count(mail => mail.Subject!.Contains("replied")));
+    }
+
+    [Fact]
     public async Task A_rejection_is_mailed_and_shown_with_its_reason_and_the_audit_log_has_no_words()
     {
         var thread = await OpenAsync();
@@ -116,7 +161,7 @@ public sealed class ModerationTests(MemberSite site) : MemberTestBase(site), ICl
     }
 
     [Fact]
-    public async Task A_ban_removes_comments_until_it_is_undone_and_outlasts_an_erasure()
+    public async Task A_ban_removes_comments_until_it_is_undone_and_outlasts_a_new_address_and_an_erasure()
     {
         var thread = await OpenAsync();
         var reader = await SignInAsync();
@@ -137,13 +182,20 @@ public sealed class ModerationTests(MemberSite site) : MemberTestBase(site), ICl
         Assert.Contains(held, await desk.GetPageAsync(Queue + author));
 
         await desk.SubmitAsync($"{Queue}/ban{author}", ("reason", "Spam"), ("days", "1"));
+        var moved = CreateReader();
+        await reader.Browser.SubmitAsync(
+            await reader.Browser.SubmitAsync("/_account/me/address", ("email", moved.Email)),
+            ("code", moved.Code)
+        );
         await reader.Browser.SendFormAsync("/_account/me/erase");
         var returned = await SignInAsync(reader.Email.Replace("@", "+new@"));
+        await moved.SignInAsync();
         Assert.Equal(403, (await thread.SendAsync(returned, "Back")).Status);
+        Assert.Equal(403, (await thread.SendAsync(moved, "Back")).Status);
         Assert.Contains("An erased account", await desk.GetPageAsync(Queue + "/bans"));
         await Site.AdvanceAsync(TimeSpan.FromHours(26));
         await thread.WriteAsync(returned, "Back");
-        Assert.Empty(Collections.FindWord(Site.Data, "\"mailbox\""));
+        Assert.Empty(Collections.FindWord(Site.Data, "\"mailboxes\":[\""));
     }
 
     [Fact]

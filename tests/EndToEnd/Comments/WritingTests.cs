@@ -72,7 +72,7 @@ public sealed class WritingTests(MemberSite site) : MemberTestBase(site), IClass
         var reader = await SignInAsync();
         await AssertKeptAsync(400, "more than 3000 characters", new string('x', 3_001));
         await AssertKeptAsync(400, "name of up to 50", "Short", new string('n', 51));
-        await AssertKeptAsync(400, "choose a name", "Short", "\u200B\u202E");
+        await AssertKeptAsync(400, "choose a name", "Short", "\u200B\u202E\u3164");
         var held = new List<string>();
         foreach (var text in new[] { "One", "Two", "Three" })
             held.Add(await thread.WriteAsync(reader, text));
@@ -193,14 +193,16 @@ public sealed class WritingTests(MemberSite site) : MemberTestBase(site), IClass
     public async Task Only_the_chosen_sections_and_levels_have_comments_also_after_a_section_is_renamed()
     {
         var thread = await OpenAsync(
-            new { sections = "talk".Split(), writers = "paid".Split() },
+            new { sections = "Talk".Split(), writers = "paid".Split() },
             new { section = "Talk" }
         );
         var other = await TestThread.PublishAsync(Site, new { section = "Courts" });
         var reader = await SignInAsync();
         Assert.Equal(403, (await thread.SendAsync(reader, "Free")).Status);
         await reader.GrantAsync(MemberSite.Tier);
-        Assert.Equal(410, (await other.SendAsync(reader, "Elsewhere")).Status);
+        Assert.Equal(409, (await other.SendAsync(reader, "Elsewhere")).Status);
+        var unknown = await ApiCall.SendAsync(Site, "PATCH /api/comments/settings", new { writers = "gold".Split() });
+        Assert.Equal("writers: give some of members, paid, supporter.", unknown["detail"]);
         Assert.DoesNotContain("/_comments/", await Site.GetArticlePageAsync(other.Story.Id));
 
         var renamed = await ApiCall.SendAsync(Site, "PATCH /api/site/sections/talk", new { name = "Debate" });

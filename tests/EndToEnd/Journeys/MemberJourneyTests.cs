@@ -214,6 +214,8 @@ public sealed class MemberJourneyTests : IAsyncDisposable
         Assert.Equal(["From the desk"], await corrected.ListAsync());
         using var outage = await site.Reader.GetAsync(unread.Url);
         Assert.Equal(503, (int)outage.StatusCode);
+        var (_, unsent) = await reader.Browser.SendFormAsync("/_account/contact", ("text", "Hello?"));
+        Assert.Contains("sends the form again", unsent);
         foreach (var process in audiences)
             await site.ResumeAsync(process);
     }

@@ -12,7 +12,7 @@ public sealed class CommentTextTests
         2,
         "Ada",
         false,
-        ["ass", "hot air", "笨蛋", "خر"]
+        ["ass", "hot air", "笨蛋", "خر", "كازينو"]
     );
 
     [Theory]
@@ -20,16 +20,27 @@ public sealed class CommentTextTests
     [InlineData("שלום\u200F (2)")]
     [InlineData("👩\u200D👩\u200D👧 ❤\uFE0F")]
     [InlineData("a < b &amp; <3\n\n\tindented")]
-    public void Joiners_direction_marks_and_signs_stay(string text) => Assert.Equal(text, TypedText.Clean(text));
+    public void Joiners_direction_marks_and_signs_stay(string text) => Assert.Equal(text, CommentText.Clean(text));
+
+    [Theory]
+    [InlineData("\u3164\u2800 \u200B", true)]
+    [InlineData("네", false)]
+    [InlineData("⠓⠊", false)]
+    [InlineData("👍", false)]
+    [InlineData("?", false)]
+    public void Only_a_text_that_draws_nothing_is_blank(string text, bool isBlank) =>
+        Assert.Equal(isBlank, CommentText.IsBlank(text));
 
     [Fact]
     public void Overrides_isolates_and_control_characters_are_removed() =>
-        Assert.Equal("abc\nd", TypedText.Clean(" \u202Ea\u2069b\0\u001Bc\r\nd\u202C "));
+        Assert.Equal("abc\nd", CommentText.Clean(" \u202Ea\u2069b\0\u001Bc\r\nd\u202C "));
 
     [Theory]
     [InlineData("What an ASS.", HoldReason.ListedWord)]
     [InlineData("A class, and an äss", HoldReason.ListedWord)]
     [InlineData("Just hot air", HoldReason.ListedWord)]
+    [InlineData("Just hot\nair", HoldReason.ListedWord)]
+    [InlineData("کازینو", HoldReason.ListedWord)]
     [InlineData("你是笨蛋吗", HoldReason.ListedWord)]
     [InlineData("ای خر!", HoldReason.ListedWord)]
     [InlineData("See HTTPS://example.org", HoldReason.Link)]

@@ -48,7 +48,8 @@ async function open(store, count) {
   const thread = Array.from({ length: 260 }, (_, at) =>
     createComment('a' + hash(`own ${at}`, 23), article, 'a' + hash(`${at % 20}`, 23), at, at >= 200),
   );
-  await api(first, '/api/backup/audience-comments', [...others, ...thread].join(''), { type: 'application/x-ndjson' });
+  for (const lines = [...others, ...thread]; lines.length > 0; )
+    await api(first, '/api/backup/audience-comments', lines.splice(0, 100).join(''), { type: 'application/x-ndjson' });
   await api(first, `/api/comments/threads/${article}`, '{"mode": "Open"}', { method: 'PUT' });
   await rest(first, patienceSeconds);
   await shutDown(first.process);

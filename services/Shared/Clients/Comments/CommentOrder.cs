@@ -8,6 +8,12 @@ namespace Broadsheet.Clients.Comments;
 /// <param name="Reason">The reason for a rejection. Its author gets a mail, unless it is spam.</param>
 public sealed record CommentOrder(IReadOnlyList<string>? Ids, CommentAction? Action, CommentReason? Reason)
 {
+    /// <summary>
+    /// The states in which the sender saw the comments, by their ids. One that somebody else has decided since then is
+    /// left alone, with status 412.
+    /// </summary>
+    public IReadOnlyDictionary<string, CommentState>? Seen { get; init; }
+
     /// <summary>The name of the act in the audit log.</summary>
     public string GetAuditAction() => $"comment.{Action}".ToLowerInvariant();
 

@@ -1,6 +1,8 @@
 using System.ComponentModel.DataAnnotations;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Modules;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Site.Comments;
 
@@ -34,23 +36,29 @@ public sealed record CommentSettings : IValidatableObject
     /// <summary>Whether the site has the contact form, and articles the link “Report an error”.</summary>
     public bool Contact { get; init; }
 
-    /// <summary>Whether the articles of a section have comments. The listed ones may have been renamed since.</summary>
+    /// <summary>Whether the articles of a section have comments.</summary>
     public bool Covers(string sectionPath, SiteOptions site) =>
         Enabled
         && (
             Sections.Count == 0
             || SectionLimit.Includes(
-                string.Join(' ', Sections.Select(site.GetTaxonomy().ResolveSectionPath)),
+                string.Join(' ', ListSectionPaths(site)),
                 site.GetTaxonomy().ResolveSectionPath(sectionPath)
             )
         );
 
+    /// <summary>Today's paths of the listed sections, which may have been renamed since.</summary>
+    public IEnumerable<string> ListSectionPaths(SiteOptions site) =>
+        Sections.Select(name => site.GetTaxonomy().ResolveSectionPath(SectionLimit.ToPath(name.Split('/'))));
+
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {
-        if (!IsList(Sections) || Sections.Any(path => path != SectionLimit.ToPath(path.Split('/'))))
+        if (!IsList(Sections))
             yield return new("sections: give paths like sport or news/local.");
-        if (!IsList(Writers) || Writers.Count == 0)
-            yield return new("writers: give members, paid, or the ids of tiers.");
+        var tiers = validationContext.GetRequiredService<IOptions<SiteOptions>>().Value.Tiers;
+        string[] levels = [AccessLevels.Members, AccessLevels.Paid, .. tiers.Select(tier => tier.Id)];
+        if (Writers.Count == 0 || Writers.Except(levels).Any())
+            yield return new($"writers: give some of {string.Join(", ", levels)}.");
         if (!IsList(HeldWords))
             yield return new($"heldWords: give at most {MaxEntries:N0} words of 1 to {MaxEntryLength} characters.");
     }

@@ -9,7 +9,7 @@ using Microsoft.Extensions.Options;
 namespace Broadsheet.Rendering.Comments;
 
 /// <summary>Tells Audience about articles, and renders its forms.</summary>
-internal sealed class CommentForms(
+internal sealed class CommentFormPages(
     IReadModel model,
     ReadModelUpdater updater,
     PageContextBuilder contexts,

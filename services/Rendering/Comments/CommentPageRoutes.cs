@@ -6,12 +6,12 @@ using Microsoft.AspNetCore.Mvc;
 namespace Broadsheet.Rendering.Comments;
 
 /// <summary>Registers the pages of comments, and the endpoints for Audience's forms.</summary>
-internal static class CommentRegistration
+internal static class CommentPageRoutes
 {
     public static void AddComments(this WebApplicationBuilder builder)
     {
         CommentsClient.AddTo(builder);
-        builder.Services.AddSingleton<ThreadPages>().AddSingleton<CommentForms>();
+        builder.Services.AddSingleton<ThreadPages>().AddSingleton<CommentFormPages>();
     }
 
     public static void MapComments(this RouteGroupBuilder pages, IEndpointRouteBuilder routes)
@@ -25,12 +25,12 @@ internal static class CommentRegistration
         var inner = routes.MapGroup("").ExcludeFromDescription();
         inner.MapPost(
             CommentedArticle.Path,
-            (string[] ids, [FromServices] CommentForms forms, CancellationToken cancellation) =>
+            (string[] ids, [FromServices] CommentFormPages forms, CancellationToken cancellation) =>
                 forms.FindArticlesAsync(ids, cancellation)
         );
         inner.MapPost(
             CommentForm.RenderPath,
-            (CommentForm form, [FromServices] CommentForms forms, CancellationToken cancellation) =>
+            (CommentForm form, [FromServices] CommentFormPages forms, CancellationToken cancellation) =>
                 forms.RenderAsync(form, cancellation)
         );
     }

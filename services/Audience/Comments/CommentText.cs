@@ -4,7 +4,7 @@ using System.Text;
 namespace Broadsheet.Audience.Comments;
 
 /// <summary>Prepares the plain text that readers type.</summary>
-internal static class TypedText
+internal static class CommentText
 {
     /// <summary>
     /// Unifies line ends, and removes control characters and the embeddings, overrides and isolates of Unicode's
@@ -18,12 +18,16 @@ internal static class TypedText
         string.Join(' ', Clean(text).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 
     /// <summary>Whether a reader would see nothing.</summary>
-    public static bool IsBlank(string text) =>
-        text.EnumerateRunes()
-            .All(rune => Rune.IsWhiteSpace(rune) || Rune.GetUnicodeCategory(rune) == UnicodeCategory.Format);
+    public static bool IsBlank(string text) => text.EnumerateRunes().All(IsInvisible);
 
     /// <summary>Counts Unicode characters, so that an emoji or a rare Chinese character is one.</summary>
     public static bool IsLonger(string text, int limit) => text.Length > limit && text.EnumerateRunes().Count() > limit;
+
+    // Hangul's fillers and the empty Braille cell count as letters and symbols, but draw nothing.
+    private static bool IsInvisible(Rune rune) =>
+        Rune.IsWhiteSpace(rune)
+        || Rune.GetUnicodeCategory(rune) is UnicodeCategory.Format or UnicodeCategory.NonSpacingMark
+        || rune.Value is 0x115F or 0x1160 or 0x3164 or 0xFFA0 or 0x2800;
 
     private static bool IsKept(char character) =>
         character is '\n' or '\t'

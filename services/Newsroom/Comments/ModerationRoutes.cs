@@ -13,7 +13,7 @@ using Broadsheet.Web;
 namespace Broadsheet.Newsroom.Comments;
 
 /// <summary>The pages of comments and readers' messages. They work through <c>/api/comments</c>.</summary>
-internal static class CommentRoutes
+internal static class ModerationRoutes
 {
     public const string Queue = "/newsroom/comments";
     public const string Bans = Queue + "/bans";
