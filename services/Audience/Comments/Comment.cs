@@ -28,7 +28,7 @@ internal sealed record Comment : ExtensibleRecord, IReaderRecord
         [ByOrder, Comment.ById],
         [ByQueueKey],
         [ByStaffId],
-        [ByAddressHash],
+        [ByAddressHash, ByOrder],
         [ByEvictAt, Comment.ById],
         [ByMailAt],
         [ByPurgeAt]

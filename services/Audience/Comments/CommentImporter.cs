@@ -1,3 +1,4 @@
+using Broadsheet.Audience.Members;
 using Broadsheet.Clients.Comments;
 using Broadsheet.Contracts;
 using Broadsheet.Site.Comments;
@@ -7,11 +8,14 @@ using Broadsheet.Stores.People;
 namespace Broadsheet.Audience.Comments;
 
 /// <summary>
-/// Stores the comments of an old site. It creates no account, sends no mail, and changes no known comment.
+/// Stores the comments of an old site. It creates no account and sends no mail. A known comment follows the old site's
+/// moderation until an editor decides on it here.
 /// </summary>
 internal sealed class CommentImporter(
     DocumentCollection<Comment> comments,
+    CommentStore store,
     ThreadStore threads,
+    MemberStore members,
     ThreadEvictor evictor,
     [FromKeyedServices(AudienceService.Name)] PersonEraser eraser,
     TimeProvider time
@@ -31,6 +35,10 @@ internal sealed class CommentImporter(
         foreach (var level in batch.Comments.GroupBy(comment => comment.Parent is not null).OrderBy(one => one.Key))
         foreach (var some in level.Chunk(64))
             outcomes.AddRange(await Task.WhenAll(some.Select(comment => AddAsync(comment, cancellation))));
+        foreach (var some in batch.Withdrawn.Chunk(64))
+            await Task.WhenAll(
+                some.Select(one => store.ChangeAsync(RecordKeys.DeriveId(one.ArticleId, one.Source), Withdraw))
+            );
         foreach (var some in batch.ClosedArticles.Chunk(64))
             await Task.WhenAll(some.Select(id => threads.ChangeAsync(id, Close)));
         evictor.Wake();
@@ -41,17 +49,29 @@ internal sealed class CommentImporter(
     private static CommentThread Close(CommentThread thread) =>
         thread.Mode is null ? thread with { Mode = ThreadMode.Closed } : thread;
 
+    private static Comment Withdraw(Comment comment, DateTimeOffset now) =>
+        comment.Reviews == 0 ? comment.Reject(CommentReason.Other, now) : comment;
+
+    private static Comment Release(Comment comment, DateTimeOffset now) =>
+        comment.HoldReason == HoldReason.Imported ? comment.Approve(now) with { Reviews = 0 } : comment;
+
     private static string? DeriveId(ImportedComment imported, string? source) =>
         source is null ? null : RecordKeys.DeriveId(imported.ArticleId, source);
 
     private async Task<Outcome> AddAsync(ImportedComment imported, CancellationToken cancellation)
     {
         var id = DeriveId(imported, imported.Source)!;
-        if (await comments.FindAsync(id, cancellation) is not null)
+        if (await comments.FindAsync(id, cancellation) is { } earlier)
+        {
+            if (earlier.HoldReason == HoldReason.Imported && !imported.IsHeld)
+                await store.ChangeAsync(id, Release);
             return Outcome.Known;
+        }
+        var moved = imported.AddressHash is { } hash ? await members.ListByFormerAddressAsync(hash) : [];
         if (
             (await threads.FindAsync(imported.ArticleId)).Erased is not null
             || await eraser.FindTimeAsync(imported.AddressHash, cancellation) >= imported.Created
+            || moved.Any(member => member.ReaderId is null && member.Changed >= imported.Created)
         )
             return Outcome.Erased;
 
@@ -61,8 +81,8 @@ internal sealed class CommentImporter(
             ArticleId = imported.ArticleId,
             Name = CommentText.CleanLine(imported.Name),
             Text = CommentText.Clean(imported.Text),
-            AddressHash = imported.AddressHash,
-            Created = imported.Created,
+            AddressHash = await FindOwnerAsync(imported.AddressHash, moved),
+            Created = imported.Created < time.Now() ? imported.Created : time.Now(),
             IsReplyMailed = true,
         };
         var parent = await FindParentAsync(imported, cancellation);
@@ -76,6 +96,13 @@ internal sealed class CommentImporter(
         var stored = await comments.UpsertAsync(id, known => known ?? comment, cancellation);
         return ReferenceEquals(stored, comment) ? Outcome.Added : Outcome.Known;
     }
+
+    // An export still has the address from which its author has moved, unless another account has that one now.
+    private async Task<string?> FindOwnerAsync(string? addressHash, IReadOnlyList<Member> moved) =>
+        moved.FirstOrDefault(member => member.ReaderId is not null) is { } owner
+        && await members.FindByReaderAsync(addressHash) is null
+            ? owner.ReaderId
+            : addressHash;
 
     // A reply to a comment that has been deleted, or never came, stands by itself.
     private async Task<Comment?> FindParentAsync(ImportedComment imported, CancellationToken cancellation) =>

@@ -1,11 +1,12 @@
 using Broadsheet.Audience.Account;
+using Broadsheet.Audience.Members;
 using Broadsheet.Site.Comments;
 using Broadsheet.Site.Newsletters;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Audience.Comments;
 
-/// <summary>The page of a member's own comments. It works after a ban or a lapsed membership too.</summary>
+/// <summary>A member's own comments, with the imported ones. It works after a ban or a lapsed membership too.</summary>
 internal sealed class OwnComments(
     Visitor visitor,
     FormPages pages,
@@ -21,15 +22,7 @@ internal sealed class OwnComments(
     {
         if (visitor.Member is null)
             return visitor.AskToSignIn(Next);
-        DocumentQuery<Comment> own = new(Comment.ByMemberId.Is(visitor.Member.Id))
-        {
-            OrderBy = Comment.ByOrder,
-            IsDescending = true,
-            Limit = CommentLimits.PageSize + 1,
-        };
-        if (await FindAsync(visitor.Visit.Item) is { } first)
-            own = own.And(Comment.ByOrder.AtMost(first.Order));
-        var found = await comments.ListAsync(own, default);
+        var found = await ListAsync(visitor.Member, await FindAsync(visitor.Visit.Item));
         var notice = done switch
         {
             nameof(CommentState.Published) => CommentNotice.Published,
@@ -62,8 +55,28 @@ internal sealed class OwnComments(
         return visitor.Redirect(CommentPaths.Own, outcome);
     }
 
+    private async Task<List<Comment>> ListAsync(Member member, Comment? first)
+    {
+        var found = new List<Comment>();
+        foreach (var owner in new[] { Comment.ByMemberId.Is(member.Id), Comment.ByAddressHash.Is(member.ReaderId) })
+        {
+            DocumentQuery<Comment> own = new(owner)
+            {
+                OrderBy = Comment.ByOrder,
+                IsDescending = true,
+                Limit = CommentLimits.PageSize + 1,
+            };
+            if (first is not null)
+                own = own.And(Comment.ByOrder.AtMost(first.Order));
+            found.AddRange(await comments.ListAsync(own, default));
+        }
+        return [.. found.OrderByDescending(comment => comment.Order, StringComparer.Ordinal)];
+    }
+
     private async Task<Comment?> FindAsync(string? id) =>
-        id is not null && await comments.FindAsync(id, default) is { } found && found.MemberId == visitor.Member!.Id
+        id is not null
+        && await comments.FindAsync(id, default) is { } found
+        && (found.MemberId == visitor.Member!.Id || found.AddressHash == visitor.Member.ReaderId)
             ? found
             : null;
 

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Comments;
 using Broadsheet.Contracts;
+using Broadsheet.Site.Comments;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Audience.Comments;
@@ -21,7 +22,8 @@ internal sealed class WaitingReader(
             IsDescending = true,
             Limit = Newest,
         };
-        var queued = await comments.ListAsync(queue, cancellation);
+        var listed = await comments.ListAsync(queue, cancellation);
+        var queued = listed.Where(comment => comment.HoldReason != HoldReason.Imported).ToList();
         var open = await messages.ListAsync(MessageInbox.Select(false, null) with { Limit = Newest }, cancellation);
         var articles = await reach.FindAllAsync(queued.Concat<IReaderRecord>(open).Select(one => one.ArticleId));
         if (!articles.Ok)

@@ -64,6 +64,9 @@ internal sealed record Member : ExtensibleRecord, IDocument
     /// <summary>Id of the reader with its address; null once it is erased.</summary>
     public string? ReaderId { get; init; }
 
+    /// <summary>Hashes of its earlier addresses, by which an import finds the author of old comments.</summary>
+    public IReadOnlyList<string> FormerReaderIds { get; init; } = [];
+
     /// <summary>Id of the account that has replaced it after a restore; null if none has.</summary>
     public string? MergedInto { get; init; }
 
@@ -146,12 +149,13 @@ internal sealed record Member : ExtensibleRecord, IDocument
     public List<string> ListTiers(DateTimeOffset now) =>
         [.. ListGrants(now).Select(grant => grant.Tier).Distinct().Order(StringComparer.Ordinal)];
 
-    /// <summary>The empty record. It keeps the hash by which a later import would bring the member back.</summary>
+    /// <summary>The empty record. It keeps the hashes by which a later import would bring the person back.</summary>
     public Member Erase(DateTimeOffset time) =>
         new()
         {
             Id = Id,
             Changed = time,
+            FormerReaderIds = FormerReaderIds,
             Import = Import?.SourceId is { } source ? new(source, "", [], false, null) : null,
         };
 

@@ -14,11 +14,14 @@ internal static class MemberLabels
 
     public static string ForTier(string id) => "tier:" + id;
 
+    public static string ForFormerAddress(string readerId) => "former:" + readerId;
+
     public static IEnumerable<string> List(Member member)
     {
         List<string> labels =
         [
             .. member.OtherCustomerIds,
+            .. member.FormerReaderIds.Select(ForFormerAddress),
             .. member.ListTiers(DateTimeOffset.MinValue).Select(ForTier),
         ];
         if (member.Subscriptions.Count > 0)

@@ -50,6 +50,10 @@ internal sealed class MemberStore(
     public async Task<List<Member>> ListByReaderAsync(string readerId) =>
         [.. (await members.ListAsync(new(Member.ByReaderId.Is(readerId)), default)).OrderBy(member => member.Joined)];
 
+    /// <summary>The accounts that have moved away from an address, erased ones included.</summary>
+    public async Task<IReadOnlyList<Member>> ListByFormerAddressAsync(string readerId) =>
+        await members.ListAsync(new(Member.ByLabel.Has(MemberLabels.ForFormerAddress(readerId))), default);
+
     public async Task<Reader?> FindReaderAsync(Member? member) =>
         member?.ReaderId is { } id && await readers.FindAsync(id, default) is { Email: not null } found ? found : null;
 
@@ -150,6 +154,7 @@ internal sealed class MemberStore(
             known with
             {
                 ReaderId = id,
+                FormerReaderIds = [.. known.FormerReaderIds.Union([from.Id]).Except([id])],
                 HasNewAddress = known.CustomerId is not null,
             }
         );

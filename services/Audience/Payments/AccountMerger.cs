@@ -122,6 +122,7 @@ internal sealed partial class AccountMerger(
         {
             Subscriptions = [.. member.Subscriptions.UnionBy(brought, paid => paid.Id)],
             Grants = [.. member.Grants.Union(other.Grants)],
+            FormerReaderIds = [.. member.FormerReaderIds.Union(other.FormerReaderIds)],
         };
     }
 

@@ -28,21 +28,24 @@ internal static class CommentBatcher
         {
             rest = rest.Add(new() { Skipped = thread.Skipped });
             var part = thread.Post is { } post ? FromPost(thread, post, postIds) : FromLink(thread, siteUrl);
-            if (thread is { Count: 0, IsClosed: false })
+            if (thread is { Count: 0, IsClosed: false, WithdrawnIds: [] })
                 continue;
             batch.Threads.Add(part);
             var system = archive.Format == ArchiveFormat.Disqus ? "disqus:" + thread.Forum : "wordpress";
             foreach (var comment in part.IsPage ? [] : thread.Comments)
             {
                 if (count == CommentImport.MaxComments || characters > MaxCharacters)
-                {
-                    yield return TakeBatch();
-                    part = part with { Count = 0, Comments = [] };
-                    batch.Threads.Add(part);
-                }
+                    yield return SplitThread(ref part);
                 part.Comments.Add(Convert(comment, system));
                 count++;
                 characters += comment.Text.Length;
+            }
+            foreach (var source in thread.WithdrawnIds.Select(id => $"{system}:{id}"))
+            {
+                if (characters > MaxCharacters)
+                    yield return SplitThread(ref part);
+                part.Withdrawn.Add(source);
+                characters += source.Length;
             }
             if (batch.Threads.Count >= MaxThreads)
                 yield return TakeBatch();
@@ -51,6 +54,14 @@ internal static class CommentBatcher
         {
             Rest = rest,
         };
+
+        CommentBatch SplitThread(ref ImportThread part)
+        {
+            var full = TakeBatch();
+            part = part with { Count = 0, Comments = [], Withdrawn = [] };
+            batch.Threads.Add(part);
+            return full;
+        }
 
         CommentBatch TakeBatch()
         {
@@ -104,8 +115,14 @@ internal static class CommentBatcher
             Count = thread.Count,
         };
 
+    // Some readers type their address into both fields.
+    private static string GetName(ArchiveComment comment) =>
+        comment.Name.Equals(comment.Email, StringComparison.OrdinalIgnoreCase)
+            ? comment.Name.Split('@')[0]
+            : comment.Name;
+
     private static ImportedComment Convert(ArchiveComment comment, string system) =>
-        new("", $"{system}:{comment.Id}", comment.Name, comment.Text, comment.Created)
+        new("", $"{system}:{comment.Id}", GetName(comment), comment.Text, comment.Created)
         {
             Parent = comment.Parent is null ? null : $"{system}:{comment.Parent}",
             ReplyTo = comment.ReplyTo is null ? null : $"{system}:{comment.ReplyTo}",

@@ -24,4 +24,7 @@ internal sealed record ImportThread(string Id, string? Title)
 
     /// <summary>The comments of this part, still without the id of their article.</summary>
     public List<ImportedComment> Comments { get; init; } = [];
+
+    /// <summary>The sources of the comments that are spam or deleted at the old site.</summary>
+    public List<string> Withdrawn { get; init; } = [];
 }

@@ -20,6 +20,10 @@ internal sealed class ThreadImporter(
         "Comments are switched off, so readers do not see the imported ones. "
         + "Switch them on at /newsroom/comment-settings.";
 
+    private const string Withdrawal =
+        "Some of its imported comments are now spam or deleted at the old site. They are rejected here, "
+        + "unless an editor has decided on them.";
+
     private CommentSettings Settings => CommentSettings.Record.Read(records);
 
     /// <summary>The job's counts after a batch in a dry run, which expects the articles with some ids.</summary>
@@ -56,7 +60,10 @@ internal sealed class ThreadImporter(
                 ),
             ],
             [.. open.Where(match => NeedsClosing(match.Thread)).Select(match => match.ArticleId).Distinct()]
-        );
+        )
+        {
+            Withdrawn = [.. open.SelectMany(match => match.ListWithdrawn())],
+        };
         var result = await audience.ImportAsync(request, cancellation);
         if (!result.Ok)
             throw new HttpRequestException(result.Problem.Detail);
@@ -92,6 +99,8 @@ internal sealed class ThreadImporter(
             .Threads.Where(thread => thread.Count > 0 && !matches.Exists(match => match.Thread.Id == thread.Id))
             .ToList();
         notes.AddRange(unmatched.Select(DescribeUnmatched));
+        foreach (var match in matches.Where(match => !match.IsErased && match.ListWithdrawn().Count > 0))
+            notes.Add(new(ImportNote.Changed, match.Thread.Title, Withdrawal));
         var erased = result.Erased + matches.Where(match => match.IsErased).Sum(match => match.Thread.Comments.Count);
         var sent = matches.Where(match => !match.IsErased).SelectMany(match => match.Thread.Comments);
         var counts = (job.Status.Counts.Comments ?? new()).Add(

@@ -1,3 +1,5 @@
+using Broadsheet.Clients.Comments;
+
 namespace Broadsheet.Ingestion.Imports;
 
 /// <summary>A thread of the spool with its article.</summary>
@@ -9,4 +11,8 @@ internal sealed record ThreadMatch(ImportThread Thread, string ArticleId, IReadO
     public bool IsErased { get; init; }
 
     public IEnumerable<string> ListNewSources() => Thread.Comments.Select(comment => comment.Source).Except(Sent);
+
+    /// <summary>The comments that an earlier import has brought, and that the old site has removed since.</summary>
+    public List<WithdrawnComment> ListWithdrawn() =>
+        [.. Thread.Withdrawn.Intersect(Sent).Select(source => new WithdrawnComment(ArticleId, source))];
 }

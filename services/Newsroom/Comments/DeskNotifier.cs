@@ -21,7 +21,7 @@ internal sealed class DeskNotifier(
 {
     private static readonly TimeSpan Pause = TimeSpan.FromHours(1);
 
-    // An import or a restore brings old items, which are no news.
+    // A restore brings old items, which are no news.
     private static readonly TimeSpan MaxAge = TimeSpan.FromDays(1);
 
     public override async Task RunAsync(CancellationToken stopping)

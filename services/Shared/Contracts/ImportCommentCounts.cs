@@ -7,7 +7,7 @@ public sealed record ImportCommentCounts : ExtensibleRecord
 {
     public int Added { get; init; }
 
-    /// <summary>Comments that an earlier import has brought. They stay as they are, even if deleted.</summary>
+    /// <summary>Comments that an earlier import has brought. Those deleted here do not return.</summary>
     public int Known { get; init; }
 
     /// <summary>Comments among the added and known ones that were waiting for moderation at the old site.</summary>

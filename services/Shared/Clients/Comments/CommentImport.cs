@@ -11,4 +11,6 @@ public sealed record CommentImport(IReadOnlyList<ImportedComment> Comments, IRea
     public const string Path = "/audience/comments/import";
 
     public const int MaxComments = 500;
+
+    public IReadOnlyList<WithdrawnComment> Withdrawn { get; init; } = [];
 }

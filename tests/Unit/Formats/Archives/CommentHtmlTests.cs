@@ -12,6 +12,8 @@ public sealed class CommentHtmlTests
     [InlineData("<p>One</p>\n<p>two<br>three<br />\nfour</p>", "One\n\ntwo\nthree\nfour")]
     [InlineData("One\r\ntwo\r\n\r\n\r\n<EM>three</EM>", "One\ntwo\n\nthree")]
     [InlineData("List:<ul>\n<li>a</li>\n<li>b</li>\n</ul>End", "List:\n\n- a\n- b\n\nEnd")]
+    [InlineData("<ol><li>a<ul><li>b</li></ul></li><li>c</li></ol>", "1. a\n  - b\n2. c")]
+    [InlineData("It is <del>not</del> 10<sup>2</sup>", "It is ~~not~~ 10^2")]
     [InlineData("<blockquote><p>Yes</p><p>no</p></blockquote>Why?", "> Yes\n>\n> no\n\nWhy?")]
     [InlineData("<a title=\"a > b\" href='/map?a=1&amp;b=2'>Map</a>.", "Map (https://tide.example/map?a=1&b=2).")]
     [InlineData("<a href=\"https://a.example/long/path\">https://a.example/lo...</a>", "https://a.example/long/path")]

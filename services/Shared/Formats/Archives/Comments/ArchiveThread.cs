@@ -32,4 +32,7 @@ public sealed record ArchiveThread
 
     /// <summary>Numbers of the other comments, by <see cref="Contracts.SkippedComment"/>.</summary>
     public IReadOnlyDictionary<string, int> Skipped { get; init; } = new Dictionary<string, int>();
+
+    /// <summary>Ids of the skipped comments that are spam or deleted. An earlier export may have had them.</summary>
+    public IReadOnlyList<string> WithdrawnIds { get; init; } = [];
 }

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Net;
 using System.Text;
 using System.Text.RegularExpressions;
@@ -14,6 +15,7 @@ namespace Broadsheet.Formats.Archives.Comments;
 internal sealed partial class CommentHtml
 {
     private const int MaxNameLength = 100;
+    private const int MaxListIndents = 5;
 
     private static readonly HashSet<string> InlineTags =
     [
@@ -23,6 +25,9 @@ internal sealed partial class CommentHtml
 
     private readonly StringBuilder text = new();
     private readonly Uri? page;
+
+    // The next number of each open list; null for one with bullets.
+    private readonly Stack<int?> lists = new();
     private (string Url, int Start)? link;
     private int quoteDepth;
     private int quoteStart;
@@ -78,8 +83,14 @@ internal sealed partial class CommentHtml
         }
         else if (name == "BLOCKQUOTE")
             AddQuoteTag(isEnd);
+        else if (name is "UL" or "OL")
+            AddListTag(name == "OL", isEnd);
         else if (name == "LI")
-            text.Append(isEnd ? "" : "\n- ");
+            text.Append(isEnd ? "" : BeginItem());
+        else if (name is "DEL" or "S" or "STRIKE")
+            text.Append("~~");
+        else if (name == "SUP")
+            text.Append(isEnd ? "" : "^");
         else if (name is "TD" or "TH")
             text.Append(isEnd ? " " : "");
         else if (name is "BR" or "TR")
@@ -88,6 +99,25 @@ internal sealed partial class CommentHtml
             text.Append("\n\n");
         else if (name is "IMG" or "IFRAME" or "VIDEO" or "AUDIO" or "SOURCE" or "EMBED")
             AddMedium(tag);
+    }
+
+    private void AddListTag(bool isNumbered, bool isEnd)
+    {
+        if (isEnd)
+            lists.TryPop(out _);
+        if (lists.Count == 0)
+            text.Append("\n\n");
+        if (!isEnd)
+            lists.Push(isNumbered ? 1 : null);
+    }
+
+    private string BeginItem()
+    {
+        var indent = new string(' ', 2 * Math.Clamp(lists.Count - 1, 0, MaxListIndents));
+        if (!lists.TryPeek(out var number) || number is null)
+            return $"\n{indent}- ";
+        lists.Push(lists.Pop() + 1);
+        return string.Create(CultureInfo.InvariantCulture, $"\n{indent}{number}. ");
     }
 
     private void AddMedium(string tag)

@@ -17,6 +17,7 @@ internal static class ThreadFlattener
         var answered = new Dictionary<string, string?>();
         var kept = new OrderedDictionary<string, T>();
         var skipped = new Dictionary<string, int>();
+        var withdrawn = new List<string>();
         foreach (var place in places)
         {
             var written = read(place);
@@ -27,6 +28,8 @@ internal static class ThreadFlattener
                 kept.Add(id, place);
             else
                 skipped[kind] = skipped.GetValueOrDefault(kind) + 1;
+            if (kind is SkippedComment.Spam or SkippedComment.Trash or SkippedComment.Deleted)
+                withdrawn.Add(id);
         }
         var outermost = FindOutermost(answered, kept.ContainsKey);
         return thread with
@@ -34,6 +37,7 @@ internal static class ThreadFlattener
             Count = kept.Count,
             Comments = kept.Keys.OrderBy(id => outermost[id] != id).Select(ReadKept),
             Skipped = skipped,
+            WithdrawnIds = withdrawn,
         };
 
         ArchiveComment ReadKept(string id)
