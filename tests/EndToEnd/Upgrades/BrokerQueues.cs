@@ -9,9 +9,13 @@ namespace Broadsheet.Tests.EndToEnd.Upgrades;
 /// <summary>Asks the RabbitMQ of a site for its queues, which AMQP cannot list.</summary>
 internal static class BrokerQueues
 {
+    // A quorum queue updates its number of consumers every five seconds.
+    private static readonly TimeSpan StatisticsLag = TimeSpan.FromSeconds(12);
+
     /// <summary>The queues without a consumer, and whether the broker deletes each by itself.</summary>
     public static async Task<List<(string Name, bool Expires)>> ListUnusedAsync(DistributedSite site)
     {
+        await Task.Delay(StatisticsLag);
         var root = ServerProcess.RequireBackingServers();
         var port = $"{LoopbackPorts.Reserve()}";
         var start = new ProcessStartInfo(

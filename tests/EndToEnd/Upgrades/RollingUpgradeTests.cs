@@ -95,17 +95,12 @@ public sealed partial class RollingUpgradeTests(ITestOutputHelper output) : WebS
         await ReplaceAsync(upgrade);
         using (var signIn = await site.Reader.GetAsync("/newsroom/sign-in"))
             Assert.Equal(HttpStatusCode.OK, signIn.StatusCode);
-        await Poll.UntilAsync(
-            "a consumer on every queue",
-            async () => (await BrokerQueues.ListUnusedAsync(site)).Count == 0,
-            TimeSpan.FromMinutes(2)
-        );
+        await AssertNoQueueIsLeftAsync();
         if (rollback is not null)
         {
             site.Release = Path.GetFullPath(release);
             await ReplaceAsync(rollback);
-            var unused = await BrokerQueues.ListUnusedAsync(site);
-            Assert.DoesNotContain(unused, queue => !queue.Expires);
+            await AssertNoQueueIsLeftAsync();
         }
 
         await load.FinishAsync();
@@ -122,6 +117,14 @@ public sealed partial class RollingUpgradeTests(ITestOutputHelper output) : WebS
             message.Contains(UpgradeDesk.Secret, StringComparison.Ordinal)
         );
         Assert.Equal("[]", await site.Operator.GetStringAsync("/api/failed"));
+
+        // The queue of a read model's other shape has no consumer either, but the broker deletes it after an hour.
+        async Task AssertNoQueueIsLeftAsync()
+        {
+            var unused = await BrokerQueues.ListUnusedAsync(site);
+            output.WriteLine($"Queues without a consumer: {string.Join(", ", unused)}");
+            Assert.DoesNotContain(unused, queue => !queue.Expires);
+        }
 
         async Task ReplaceAsync(string[] order)
         {
