@@ -24,6 +24,8 @@ public sealed class SampleRemovalTests
         .. "/api/articles?state=killed /api/articles?state=withdrawn /api/failed".Split(' '),
     ];
 
+    private static readonly string[] ErasedThreadFields = ["id", "featuredIds", "erased", "changed", "evictAt"];
+
     [Fact]
     public async Task All_in_one_ends_like_a_site_that_never_had_samples()
     {
@@ -215,6 +217,10 @@ public sealed class SampleRemovalTests
                 outputs["erased-articles"].Split('\n', StringSplitOptions.RemoveEmptyEntries).Order()
             );
             outputs.Remove("erased-articles");
+            // Their threads keep only the id and times, so that no restore brings comments back.
+            foreach (var line in outputs["audience-commentThreads"].Split('\n', StringSplitOptions.RemoveEmptyEntries))
+                Assert.Empty(JsonNode.Parse(line)!.AsObject().Select(field => field.Key).Except(ErasedThreadFields));
+            outputs.Remove("audience-commentThreads");
             // The audit log is never changed, so it still says that somebody worked on a sample.
             Assert.Contains((string)drafted["id"]!, outputs["newsroom-audit"]);
             outputs.Remove("newsroom-audit");
