@@ -6,7 +6,7 @@ using static Broadsheet.Tests.Unit.Storage.Mp4ReaderTests;
 
 namespace Broadsheet.Tests.Unit.Storage;
 
-/// <summary>A file of one sample: a message, and a picture whose bytes resemble one.</summary>
+/// <summary>A file of one sample: a late message, among pictures whose bytes resemble one.</summary>
 public sealed class SeiScrubberTests : IDisposable
 {
     private readonly string folder = Directory.CreateTempSubdirectory("broadsheet").FullName;
@@ -17,7 +17,10 @@ public sealed class SeiScrubberTests : IDisposable
     [InlineData("hev1", new byte[] { 40 << 1, 1 }, new byte[] { 19 << 1, 1 })]
     public async Task User_data_is_blanked_and_pictures_stay(string codec, byte[] message, byte[] picture)
     {
-        byte[] sample = [.. Unit(message, "52.5163N"), .. Unit(picture, "pixels..")];
+        // A camera has no position until it has found the satellites.
+        byte[] before = [.. Enumerable.Repeat(Unit(picture, "pixels.."), 3_000).SelectMany(unit => unit)];
+        var after = Unit(picture, "pixels..");
+        byte[] sample = [.. before, .. Unit(message, "52.5163N"), .. after];
         var tables = Box(
             "stbl",
             [
@@ -37,8 +40,9 @@ public sealed class SeiScrubberTests : IDisposable
 
         var scrubbed = await stream.ReadAtAsync(8, sample.Length, default);
         Assert.DoesNotContain("52.5163N", Encoding.Latin1.GetString(scrubbed));
-        Assert.Equal(sample[..(4 + message.Length)], scrubbed[..(4 + message.Length)]);
-        Assert.Equal(sample[(sample.Length / 2)..], scrubbed[(sample.Length / 2)..]);
+        var header = before.Length + 4 + message.Length;
+        Assert.Equal(sample[..header], scrubbed[..header]);
+        Assert.Equal(after, scrubbed[^after.Length..]);
     }
 
     public void Dispose() => Directory.Delete(folder, recursive: true);

@@ -14,9 +14,6 @@ internal static class SeiScrubber
     private const int LengthBytes = 4;
     private const int MaxMessageBytes = 1 << 20;
 
-    // Positions come at least every few seconds, so a file without any in its first units need not be read to its end.
-    private const int SearchedUnits = 2_000;
-
     // x264 begins its settings with this id. Decoders read its version there.
     private static ReadOnlySpan<byte> X264 => [0xDC, 0x45, 0xE9, 0xBD, 0xE6, 0xD9, 0x48, 0xB7];
 
@@ -31,15 +28,13 @@ internal static class SeiScrubber
         var isHevc = codec is "hvc1" or "hev1" or "dvh1" or "dvhe";
         if (!isHevc && codec is not ("avc1" or "avc3"))
             return;
-        var units = 0;
-        var hasFound = false;
         var fragments = Mp4Fragments.ListRunsAsync(file, movie, track, cancellation);
         await foreach (var (start, end) in Mp4Samples.ListChunks(track).ToAsyncEnumerable().Concat(fragments))
         {
-            for (var at = start; at >= 0 && at + LengthBytes < end; units++)
+            for (var at = start; at >= 0 && at + LengthBytes < end; )
             {
                 var header = await file.ReadAtAsync(at, LengthBytes + 1, cancellation);
-                if (header.Length <= LengthBytes || (!hasFound && units >= SearchedUnits))
+                if (header.Length <= LengthBytes)
                     return;
                 var length = BinaryPrimitives.ReadUInt32BigEndian(header);
                 at += LengthBytes;
@@ -47,7 +42,7 @@ internal static class SeiScrubber
                 {
                     // The messages follow the unit's own header.
                     var skipped = isHevc ? 2 : 1;
-                    hasFound |= await ScrubUnitAsync(file, at + skipped, (int)length - skipped, cancellation);
+                    await ScrubUnitAsync(file, at + skipped, (int)length - skipped, cancellation);
                 }
                 at += length;
             }
@@ -57,19 +52,11 @@ internal static class SeiScrubber
     // The unit's type is in its first byte: table 7-1 of ITU-T H.264 and of H.265.
     private static bool IsMessage(byte header, bool isHevc) => isHevc ? header >> 1 is 39 or 40 : header == 6;
 
-    // Padding counts as found, so that a repetition after a crash reaches the rest.
-    private static async Task<bool> ScrubUnitAsync(
-        ChunkStream file,
-        long at,
-        int length,
-        CancellationToken cancellation
-    )
+    private static async Task ScrubUnitAsync(ChunkStream file, long at, int length, CancellationToken cancellation)
     {
         var messages = await file.ReadAtAsync(at, Math.Max(length, 0), cancellation);
-        if (!HasUserData(Unescape(messages)))
-            return messages is [FillerMessage, ..];
-        await file.OverwriteAsync(at, CreatePadding(messages.Length), cancellation);
-        return true;
+        if (HasUserData(Unescape(messages)))
+            await file.OverwriteAsync(at, CreatePadding(messages.Length), cancellation);
     }
 
     private static bool HasUserData(ReadOnlySpan<byte> unit)
