@@ -74,7 +74,7 @@ internal static class FeedBodyWriter
         article
             .Pictures.Where(picture => PictureView.HasOwnCopy(picture) && PictureView.IsInText(picture, article))
             .Aggregate(
-                FigureView.ForFeed(
+                FigureCaptions.CompletePlainly(
                     Paywall.RemoveMarker(
                         PaidLinks.Mark(
                             FeedPlayers.ReplacePlaced(site, article, WithAbsoluteNoteLinks(site, article)),
