@@ -12,10 +12,13 @@ internal static class RedirectsApi
     private const int MaxFileBytes = 16_000_000;
     private const int DefaultLimit = 50;
     private const int MaxLimit = 500;
-    private const int ExportPageSize = 2_000;
 
     public static void AddRedirects(this IServiceCollection services) =>
-        services.AddSingleton<RenderingProbe>().AddSingleton<RedirectTable>().AddSingleton<RedirectImporter>();
+        services
+            .AddSingleton<RenderingProbe>()
+            .AddSingleton<RedirectTable>()
+            .AddSingleton<RedirectImporter>()
+            .AddSingleton<RedirectExporter>();
 
     public static void MapRedirects(this RouteGroupBuilder operators)
     {
@@ -98,24 +101,11 @@ internal static class RedirectsApi
         return problem is null ? TypedResults.NoContent() : problem.ToHttpResult();
     }
 
-    private static async Task ExportAsync(HttpResponse response, SiteRecordStore store, CancellationToken cancellation)
+    private static Task ExportAsync(HttpResponse response, RedirectExporter exporter, CancellationToken cancellation)
     {
-        var records = await store.ListAsync(SiteRecordKinds.Redirect, "", ExportPageSize, cancellation);
         response.ContentType = Csv + "; charset=utf-8";
         response.Headers.ContentDisposition = "attachment; filename=redirects.csv";
-        // Without a byte order mark, Excel does not read UTF-8.
-        await response.WriteAsync("\uFEFF" + RedirectCsv.Header, cancellation);
-        while (records.Count > 0)
-        {
-            await response.WriteAsync(
-                string.Concat(records.Select(record => RedirectCsv.WriteRow(record.Key, record.Read<RedirectRule>()!))),
-                cancellation
-            );
-            records = await store.ListAsync(SiteRecordKinds.Redirect, records[^1].Key, ExportPageSize, cancellation);
-        }
-        var patterns = await store.ListAsync(SiteRecordKinds.RedirectPattern, "", int.MaxValue, cancellation);
-        foreach (var record in patterns.OrderBy(record => record.Read<RedirectRule>()!.Rank))
-            await response.WriteAsync(RedirectCsv.WriteRow(record.Key, record.Read<RedirectRule>()!), cancellation);
+        return exporter.WriteAsync(response.Body, cancellation);
     }
 
     private static async Task<IResult> ImportAsync(HttpRequest request, RedirectImporter importer)
