@@ -9,6 +9,7 @@ using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Ingestion.Api;
+using Broadsheet.Ingestion.Exports;
 using Broadsheet.Ingestion.Imports;
 using Broadsheet.Ingestion.Intake;
 using Broadsheet.Ingestion.Intake.Acceptances;
@@ -61,6 +62,7 @@ public sealed class IngestionService() : SiteModule(ModuleManifest.Find(ServiceO
         builder.AddNewsroomClient();
         builder.AddIntake();
         builder.AddImports();
+        builder.AddExports();
         builder.AddSources();
         // Read before the acceptances, so that an item that is released meanwhile is in one of the two.
         builder.Services.AddDocuments(Manifest.Service, ReviewItem.Schema);
@@ -81,9 +83,11 @@ public sealed class IngestionService() : SiteModule(ModuleManifest.Find(ServiceO
         routes.MapIntake();
         routes.GetOperatorApi().MapSources();
         routes.GetOperatorApi().MapImports();
+        routes.GetOperatorApi().MapExports();
         routes.MapWebSub();
         routes.GetOpsPages().MapReviewPages();
         routes.GetOpsPages().MapSourcePages();
+        routes.GetOpsPages().MapExportPages();
     }
 
     public override ModuleEraser CreateEraser(IServiceProvider services) =>

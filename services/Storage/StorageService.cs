@@ -165,6 +165,7 @@ public sealed class StorageService() : SiteModule(ModuleManifest.Find("storage")
         routes.MapGet("/articles/export", ArticleExport.StreamArticlesAsync);
         routes.MapGet("/status", StatusRoute.ReadAsync);
         routes.MapDesk();
+        routes.MapSiteExport();
         routes.MapErasure();
         routes.MapRefiling();
         routes.MapLivePostEdits();

@@ -49,8 +49,8 @@ internal static class PrivateFiles
         }
     }
 
-    // .NET gives the mode only to the last folder of a path.
-    private static void CreateFolder(string? path)
+    /// <summary>Creates each missing folder of a full path, since .NET gives the mode only to the last one.</summary>
+    public static void CreateFolder(string? path)
     {
         if (path is null || Directory.Exists(path))
             return;

@@ -16,7 +16,17 @@ internal static class OpsFrame
     private static readonly string StyleHash =
         "sha256-" + Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(Style)));
 
-    private static readonly string[] Areas = ["sources", "review", "keys", "webhooks", "mirrors", "backups", "failed"];
+    private static readonly string[] Areas =
+    [
+        "sources",
+        "review",
+        "keys",
+        "webhooks",
+        "mirrors",
+        "backups",
+        "export",
+        "failed",
+    ];
 
     public static SafeHtml Render(OpsRequest request, string title, SafeHtml content)
     {

@@ -17,7 +17,7 @@ internal static class CommentRegistration
         services.AddSingleton<ThreadReader>().AddSingleton<CommentWriter>().AddSingleton<CommentReporter>();
         services.AddSingleton<DeskReach>().AddSingleton<CommentLister>().AddSingleton<Moderator>();
         services.AddSingleton<BanDesk>().AddSingleton<MessageInbox>().AddSingleton<WaitingReader>();
-        services.AddSingleton<CommentImporter>().AddSingleton<CommentEraser>();
+        services.AddSingleton<CommentImporter>().AddSingleton<CommentExporter>().AddSingleton<CommentEraser>();
         services.AddScoped<FormPages>().AddScoped<CommentForms>().AddScoped<OwnComments>();
         services.AddScoped<ReportForms>().AddScoped<ContactForms>();
         services.AddJob<ThreadEvictor>();

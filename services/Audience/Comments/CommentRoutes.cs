@@ -4,6 +4,7 @@ using Broadsheet.Clients.Comments;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site.Comments;
 using Broadsheet.Web;
+using Microsoft.AspNetCore.Mvc;
 
 namespace Broadsheet.Audience.Comments;
 
@@ -35,6 +36,11 @@ internal static class CommentRoutes
         );
         inner.MapGet(WaitingItem.Path, async (WaitingReader waiting, CancellationToken cancellation) =>
             ApiResponse.Respond(await waiting.ListAsync(cancellation))
+        );
+        inner.MapPost(
+            ExportedThread.Path,
+            ([FromBody] CommentedArticle[] articles, CommentExporter exporter, CancellationToken cancellation) =>
+                exporter.ExportAsync(articles, cancellation)
         );
         inner.MapPost(
             CommentImport.Path,

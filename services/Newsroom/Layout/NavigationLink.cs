@@ -50,6 +50,7 @@ internal sealed record NavigationLink(string Group, string Name, string Url, Per
         new(Site, "redirects", "/newsroom/redirects", Permissions.Administer),
         new(Site, "settings", "/newsroom/settings", Permissions.Administer),
         new(Site, "imports", "/newsroom/imports", Permissions.Administer),
+        new(Site, "export", "/newsroom/export", Permissions.Administer),
         new(Administration, "people", "/newsroom/people", Permissions.Administer),
         new(Administration, "mail", "/newsroom/mail", Permissions.Administer),
         new(Administration, "audit", "/newsroom/audit", Permissions.Administer),

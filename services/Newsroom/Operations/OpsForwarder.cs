@@ -13,7 +13,7 @@ namespace Broadsheet.Newsroom.Operations;
 /// </summary>
 internal sealed class OpsForwarder(IngestionClient api, AuditLog audit, Actor actor, UiText text)
 {
-    private static readonly string[] Areas = ["sources", "keys", "webhooks", "mirrors", "backups", "failed"];
+    private static readonly string[] Areas = ["sources", "keys", "webhooks", "mirrors", "backups", "export", "failed"];
 
     public static void Map(RouteGroupBuilder pages)
     {

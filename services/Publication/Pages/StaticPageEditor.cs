@@ -25,7 +25,7 @@ internal sealed class StaticPageEditor(
     public async Task<StaticPageList> ListAsync(string? sections, CancellationToken cancellation)
     {
         var files = await probe.ListPageFilesAsync(cancellation);
-        var pages = (files ?? []).Concat(await ListStoredAsync(cancellation));
+        var pages = (files ?? []).Select(file => file with { Body = null }).Concat(await ListStoredAsync(cancellation));
         return new([.. pages.Where(page => PageKeys.IsWithin(sections, page.Path, site.Value))], files is not null);
     }
 

@@ -35,7 +35,7 @@ internal sealed class StaticPageCatalog(
         return HousePageView.AddContent(page, stored with { Body = body, Pictures = pictures }, site.Value, isAlone);
     }
 
-    /// <summary>The Markdown files, for Ingestion's list of all pages.</summary>
+    /// <summary>The Markdown files, for Ingestion's list of all pages and for the site's export.</summary>
     public IEnumerable<StaticPageReport> ListFiles() =>
         from page in PublicationProfile.For(site.Value).Pages
         let path = Uri.UnescapeDataString(page.Path[1..])
@@ -45,6 +45,7 @@ internal sealed class StaticPageCatalog(
             Path = path,
             Url = page.Path,
             Title = page.Title,
+            Body = page.Body.ToString(),
             Language = page.Edition.Language,
             IsFile = true,
         };

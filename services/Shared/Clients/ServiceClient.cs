@@ -70,6 +70,23 @@ public abstract class ServiceClient(IHttpClientFactory clients, string name, Pro
         }
     }
 
+    /// <summary>Returns a response as soon as its body begins. The caller disposes it.</summary>
+    protected async Task<Result<HttpResponseMessage>> OpenAsync(string path, CancellationToken cancellation)
+    {
+        try
+        {
+            var response = await CreateClient().GetAsync(path, HttpCompletionOption.ResponseHeadersRead, cancellation);
+            if (response.IsSuccessStatusCode)
+                return response;
+            using (response)
+                return await ReadProblemAsync(new(HttpMethod.Get, path), response, cancellation);
+        }
+        catch (Exception exception) when (IsOutage(exception, cancellation))
+        {
+            return outage;
+        }
+    }
+
     protected async Task<Problem> ReadProblemAsync(
         ServiceRequest request,
         HttpResponseMessage response,

@@ -99,6 +99,10 @@ public sealed class AudienceClient(IHttpClientFactory clients, ServiceForwarder 
     public Task<Result<ReaderImportReport>> ImportAsync(ReaderImportOrder order) =>
         PostAsync<ReaderImportReport>($"{Root}/readers/import", order, default);
 
+    /// <summary>Opens the CSV file of all <c>readers</c> or <c>members</c>. The caller disposes it.</summary>
+    public Task<Result<HttpResponseMessage>> OpenCsvAsync(string list, CancellationToken cancellation) =>
+        OpenAsync($"{Root}/{list}/csv", cancellation);
+
     /// <summary>Responds with all readers or members as CSV, or with the result of <paramref name="fail"/>.</summary>
     public async Task ExportAsync(HttpContext context, Func<Problem, IResult> fail, string list = "readers")
     {

@@ -22,6 +22,12 @@ public sealed class CommentsClient(IHttpClientFactory clients)
     public Task<Result<List<WaitingItem>>> ListWaitingAsync(CancellationToken cancellation) =>
         GetAsync<List<WaitingItem>>(WaitingItem.Path, cancellation);
 
+    /// <inheritdoc cref="ExportedThread.Path"/>
+    public Task<Result<List<ExportedThread>>> ExportAsync(
+        IEnumerable<CommentedArticle> articles,
+        CancellationToken cancellation
+    ) => PostAsync<List<ExportedThread>>(ExportedThread.Path, articles.ToList(), cancellation);
+
     public Task<Result<CommentImportResult>> ImportAsync(CommentImport batch, CancellationToken cancellation) =>
         PostAsync<CommentImportResult>(CommentImport.Path, batch, cancellation);
 }

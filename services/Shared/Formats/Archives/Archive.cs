@@ -16,6 +16,9 @@ public abstract partial class Archive
     /// <summary>Number of bytes at the start of a file that <see cref="Detect"/> needs.</summary>
     public const int DetectionBytes = 65_536;
 
+    /// <summary>The custom field in which Broadsheet's own export lists each further URL of a post.</summary>
+    public const string FormerUrlField = "_broadsheet_former_url";
+
     /// <summary>Stands for a site whose URL is unknown. RFC 6761 reserves the domain, so it leads nowhere.</summary>
     public static readonly Uri UnknownSite = new("https://old-site.invalid/");
 

@@ -111,7 +111,7 @@ internal static partial class PostAssembler
             ? found
             : declared;
 
-    // A body has no players. Each becomes a link in its place, and one of the article's videos or recordings.
+    // Each player becomes one of the article's videos or recordings, and keeps its place: see PlacedRecordings.
     private static ArticleDraft ResolveMedia(
         ArticleDraft draft,
         Func<Uri, string, ArchiveAttachment?> findOriginal,
@@ -193,7 +193,8 @@ internal static partial class PostAssembler
                     }
                 );
             }
-            return $"<p>{ArchiveHtml.Link(url, title ?? PlainText.ToLine(ArchiveUrl.GetFileName(url)))}</p>";
+            var words = title ?? PlainText.ToLine(ArchiveUrl.GetFileName(url));
+            return $"<p>{ArchiveHtml.Link(url, "▶ " + words)}</p>";
         }
     }
 

@@ -95,6 +95,7 @@ internal static class WordPressPlugins
     /// <summary>The custom fields of posts that the import reads.</summary>
     public static HashSet<string> ReadFields { get; } =
     [
+        Archive.FormerUrlField,
         .. TranslationGroups,
         .. LanguageFields,
         .. SubtitleFields,

@@ -10,7 +10,7 @@ internal static partial class WordPressUrls
 {
     private const int MaxFormer = 10;
 
-    /// <summary>The permalink, and those that its former slugs and dates gave it.</summary>
+    /// <summary>The permalink, those that its former slugs and dates gave it, and those that it lists.</summary>
     public static IEnumerable<Uri> ListPermalinks(WxrItem item, Uri home)
     {
         if (WebAddress.Resolve(item.Element.Find("link"), home) is not { } link)
@@ -31,6 +31,7 @@ internal static partial class WordPressUrls
         return former
             .Where(one => one != path && link.Query.Length == 0)
             .Select(one => WebAddress.Resolve(string.Join('/', one.Split('/').Select(Uri.EscapeDataString)), link))
+            .Concat(item.ListValues(Archive.FormerUrlField).Select(other => WebAddress.Resolve(other, link)))
             .OfType<Uri>()
             .Prepend(link);
     }

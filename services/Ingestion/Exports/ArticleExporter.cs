@@ -1,0 +1,169 @@
+using Broadsheet.Clients.Comments;
+using Broadsheet.Contracts;
+using Broadsheet.Formats.Archives;
+using Broadsheet.Site;
+
+namespace Broadsheet.Ingestion.Exports;
+
+/// <summary>Turns articles into posts. Only one that every reader gets becomes a public post.</summary>
+internal sealed class ArticleExporter(SiteOptions site, PictureRules rules, ExportMedia media, ExportOutput output)
+{
+    private readonly Taxonomy taxonomy = site.GetTaxonomy();
+    private readonly ExportTerms terms = new(site.GetTaxonomy(), output.Ids);
+
+    /// <summary>Adds the terms that editors keep, so that those without an article move too.</summary>
+    public void DeclareTerms()
+    {
+        foreach (var term in terms.ListKept())
+            output.Declare(term);
+    }
+
+    public async Task AddAsync(ExportedArticle exported, ExportedThread thread, CancellationToken cancellation)
+    {
+        if (!output.Ids.Add(exported.Id))
+        {
+            await NoteChangeAsync(exported);
+            return;
+        }
+        if (exported.Article is null)
+        {
+            var reason =
+                exported.State == ArticleStates.Killed ? "was killed" : "was withdrawn by its source, or expired";
+            await output.NoteAsync($"/articles/{exported.Id}", $"left out, because it {reason}.");
+            output.Status = output.Status with { LeftOut = output.Status.LeftOut + 1 };
+            return;
+        }
+
+        var article = rules.Apply(taxonomy.RemoveHiddenTopics(taxonomy.Refile(exported.Article)));
+        var post = Describe(article, exported) with { Thread = thread };
+        await WriteAsync(post, article, exported.Posts, cancellation);
+        if (exported.State != ArticleStates.Embargoed)
+            await AddOldUrlsAsync(post, article, exported);
+        var subtitles = await media.CopySubtitlesAsync(article, cancellation);
+        foreach (var note in ListNotes(article, exported, subtitles))
+            await output.NoteAsync($"“{article.Headline}” (post {post.Id})", note);
+        var status = output.Status with { Comments = output.Status.Comments + thread.Comments.Count };
+        output.Status =
+            post.Status == ExportItem.Public
+                ? status with
+                {
+                    Published = status.Published + 1,
+                }
+                : status with
+                {
+                    Unpublished = status.Unpublished + 1,
+                };
+    }
+
+    // WordPress would publish a scheduled post by itself, and no source could stop it there.
+    private static string ChooseStatus(Article article, string state)
+    {
+        if (state != ArticleStates.Published)
+            return ExportItem.Draft;
+        return article.RestrictedTo is [_, ..] ? ExportItem.Private : ExportItem.Public;
+    }
+
+    private static IEnumerable<string> ListOtherPaths(Article article, ExportedArticle exported) =>
+        [
+            .. article.AlsoAs.Prepend(article.Id).Select(id => "/articles/" + id),
+            .. article.FormerUrls ?? [],
+            .. exported.EarlierPaths,
+        ];
+
+    private static IEnumerable<string> ListNotes(Article article, ExportedArticle exported, List<string> subtitles)
+    {
+        if (exported.State == ArticleStates.Embargoed)
+            yield return $"a draft, because it must not appear before {article.Embargo:u}.";
+        if (exported.State == ArticleStates.Withdrawn)
+            yield return "a draft, because it is unpublished.";
+        if (article.RestrictedTo is [_, ..] levels)
+            yield return $"not public, because it is restricted to {string.Join(", ", levels)}.";
+        if (new[] { article.Expires, article.UnpublishAt }.Min() is { } end)
+            yield return $"it must leave the site at {end:u}. WordPress will not do that by itself.";
+        if (exported.HasPlans)
+            yield return "its scheduled changes do not move.";
+        if (subtitles.Count > 0)
+            yield return $"add its subtitles by hand: {string.Join(", ", subtitles)}.";
+    }
+
+    private static (TermKind Kind, IReadOnlyList<string> Names)[] ListTerms(Article article) =>
+        [
+            (TermKind.Section, article.Section),
+            .. article.Topics.Select(topic => (TermKind.Topic, (IReadOnlyList<string>)[topic])),
+            .. article.Bylines.Select(byline => (TermKind.Author, (IReadOnlyList<string>)[byline.Name])),
+        ];
+
+    private Task NoteChangeAsync(ExportedArticle exported)
+    {
+        var isPublic = exported.Article is { } now && ChooseStatus(now, exported.State) == ExportItem.Public;
+        var subject = $"/articles/{exported.Id} (post {output.Ids.GetId(exported.Id)})";
+        const string Changed = "it changed during the export, which has its earlier state.";
+        return output.NoteAsync(subject, isPublic ? Changed : $"{Changed} **It is not public now. Export again.**");
+    }
+
+    private ExportItem Describe(Article article, ExportedArticle exported)
+    {
+        var status = ChooseStatus(article, exported.State);
+        var date = exported.State == ArticleStates.Embargoed ? article.Embargo : null;
+        return new(output.Ids.GetId(article.Id), "post", status, article.Headline, date ?? article.FirstPublished)
+        {
+            Link = site.AddressOf(article.Path!),
+            PermanentLink = site.AddressOf("/articles/" + article.Id),
+            Slug = article.Slug ?? Slug.Create(article.Headline, ArticleAddress.SlugLength),
+            Excerpt = article.Standfirst,
+            Updated = article.Updated,
+            Terms = [.. ListTerms(article).Select(term => terms.Describe(term.Kind, term.Names))],
+            Fields =
+            [
+                .. ExportFields.ForSearch(
+                    article.MetaTitle,
+                    article.MetaDescription,
+                    article.CanonicalUrl,
+                    article.NoIndex
+                ),
+                (ExportFields.Language, article.Language),
+                (ExportFields.TranslationGroup, article.Story),
+                ("restricted_to", article.RestrictedTo is [_, ..] levels ? string.Join(' ', levels) : null),
+                .. ListOtherPaths(article, exported).Select(path => (Archive.FormerUrlField, (string?)path)),
+            ],
+        };
+    }
+
+    private async Task WriteAsync(
+        ExportItem post,
+        Article article,
+        IReadOnlyList<LivePost> livePosts,
+        CancellationToken cancellation
+    )
+    {
+        var pictures = article.Pictures.Concat(livePosts.SelectMany(one => one.Pictures)).ToList();
+        var ids = ArticlePictures
+            .ListMediaIds(article with { SharePicture = null })
+            .Concat(pictures.Select(picture => picture.MediaId).OfType<string>())
+            .Concat(livePosts.SelectMany(one => LinkedDocument.ListIds(one.Body)));
+        var urlsById = await media.CopyAsync(ids, cancellation);
+        var body = new ExportBody(site, article.Language, urlsById);
+        var lead = body.FindUrl(body.FindLead(article.Body, article.Pictures));
+        var whole = post with { Content = body.WriteArticle(article, livePosts) };
+        var group = new ExportAttachments(output.Ids).AddTo(whole, urlsById.Values, body.MapUrls(pictures), lead);
+        await output.AddAsync(group, cancellation);
+    }
+
+    private async Task AddOldUrlsAsync(ExportItem post, Article article, ExportedArticle exported)
+    {
+        // WordPress keeps a post's number, and leads this link to its permalink whatever the pattern.
+        foreach (var path in ListOtherPaths(article, exported).Prepend(article.Path!))
+            await output.AddOldUrlAsync(path, $"/?p={post.Id}");
+        foreach (var (kind, names) in ListTerms(article))
+        foreach (var depth in Enumerable.Range(1, names.Count))
+        {
+            var outer = names.Take(depth).ToList();
+            var path = TermAddress.GetPath(site, kind, outer, ArticleAddress.GetEdition(article));
+            if (!output.Ids.Add(path))
+                continue;
+            var target = terms.Describe(kind, outer).GetPath();
+            await output.AddOldUrlAsync(path, target);
+            await output.AddOldUrlAsync(path + "/feed.xml", target + "feed/");
+        }
+    }
+}

@@ -1,0 +1,55 @@
+using System.Globalization;
+using Broadsheet.Contracts;
+using Broadsheet.Site;
+
+namespace Broadsheet.Ingestion.Exports;
+
+/// <summary>Writes the start of an export's report, in Markdown. The notes on single items follow it.</summary>
+internal static class ExportReport
+{
+    public static string Summarize(SiteOptions site, SiteExportStatus status, int parts, bool hasNotes) =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"""
+            # Export of {site.Name}
+
+            This is {site.Address} as of {status.Started:u}. Keep it private: it has unpublished texts and the
+            addresses of readers.
+
+            | content | number |
+            |---|---|
+            | public posts | {status.Published:N0} |
+            | drafts and private posts | {status.Unpublished:N0} |
+            | articles left out | {status.LeftOut:N0} |
+            | pages | {status.Pages:N0} |
+            | comments | {status.Comments:N0} |
+            | media files | {status.MediaFiles:N0} |
+            | WXR files | {parts:N0} |
+
+            ## Files
+
+            - `wordpress/` has the WXR files. Import them in their order.
+            - `media/` has the pictures, recordings and documents, at the paths of their URLs.
+            - `old-urls.csv` redirects this site's URLs to those of WordPress. The plugin Redirection reads it.
+            - `redirects.csv` is this site's own table of redirects.
+            - `subscribers.csv` and `members.csv` list your readers, if the site runs the Audience service.
+
+            ## What WXR cannot carry
+
+            - Corrections, key points, datelines, sponsors' names, sources and live posts have become part of the
+              text. Embedded posts and charts are links.
+            - Further bylines and biographies need the plugin Co-Authors Plus, the fields for search engines need
+              Yoast SEO, and languages and translations need WPML.
+            - Comments have no e-mail addresses and no staff badges. Rejected comments and bans are missing. Comments
+              that readers cannot see here wait for moderation.
+            - These are missing: the newsroom's drafts, items in review, earlier versions, scheduled changes, the
+              labels Opinion and Analysis, pictures for link previews, focal points, authors' photographs, hidden
+              topics, fronts, live channels, themes, settings, sponsors' advertisements, sent newsletters, donations,
+              read counts, staff accounts, sources, keys and webhooks. A backup has all of them.
+
+            ## Single items
+
+            {(hasNotes ? "" : "Nothing needs your attention.\n")}
+            """
+        );
+}

@@ -1,0 +1,54 @@
+using Broadsheet.Api;
+using Broadsheet.Clients;
+using Broadsheet.Clients.Storage;
+using Broadsheet.Contracts;
+using Broadsheet.Hosting;
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Ingestion.Exports;
+
+/// <summary>Endpoints for the export of the whole site as WXR.</summary>
+internal static class ExportsApi
+{
+    /// <summary>The act in the audit log.</summary>
+    public const string Act = "site.exported";
+
+    public static void AddExports(this WebApplicationBuilder builder)
+    {
+        SiteExportClient.AddTo(builder);
+        builder.AddAudienceClient();
+        builder.Services.AddDocuments(ServiceOptions.IngestionName, LatestExport.Schema);
+        builder.Services.AddSingleton<SiteExporter>().AddSingleton<ExportDownload>();
+    }
+
+    public static void MapExports(this RouteGroupBuilder api)
+    {
+        api.MapGet("/export/wxr.tar", DownloadAsync)
+            .WithSummary("Export the site for WordPress: WXR files, media and CSV files in one tar file")
+            .WithDescription(
+                $"partSize is the largest size of a WXR file in MB, by default {ExportDownload.DefaultPartSize}. "
+                    + "A failure after the response has begun closes the connection."
+            )
+            .Produces<byte[]>(200, "application/x-tar")
+            .ProducesProblem(400)
+            .ProducesProblem(503);
+        api.MapGet("/export/status", ReadStatusAsync)
+            .WithSummary("Read the progress or the result of the latest export for WordPress")
+            .Produces<SiteExportStatus>()
+            .ProducesProblem(404);
+    }
+
+    private static async Task<IResult> DownloadAsync(string? partSize, HttpContext context, ExportDownload download)
+    {
+        if (ExportDownload.ParsePartSize(partSize) is not { } partBytes)
+            return new Problem($"partSize: give 1 to {ExportDownload.MaxPartSize} MB.").ToHttpResult();
+        // Before the first byte, because a download that is stopped has also taken readers' addresses.
+        await ApiAudit.RecordAsync(context.Request, Act, null);
+        return (await download.SendAsync(context, partBytes))?.ToHttpResult() ?? Results.Empty;
+    }
+
+    private static async Task<IResult> ReadStatusAsync(ExportDownload download, CancellationToken cancellation) =>
+        await download.FindStatusAsync(cancellation) is { } status
+            ? Results.Ok(status)
+            : new Problem("The site has not been exported yet.", StatusCodes.Status404NotFound).ToHttpResult();
+}

@@ -1,0 +1,61 @@
+using Broadsheet.Contracts;
+using Broadsheet.Site;
+
+namespace Broadsheet.Ingestion.Exports;
+
+/// <summary>Turns static pages into pages of WordPress.</summary>
+/// <param name="site">The site's settings.</param>
+/// <param name="media">Copies their files.</param>
+/// <param name="output">Gets the pages. Each must come after those above it.</param>
+internal sealed class PageExporter(SiteOptions site, ExportMedia media, ExportOutput output)
+{
+    public async Task AddAsync(StaticPageReport page, CancellationToken cancellation)
+    {
+        var pictures = page.Pictures ?? [];
+        var text = page.Body ?? "";
+        var ids = pictures.Select(picture => picture.MediaId).OfType<string>().Concat(LinkedDocument.ListIds(text));
+        var urlsById = await media.CopyAsync(ids, cancellation);
+        var body = new ExportBody(site, page.Language, urlsById);
+        var item = Describe(page) with { Content = body.WritePage(text, pictures) };
+        var lead = body.FindUrl(body.FindLead(text, pictures));
+        var group = new ExportAttachments(output.Ids).AddTo(item, urlsById.Values, body.MapUrls(pictures), lead);
+        await output.AddAsync(group, cancellation);
+        output.Status = output.Status with { Pages = output.Status.Pages + 1 };
+        if (page.IsDraft)
+            await output.NoteAsync($"“{page.Title}” (page {item.Id})", "a draft, because it is unpublished.");
+        else if (!KeepsPath(page.Path))
+            await output.AddOldUrlAsync(page.Url, $"/?page_id={item.Id}");
+    }
+
+    private static string GetKey(string path) => "page " + path;
+
+    private static IEnumerable<string> ListParentPaths(string path)
+    {
+        var segments = path.Split('/');
+        return Enumerable.Range(1, segments.Length - 1).Select(count => string.Join('/', segments.Take(count)));
+    }
+
+    // WordPress makes a page's path of its parents, and here a level may have no page.
+    private bool KeepsPath(string path) => ListParentPaths(path).All(parent => output.Ids.Contains(GetKey(parent)));
+
+    private ExportItem Describe(StaticPageReport page)
+    {
+        var id = output.Ids.GetId(GetKey(page.Path));
+        var parent = ListParentPaths(page.Path).Select(GetKey).LastOrDefault(output.Ids.Contains);
+        var status = page.IsDraft ? ExportItem.Draft : ExportItem.Public;
+        // A Markdown file has no date. A fixed one lets WordPress recognise the page in a later export.
+        return new(id, "page", status, page.Title, page.Updated ?? DateTimeOffset.UnixEpoch)
+        {
+            Link = site.AddressOf(page.Url),
+            Slug = page.Path.Split('/')[^1],
+            Excerpt = page.Standfirst,
+            ParentId = parent is null ? 0 : output.Ids.GetId(parent),
+            Order = page.Order,
+            Fields =
+            [
+                .. ExportFields.ForSearch(page.MetaTitle, page.MetaDescription, page.CanonicalUrl, page.NoIndex),
+                (ExportFields.Language, page.Language),
+            ],
+        };
+    }
+}

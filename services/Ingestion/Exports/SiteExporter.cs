@@ -1,0 +1,134 @@
+using Broadsheet.Clients.Audience;
+using Broadsheet.Clients.Comments;
+using Broadsheet.Clients.Rendering;
+using Broadsheet.Clients.Storage;
+using Broadsheet.Contracts;
+using Broadsheet.Hosting;
+using Broadsheet.Publication.Library;
+using Broadsheet.Publication.Pages;
+using Broadsheet.Publication.Redirects;
+using Broadsheet.Site;
+using Broadsheet.Site.Comments;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Ingestion.Exports;
+
+/// <summary>Reads everything that an export has from the modules that keep it, a page at a time.</summary>
+internal sealed class SiteExporter(
+    SiteExportClient storage,
+    MediaClient files,
+    RenderingServiceClient rendering,
+    AudienceClient audience,
+    CommentsClient comments,
+    StaticPageEditor pages,
+    MediaLibrary library,
+    MediaCatalog catalog,
+    RedirectExporter redirects,
+    PictureRules rules,
+    IOptions<SiteOptions> site,
+    IConfiguration configuration
+)
+{
+    private const int LibraryPageSize = 500;
+
+    private static readonly TimeSpan ListTimeout = TimeSpan.FromMinutes(30);
+
+    /// <exception cref="HttpRequestException">A service is down.</exception>
+    public async Task WriteAsync(ExportTar tar, ExportOutput output, CancellationToken cancellation)
+    {
+        // Each service is asked before the first byte is sent, so that an outage gets a clear response.
+        var first = (await storage.ReadArticlesAsync(null, cancellation)).GetOrThrow();
+        var markdown = (await rendering.ListPageFilesAsync(cancellation)).GetOrThrow();
+        output.Status = output.Status with { Total = first.Total ?? 0 };
+        if (configuration.HasAudience())
+        {
+            await CopyListAsync("readers", "subscribers.csv", tar, cancellation);
+            await CopyListAsync("members", "members.csv", tar, cancellation);
+        }
+        await tar.AddAsync("redirects.csv", file => redirects.WriteAsync(file, cancellation), cancellation);
+        await output.AddOldUrlAsync("/feed.xml", "/feed/");
+
+        var media = new ExportMedia(storage, catalog, rules, site.Value, tar, output);
+        var articles = new ArticleExporter(site.Value, rules, media, output);
+        articles.DeclareTerms();
+        await WritePagesAsync(markdown, new PageExporter(site.Value, media, output), cancellation);
+        var page = first;
+        while (page.Next is not null)
+        {
+            await WriteArticlesAsync(page.Articles, articles, cancellation);
+            page = (await storage.ReadArticlesAsync(page.Next, cancellation)).GetOrThrow();
+        }
+        await WriteUnusedMediaAsync(media, output, cancellation);
+        await output.CompleteAsync(cancellation);
+    }
+
+    private async Task CopyListAsync(string list, string name, ExportTar tar, CancellationToken cancellation)
+    {
+        using var response = (await audience.OpenCsvAsync(list, cancellation)).GetOrThrow();
+        await tar.AddAsync(
+            name,
+            file => response.Content.CopyToAsync(file, cancellation).WaitAsync(ListTimeout, cancellation),
+            cancellation
+        );
+    }
+
+    // Of two pages at one path, readers get the Markdown file.
+    private async Task WritePagesAsync(
+        List<StaticPageReport> markdown,
+        PageExporter exporter,
+        CancellationToken cancellation
+    )
+    {
+        var listed = await pages.ListAsync(sections: null, cancellation);
+        foreach (var page in markdown.UnionBy(listed.Pages, one => one.Path).OrderBy(one => one.Path.Length))
+        {
+            var found = page.IsFile ? page : await pages.FindAsync(page.Id, sections: null, cancellation);
+            if (found.Problem?.Status != StatusCodes.Status404NotFound)
+                await exporter.AddAsync(found.GetOrThrow(), cancellation);
+        }
+    }
+
+    private async Task WriteArticlesAsync(
+        IReadOnlyList<ExportedArticle> articles,
+        ArticleExporter exporter,
+        CancellationToken cancellation
+    )
+    {
+        var threads = new Queue<ExportedThread>();
+        foreach (var (place, exported) in articles.Index())
+        {
+            if (exported.Article is null || !configuration.HasAudience())
+            {
+                await exporter.AddAsync(exported, ExportedThread.None, cancellation);
+                continue;
+            }
+            if (threads.Count == 0)
+            {
+                var rest = articles.Skip(place).Select(one => one.Article).OfType<Article>();
+                threads = new(
+                    (await comments.ExportAsync(rest.Select(CommentedArticle.From), cancellation)).GetOrThrow()
+                );
+            }
+            await exporter.AddAsync(exported, threads.Dequeue(), cancellation);
+        }
+    }
+
+    // The files of articles that were left out are offline, and stay behind with them.
+    private async Task WriteUnusedMediaAsync(ExportMedia media, ExportOutput output, CancellationToken cancellation)
+    {
+        var attachments = new ExportAttachments(output.Ids);
+        string? after = null;
+        do
+        {
+            var page = await library.ListAsync(new("", null, null, after, LibraryPageSize), null, cancellation);
+            var unused = page.Items.Where(file => !media.IsKnown(file.Id)).ToList();
+            // The library itself takes every file for online while Storage is down.
+            var statuses = await files.ListStatusesAsync(unused.ConvertAll(file => file.Id), cancellation);
+            var offline = statuses.GetOrThrow().Where(status => status.IsWithdrawn).Select(status => status.Id);
+            foreach (var file in unused.ExceptBy(offline, file => file.Id))
+            foreach (var url in (await media.CopyAsync([file.Id], cancellation)).Values)
+                await output.AddAsync([attachments.DescribeUnused(url, file)], cancellation);
+            after = page.Next;
+        } while (after is not null);
+    }
+}

@@ -1,0 +1,237 @@
+using System.Text;
+using System.Xml.Linq;
+using Broadsheet.Tests.EndToEnd.Comments;
+using Broadsheet.Tests.EndToEnd.Imports;
+using Broadsheet.Tests.EndToEnd.Members;
+using Broadsheet.Tests.EndToEnd.Shapes;
+using Xunit;
+using static Broadsheet.Tests.EndToEnd.Exports.ExportFolder;
+using static Broadsheet.Tests.EndToEnd.Guarantees.ApiCall;
+
+namespace Broadsheet.Tests.EndToEnd.Exports;
+
+/// <summary>The export for WordPress has all that may leave, and makes nothing public that is not.</summary>
+public sealed class SiteExportTests(MemberSite site) : MemberTestBase(site), IClassFixture<MemberSite>
+{
+    [Theory]
+    [InlineData("free", "publish", null)]
+    [InlineData("restricted", "private", "restricted to paid")]
+    [InlineData("embargoed", "draft", "must not appear before")]
+    [InlineData("recalled", "draft", "must not appear before")]
+    [InlineData("unpublished", "draft", "it is unpublished")]
+    [InlineData("ending", "publish", "must leave the site")]
+    public async Task Only_an_article_that_everybody_reads_becomes_a_public_post(
+        string state,
+        string status,
+        string? note
+    )
+    {
+        var story = new TestStory(Site);
+        var later = Site.Now.AddDays(3);
+        await story.PostAsync(state == "embargoed" ? new { embargo = later } : null);
+        object? change = state switch
+        {
+            "restricted" => new { restrictedTo = "paid" },
+            "recalled" => new { embargo = later },
+            "unpublished" => new { status = "Withdrawn" },
+            "ending" => new { unpublishAt = later },
+            _ => null,
+        };
+        if (change is not null)
+            Assert.InRange((await story.SendAsync("PATCH", change)).Status, 200, 202);
+
+        var export = await DownloadAsync(Site);
+
+        var post = export.FindPost(story)!;
+        Assert.Equal(status, post.Element(Wp + "status")!.Value);
+        Assert.Contains(story.Body, post.Value);
+        var line = export.Read("report.md").Split('\n').SingleOrDefault(line => line.Contains(story.Marker));
+        Assert.Equal(note is null, line is null);
+        Assert.Contains(note ?? "", line ?? "");
+        Assert.Equal(state is not ("embargoed" or "recalled"), export.Read("old-urls.csv").Contains(story.Id));
+    }
+
+    [Theory]
+    [InlineData("killed", 0)]
+    [InlineData("erased", 1)]
+    [InlineData("cancelled by its agency", 2)]
+    public async Task Killed_text_is_left_out_with_its_pictures_and_comments(string end, int picture)
+    {
+        await TestThread.ConfigureAsync(Site);
+        var story = new TestStory(Site);
+        var mediaId = (await SendAsync(Site, "POST /api/media", TestExport.GetPicture(picture)))["id"]!;
+        await story.SendWireAsync();
+        await story.ReadAsync();
+        await story.SendAsync("PATCH", new { pictures = new[] { new { mediaId, caption = story.Marker } } });
+        await Site.WaitForPathAsync(story.Id);
+        await new TestThread(Site, story).WriteApprovedAsync(await SignInAsync(), "Quoted " + story.Marker);
+        var before = await DownloadAsync(Site);
+        Assert.Contains("Quoted " + story.Marker, before.FindPost(story)!.Value);
+        Assert.Contains(before.Search(mediaId), file => file.Contains("/media/"));
+
+        if (end == "cancelled by its agency")
+            await story.SendWireAsync(new { pubstatus = "canceled" });
+        else
+            await story.SendAsync("POST /kill", new { reason = "Libel" });
+        if (end == "erased")
+            await story.SendAsync("POST /erase");
+        var export = await DownloadAsync(Site);
+
+        Assert.Empty(export.Search(story.Marker[..9]));
+        Assert.Empty(export.Search(mediaId));
+        Assert.Contains($"/articles/{story.Id}: left out", export.Read("report.md"));
+    }
+
+    [Fact]
+    public async Task Files_that_no_public_post_has_do_not_become_public_attachments()
+    {
+        var story = new TestStory(Site);
+        var unused = await UploadDocumentAsync("unused " + story.Marker);
+        var closed = await UploadDocumentAsync("closed " + story.Marker);
+        await story.PostAsync(new { body = $"<p><a href=\"{closed}\">Paper</a></p>", restrictedTo = "paid" });
+
+        var export = await DownloadAsync(Site);
+
+        Assert.Equal("private", FindAttachment(unused).Element(Wp + "status")!.Value);
+        var owner = FindAttachment(closed).Element(Wp + "post_parent")!.Value;
+        Assert.Equal(export.FindPost(story)!.Element(Wp + "post_id")!.Value, owner);
+        Assert.Contains("unused " + story.Marker, export.Read(unused[1..]));
+
+        XElement FindAttachment(string path) =>
+            export.Items.Single(item => item.Element(Wp + "attachment_url")?.Value.EndsWith(path) == true);
+    }
+
+    [Fact]
+    public async Task Comments_that_readers_cannot_see_wait_for_moderation_and_rejected_ones_stay_behind()
+    {
+        await TestThread.ConfigureAsync(Site, new { preModerate = true });
+        var thread = await TestThread.PublishAsync(Site);
+        var member = await SignInAsync();
+        await thread.WriteApprovedAsync(member, "Shown");
+        await thread.WriteAsync(member, "Held");
+        await thread.DecideAsync(await thread.WriteAsync(member, "Rejected"), "Reject", "Spam");
+
+        Assert.Equal(["open", "Held 0", "Shown 1"], await ListAsync());
+        await thread.SetModeAsync("Hidden");
+        Assert.Equal(["closed", "Held 0", "Shown 0"], await ListAsync());
+
+        async Task<string[]> ListAsync()
+        {
+            var post = (await DownloadAsync(Site)).FindPost(thread.Story)!;
+            Assert.DoesNotContain(member.Email, post.Value);
+            var comments = post.Elements(Wp + "comment")
+                .Select(one =>
+                    $"{one.Element(Wp + "comment_content")!.Value} {one.Element(Wp + "comment_approved")!.Value}"
+                );
+            return [post.Element(Wp + "comment_status")!.Value, .. comments.Order()];
+        }
+    }
+
+    [Fact]
+    public async Task Posts_with_the_same_title_and_date_stay_apart_for_WordPress()
+    {
+        TestStory[] stories = [new(Site), new(Site), new(Site)];
+        foreach (var (story, headline) in stories.Zip(["Letters", "LETTERS", "Letters to us"]))
+            await story.PostAsync(new { headline, firstPublished = "2001-02-03T00:00:00Z" });
+
+        var export = await DownloadAsync(Site);
+
+        var times = stories.Select(story => export.FindPost(story)!.Element(Wp + "post_date_gmt")!.Value).ToList();
+        Assert.Equal(["2001-02-03 00:00:00", "2001-02-03 00:00:01"], times[..2].Order());
+        Assert.Equal("2001-02-03 00:00:00", times[2]);
+    }
+
+    [Fact]
+    public async Task A_large_site_is_split_into_files_that_each_declare_what_their_posts_use()
+    {
+        var mediaId = (await SendAsync(Site, "POST /api/media", TestExport.GetPicture(3)))["id"]!;
+        var stories = Enumerable.Range(0, 6).Select(_ => new TestStory(Site)).ToList();
+        foreach (var story in stories)
+            await story.PostAsync(
+                new
+                {
+                    body = string.Concat(Enumerable.Repeat(story.Body, 500)),
+                    section = "Long / Reads",
+                    bylines = "Ines Weit".Split(','),
+                    pictures = new[] { new { mediaId } },
+                }
+            );
+
+        var export = await DownloadAsync(Site, "?partSize=1");
+
+        Assert.InRange(export.Parts.Length, 3, 5);
+        Assert.All(stories, story => Assert.NotNull(export.FindPost(story)));
+        foreach (var part in export.Parts)
+        {
+            Assert.InRange(new FileInfo(part).Length, 1, 1_000_000);
+            var file = XDocument.Load(part);
+            var declared = file.Descendants()
+                .Where(one => one.Name.LocalName is "category_nicename" or "tag_slug" or "author_login" or "post_id")
+                .Select(one => one.Value);
+            var used = file.Descendants()
+                .Select(one =>
+                    one.Name.LocalName switch
+                    {
+                        "category" => one.Attribute("nicename")?.Value,
+                        "creator" or "category_parent" => one.Value,
+                        "meta_key" when one.Value == "_thumbnail_id" => one.ElementsAfterSelf().First().Value,
+                        _ => null,
+                    }
+                );
+            Assert.Empty(used.Where(name => !string.IsNullOrEmpty(name)).Except(declared));
+        }
+        Assert.Equal(400, (await SendAsync(Site, "GET /api/export/wxr.tar?partSize=0")).Status);
+    }
+
+    [Fact]
+    public async Task An_administrator_downloads_it_with_the_lists_and_the_audit_log_says_so()
+    {
+        var member = await SignInAsync();
+        var path = $"/{Guid.NewGuid():N}";
+        await SendAsync(Site, "POST /api/subscribers/suppress", new { email = member.Email, reason = "Blocked" });
+        await SendAsync(Site, "POST /api/site/redirects", new { from = path, to = "/latest" });
+        using var administrator = await OpenDeskAsync();
+
+        using var response = await administrator.PostFormAsync("/newsroom/export/download", ("partSize", "8"));
+
+        var export = await UnpackAsync(await response.Content.ReadAsStreamAsync());
+        Assert.Contains(member.Email, export.Read("members.csv"));
+        Assert.Contains(member.Email, export.Read("subscribers.csv"));
+        Assert.Contains($"{path},/latest,301", export.Read("redirects.csv"));
+        Assert.Contains("It ended on", await administrator.GetPageAsync("/newsroom/export"));
+        Assert.Matches(
+            $"{administrator.Name}.*Exported the site",
+            ToWords(await administrator.GetPageAsync("/newsroom/audit"))
+        );
+    }
+
+    [Fact]
+    public async Task A_key_needs_the_scope_operate_and_is_audited_too()
+    {
+        var label = "mover" + Guid.NewGuid().ToString("N")[..8];
+        var writer = await CreateKeyAsync(
+            Site,
+            new { scopes = "read write kill members subscribers comments".Split() }
+        );
+        var mover = await CreateKeyAsync(Site, new { label, scopes = "operate".Split() });
+
+        Assert.Equal(403, (await SendAsync(Site, "GET /api/export/wxr.tar", null, writer)).Status);
+        Assert.Equal(403, (await SendAsync(Site, "GET /api/export/status", null, writer)).Status);
+        Assert.Equal(200, (await SendAsync(Site, "GET /api/export/wxr.tar", null, mover)).Status);
+
+        await Site.SettleAsync();
+        Assert.Matches(
+            $"site.exported[^}}]*{label}|{label}[^}}]*site.exported",
+            (await SendAsync(Site, "GET /api/audit")).Text
+        );
+    }
+
+    private async Task<string> UploadDocumentAsync(string words)
+    {
+        var pdf = Encoding.ASCII.GetBytes($"%PDF-1.4\n{words}\n%%EOF");
+        return new Uri(
+            Site.Address,
+            (await SendAsync(Site, "POST /api/media/documents?name=a.pdf", pdf))["url"]
+        ).AbsolutePath;
+    }
+}
