@@ -128,12 +128,12 @@ public sealed class GhostArchiveTests
     [InlineData(
         "audio",
         "<audio src='/a.mp3'></audio><div class='kg-audio-title'>T</div>0:00",
-        $"<p><a href=\"{Home}/a.mp3\">T</a></p>"
+        $"<p><a href=\"{Home}/a.mp3\">▶ T</a></p>"
     )]
     [InlineData(
         "video",
         "<video src='/a.mp4'></video>0:00<figcaption>C</figcaption>",
-        $"<p><a href=\"{Home}/a.mp4\">a.mp4</a></p><p>C</p>"
+        $"<p><a href=\"{Home}/a.mp4\">▶ a.mp4</a></p><p>C</p>"
     )]
     [InlineData(
         "file",

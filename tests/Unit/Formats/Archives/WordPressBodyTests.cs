@@ -92,7 +92,7 @@ public sealed class WordPressBodyTests
     }
 
     [Fact]
-    public void Videos_and_audio_get_players_and_a_link_in_their_place()
+    public void Videos_and_audio_get_players_in_their_place()
     {
         var post = Read(
             $"[video mp4=\"{Uploads}gale.mp4\" poster=\"{Uploads}pier.jpg\"][/video]\n\n[playlist ids=\"9\"]\n\n"
@@ -105,7 +105,7 @@ public sealed class WordPressBodyTests
             (video.Address, video.Type, video.Poster)
         );
         Assert.Equal([Uploads + "bell.mp3", Uploads + "horn.mp3"], post.Draft.Audio.Select(file => file.Address));
-        Assert.EndsWith("<p><a href=\"horn.mp3\">horn.mp3</a></p><p>Fog</p>", post.Clean());
+        Assert.EndsWith("<p><a href=\"horn.mp3\">▶ horn.mp3</a></p><p>Fog</p>", post.Clean());
     }
 
     [Fact]
