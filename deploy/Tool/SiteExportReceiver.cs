@@ -21,7 +21,7 @@ internal sealed class SiteExportReceiver(SiteClient site, string? folder, int? p
         using var response = await RequestAsync(cancellation);
         var receiving = ReceiveAsync(await response.Content.ReadAsStreamAsync(cancellation), cancellation);
         while (await Task.WhenAny(receiving, Task.Delay(PollInterval, CancellationToken.None)) != receiving)
-            if (await FindStatusAsync() is { } now)
+            if (await FindStatusAsync() is { Total: > 0 } now)
                 progress.Show($"{now.CountArticles():N0} of {now.Total:N0} articles, {now.MediaFiles:N0} media files");
         progress.Clear();
         try
@@ -35,8 +35,15 @@ internal sealed class SiteExportReceiver(SiteClient site, string? folder, int? p
             var reason = exception is HttpIOException or EndOfStreamException ? status?.Error : null;
             throw new CommandException($"The export failed. {reason ?? exception.Message} Run the command again.");
         }
-        await ReportAsync(await site.GetAsync<SiteExportStatus>(SiteExportStatus.Path, cancellation), isJson);
-        return 0;
+        var result = await site.GetAsync<SiteExportStatus>(SiteExportStatus.Path, cancellation);
+        await ReportAsync(result, isJson);
+        if (result.Overtaken == 0)
+            return 0;
+        await Console.Error.WriteLineAsync(
+            "Articles that are not public changed during the export, so it may have one as a public post. "
+                + "Check those that the report names, or export again."
+        );
+        return 1;
     }
 
     private void CheckTarget(bool isJson)

@@ -10,13 +10,7 @@ internal sealed class ArticleExporter(SiteOptions site, PictureRules rules, Expo
 {
     private readonly Taxonomy taxonomy = site.GetTaxonomy();
     private readonly ExportTerms terms = new(site.GetTaxonomy(), output.Ids);
-
-    /// <summary>Adds the terms that editors keep, so that those without an article move too.</summary>
-    public void DeclareTerms()
-    {
-        foreach (var term in terms.ListKept())
-            output.Declare(term);
-    }
+    private readonly HashSet<int> shownTerms = [];
 
     public async Task AddAsync(ExportedArticle exported, ExportedThread thread, CancellationToken cancellation)
     {
@@ -36,23 +30,25 @@ internal sealed class ArticleExporter(SiteOptions site, PictureRules rules, Expo
 
         var article = rules.Apply(taxonomy.RemoveHiddenTopics(taxonomy.Refile(exported.Article)));
         var post = Describe(article, exported) with { Thread = thread };
-        await WriteAsync(post, article, exported.Posts, cancellation);
+        var withheld = WithholdTerms(post);
+        await WriteAsync(post with { Terms = [.. post.Terms.Except(withheld)] }, article, exported.Posts, cancellation);
         if (exported.State != ArticleStates.Embargoed)
             await AddOldUrlsAsync(post, article, exported);
+        if (post.Status != ExportItem.Draft)
+            await AddTermUrlsAsync(article);
         var subtitles = await media.CopySubtitlesAsync(article, cancellation);
-        foreach (var note in ListNotes(article, exported, subtitles))
+        foreach (var note in ListNotes(article, exported, withheld, subtitles))
             await output.NoteAsync($"“{article.Headline}” (post {post.Id})", note);
         var status = output.Status with { Comments = output.Status.Comments + thread.Comments.Count };
-        output.Status =
-            post.Status == ExportItem.Public
-                ? status with
-                {
-                    Published = status.Published + 1,
-                }
-                : status with
-                {
-                    Unpublished = status.Unpublished + 1,
-                };
+        output.Status = post.IsPublic
+            ? status with
+            {
+                Published = status.Published + 1,
+            }
+            : status with
+            {
+                Unpublished = status.Unpublished + 1,
+            };
     }
 
     // WordPress would publish a scheduled post by itself, and no source could stop it there.
@@ -70,7 +66,12 @@ internal sealed class ArticleExporter(SiteOptions site, PictureRules rules, Expo
             .. exported.EarlierPaths,
         ];
 
-    private static IEnumerable<string> ListNotes(Article article, ExportedArticle exported, List<string> subtitles)
+    private static IEnumerable<string> ListNotes(
+        Article article,
+        ExportedArticle exported,
+        List<ExportTerm> withheld,
+        List<string> subtitles
+    )
     {
         if (exported.State == ArticleStates.Embargoed)
             yield return $"a draft, because it must not appear before {article.Embargo:u}.";
@@ -82,6 +83,8 @@ internal sealed class ArticleExporter(SiteOptions site, PictureRules rules, Expo
             yield return $"it must leave the site at {end:u}. WordPress will not do that by itself.";
         if (exported.HasPlans)
             yield return "its scheduled changes do not move.";
+        if (withheld.Count > 0)
+            yield return $"add these names when you publish it: {string.Join(", ", withheld.Select(one => one.Name))}.";
         if (subtitles.Count > 0)
             yield return $"add its subtitles by hand: {string.Join(", ", subtitles)}.";
     }
@@ -93,12 +96,24 @@ internal sealed class ArticleExporter(SiteOptions site, PictureRules rules, Expo
             .. article.Bylines.Select(byline => (TermKind.Author, (IReadOnlyList<string>)[byline.Name])),
         ];
 
+    // WordPress shows every term and author, so a draft gets only those that readers have seen on another post.
+    private List<ExportTerm> WithholdTerms(ExportItem post)
+    {
+        if (post.Status == ExportItem.Draft)
+            return [.. post.Terms.Where(term => !shownTerms.Contains(term.Id))];
+        shownTerms.UnionWith(post.Terms.Select(term => term.Id));
+        return [];
+    }
+
     private Task NoteChangeAsync(ExportedArticle exported)
     {
-        var isPublic = exported.Article is { } now && ChooseStatus(now, exported.State) == ExportItem.Public;
         var subject = $"/articles/{exported.Id} (post {output.Ids.GetId(exported.Id)})";
         const string Changed = "it changed during the export, which has its earlier state.";
-        return output.NoteAsync(subject, isPublic ? Changed : $"{Changed} **It is not public now. Export again.**");
+        if (exported.Article is { } now && ChooseStatus(now, exported.State) == ExportItem.Public)
+            return output.NoteAsync(subject, Changed);
+        if (output.Ids.Add("overtaken " + exported.Id))
+            output.Status = output.Status with { Overtaken = output.Status.Overtaken + 1 };
+        return output.NoteAsync(subject, $"{Changed} **It is not public now. Check it, or export again.**");
     }
 
     private ExportItem Describe(Article article, ExportedArticle exported)
@@ -142,7 +157,7 @@ internal sealed class ArticleExporter(SiteOptions site, PictureRules rules, Expo
             .Concat(pictures.Select(picture => picture.MediaId).OfType<string>())
             .Concat(livePosts.SelectMany(one => LinkedDocument.ListIds(one.Body)));
         var urlsById = await media.CopyAsync(ids, cancellation);
-        var body = new ExportBody(site, article.Language, urlsById);
+        var body = new ExportBody(site, article.Language, urlsById, post.IsPublic);
         var lead = body.FindUrl(body.FindLead(article.Body, article.Pictures));
         var whole = post with { Content = body.WriteArticle(article, livePosts) };
         var group = new ExportAttachments(output.Ids).AddTo(whole, urlsById.Values, body.MapUrls(pictures), lead);
@@ -154,6 +169,10 @@ internal sealed class ArticleExporter(SiteOptions site, PictureRules rules, Expo
         // WordPress keeps a post's number, and leads this link to its permalink whatever the pattern.
         foreach (var path in ListOtherPaths(article, exported).Prepend(article.Path!))
             await output.AddOldUrlAsync(path, $"/?p={post.Id}");
+    }
+
+    private async Task AddTermUrlsAsync(Article article)
+    {
         foreach (var (kind, names) in ListTerms(article))
         foreach (var depth in Enumerable.Range(1, names.Count))
         {

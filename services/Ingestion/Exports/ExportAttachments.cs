@@ -3,7 +3,10 @@ using Broadsheet.Contracts;
 
 namespace Broadsheet.Ingestion.Exports;
 
-/// <summary>Describes media files as attachments, which WordPress downloads into its library.</summary>
+/// <summary>
+/// Describes the files of public posts as attachments, which WordPress downloads into its library. It serves them under
+/// names that anybody can guess, so the files of other posts get none and keep their unlisted URLs.
+/// </summary>
 internal sealed class ExportAttachments(ExportIds ids)
 {
     /// <summary>A post with its featured image, after the attachments of all its files.</summary>
@@ -18,42 +21,30 @@ internal sealed class ExportAttachments(ExportIds ids)
         string? lead
     )
     {
-        // WordPress shows an attachment to those who may see its parent, so only public posts share one.
-        var owner = post.Status == ExportItem.Public ? "" : post.Link;
+        if (!post.IsPublic)
+            return [post];
         var attachments = urls.Concat(lead is null ? [] : [lead])
             .Distinct()
-            .Select(url => Describe(url, pictures.GetValueOrDefault(url) ?? new(), owner, post.Published))
-            .Select(attachment => attachment with { ParentId = post.Id })
+            .Select(url => Describe(url, pictures.GetValueOrDefault(url) ?? new(), post))
             .ToList();
         var featured = attachments.Find(attachment => attachment.FileUrl == lead);
         var thumbnail = ("_thumbnail_id", featured?.Id.ToString(CultureInfo.InvariantCulture));
         return [.. attachments, post with { Fields = [.. post.Fields, thumbnail] }];
     }
 
-    /// <summary>A file of the library that no post has. Readers have never been led to it, so it is private.</summary>
-    public ExportItem DescribeUnused(string url, MediaItem file)
-    {
-        var words = new Picture
-        {
-            Caption = file.Caption,
-            Credit = file.Credit,
-            Alt = file.Alt,
-        };
-        return Describe(url, words, owner: "library", file.Added) with { Status = ExportItem.Private };
-    }
-
     // A featured image has the words of its attachment, so a picture with two captions needs two.
-    private ExportItem Describe(string url, Picture words, string owner, DateTimeOffset time)
+    private ExportItem Describe(string url, Picture words, ExportItem post)
     {
-        var id = ids.GetId(string.Join('\n', url, words.Caption, words.Credit, words.Alt, owner));
+        var id = ids.GetId(string.Join('\n', url, words.Caption, words.Credit, words.Alt));
         var slug = string.Create(CultureInfo.InvariantCulture, $"file-{id}");
         // WordPress takes items with the same title and date for one.
-        return new(id, "attachment", "inherit", slug, time)
+        return new(id, "attachment", "inherit", slug, post.Published)
         {
             Link = url,
             FileUrl = url,
             Slug = slug,
             Excerpt = words.Caption,
+            ParentId = post.Id,
             Fields =
             [
                 ("_wp_attachment_image_alt", words.Alt is null ? null : Wxr.ToHtml(words.Alt)),

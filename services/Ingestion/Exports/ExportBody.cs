@@ -12,7 +12,13 @@ namespace Broadsheet.Ingestion.Exports;
 /// <param name="site">The site's settings.</param>
 /// <param name="language">Language of the text.</param>
 /// <param name="urlsById">The URLs of the exported media files.</param>
-internal sealed class ExportBody(SiteOptions site, string language, IReadOnlyDictionary<string, string> urlsById)
+/// <param name="hasFeaturedImage">Whether the post can have one. If not, its lead picture opens its text.</param>
+internal sealed class ExportBody(
+    SiteOptions site,
+    string language,
+    IReadOnlyDictionary<string, string> urlsById,
+    bool hasFeaturedImage
+)
 {
     /// <summary>The picture that stands above a text; null if the first one is in the text, or is missing.</summary>
     public Picture? FindLead(string body, IReadOnlyList<Picture> pictures) =>
@@ -81,7 +87,8 @@ internal sealed class ExportBody(SiteOptions site, string language, IReadOnlyDic
         text = BodyUrls.Replace(text, (url, isPicture) =>
             isPicture ? FindUrl(pictures.FirstOrDefault(picture => picture.Address == url)) : FindFile(url)
         );
-        return SafeHtml.Format($"{SafeHtml.FromTrusted(text)}{others.Select(WriteFigure)}");
+        var opening = SafeHtml.If(lead is not null && !hasFeaturedImage, () => WriteFigure(lead!));
+        return SafeHtml.Format($"{opening}{SafeHtml.FromTrusted(text)}{others.Select(WriteFigure)}");
     }
 
     // A link may name a document by any name, or by an earlier URL of the site.

@@ -25,6 +25,7 @@ internal sealed partial class ExportDownload(
     private const int ReportsBetweenKeepAlives = 10;
 
     private static readonly TimeSpan ReportInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan LongestSilence = TimeSpan.FromMinutes(1);
 
     /// <summary>The size of a WXR file in bytes, from a number of MB; null if the text is no such number.</summary>
     public static long? ParsePartSize(string? megabytes)
@@ -35,8 +36,12 @@ internal sealed partial class ExportDownload(
         return isNumber && size is >= 1 and <= MaxPartSize ? size * 1_000_000L : null;
     }
 
-    public async Task<SiteExportStatus?> FindStatusAsync(CancellationToken cancellation) =>
-        (await latest.FindAsync(LatestExport.OnlyId, cancellation))?.Status;
+    public async Task<SiteExportStatus?> FindStatusAsync(CancellationToken cancellation)
+    {
+        var status = (await latest.FindAsync(LatestExport.OnlyId, cancellation))?.Status;
+        var isAbandoned = status is { IsComplete: false, Error: null } && time.Now() - status.Updated > LongestSilence;
+        return isAbandoned ? status! with { Error = "The site stopped while it was running." } : status;
+    }
 
     /// <summary>Writes the response. Returns the problem if the export failed before anything was sent.</summary>
     public async Task<Problem?> SendAsync(HttpContext context, long partBytes)

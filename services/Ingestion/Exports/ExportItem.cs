@@ -14,6 +14,8 @@ internal sealed record ExportItem(int Id, string Type, string Status, string Tit
     public const string Private = "private";
     public const string Draft = "draft";
 
+    public bool IsPublic => Status == Public;
+
     /// <summary>Its URL on this site.</summary>
     public required string Link { get; init; }
 

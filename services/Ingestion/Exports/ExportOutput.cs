@@ -40,8 +40,6 @@ internal sealed class ExportOutput : IAsyncDisposable
 
     public ExportIds Ids { get; } = new();
 
-    public void Declare(ExportTerm term) => part.Declare(term);
-
     /// <summary>
     /// Adds a post with its attachments. They go into one file, which is a new one if they do not fit.
     /// </summary>

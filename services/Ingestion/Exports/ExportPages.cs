@@ -65,6 +65,9 @@ internal static class ExportPages
             return SafeHtml.Format(
                 $"{OpsPage.Line(page["export.failed", time])}{OpsPage.Notice(status.Error, bad: true)}"
             );
+        if (status is { IsComplete: false, Total: 0 })
+            return OpsPage.Line(page["export.begun", time]);
+        var warning = OpsPage.Notice(status.Overtaken > 0 ? page["export.overtaken"] : null, bad: true);
         var state = status.IsComplete
             ? page["export.complete", time, SiteExportStatus.ReportName]
             : page["export.running", time, status.CountArticles(), status.Total];
@@ -76,6 +79,6 @@ internal static class ExportPages
             ("export.comments", page["number", status.Comments]),
             ("export.media", page["number", status.MediaFiles])
         );
-        return SafeHtml.Format($"{OpsPage.Line(state)}{figures}");
+        return SafeHtml.Format($"{OpsPage.Line(state)}{warning}{figures}");
     }
 }

@@ -28,8 +28,10 @@ internal static class ExportReport
 
             ## Files
 
-            - `wordpress/` has the WXR files. Import them in their order.
-            - `media/` has the pictures, recordings and documents, at the paths of their URLs.
+            - `wordpress/` has the WXR files. Import them in their order, and assign each author to the user with the
+              same login, if WordPress has one already.
+            - `media/` has the pictures, recordings and documents, at the paths of their URLs. Only those of public
+              posts go into WordPress's library. Files that your articles merely link to stay where they are.
             - `old-urls.csv` redirects this site's URLs to those of WordPress. The plugin Redirection reads it.
             - `redirects.csv` is this site's own table of redirects.
             - `subscribers.csv` and `members.csv` list your readers, if the site runs the Audience service.
@@ -38,14 +40,16 @@ internal static class ExportReport
 
             - Corrections, key points, datelines, sponsors' names, sources and live posts have become part of the
               text. Embedded posts and charts are links.
+            - A lead picture has its caption and credit in its attachment. Many themes show neither.
             - Further bylines and biographies need the plugin Co-Authors Plus, the fields for search engines need
               Yoast SEO, and languages and translations need WPML.
             - Comments have no e-mail addresses and no staff badges. Rejected comments and bans are missing. Comments
               that readers cannot see here wait for moderation.
             - These are missing: the newsroom's drafts, items in review, earlier versions, scheduled changes, the
-              labels Opinion and Analysis, pictures for link previews, focal points, authors' photographs, hidden
-              topics, fronts, live channels, themes, settings, sponsors' advertisements, sent newsletters, donations,
-              read counts, staff accounts, sources, keys and webhooks. A backup has all of them.
+              labels Opinion and Analysis, pictures for link previews, focal points, the captions of unused files,
+              authors' roles and photographs, hidden topics, terms without an article, fronts, live channels, themes,
+              settings, sponsors' advertisements, sent newsletters, donations, read counts, staff accounts, sources,
+              keys and webhooks. A backup has all of them.
 
             ## Single items
 

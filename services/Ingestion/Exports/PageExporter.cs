@@ -15,7 +15,7 @@ internal sealed class PageExporter(SiteOptions site, ExportMedia media, ExportOu
         var text = page.Body ?? "";
         var ids = pictures.Select(picture => picture.MediaId).OfType<string>().Concat(LinkedDocument.ListIds(text));
         var urlsById = await media.CopyAsync(ids, cancellation);
-        var body = new ExportBody(site, page.Language, urlsById);
+        var body = new ExportBody(site, page.Language, urlsById, hasFeaturedImage: !page.IsDraft);
         var item = Describe(page) with { Content = body.WritePage(text, pictures) };
         var lead = body.FindUrl(body.FindLead(text, pictures));
         var group = new ExportAttachments(output.Ids).AddTo(item, urlsById.Values, body.MapUrls(pictures), lead);

@@ -47,19 +47,38 @@ internal sealed class SiteExporter(
         }
         await tar.AddAsync("redirects.csv", file => redirects.WriteAsync(file, cancellation), cancellation);
         await output.AddOldUrlAsync("/feed.xml", "/feed/");
+        foreach (var edition in site.Value.Editions)
+        {
+            await output.AddOldUrlAsync($"/{edition.Segment}", "/");
+            await output.AddOldUrlAsync($"/{edition.Segment}/feed.xml", "/feed/");
+        }
 
         var media = new ExportMedia(storage, catalog, rules, site.Value, tar, output);
         var articles = new ArticleExporter(site.Value, rules, media, output);
-        articles.DeclareTerms();
         await WritePagesAsync(markdown, new PageExporter(site.Value, media, output), cancellation);
-        var page = first;
+        var position = await WriteArticlesAsync(first, after: null, articles, cancellation);
+        await CopyUnusedMediaAsync(media, cancellation);
+        // The media may take hours, in which an article that is already written may be taken down.
+        var changed = (await storage.ReadArticlesAsync(position, cancellation)).GetOrThrow();
+        await WriteArticlesAsync(changed, position, articles, cancellation);
+        await output.CompleteAsync(cancellation);
+    }
+
+    // Writes a page and all that follow it, and returns the position after the last article.
+    private async Task<string?> WriteArticlesAsync(
+        ExportedArticlePage page,
+        string? after,
+        ArticleExporter exporter,
+        CancellationToken cancellation
+    )
+    {
         while (page.Next is not null)
         {
-            await WriteArticlesAsync(page.Articles, articles, cancellation);
-            page = (await storage.ReadArticlesAsync(page.Next, cancellation)).GetOrThrow();
+            await WriteWithCommentsAsync(page.Articles, exporter, cancellation);
+            after = page.Next;
+            page = (await storage.ReadArticlesAsync(after, cancellation)).GetOrThrow();
         }
-        await WriteUnusedMediaAsync(media, output, cancellation);
-        await output.CompleteAsync(cancellation);
+        return after;
     }
 
     private async Task CopyListAsync(string list, string name, ExportTar tar, CancellationToken cancellation)
@@ -88,7 +107,7 @@ internal sealed class SiteExporter(
         }
     }
 
-    private async Task WriteArticlesAsync(
+    private async Task WriteWithCommentsAsync(
         IReadOnlyList<ExportedArticle> articles,
         ArticleExporter exporter,
         CancellationToken cancellation
@@ -114,20 +133,17 @@ internal sealed class SiteExporter(
     }
 
     // The files of articles that were left out are offline, and stay behind with them.
-    private async Task WriteUnusedMediaAsync(ExportMedia media, ExportOutput output, CancellationToken cancellation)
+    private async Task CopyUnusedMediaAsync(ExportMedia media, CancellationToken cancellation)
     {
-        var attachments = new ExportAttachments(output.Ids);
         string? after = null;
         do
         {
             var page = await library.ListAsync(new("", null, null, after, LibraryPageSize), null, cancellation);
-            var unused = page.Items.Where(file => !media.IsKnown(file.Id)).ToList();
+            var unused = page.Items.Select(file => file.Id).Where(id => !media.IsKnown(id)).ToList();
             // The library itself takes every file for online while Storage is down.
-            var statuses = await files.ListStatusesAsync(unused.ConvertAll(file => file.Id), cancellation);
-            var offline = statuses.GetOrThrow().Where(status => status.IsWithdrawn).Select(status => status.Id);
-            foreach (var file in unused.ExceptBy(offline, file => file.Id))
-            foreach (var url in (await media.CopyAsync([file.Id], cancellation)).Values)
-                await output.AddAsync([attachments.DescribeUnused(url, file)], cancellation);
+            var statuses = (await files.ListStatusesAsync(unused, cancellation)).GetOrThrow();
+            var offline = statuses.Where(status => status.IsWithdrawn).Select(status => status.Id);
+            await media.CopyAsync(unused.Except(offline), cancellation);
             after = page.Next;
         } while (after is not null);
     }

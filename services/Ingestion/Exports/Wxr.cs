@@ -11,6 +11,9 @@ namespace Broadsheet.Ingestion.Exports;
 /// </summary>
 internal sealed class Wxr(TimeZoneInfo zone)
 {
+    // WordPress cuts a slug at 200 characters, even within an escape. The rest is room for a number.
+    private const int MaxSlug = 190;
+
     private readonly StringBuilder xml = new();
 
     /// <summary>Size of the elements so far, in bytes.</summary>
@@ -27,8 +30,18 @@ internal sealed class Wxr(TimeZoneInfo zone)
     public static string EscapeShortcodes(string html) =>
         html.Replace("[", "&#91;", StringComparison.Ordinal).Replace("]", "&#93;", StringComparison.Ordinal);
 
-    /// <summary>A slug as WordPress stores it: percent-encoded in lower case.</summary>
-    public static string EncodeSlug(string slug) => Uri.EscapeDataString(slug).ToLowerInvariant();
+    /// <summary>A slug as WordPress stores it: percent-encoded in lower case, and cut after a whole letter.</summary>
+    public static string EncodeSlug(string slug)
+    {
+        var encoded = new StringBuilder();
+        foreach (var letter in slug.EnumerateRunes().Select(rune => Uri.EscapeDataString(rune.ToString())))
+        {
+            if (encoded.Length + letter.Length > MaxSlug)
+                break;
+            encoded.Append(letter);
+        }
+        return encoded.ToString().TrimEnd('-').ToLowerInvariant();
+    }
 
     public void AddMarkup(string markup)
     {

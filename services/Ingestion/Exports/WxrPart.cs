@@ -54,18 +54,6 @@ internal sealed class WxrPart(SiteOptions site, Stream items)
         return true;
     }
 
-    public void Declare(ExportTerm term)
-    {
-        if (!declared.Add(term.Id))
-            return;
-        if (term.Kind == TermKind.Section)
-            DeclareCategory(term);
-        else if (term.Kind == TermKind.Topic)
-            DeclareTag(term);
-        else
-            DeclareAuthor(term);
-    }
-
     /// <summary>Writes the whole file.</summary>
     public async Task WriteAsync(Stream output, DateTimeOffset now, CancellationToken cancellation)
     {
@@ -86,6 +74,18 @@ internal sealed class WxrPart(SiteOptions site, Stream items)
         items.Position = 0;
         await items.CopyToAsync(output, cancellation);
         await output.WriteAsync("</channel>\n</rss>\n"u8.ToArray(), cancellation);
+    }
+
+    private void Declare(ExportTerm term)
+    {
+        if (!declared.Add(term.Id))
+            return;
+        if (term.Kind == TermKind.Section)
+            DeclareCategory(term);
+        else if (term.Kind == TermKind.Topic)
+            DeclareTag(term);
+        else
+            DeclareAuthor(term);
     }
 
     private void DeclareCategory(ExportTerm term)

@@ -35,6 +35,9 @@ public sealed record SiteExportStatus
     /// <summary>Number of articles whose text may not be published any more.</summary>
     public int LeftOut { get; init; }
 
+    /// <summary>Number of articles that changed after they were written, and are not public now.</summary>
+    public int Overtaken { get; init; }
+
     public int Pages { get; init; }
 
     public int Comments { get; init; }

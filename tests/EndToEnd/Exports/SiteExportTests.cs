@@ -1,3 +1,4 @@
+using System.Formats.Tar;
 using System.Text;
 using System.Xml.Linq;
 using Broadsheet.Tests.EndToEnd.Comments;
@@ -83,22 +84,63 @@ public sealed class SiteExportTests(MemberSite site) : MemberTestBase(site), ICl
     }
 
     [Fact]
-    public async Task Files_that_no_public_post_has_do_not_become_public_attachments()
+    public async Task Files_and_names_that_no_public_post_has_are_not_given_to_WordPress_to_show()
     {
+        var open = new TestStory(Site);
         var story = new TestStory(Site);
         var unused = await UploadDocumentAsync("unused " + story.Marker);
         var closed = await UploadDocumentAsync("closed " + story.Marker);
-        await story.PostAsync(new { body = $"<p><a href=\"{closed}\">Paper</a></p>", restrictedTo = "paid" });
+        var mediaId = (await SendAsync(Site, "POST /api/media", TestExport.GetPicture(4)))["id"]!;
+        await open.PostAsync(new { topics = new[] { open.Marker } });
+        await open.ReadAsync();
+        await story.PostAsync(
+            new
+            {
+                body = $"<p><a href=\"{closed}\">Paper</a></p>",
+                pictures = new[] { new { mediaId } },
+                topics = new[] { open.Marker, "Topic " + story.Marker },
+                bylines = new[] { "Writer " + story.Marker },
+                embargo = Site.Now.AddDays(1),
+            }
+        );
 
         var export = await DownloadAsync(Site);
 
-        Assert.Equal("private", FindAttachment(unused).Element(Wp + "status")!.Value);
-        var owner = FindAttachment(closed).Element(Wp + "post_parent")!.Value;
-        Assert.Equal(export.FindPost(story)!.Element(Wp + "post_id")!.Value, owner);
+        var attachments = string.Concat(export.Items.Elements(Wp + "attachment_url"));
+        Assert.All([unused, closed, mediaId], file => Assert.DoesNotContain(file, attachments));
         Assert.Contains("unused " + story.Marker, export.Read(unused[1..]));
+        Assert.Contains("closed " + story.Marker, export.Read(closed[1..]));
+        var post = export.FindPost(story)!;
+        Assert.Matches($"<img src=\"[^\"]*/media/{mediaId}/", post.Value);
+        Assert.Contains(open.Marker, post.Elements("category").Select(term => term.Value));
+        foreach (var name in new[] { "Topic " + story.Marker, "Writer " + story.Marker })
+            Assert.Equal([Path.Combine(export.Root, "report.md")], export.Search(name));
+    }
 
-        XElement FindAttachment(string path) =>
-            export.Items.Single(item => item.Element(Wp + "attachment_url")?.Value.EndsWith(path) == true);
+    [Fact]
+    public async Task An_article_that_is_killed_while_the_media_are_sent_is_reported()
+    {
+        var story = new TestStory(Site);
+        await story.PostAsync();
+        // The connections' buffers hold much less, so the export waits in this file until it is read.
+        var large = await UploadDocumentAsync(story.Marker + new string(' ', 40_000_000));
+        await using var download = await Site.Operator.GetStreamAsync("/api/export/wxr.tar");
+        await using var tar = new TarReader(download);
+        await SkipToAsync(large);
+
+        await story.SendAsync("POST /kill", new { reason = "Libel" });
+
+        using var report = new StreamReader(await SkipToAsync("/report.md"));
+        Assert.Matches($"/articles/{story.Id} .*It is not public now", await report.ReadToEndAsync());
+        Assert.Null(await tar.GetNextEntryAsync());
+        Assert.Equal("1", (await SendAsync(Site, "GET /api/export/status"))["overtaken"]);
+        Assert.Equal(204, (await SendAsync(Site, "DELETE /api/media/" + large.Split('/')[2])).Status);
+
+        async Task<Stream> SkipToAsync(string name)
+        {
+            var entry = await tar.GetNextEntryAsync();
+            return entry!.Name.EndsWith(name) ? entry.DataStream! : await SkipToAsync(name);
+        }
     }
 
     [Fact]

@@ -113,6 +113,26 @@ public sealed class WxrPartTests
         Assert.All(logins, login => Assert.Matches("^[a-z0-9-]{1,50}$", login));
     }
 
+    [Theory]
+    [InlineData("Marchés", "marches")]
+    [InlineData("C++", "c-plus-plus")]
+    [InlineData("پل", "%d9%be%d9%84")]
+    public void A_tag_has_a_slug_that_WordPress_finds(string topic, string slug) =>
+        Assert.Equal(
+            slug,
+            new ExportTerms(new SiteOptions().GetTaxonomy(), new()).Describe(TermKind.Topic, [topic]).Slug
+        );
+
+    [Fact]
+    public void A_long_slug_is_cut_between_letters_and_a_Latin_one_stays_whole()
+    {
+        var persian = Wxr.EncodeSlug("a" + new string('پ', 80));
+
+        Assert.InRange(persian.Length, 180, 200);
+        Assert.Matches("^aپ+$", Uri.UnescapeDataString(persian));
+        Assert.Equal(new string('a', 80), Wxr.EncodeSlug(new string('a', 80)));
+    }
+
     private static string ListNames(XElement parent) =>
         string.Join(' ', parent.Elements().Select(element => element.Name.LocalName));
 
