@@ -111,7 +111,9 @@ internal sealed record ReaderCsv(string[] Names, List<(long Line, string[] Cells
         }
         catch (MalformedLineException)
         {
-            return null;
+            // An address book quotes the name alone (RFC 5322, section 3.4): "Berg, Ada" <ada@example.org>
+            var isMailbox = parser.ErrorLine.Split('"') is ["", _, var rest] && rest.TrimStart().StartsWith('<');
+            return isMailbox && IsAddress(parser.ErrorLine) ? [parser.ErrorLine] : null;
         }
     }
 

@@ -31,6 +31,19 @@ public sealed class ReaderCsvTests
         Assert.Empty(list.Rejected);
     }
 
+    [Theory]
+    [InlineData("Ada Berg <a@x.org>\nb@x.org")]
+    [InlineData("<a@x.org>\nb@x.org <b@x.org>")]
+    [InlineData("email,status\n\"Berg, Ada <a@x.org>\",active\nBo <b@x.org>,active")]
+    [InlineData("\"Berg, Ada\" <a@x.org>\n\"Bo Lind\" <b@x.org>")]
+    public void An_address_may_follow_a_name_as_in_an_address_book(string text)
+    {
+        var list = Read(text);
+
+        Assert.Equal(["a@x.org", "b@x.org"], list.Entries.Keys.Order());
+        Assert.Empty(list.Rejected);
+    }
+
     [Fact]
     public void A_row_without_an_address_or_with_unclear_consent_is_named_by_its_line()
     {
@@ -57,6 +70,8 @@ public sealed class ReaderCsvTests
     [InlineData("", "no e-mail address")]
     [InlineData("name\nAda", "no e-mail address")]
     [InlineData("email,name\na@x.org,A\nb@x.org,\"B", "Line 3 has a quotation mark")]
+    [InlineData("a@x.org\n\"Bo\" <b@x.org>,unsubscribed", "Line 2 has a quotation mark")]
+    [InlineData("status,email\nactive,a@x.org\nunsubscribed,\"Bo\" <b@x.org>", "Line 3 has a quotation mark")]
     public void A_file_that_is_no_list_is_rejected(string text, string words) =>
         Assert.Contains(words, ReaderCsv.Read(text).Problem!.Detail);
 
