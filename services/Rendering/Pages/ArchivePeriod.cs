@@ -35,11 +35,8 @@ internal readonly record struct ArchivePeriod(int Year, int Month = 0, int Day =
             .Split('/', StringSplitOptions.RemoveEmptyEntries)
             .SkipWhile(part => part is "index.php" or "date")
             .ToArray();
-        if (
-            parts is []
-            && Array.Find(parameters, one => one.StartsWith("m=", StringComparison.Ordinal)) is { Length: >= 6 } date
-        )
-            parts = [date[2..6], .. date[6..].Chunk(2).Select(part => new string(part))];
+        if (parts is [])
+            parts = ReadQuery(parameters);
         else if (parameters.Length > 0)
             return null;
         var numbers = Array.ConvertAll(parts, part =>
@@ -58,6 +55,18 @@ internal readonly record struct ArchivePeriod(int Year, int Month = 0, int Day =
                 ),
                 _ => null,
             };
+    }
+
+    // WordPress takes m=20260504, or year=2026&monthnum=5&day=4.
+    private static string[] ReadQuery(string[] parameters)
+    {
+        if (FindValue("m=") is { Length: >= 4 } date)
+            return [date[..4], .. date[4..].Chunk(2).Select(part => new string(part))];
+        string?[] values = [FindValue("year="), FindValue("monthnum="), FindValue("day=")];
+        return [.. values.TakeWhile(value => value is not null).OfType<string>()];
+
+        string? FindValue(string start) =>
+            Array.Find(parameters, one => one.StartsWith(start, StringComparison.Ordinal))?[start.Length..];
     }
 
     /// <summary>The year of a month, or the year and the month of a day.</summary>

@@ -26,7 +26,7 @@ public static partial class FormerUrl
     // WordPress's public query variables that select a post or a list, and the id of many other systems.
     private static readonly HashSet<string> PageParameters =
     [
-        .. "p page_id attachment_id name pagename cat category_name tag author author_name feed id".Split(' '),
+        .. "p page_id attachment_id name pagename cat category_name tag author author_name feed year id".Split(' '),
     ];
 
     /// <summary>Whether a query may name another page than its path does, as in <c>/?p=11</c>.</summary>

@@ -85,7 +85,9 @@ public abstract class RedirectTests(TestSite site)
         );
         await site.ExpectAsync("301 /latest", "/1987");
         await site.ExpectAsync("404", "/1987/06", "/1987/02/30", "/1987/05?page=2");
-        await site.ExpectAsync("200", "/?m=1");
+        await site.ExpectAsync("301 /1987/05", "/?year=1987&monthnum=5", "/index.php?monthnum=05&year=1987&day=");
+        await site.ExpectAsync("301 /1987/05/04", "/?year=1987&monthnum=5&day=4");
+        await site.ExpectAsync("200", "/?m=1", "/?monthnum=5", "/?year=next", "/latest?year=1987");
         await site.ExpectAsync("301 /1987/05", "/archives/date/1987/05");
         await site.ExpectAsync("404", "/archives/1987");
         Assert.Matches($"(?s)<h1>May 1987</h1>.*href=\"/1987/05/04\".*{story.Id}", await site.GetTextAsync("/1987/05"));
