@@ -2,6 +2,7 @@ using System.Net;
 using Broadsheet.Contracts;
 using Broadsheet.Gateway.Cache;
 using Broadsheet.Gateway.Cdn;
+using Broadsheet.Gateway.CrossOrigin;
 using Broadsheet.Gateway.Fast;
 using Broadsheet.Gateway.Hosts;
 using Broadsheet.Gateway.Limits;
@@ -240,11 +241,13 @@ public static class GatewayService
         app.Use(ForwardedForFilter.RemoveUnreadableAddressesAsync);
         app.UseForwardedHeaders();
         app.UseSecurityHeaders();
+        app.Use(CrossOriginPolicy.AddHeadersAsync);
         var own = app.Services.GetRequiredService<OwnRequests>();
         app.UseWhen(
             context => !own.Contains(context),
             outside => outside.UseMiddleware<HostFilterMiddleware>().UseMiddleware<HttpsRedirectMiddleware>()
         );
+        app.Use(CrossOriginPolicy.AnswerPreflightAsync);
         app.UseMiddleware<PictureMiddleware>();
         app.UseWhen(
             context => !own.Contains(context),

@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Gateway.Cdn;
+using Broadsheet.Gateway.CrossOrigin;
 using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Primitives;
 
@@ -49,6 +50,9 @@ internal sealed class PageHeaders(IOptions<GatewayOptions> options, IOptions<Cdn
             else if (header.Key == "Cache-Control" && isPicture && state == CacheState.Stale)
                 yield return new("Cache-Control", StalePictureControl);
             else if (coding is not null || header.Key != "Content-Type")
+                yield return header;
+        if (page.IsCrossOrigin)
+            foreach (var header in CrossOriginPolicy.Headers)
                 yield return header;
         if (page.ETag is not null)
             yield return new("ETag", page.ETag);

@@ -25,6 +25,8 @@ internal sealed class PrebuiltResponse
         "Content-Type",
         "Date",
         "Accept-Ranges",
+        "Access-Control-Allow-Origin",
+        "Access-Control-Expose-Headers",
         "Age",
         "Cache-Control",
         "Content-Encoding",

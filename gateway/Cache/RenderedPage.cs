@@ -142,6 +142,9 @@ internal sealed class RenderedPage
     /// <summary>Whether this is a picture that stands in until Storage has made the requested format.</summary>
     public bool IsProvisional => Kind == ContentKind.Picture && ETag is null;
 
+    /// <summary>Whether scripts of other sites may read it. The fast path passes no middleware.</summary>
+    public bool IsCrossOrigin { get; init; }
+
     /// <summary>HTTP status.</summary>
     public int Status { get; }
 

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Threading.RateLimiting;
 using Broadsheet.Contracts;
+using Broadsheet.Gateway.CrossOrigin;
 
 namespace Broadsheet.Gateway.Cache;
 
@@ -74,7 +75,10 @@ internal sealed partial class RenderingClient(
                 .ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
             if (knownETag is not null && response.StatusCode == HttpStatusCode.NotModified)
                 return MarkReachable(new(true, null));
-            var page = new RenderedPage(response, await response.Content.ReadAsByteArrayAsync(timeout.Token), kind);
+            var page = new RenderedPage(response, await response.Content.ReadAsByteArrayAsync(timeout.Token), kind)
+            {
+                IsCrossOrigin = CrossOriginPolicy.IsOpen(url.Split('?')[0]),
+            };
             // The service is reachable, but starting, busy or without its database. Its own log says so.
             if (page.Status == 503 && response.Headers.RetryAfter is not null)
                 return new(false, page);

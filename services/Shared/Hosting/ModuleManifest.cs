@@ -35,6 +35,12 @@ public sealed record ModuleManifest(string Name)
     /// </summary>
     public IReadOnlyList<string> ApiPaths { get; init; } = [];
 
+    /// <summary>
+    /// The paths that scripts of other sites may read (CORS). Their responses must depend on no cookie or key. A
+    /// leading <c>*</c> stands for the path of any page, and a final <c>/*</c> for the path and all below it.
+    /// </summary>
+    public IReadOnlyList<string> CrossOriginPaths { get; init; } = [];
+
     /// <summary>The kinds of its site records that every process keeps in memory.</summary>
     public IReadOnlyList<string> RecordKinds { get; init; } = [];
 
