@@ -37,9 +37,9 @@ internal static class RecordingsApi
             .Accepts<byte[]>(isOptional: true, "application/pdf", "*/*")
             .WithSummary("Upload a PDF or an office document")
             .WithDescription(
-                "Send a PDF, Word, Excel, PowerPoint or OpenDocument file of at most 500 MB as the body. Link to the "
-                    + "response's url in the body of an article or a page. The parameter name is the file's name. "
-                    + "upload takes a file from /api/uploads instead of the body."
+                "Send a PDF, Word, Excel, PowerPoint, OpenDocument, CSV or TXT file of at most 500 MB as the body. "
+                    + "Link to the response's url in the body of an article or a page. The parameter name is the "
+                    + "file's name. upload takes a file from /api/uploads instead of the body."
             )
             .ProducesProblem(404)
             .ProducesProblem(409)

@@ -37,6 +37,8 @@ public sealed record Recording : ExtensibleRecord
         ["doc"] = "application/msword",
         ["xls"] = "application/vnd.ms-excel",
         ["ppt"] = "application/vnd.ms-powerpoint",
+        ["csv"] = "text/csv",
+        ["txt"] = "text/plain",
     };
 
     private static readonly Dictionary<string, string> FileNames = new()

@@ -3,12 +3,13 @@ using Broadsheet.Contracts;
 
 namespace Broadsheet.Storage.Recordings;
 
-/// <summary>Recognises PDF and office documents. Their content is never shown, so it is not read further.</summary>
+/// <summary>Recognises PDF, office and text files. Their content is never shown, so it is not read further.</summary>
 internal static class OfficeFileReader
 {
     // Readers of PDF look this far for its header (ISO 32000-1, annex H).
     private const int PdfHeaderLimit = 1_024;
     private const int MaxTypeLength = 100;
+    private const int TextSampleBytes = 1_024;
 
     private static readonly (string Entry, string Extension)[] OfficeFolders =
     [
@@ -20,14 +21,16 @@ internal static class OfficeFileReader
     /// <summary>The answer to a file of another kind.</summary>
     public static Problem Unsupported { get; } =
         new(
-            "This is not a PDF, or a Word, Excel, PowerPoint or OpenDocument file without macros. Export it as PDF.",
+            "This is not a PDF, CSV or TXT file, or a Word, Excel, PowerPoint or OpenDocument file without macros. "
+                + "Export it as PDF.",
             StatusCodes.Status415UnsupportedMediaType
         );
 
     /// <summary>Whether a file that begins like this may be a document.</summary>
-    public static bool Detect(byte[] first) => IsZip(first) || IsCompoundFile(first) || IsPdf(first);
+    public static bool Detect(string name, byte[] first) =>
+        IsZip(first) || IsCompoundFile(first) || IsPdf(first) || FindTextType(name, first) is not null;
 
-    /// <summary>The facts about a file. Its name decides only between the formats of Office 97 to 2003.</summary>
+    /// <summary>The facts about a file. Its name decides only for text, and for Office 97 to 2003.</summary>
     public static async Task<Result<Recording>> ReadAsync(
         string id,
         string name,
@@ -71,7 +74,7 @@ internal static class OfficeFileReader
                 ? Recording.DocumentTypes[extension[1..]]
                 : null;
         if (!IsZip(first))
-            return Recording.DocumentTypes["pdf"];
+            return IsPdf(first) ? Recording.DocumentTypes["pdf"] : FindTextType(name, first);
         await using var zip = await ZipArchive.CreateAsync(file, ZipArchiveMode.Read, true, null, cancellation);
         if (zip.GetEntry("mimetype") is { Length: <= MaxTypeLength } entry)
         {
@@ -90,6 +93,22 @@ internal static class OfficeFileReader
                 )
                 .Select(format => Recording.DocumentTypes[format.Extension])
                 .FirstOrDefault();
+    }
+
+    // Text has no signature, and may be in any encoding. A web page is what a server sends for a file that it has lost.
+    private static string? FindTextType(string name, byte[] first)
+    {
+        var extension = Path.GetExtension(name).ToLowerInvariant();
+        if (first is [] || extension is not (".csv" or ".txt"))
+            return null;
+        using var reader = new StreamReader(new MemoryStream(first, 0, Math.Min(first.Length, TextSampleBytes)));
+        var start = reader.ReadToEnd().TrimStart();
+        var isPage =
+            start.StartsWith("<!doctype html", StringComparison.OrdinalIgnoreCase)
+            || start.StartsWith("<html", StringComparison.OrdinalIgnoreCase);
+        return isPage || start.Contains('\0', StringComparison.Ordinal)
+            ? null
+            : Recording.DocumentTypes[extension[1..]];
     }
 
     private static bool IsPdf(byte[] first) =>

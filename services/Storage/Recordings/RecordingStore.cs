@@ -147,7 +147,7 @@ internal sealed class RecordingStore(
     private Problem? CheckStart(byte[] first, string? document)
     {
         if (document is not null)
-            return OfficeFileReader.Detect(first) ? null : OfficeFileReader.Unsupported;
+            return OfficeFileReader.Detect(document, first) ? null : OfficeFileReader.Unsupported;
         return Container.CheckStart(first, conversions.HasTranscoder);
     }
 }

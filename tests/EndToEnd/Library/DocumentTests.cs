@@ -38,6 +38,23 @@ public abstract class DocumentTests(TestSite site)
         Assert.Equal(404, (await SendAsync(site, $"GET /api/media/{file["id"]}")).Status);
     }
 
+    [Theory]
+    [InlineData("csv", "text/csv")]
+    [InlineData("txt", "text/plain")]
+    public async Task A_text_file_is_a_download_that_no_browser_takes_for_a_page(string extension, string type)
+    {
+        var content = Encoding.UTF8.GetBytes($"<script>alert('{story.Marker}')</script>");
+        var url = (await UploadAsync(content, "votes." + extension))["url"]!;
+
+        using var response = await site.Reader.GetAsync(url);
+
+        Assert.Equal(content, await response.Content.ReadAsByteArrayAsync());
+        Assert.Equal("attachment", response.Content.Headers.ContentDisposition?.DispositionType);
+        Assert.Equal(type, response.Content.Headers.ContentType?.MediaType);
+        Assert.Equal(["nosniff"], response.Headers.GetValues("X-Content-Type-Options"));
+        Assert.Equal(404, await GetStatusAsync(site, Path.ChangeExtension(url, "html")));
+    }
+
     [Fact]
     public async Task A_document_stays_while_a_static_page_links_to_it()
     {
@@ -82,6 +99,13 @@ public abstract class DocumentTests(TestSite site)
     [InlineData("\u00d0\u00cf\u0011\u00e0\u00a1\u00b1\u001a\u00e1", "setup.msi", 415)]
     [InlineData("\u00d0\u00cf\u0011\u00e0\u00a1\u00b1\u001a\u00e1", "Budget.XLS", 201)]
     [InlineData("\r\n%PDF-1.7", "scan", 201)]
+    [InlineData("ward;votes\r\nK\u00f6ln;<5", "Votes.CSV", 201)]
+    [InlineData("\u00ff\u00fea\0,\0b\0", "unicode.csv", 201)]
+    [InlineData("<b>Minutes</b> about <html>\f\u001a", "minutes.txt", 201)]
+    [InlineData("MZ\u0090\0\u0003", "setup.txt", 415)]
+    [InlineData("\u00ef\u00bb\u00bf\n<!DOCTYPE HTML><title>Not found</title>", "votes.csv", 415)]
+    [InlineData("", "empty.txt", 415)]
+    [InlineData("Plain words", "words.html", 415)]
     public async Task Only_documents_are_taken(string content, string name, int status) =>
         Assert.Equal(status, (await UploadAsync(Encoding.Latin1.GetBytes(content), name)).Status);
 

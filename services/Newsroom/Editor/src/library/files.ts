@@ -1,5 +1,8 @@
 /** The endings of the documents that the server stores, see Recording.cs. */
-export const documentEndings = ['.pdf', '.docx', '.xlsx', '.pptx', '.odt', '.ods', '.odp', '.doc', '.xls', '.ppt'];
+export const documentEndings = [
+  ...['.pdf', '.docx', '.xlsx', '.pptx', '.odt', '.ods', '.odp', '.doc', '.xls', '.ppt'],
+  ...['.csv', '.txt'],
+];
 
 // Browsers know no media type for many files of cameras and studios. The server goes by the content.
 const recordingEndings = [
