@@ -63,7 +63,8 @@ internal sealed class ListImporter(
     {
         if (posts.Count == 0)
             return;
-        var results = await pages.AddMissingAsync([.. posts.Select(ToRequest)], isDryRun, cancellation);
+        var requests = posts.Select(post => (ToRequest(post), post.Article.Story)).ToList();
+        var results = await pages.AddMissingAsync(requests, isDryRun, cancellation);
         if (!isDryRun)
             await placer.RememberAsync(posts.Where((_, at) => results[at].Ok), cancellation);
         var known = new List<(string Title, string Url)>();

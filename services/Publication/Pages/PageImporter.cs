@@ -17,14 +17,14 @@ internal sealed class PageImporter(
 {
     /// <summary>Adds pages, and returns the outcomes in their order. A dry run stores nothing.</summary>
     public async Task<IReadOnlyList<Result<ImportedPage>>> AddMissingAsync(
-        IReadOnlyList<PageRequest> pages,
+        IReadOnlyList<(PageRequest Page, string? TranslationGroup)> pages,
         bool isDryRun,
         CancellationToken cancellation
     )
     {
         var files = pages.Count > 0 ? await probe.ListPageFilesAsync(cancellation) ?? [] : [];
         var outcomes = new List<Result<ImportedPage>>();
-        foreach (var page in pages)
+        foreach (var (page, group) in pages)
         {
             var key = PageKeys.Create(page.Path ?? page.Title ?? "", page.Language, site.Value, evadesReserved: true);
             outcomes.Add(
@@ -32,6 +32,7 @@ internal sealed class PageImporter(
                     ? await AddAsync(
                         key.Value,
                         page,
+                        group,
                         files.Exists(file => file.Path == key.Value),
                         isDryRun,
                         cancellation
@@ -59,6 +60,7 @@ internal sealed class PageImporter(
     private async Task<Result<ImportedPage>> AddAsync(
         string key,
         PageRequest request,
+        string? group,
         bool hasFile,
         bool isDryRun,
         CancellationToken cancellation
@@ -72,11 +74,20 @@ internal sealed class PageImporter(
             if (!cleaned.Ok)
                 return cleaned.Problem;
             page = cleaned.Value.IsDraft ? cleaned.Value : cleaned.Value with { FormerUrls = null };
-            var added = new Dictionary<string, StaticPage> { [key] = page };
+            var added = new Dictionary<string, StaticPage> { [key] = page with { TranslationGroup = group } };
             isAdded = isDryRun
                 ? !await store.WasUsedAsync(SiteRecordKinds.Page, key, cancellation)
                 : await store.AddMissingAsync(SiteRecordKinds.Page, added, cancellation) > 0;
         }
+        // The old site may have translated the page since the last import.
+        else if (!isDryRun && group is not null && page.TranslationGroup != group)
+            await store.ChangeAsync<StaticPage>(
+                SiteRecordKinds.Page,
+                key,
+                known => known is null ? null : known with { TranslationGroup = group },
+                null,
+                cancellation
+            );
         // Also for a known page: the run that added it may have ended here.
         if (!isDryRun && !page.IsDraft && request.IsDraft != true)
             await AddRedirectsAsync(key, request.FormerUrls, cancellation);

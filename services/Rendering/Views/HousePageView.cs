@@ -11,7 +11,7 @@ internal static class HousePageView
 {
     private const int DescriptionLength = 200;
 
-    /// <summary>Renders the page. Its translations have the same file name in the folders of other editions.</summary>
+    /// <summary>Renders the page. Its translations are in its group, or have its path in other editions.</summary>
     public static WebPage Render(PageContext context, HousePage page) =>
         new()
         {
@@ -65,6 +65,8 @@ internal static class HousePageView
 
     private static IReadOnlyList<(string Language, string Path)> FindTranslations(PageContext context, HousePage page)
     {
+        if (ListGroup(context, page) is [_, _, ..] group)
+            return group;
         var name = page.Path[page.Edition.PathPrefix.Length..];
         var same = context
             .Pages.Where(other => other.Path == other.Edition.PathPrefix + name)
@@ -72,4 +74,20 @@ internal static class HousePageView
             .ToList();
         return same.Count < 2 ? [] : same;
     }
+
+    // The link to another edition finds the translation by that edition's language.
+    private static List<(string Language, string Path)> ListGroup(PageContext context, HousePage page) =>
+        page.Stored?.TranslationGroup is { } group
+            ?
+            [
+                .. context
+                    .Pages.Where(other => other.Stored?.TranslationGroup == group)
+                    .Prepend(page)
+                    .Select(other => (Language: GetLanguage(context.Site, other), other.Path))
+                    .DistinctBy(other => other.Language),
+            ]
+            : [];
+
+    private static string GetLanguage(SiteOptions site, HousePage page) =>
+        site.EditionFor(page.Language)?.Language ?? page.Language;
 }

@@ -22,6 +22,9 @@ public sealed record StaticPage
     /// <summary>Language of the text as a BCP 47 tag.</summary>
     public required string Language { get; init; }
 
+    /// <summary>A name that it shares with its translations, which an import has brought under other paths.</summary>
+    public string? TranslationGroup { get; init; }
+
     /// <summary>Pictures, as in <see cref="Article.Pictures"/>.</summary>
     public IReadOnlyList<Picture> Pictures { get; init; } = [];
 

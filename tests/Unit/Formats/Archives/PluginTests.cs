@@ -125,14 +125,15 @@ public sealed class PluginTests
     }
 
     [Theory]
-    [InlineData("page", true)]
-    [InlineData("post", false)]
-    public void Only_a_page_is_reported_to_lose_its_translations(string type, bool isReported) =>
-        Assert.Equal(
-            isReported,
-            Read("Text", Wp("post_type", type) + Term("post_translations", "pll_1", "pll_1"))
-                .Notes.Any(note => note.Text.Contains("translations", StringComparison.Ordinal))
-        );
+    [InlineData("page")]
+    [InlineData("post")]
+    public void Pages_and_posts_keep_the_group_of_their_translations(string type)
+    {
+        var post = Read("Text", Wp("post_type", type) + Term("post_translations", "pll_1", "pll_1"));
+
+        Assert.Equal("tide.example/pll_1", post.Draft.Story);
+        Assert.DoesNotContain(post.Notes, note => note.Text.Contains("translations", StringComparison.Ordinal));
+    }
 
     [Theory]
     [InlineData("<p>[su_quote cite='Ada']No.[/su_quote]</p>", "<p>No.</p>")]

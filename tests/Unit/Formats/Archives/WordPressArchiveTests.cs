@@ -173,6 +173,26 @@ public sealed class WordPressArchiveTests
         Assert.Equal($"{Home}/2020/03/04/post-2/", Assert.Single(archive.Site.Navigation).Url);
     }
 
+    [Theory]
+    [InlineData(9, "/about/team/post-1/", "about/team/post-1")]
+    [InlineData(9, "/index.php/about/post-1", "about/post-1")]
+    [InlineData(9, "/de/%c3%bcber/post-1/", "über/post-1")]
+    [InlineData(9, "/about/post-1.html", "about/post-1")]
+    [InlineData(9, "/?page_id=1", "post-1")]
+    [InlineData(0, "/pages/post-1/", "post-1")]
+    public void A_page_whose_parent_is_in_another_file_has_the_ancestors_of_its_permalink(
+        int parent,
+        string link,
+        string path
+    )
+    {
+        var more = Wp("post_type", "page") + Wp("post_parent", parent) + Term("language", "de", "Deutsch");
+
+        var page = ReadPost(Wxr(Item(1, more: $"{more}<link>{Home}{link}</link>")));
+
+        Assert.Equal(path, string.Join('/', page.PagePath));
+    }
+
     [Fact]
     public void A_featured_image_moves_with_its_texts_and_sizes_or_is_reported()
     {

@@ -51,8 +51,6 @@ internal sealed class WordPressPosts(
                 "front page",
                 "It was the front page. Here the home page shows the news, and this is an ordinary page."
             );
-        if (item.Type == "page" && FindTranslationGroup(item) is not null)
-            report.Mention("translated page", "A static page does not link to its translations here.");
         var guid = ChooseGuid(item, range, link, report);
         var (section, topics) = index.Terms.Classify(item);
         var draft = new ArticleDraft
@@ -61,10 +59,8 @@ internal sealed class WordPressPosts(
             Address = link?.AbsoluteUri,
             BodyBase = link ?? site.Url,
             SourceName = site.Title,
-            Language = item.Terms.FirstOrDefault(term => term.Taxonomy == "language").Slug
-                ?? item.FindValue(WordPressPlugins.LanguageFields)
-                ?? site.Language,
-            // Articles of one story in different languages link to each other.
+            Language = FindLanguage(item) ?? site.Language,
+            // Articles or pages of one story in different languages link to each other.
             Story = FindTranslationGroup(item) is { } group ? $"{home.Host}/{group}" : null,
             Headline = item.Element.FindLine("title"),
             Slug = GetSlug(item),
@@ -174,6 +170,10 @@ internal sealed class WordPressPosts(
         };
     }
 
+    private static string? FindLanguage(WxrItem item) =>
+        item.Terms.FirstOrDefault(term => term.Taxonomy == "language").Slug
+        ?? item.FindValue(WordPressPlugins.LanguageFields);
+
     private static string? FindTranslationGroup(WxrItem item) =>
         item.Terms.FirstOrDefault(term => WordPressPlugins.TranslationGroups.Contains(term.Taxonomy)).Slug
         ?? item.FindValue(WordPressPlugins.TranslationGroups);
@@ -216,8 +216,25 @@ internal sealed class WordPressPosts(
         for (var item = page; item is not null && path.Count < MaxPageDepth && seen.Add(item.Id); )
         {
             path.Insert(0, GetSlug(item) ?? $"page-{item.Id}");
-            item = index.ById.TryGetValue(item.Parent, out var parent) ? index.Read(parent.Range) : null;
+            var isFound = index.ById.TryGetValue(item.Parent, out var parent);
+            if (!isFound && item.Parent != 0)
+                path.InsertRange(0, ListLinkedAncestors(item));
+            item = isFound ? index.Read(parent.Range) : null;
         }
         return path;
+    }
+
+    // The parent is in another file of the export, which may be imported before or after this one.
+    private IEnumerable<string> ListLinkedAncestors(WxrItem page)
+    {
+        var link = WebAddress.Resolve(page.Element.Find("link"), home);
+        if (link is null || !link.AbsolutePath.StartsWith(home.AbsolutePath, StringComparison.Ordinal))
+            return [];
+        var language = FindLanguage(page);
+        return link.AbsolutePath[home.AbsolutePath.Length..]
+            .Split('/', StringSplitOptions.RemoveEmptyEntries)
+            .SkipLast(1)
+            .SkipWhile(segment => segment == "index.php" || segment == language)
+            .Select(Uri.UnescapeDataString);
     }
 }
