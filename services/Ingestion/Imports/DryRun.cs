@@ -44,6 +44,7 @@ internal sealed class DryRun(
         );
         // The fate of a page or a URL depends on posts that come later in the file.
         var pages = new List<ImportPost>();
+        var oldKeys = new HashSet<string>();
         for (var number = 0; number < job.Batches; number++)
         {
             var batch = await ReleaseHarmlessAsync(job, number, lease.Token);
@@ -56,6 +57,7 @@ internal sealed class DryRun(
                     .Posts.Where(post => post.IsPage())
                     .Select(page => page with { Article = page.Article with { Body = "" }, IfHarmless = [] })
             );
+            oldKeys.UnionWith(ListOldKeys(batch));
             var articles = batch.Posts.FindAll(post => !post.IsPage() && post.IsPublic());
             foreach (var post in await posts.ExceptErasedAsync(articles, lease.Token))
             {
@@ -64,7 +66,7 @@ internal sealed class DryRun(
             }
             await lease.ChangeAsync(known => known.Advance(1, counts => counts, []));
         }
-        var places = await placer.PlaceAsync(pages, lease.Token);
+        var places = await placer.PlaceAsync(pages, oldKeys, lease.Token);
         foreach (var page in pages)
             forecast.Add(page with { Place = places[page.Article.Id] });
         for (var number = 0; number < job.Batches; number++)
@@ -77,6 +79,16 @@ internal sealed class DryRun(
                 .FinishDryRun(time.Now())
         );
     }
+
+    // A post may be published later. An unpublished page gives way to a public one.
+    private static IEnumerable<string> ListOldKeys(ImportBatch batch) =>
+        batch
+            .Posts.Where(post => post.Target != ImportTarget.UnpublishedPage)
+            .SelectMany(post => post.Article.FormerUrls ?? [])
+            .Concat(batch.Terms.SelectMany(term => term.OldUrls))
+            .Where(url => !url.Contains('?', StringComparison.Ordinal))
+            .Select(FormerUrl.ToKey)
+            .OfType<string>();
 
     private async Task<ImportBatch> ReleaseHarmlessAsync(ImportJob job, int number, CancellationToken cancellation)
     {

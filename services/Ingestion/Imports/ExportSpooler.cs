@@ -20,6 +20,7 @@ namespace Broadsheet.Ingestion.Imports;
 internal sealed class ExportSpooler(
     ImportStore store,
     MediaKeeper keeper,
+    ScheduledFileRedirector scheduled,
     RenderingProbe rendering,
     RestrictionCheck restrictions,
     IOptions<SiteOptions> site,
@@ -86,13 +87,14 @@ internal sealed class ExportSpooler(
         var (order, options) = (lease.Record.Order, site.Value);
         var takesDrafts = configuration.HasNewsroom() && !order.IsArticlesOnly;
         var converter = new PostConverter(order, options, archive.Site.Language, takesDrafts, time.Now());
-        var (map, ids) = (new OldSiteMap(archive, options, lease.Record), new HashSet<string>());
+        var map = new OldSiteMap(archive, options, lease.Record, await scheduled.ListWaitingAsync(lease.Token));
+        var ids = new HashSet<string>();
         // An export without entries has notes too.
         foreach (var places in Enumerable.Range(0, archive.Counts.Total).Chunk(BatchSize).DefaultIfEmpty([]))
         {
-            var entries = Read(archive, places, converter, lease.Token);
+            var entries = Read(archive, places, map, converter, lease.Token);
             if (await AddEarlierAttachmentsAsync(archive, entries, lease.Token))
-                entries = Read(archive, places, converter, lease.Token);
+                entries = Read(archive, places, map, converter, lease.Token);
             var batch = Collect(entries, map, ids, order);
             if (batch.Posts.Exists(post => !SectionLimit.Includes(order.Sections, post.Article)))
                 return SectionLimit.DescribeRefusal(order.Sections!);
@@ -152,6 +154,7 @@ internal sealed class ExportSpooler(
     private static ReadEntry[] Read(
         Archive archive,
         int[] places,
+        OldSiteMap map,
         PostConverter converter,
         CancellationToken cancellation
     )
@@ -165,7 +168,7 @@ internal sealed class ExportSpooler(
                 MaxDegreeOfParallelism = Math.Min(4, Environment.ProcessorCount),
                 CancellationToken = cancellation,
             },
-            at => entries[at] = Read(archive.ReadEntry(places[at]), converter)
+            at => entries[at] = Read(map.DropOthersUrls(archive.ReadEntry(places[at])), converter)
         );
         return entries;
     }

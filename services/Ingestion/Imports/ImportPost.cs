@@ -37,6 +37,12 @@ internal sealed record ImportPost(
     /// <summary>URLs of the media files that it shows or links to.</summary>
     public IReadOnlyList<string> Media { get; init; } = [];
 
+    /// <summary>
+    /// Whether an earlier import has scheduled it, and readers do not have all its files yet. An editor may have
+    /// postponed or changed it here, so the export no longer tells when they do.
+    /// </summary>
+    public bool HasWaitingFiles { get; init; }
+
     public bool IsPage() => Target is ImportTarget.Page or ImportTarget.UnpublishedPage;
 
     public bool IsDraft() => Target is ImportTarget.Draft or ImportTarget.Bin;
@@ -45,5 +51,5 @@ internal sealed record ImportPost(
     public bool IsPublic() => Target is ImportTarget.Article or ImportTarget.Page && Article.Embargo is null;
 
     /// <summary>Whether everybody gets all of it, so that the old URLs of its files may lead to them.</summary>
-    public bool IsFree() => IsPublic() && Article.RestrictedTo is null;
+    public bool IsFree() => IsPublic() && Article.RestrictedTo is null && !HasWaitingFiles;
 }

@@ -17,6 +17,7 @@ internal static class ImportRegistration
         services.AddDocuments(ServiceOptions.IngestionName, ImportMedium.Schema);
         services.AddDocuments(ServiceOptions.IngestionName, ImportedItem.Schema);
         services.AddSingleton<ImportStore>().AddSingleton<ImportControl>().AddJob<ImportWorker>();
+        services.AddJob<ScheduledFileRedirector>();
         services
             .AddSingleton<MediaKeeper>()
             .AddSingleton<PostImporter>()

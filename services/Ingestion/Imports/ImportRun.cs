@@ -17,6 +17,7 @@ internal sealed partial class ImportRun(
     OldUrlChecker urls,
     ListImporter lists,
     PostImporter posts,
+    ScheduledFileRedirector scheduled,
     ThreadImporter threads,
     ImportPace pace,
     IOptions<SiteOptions> site,
@@ -158,6 +159,7 @@ internal sealed partial class ImportRun(
         await lists.AddPagesAsync([.. isPage[true]], tally, isDryRun: false, lease.Token);
         if (await posts.ImportAsync(job, [.. isPage[false]], tally, isDryRun: false, lease.Token) is { } last)
             pace.Add(last);
+        await scheduled.RememberAsync(isPage[false], media, lease.Token);
         await store.SetNotesAsync(job.Id, $"d{job.NextBatch:D7}", tally.Notes, lease.Token);
         await lease.ChangeAsync(known =>
             known.Advance(batch.Terms.Count + batch.Posts.Count, tally.AddTo, tally.Notes) with

@@ -16,8 +16,17 @@ internal sealed record ImportedItem(string Id) : ExtensibleRecord, IDocument
         IsJournaled = true,
     };
 
+    private const string PagePrefix = "page-";
+
+    /// <summary>Selects the records of pages.</summary>
+    public static DocumentQuery<ImportedItem> Pages => SelectByPrefix(PagePrefix);
+
     /// <summary>The id of a record whose <see cref="Path"/> is the key of a page.</summary>
-    public static string GetPageId(string postId) => "page-" + postId;
+    public static string GetPageId(string postId) => PagePrefix + postId;
+
+    /// <summary>Selects the records whose ids begin with a text.</summary>
+    public static DocumentQuery<ImportedItem> SelectByPrefix(string prefix) =>
+        new(ImportedItem.ById.GreaterThan(prefix), ImportedItem.ById.LessThan(prefix + "~"));
 
     /// <summary>
     /// The id of a record whose <see cref="Path"/> is the old URL of a file in an old site's library.
@@ -28,11 +37,17 @@ internal sealed record ImportedItem(string Id) : ExtensibleRecord, IDocument
     /// <summary>The id of a record with an <see cref="ArticleId"/> and <see cref="Comments"/>.</summary>
     public static string GetThreadId(string name) => "thread-" + ImportMedium.GetKey(name);
 
-    /// <summary>The article of a thread. Its URL may later lead to another, where its comments would double.</summary>
+    /// <summary>
+    /// The article of <see cref="Files"/> or of a thread. A thread's URL may later lead to another, where its comments
+    /// would double.
+    /// </summary>
     public string? ArticleId { get; init; }
 
     /// <summary>The ids that a thread's imported comments had at the old site, for the forecast of a dry run.</summary>
     public IReadOnlyList<string>? Comments { get; init; }
+
+    /// <summary>The files of a scheduled article that wait for their old URLs.</summary>
+    public IReadOnlyList<ScheduledFile>? Files { get; init; }
 
     /// <summary>Id of the file in the media library.</summary>
     public string? MediaId { get; init; }

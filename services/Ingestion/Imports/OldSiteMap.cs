@@ -6,7 +6,12 @@ using Broadsheet.Text;
 namespace Broadsheet.Ingestion.Imports;
 
 /// <summary>Knows the URLs of the old site while its export is read: its lists, media files and posts.</summary>
-internal sealed class OldSiteMap(Archive archive, SiteOptions site, ImportJob job)
+internal sealed class OldSiteMap(
+    Archive archive,
+    SiteOptions site,
+    ImportJob job,
+    ILookup<string, ScheduledFile> waiting
+)
 {
     private static readonly string[] PictureTypes =
     [
@@ -33,6 +38,26 @@ internal sealed class OldSiteMap(Archive archive, SiteOptions site, ImportJob jo
 
     /// <summary>Path of the old home page.</summary>
     public string HomePath => home.AbsolutePath;
+
+    /// <summary>
+    /// The entry without its claims to the permalink of a public post or page. WordPress gives a former slug to another
+    /// post, and the URLs of terms are assumed. Their redirects would win; those of posts are ranked instead.
+    /// </summary>
+    public ArchiveEntry DropOthersUrls(ArchiveEntry entry)
+    {
+        if (entry is ArchivePost { IsPage: false })
+            return entry;
+        var own = entry.OldUrls.Where((url, rank) => (rank == 0 && entry is ArchivePost) || !IsPermalink(url)).ToList();
+        return entry switch
+        {
+            ArchivePost { IfHarmless: { } open } page => page with
+            {
+                OldUrls = own,
+                IfHarmless = open with { OldUrls = own },
+            },
+            _ => entry with { OldUrls = own },
+        };
+    }
 
     public void AddTerm(ArchiveTerm term)
     {
@@ -76,13 +101,15 @@ internal sealed class OldSiteMap(Archive archive, SiteOptions site, ImportJob jo
 
     /// <summary>The post with its links leading to this site, and with the list of its media files.</summary>
     public ImportPost Resolve(ImportPost post, List<ImportNote> notes) =>
-        Resolve(post, post.IsFree(), notes) with
+        Resolve(post, mayBePublic: true, notes) with
         {
-            IfHarmless = [.. post.IfHarmless.Select(other => Resolve(other, isPublic: false, notes))],
+            IfHarmless = [.. post.IfHarmless.Select(other => Resolve(other, mayBePublic: false, notes))],
         };
 
-    private ImportPost Resolve(ImportPost post, bool isPublic, List<ImportNote> notes)
+    private ImportPost Resolve(ImportPost post, bool mayBePublic, List<ImportNote> notes)
     {
+        post = post with { HasWaitingFiles = waiting.Contains(post.Article.Id) };
+        var isPublic = mayBePublic && post.IsFree();
         var (article, urls) = (post.Article, new HashSet<string>());
         var body = BodyUrls.Replace(article.Body, (url, isPicture) => isPicture ? Add(url, isRecording: false)
             : FindAttachment(url) is { } file ? Add(file, isRecording: false) + GetPageFragment(url)
@@ -113,19 +140,29 @@ internal sealed class OldSiteMap(Archive archive, SiteOptions site, ImportJob jo
     }
 
     /// <summary>All media files. The old URL of one that only private texts use must not reveal it.</summary>
-    public IEnumerable<ImportMedium> ListMedia() =>
-        media.Values.Select(file =>
+    public IEnumerable<ImportMedium> ListMedia()
+    {
+        // The scheduled post that uses a file may be in another file of the export.
+        var scheduled = waiting.SelectMany(files => files).Select(file => file.Url).ToHashSet();
+        return media.Values.Select(file =>
             job.Order.IsArticlesOnly ? file with { OldUrls = [] }
-            : uses.GetValueOrDefault(file.Url, true) ? file
+            : uses.GetValueOrDefault(file.Url, !scheduled.Contains(file.Url)) ? file
             : file with { OldUrls = [], HeldUrls = file.OldUrls }
         );
+    }
+
+    private bool IsPermalink(string path) =>
+        !path.Contains('?', StringComparison.Ordinal)
+        && WebAddress.ResolveToText(home.GetLeftPart(UriPartial.Authority) + path) is { } url
+        && archive.FindPost(url) is { State: ArchiveState.Published, OldUrls: [var permalink, ..] }
+        && FormerUrl.ToKey(permalink) == FormerUrl.ToKey(path);
 
     private ImportNote? Leave(string url) =>
         left.Add(url)
             ? new(
                 ImportNote.Lost,
                 url,
-                "Only JPEG, PNG, WebP, GIF, AVIF, MP4, WebM and MP3 files, PDFs and office documents move. "
+                "Only JPEG, PNG, WebP, GIF, AVIF, MP4, WebM, MP3, CSV and TXT files, PDFs and office documents move. "
                     + "Links to this file are not changed."
             )
             : null;
@@ -159,8 +196,13 @@ internal sealed class OldSiteMap(Archive archive, SiteOptions site, ImportJob jo
         media.ContainsKey(url) ? url
         : WebAddress.Resolve(url) is { } link && IsOld(link) && FormerUrl.ToKey(link.AbsoluteUri) is { } key
             ? mediaUrlsByKey.GetValueOrDefault(key)
-                ?? (ImportMedium.IsDocument(url) ? link.GetLeftPart(UriPartial.Path) : null)
+                ?? (ImportMedium.IsDocument(url) && !IsSiteFile(link) ? link.GetLeftPart(UriPartial.Path) : null)
         : null;
+
+    // A copy of robots.txt or ads.txt must not speak for this site.
+    private static bool IsSiteFile(Uri url) =>
+        url.AbsolutePath.EndsWith(".txt", StringComparison.OrdinalIgnoreCase)
+        && url.Segments is [_, _] or [_, ".well-known/", ..];
 
     // Pages and lists keep their old path, which redirects. Unknown URLs may be served by the old host for ever.
     private string? FindTarget(string url)

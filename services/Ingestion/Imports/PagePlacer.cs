@@ -2,16 +2,21 @@ using System.Globalization;
 using Broadsheet.Contracts;
 using Broadsheet.Publication;
 using Broadsheet.Publication.Pages;
+using Broadsheet.Publication.Redirects;
 using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Ingestion.Imports;
 
-/// <summary>Gives each page of an export a path of its own. Public pages choose first.</summary>
+/// <summary>
+/// Gives each page of an export a path of its own. Public pages choose first. A live page hides a redirect, so no page
+/// gets a path that was the URL of another item.
+/// </summary>
 internal sealed class PagePlacer(
     DocumentCollection<ImportedItem> imported,
     SiteRecordStore records,
+    RenderingProbe rendering,
     IOptions<SiteOptions> site
 )
 {
@@ -19,16 +24,22 @@ internal sealed class PagePlacer(
     private const int MaxStem = ArticleAddress.SlugLength - 8;
 
     /// <summary>The places by the ids of the pages.</summary>
+    /// <param name="pages">The pages of the export.</param>
+    /// <param name="oldKeys">The keys of the URLs that the export's items had.</param>
+    /// <param name="cancellation">Ends the search.</param>
     public async Task<Dictionary<string, PagePlace>> PlaceAsync(
         IReadOnlyList<ImportPost> pages,
+        IReadOnlySet<string> oldKeys,
         CancellationToken cancellation
     )
     {
         var places = new Dictionary<string, PagePlace>();
+        var earlier = (await imported.ListAsync(ImportedItem.Pages, cancellation)).ToDictionary(item => item.Id);
         foreach (var id in pages.Select(page => page.Article.Id))
-            if (await imported.FindAsync(ImportedItem.GetPageId(id), cancellation) is { Path: { } key })
+            if (earlier.GetValueOrDefault(ImportedItem.GetPageId(id)) is { Path: { } key })
                 places[id] = new(key, IsKnown: true);
-        var taken = places.Values.Select(place => place.Key).ToHashSet();
+        // Also the pages of other files: one with the same title would pass for this file's page.
+        var taken = earlier.Values.Select(item => item.Path).ToHashSet();
         var waiting = new List<(ImportPost Page, string Key)>();
         // All get a first choice before any gets a number, which may be another page's own path.
         foreach (
@@ -47,6 +58,8 @@ internal sealed class PagePlacer(
         async Task<bool> TryPlaceAsync(ImportPost page, string key, string? notice)
         {
             if (taken.Contains(key) || await FindOwnerAsync(page, key, cancellation) is not { } isKnown)
+                return false;
+            if (!isKnown && await IsOthersUrlAsync(page, key, oldKeys, cancellation))
                 return false;
             places[page.Article.Id] = new(key, isKnown, isKnown ? null : notice);
             return taken.Add(key);
@@ -82,6 +95,22 @@ internal sealed class PagePlacer(
             )
                 return true;
         return null;
+    }
+
+    // Items of earlier files have left a redirect, or an article with that former URL.
+    private async Task<bool> IsOthersUrlAsync(
+        ImportPost page,
+        string key,
+        IReadOnlySet<string> oldKeys,
+        CancellationToken cancellation
+    )
+    {
+        var url = FormerUrl.ToKey(StaticPage.GetUrl(key));
+        if (url is null || (page.Article.FormerUrls ?? []).Any(own => FormerUrl.ToKey(own) == url))
+            return false;
+        return oldKeys.Contains(url)
+            || (await records.FindAsync(SiteRecordKinds.Redirect, url, cancellation))?.Read<RedirectRule>() is not null
+            || await rendering.ListTargetsAsync([url], cancellation) is [{ Claim: not null }];
     }
 
     private async Task<StaticPage?> FindAsync(string key, CancellationToken cancellation) =>

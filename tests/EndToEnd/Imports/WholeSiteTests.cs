@@ -1,5 +1,7 @@
 using System.Net.Http.Json;
 using System.Text;
+using System.Text.Json.Nodes;
+using Broadsheet.Tests.EndToEnd.Guarantees;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Broadsheet.Tests.EndToEnd.Urls;
 using Microsoft.AspNetCore.Http;
@@ -215,20 +217,69 @@ public sealed class WholeSiteTests(OneProcessSite site)
     }
 
     [Fact]
-    public async Task A_second_import_gives_the_file_of_a_scheduled_post_its_old_URL_once_the_post_is_out()
+    public async Task The_files_of_a_scheduled_post_get_their_old_URLs_when_it_appears()
     {
         Export = new(Export.Origin) { FirstId = 7_500 };
+        var (paper, picture) = (Export.GetUploadPath("budget.pdf"), Export.GetUploadPath("4.webp"));
+        var time = site.Now.AddMinutes(10);
+        var body = $"<a href='{paper}'>The budget</a><img src='{picture}'>";
+        await ImportAsync(Export.WordPress(Export.Post(1, "Budget", body, "future", time: time.UtcDateTime)));
+        await ImportAsync(Export.WordPress(Export.Attachment(2, "budget.pdf"), Export.Attachment(3, "4.webp")));
+        await site.ExpectAsync("404", paper, picture);
+
+        await site.AdvancePastAsync(time);
+
+        Assert.StartsWith("/media/", await site.WaitForTargetAsync(paper));
+        Assert.StartsWith("/media/", await site.WaitForTargetAsync(picture));
+    }
+
+    [Theory]
+    [InlineData("PATCH /api/articles/ID", """{"embargo":"2099-05-17T00:00:00Z"}""", """{"embargo":null}""")]
+    [InlineData("PATCH /api/articles/ID", """{"body":"<p>No papers.</p>"}""", null)]
+    [InlineData("POST /api/articles/ID/kill", """{"reason":"Wrong"}""", null)]
+    public async Task The_file_of_a_scheduled_post_that_an_editor_holds_back_stays_hidden_also_in_a_second_import(
+        string request,
+        string change,
+        string? release
+    )
+    {
+        Export = new(Export.Origin) { FirstId = 7_600 };
         var (paper, time) = (Export.GetUploadPath("budget.pdf"), site.Now.AddMinutes(10));
         var file = Export.WordPress(
             Export.Post(1, "Budget", $"<a href='{paper}'>The budget</a>", "future", time: time.UtcDateTime)
         );
         await ImportAsync(file);
-        await site.ExpectAsync("404", paper);
+        request = request.Replace("ID", (await site.ListArticlesAsync(Export, "embargoed"))["Budget"]);
+        Assert.InRange((await ApiCall.SendAsync(site, request, JsonNode.Parse(change))).Status, 200, 202);
 
         await site.AdvancePastAsync(time);
+        await site.ExpectAsync("404", paper);
         await ImportAsync(file);
+        await site.ExpectAsync("404", paper);
 
+        if (release is null)
+            return;
+        await ApiCall.SendAsync(site, request, JsonNode.Parse(release));
         Assert.StartsWith("/media/", await site.WaitForTargetAsync(paper));
+    }
+
+    [Fact]
+    public async Task CSV_and_text_files_move_but_not_those_that_describe_the_old_site()
+    {
+        var (table, notes) = (Export.GetUploadPath("votes.csv"), Export.GetUploadPath("notes.txt"));
+        var body = $"<a href='{table}'>Votes</a> <a href='{notes}'>Notes</a> <a href='/ads.txt'>Sellers</a>";
+
+        await ImportAsync(Export.WordPress(Export.Post(1, "Votes", body), Export.Attachment(2, "votes.csv")));
+
+        var page = await site.GetTextAsync(await site.WaitForTargetAsync(Export.GetPermalink(1)));
+        foreach (var old in new[] { table, notes })
+        {
+            var path = await site.WaitForTargetAsync(old);
+            Assert.Equal("path\n" + old, await site.GetTextAsync(path));
+            Assert.Contains($"href=\"{path}\"", page);
+        }
+        Assert.Contains($"href=\"{Export.Origin}/ads.txt\"", page);
+        Assert.Equal("404", await site.AskAsync("/ads.txt"));
     }
 
     [Fact]
@@ -353,6 +404,11 @@ public sealed class WholeSiteTests(OneProcessSite site)
         if (path.EndsWith("gone.png", StringComparison.Ordinal))
         {
             context.Response.StatusCode = StatusCodes.Status404NotFound;
+            return;
+        }
+        if (Path.GetExtension(path) is ".csv" or ".txt")
+        {
+            await context.Response.WriteAsync("path\n" + path);
             return;
         }
         await context.Response.Body.WriteAsync(
