@@ -1,13 +1,15 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
 
 namespace Broadsheet.Ingestion.Exports;
 
 /// <summary>Turns static pages into pages of WordPress.</summary>
 /// <param name="site">The site's settings.</param>
+/// <param name="records">Has their groups of translations.</param>
 /// <param name="media">Copies their files.</param>
 /// <param name="output">Gets the pages. Each must come after those above it.</param>
-internal sealed class PageExporter(SiteOptions site, ExportMedia media, ExportOutput output)
+internal sealed class PageExporter(SiteOptions site, SiteRecords records, ExportMedia media, ExportOutput output)
 {
     public async Task AddAsync(StaticPageReport page, CancellationToken cancellation)
     {
@@ -55,6 +57,10 @@ internal sealed class PageExporter(SiteOptions site, ExportMedia media, ExportOu
             [
                 .. ExportFields.ForSearch(page.MetaTitle, page.MetaDescription, page.CanonicalUrl, page.NoIndex),
                 (ExportFields.Language, page.Language),
+                (
+                    ExportFields.TranslationGroup,
+                    records.Find<StaticPage>(SiteRecordKinds.Page, page.Path)?.TranslationGroup
+                ),
             ],
         };
     }

@@ -4,6 +4,7 @@ using Broadsheet.Clients.Rendering;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Publication.Library;
 using Broadsheet.Publication.Pages;
 using Broadsheet.Publication.Redirects;
@@ -25,6 +26,7 @@ internal sealed class SiteExporter(
     MediaCatalog catalog,
     RedirectExporter redirects,
     PictureRules rules,
+    SiteRecords records,
     IOptions<SiteOptions> site,
     IConfiguration configuration
 )
@@ -55,7 +57,7 @@ internal sealed class SiteExporter(
 
         var media = new ExportMedia(storage, catalog, rules, site.Value, tar, output);
         var articles = new ArticleExporter(site.Value, rules, media, output);
-        await WritePagesAsync(markdown, new PageExporter(site.Value, media, output), cancellation);
+        await WritePagesAsync(markdown, new PageExporter(site.Value, records, media, output), cancellation);
         var position = await WriteArticlesAsync(first, after: null, articles, cancellation);
         await CopyUnusedMediaAsync(media, cancellation);
         // The media may take hours, in which an article that is already written may be taken down.

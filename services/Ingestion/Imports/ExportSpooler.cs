@@ -1,3 +1,4 @@
+using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Archives;
 using Broadsheet.Formats.Archives.Ghost;
@@ -22,6 +23,7 @@ internal sealed class ExportSpooler(
     MediaKeeper keeper,
     ScheduledFileRedirector scheduled,
     RenderingProbe rendering,
+    StorageClient storage,
     RestrictionCheck restrictions,
     IOptions<SiteOptions> site,
     IOptions<IngestionOptions> ingestion,
@@ -99,6 +101,11 @@ internal sealed class ExportSpooler(
             if (batch.Posts.Exists(post => !SectionLimit.Includes(order.Sections, post.Article)))
                 return SectionLimit.DescribeRefusal(order.Sections!);
             var urls = batch.Posts.SelectMany(post => post.Article.FormerUrls ?? []);
+            if (await IsOwnExportAsync(urls, lease.Token))
+                return new Problem(
+                    "This is an export of this site, so its articles would be doubled. Nothing was imported. "
+                        + "To bring earlier data back, use broadsheet restore."
+                );
             if (await rendering.CheckFormerUrlsAsync(urls, order.Sections, lease.Token) is { } taken)
                 return taken;
             if (lease.Record.Batches == 0)
@@ -111,6 +118,14 @@ internal sealed class ExportSpooler(
             await store.SetMediaAsync(files, lease.Token);
         await lease.ChangeAsync(job => job.Advance(0, counts => counts with { Media = map.MediaCount }, []));
         return null;
+    }
+
+    // Each post of Broadsheet's own export lists its permanent link, so one of them tells whose export it is.
+    private async Task<bool> IsOwnExportAsync(IEnumerable<string> formerUrls, CancellationToken cancellation)
+    {
+        var links = formerUrls.Where(url => url.StartsWith("/articles/", StringComparison.Ordinal));
+        var id = links.Select(ArticleAddress.FindId).OfType<string>().FirstOrDefault();
+        return id is not null && (await storage.FindStateAsync(id, cancellation)).Ok;
     }
 
     // Large sites are exported in several files, of which one has the media.

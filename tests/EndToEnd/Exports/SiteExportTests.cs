@@ -226,6 +226,17 @@ public sealed class SiteExportTests(MemberSite site) : MemberTestBase(site), ICl
     }
 
     [Fact]
+    public async Task The_site_rejects_its_own_export_instead_of_doubling_its_articles()
+    {
+        await new TestStory(Site).PostAsync();
+        var export = await DownloadAsync(Site);
+
+        var id = await Site.UploadExportAsync(File.ReadAllText(export.Parts[0]));
+
+        Assert.Contains("an export of this site", (await Site.WaitForImportAsync(id, "failed")).Error);
+    }
+
+    [Fact]
     public async Task An_administrator_downloads_it_with_the_lists_and_the_audit_log_says_so()
     {
         var member = await SignInAsync();
