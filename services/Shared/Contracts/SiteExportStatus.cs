@@ -1,7 +1,7 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>The progress or the result of the latest export of the site.</summary>
-public sealed record SiteExportStatus
+public sealed record SiteExportStatus : ExtensibleRecord
 {
     /// <summary>The endpoint that writes an export.</summary>
     public const string DownloadPath = "/api/export/wxr.tar";
