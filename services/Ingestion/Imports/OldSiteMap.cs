@@ -89,9 +89,11 @@ internal sealed class OldSiteMap(
         };
         foreach (var key in file.OldUrls.Select(FormerUrl.ToKey).OfType<string>())
             mediaUrlsByKey.TryAdd(key, url);
+        if (file.MayBePrivate)
+            uses.TryAdd(url, false);
+        // Pictures get no line each, because a split export has thousands, and its posts show nearly all of them.
         if (!file.MayBePrivate || !ImportMedium.IsDocument(url))
             return null;
-        uses.TryAdd(url, false);
         return new(
             ImportNote.Changed,
             file.Url,

@@ -143,6 +143,32 @@ public sealed class WholeSiteTests(OneProcessSite site)
     }
 
     [Fact]
+    public async Task A_picture_whose_post_is_in_a_later_file_gets_its_old_URL_only_if_that_post_is_public()
+    {
+        Export = new(Export.Origin) { FirstId = 5_500 };
+        string[] states = ["publish", "private", "draft", "future"];
+        var pictures = states.Select((_, index) => Export.GetUploadPath($"{index}.webp")).ToArray();
+        var files = states.Select((_, index) => Export.Attachment(20 + index, $"{index}.webp"));
+        await ImportAsync(
+            Export.WordPress(
+                files.Select(file => file.Replace("</item>", "<wp:post_parent>77777</wp:post_parent></item>"))
+            )
+        );
+        await site.ExpectAsync("404", pictures);
+
+        await ImportAsync(Export.WordPress(states.Select(CreatePost)));
+
+        Assert.StartsWith("/media/", await site.WaitForTargetAsync(pictures[0]));
+        await site.ExpectAsync("404", pictures[1..]);
+
+        string CreatePost(string state, int index)
+        {
+            var time = state == "future" ? site.Now.AddYears(5) : site.Now.AddYears(-1);
+            return Export.Post(index + 1, state, $"Text. <img src='{pictures[index]}'>", state, time: time.UtcDateTime);
+        }
+    }
+
+    [Fact]
     public async Task A_page_keeps_its_fields_for_search_engines()
     {
         var fields =
