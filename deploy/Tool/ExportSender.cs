@@ -21,6 +21,8 @@ internal sealed class ExportSender(SiteClient site, ExportOptions.Choices choice
         if (Path.GetExtension(path).ToLowerInvariant() is ".ndjson" or ".jsonl" or ".html" or ".htm")
             return false;
         using var file = File.OpenRead(path);
+        if (!file.CanSeek)
+            throw new CommandException($"{path} is a pipe. Save its content as a file, and import that.");
         var start = new byte[Math.Min(file.Length, Archive.DetectionBytes)];
         return ExportDetector.Detect(start.AsSpan(0, file.ReadAtLeast(start, start.Length, false))) is not null;
     }

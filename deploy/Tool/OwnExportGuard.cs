@@ -12,9 +12,13 @@ internal static partial class OwnExportGuard
     /// <exception cref="CommandException">The file begins with an article of the site.</exception>
     public static async Task CheckAsync(SiteClient site, string path, CancellationToken cancellation)
     {
+        // A pipe can be read only once. A named one has no length, and even opening it would end its writer.
+        if (new FileInfo(path).Length == 0)
+            return;
         var start = new byte[64];
         await using (var file = File.OpenRead(path))
-            await file.ReadAtLeastAsync(start, start.Length, throwOnEndOfStream: false, cancellation);
+            if (file.CanSeek)
+                await file.ReadAtLeastAsync(start, start.Length, throwOnEndOfStream: false, cancellation);
         if (StoredArticle().Match(Encoding.UTF8.GetString(start)) is not { Success: true } match)
             return;
         try

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Net;
 using System.Net.Http.Json;
 using System.Text;
@@ -143,6 +144,27 @@ public sealed class ExportFileTests(ExportFileTests.SmallSite fixture) : IClassF
         using var response = await site.Operator.SendAsync(request);
         Assert.Equal(HttpStatusCode.RequestEntityTooLarge, response.StatusCode);
         Assert.Contains("larger than 20 MB. Nothing was imported", await response.Content.ReadAsStringAsync());
+    }
+
+    [Theory]
+    [InlineData("articles.ndjson", 0, "1 files imported")]
+    [InlineData("export.xml", 2, "export.xml is a pipe")]
+    public async Task Lines_of_articles_can_come_through_a_pipe_and_an_export_cannot(string name, int code, string text)
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows has no mkfifo.");
+        var folder = TestEnvironment.CreateFolder("pipe");
+        var pipe = Path.Combine(folder, name);
+        using (var creator = Process.Start("mkfifo", [pipe]))
+            await creator.WaitForExitAsync();
+        var line = $$"""{"headline":"Piped {{export.Run}}","body":"<p>Text.</p>"}""";
+        using var writer = Process.Start("sh", ["-c", """echo "$0" > "$1" """, line, pipe]);
+
+        var result = await CommandLine
+            .RunAsync(site, "import", pipe, "--journal", Path.Combine(folder, "journal"))
+            .WaitAsync(TimeSpan.FromMinutes(2));
+
+        Assert.Contains(text, result.Output);
+        Assert.Equal(code, result.ExitCode);
     }
 
     private void AssertNoSecretIsKept()
