@@ -84,7 +84,7 @@ public sealed class CrossOriginTests(MemberSite site) : MemberTestBase(site)
     [InlineData("/api/search?q=%FF", 400, true)]
     [InlineData("/feed/", 301, true)]
     [InlineData("/nowhere", 404, false)]
-    [InlineData("/latest?q=/feed.json", 200, false)]
+    [InlineData("/search?q=/feed.json", 200, false)]
     [InlineData("/api/searches", 404, false)]
     public async Task Errors_and_redirects_are_open_like_their_URL(string path, int status, bool isOpen)
     {
