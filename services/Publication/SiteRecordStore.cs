@@ -61,6 +61,16 @@ internal sealed partial class SiteRecordStore(
         return [.. (await rows.ListAsync(query, cancellation)).Select(row => row.ToRecord())];
     }
 
+    /// <summary>The records of a kind whose JSON has a text. It reads all of that kind.</summary>
+    public async Task<List<SiteRecord>> SearchAsync(string kind, string text, CancellationToken cancellation)
+    {
+        var found = await rows.ListAsync(
+            new(SiteRecordRow.ByKind.Is(kind), SiteRecordRow.ByValue.Contains(text)),
+            cancellation
+        );
+        return [.. found.Select(row => row.ToRecord())];
+    }
+
     /// <summary>Changes a record atomically. This process shows the change when the call returns.</summary>
     /// <param name="kind">One of <see cref="SiteRecordKinds"/>.</param>
     /// <param name="key">The record's key; not empty.</param>

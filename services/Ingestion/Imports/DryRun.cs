@@ -45,6 +45,7 @@ internal sealed class DryRun(
         // The fate of a page or a URL depends on posts that come later in the file.
         var pages = new List<ImportPost>();
         var oldKeys = new HashSet<string>();
+        var publicKeys = new HashSet<string>();
         for (var number = 0; number < job.Batches; number++)
         {
             var batch = await ReleaseHarmlessAsync(job, number, lease.Token);
@@ -58,6 +59,9 @@ internal sealed class DryRun(
                     .Select(page => page with { Article = page.Article with { Body = "" }, IfHarmless = [] })
             );
             oldKeys.UnionWith(ListOldKeys(batch));
+            publicKeys.UnionWith(
+                batch.Posts.SelectMany(OldUrl.List).Where(url => url.Rank == 0).Select(url => url.Key)
+            );
             var articles = batch.Posts.FindAll(post => !post.IsPage() && post.IsPublic());
             foreach (var post in await posts.ExceptErasedAsync(articles, lease.Token))
             {
@@ -66,7 +70,9 @@ internal sealed class DryRun(
             }
             await lease.ChangeAsync(known => known.Advance(1, counts => counts, []));
         }
-        var places = await placer.PlaceAsync(pages, oldKeys, lease.Token);
+        var (places, moves) = await placer.PlaceAsync(pages, oldKeys, publicKeys, lease.Token);
+        await PlanMovesAsync(job.Id, moves, lease.Token);
+        moves.ForEach(forecast.Add);
         foreach (var page in pages)
             forecast.Add(page with { Place = places[page.Article.Id] });
         for (var number = 0; number < job.Batches; number++)
@@ -78,6 +84,13 @@ internal sealed class DryRun(
                 .Advance(0, counts => summary.Counts with { Media = counts.Media, Comments = counts.Comments }, routine)
                 .FinishDryRun(time.Now())
         );
+    }
+
+    private async Task PlanMovesAsync(string jobId, List<PageMove> moves, CancellationToken cancellation)
+    {
+        if (await store.FindBatchAsync(jobId, 0, cancellation) is not { } first || first.Moves.SequenceEqual(moves))
+            return;
+        await store.SetBatchAsync(jobId, 0, first with { Moves = moves }, cancellation);
     }
 
     // A post may be published later. An unpublished page gives way to a public one.
@@ -134,7 +147,12 @@ internal sealed class DryRun(
         };
         // A sender whose posts are all reviewed has closed none.
         var exposed = await exposures.FindAsync(job.Order.ReviewsAll ? [] : batch.Posts, cancellation);
-        List<ImportNote> notes = [.. batch.Notes, .. batch.Posts.SelectMany(post => ListNotes(post, exposed))];
+        List<ImportNote> notes =
+        [
+            .. batch.Notes,
+            .. batch.Moves.Select(move => move.ToNote()),
+            .. batch.Posts.SelectMany(post => ListNotes(post, exposed)),
+        ];
 
         var media = await store.FindMediaAsync(job.Id, batch.Posts.SelectMany(post => post.Media), cancellation);
         var isPage = batch.Posts.ToLookup(post => post.IsPage());

@@ -15,6 +15,9 @@ internal sealed record ImportBatch
     /// <summary>Old URLs of the home page, if the old site stood in a folder of its host.</summary>
     public List<string> HomeUrls { get; init; } = [];
 
+    /// <summary>The pages that make room for the export's items. Only the first batch has them.</summary>
+    public List<PageMove> Moves { get; init; } = [];
+
     /// <summary>The lines of the report that belong to none of its posts.</summary>
     public List<ImportNote> Notes { get; init; } = [];
 

@@ -23,6 +23,7 @@ internal static class ImportRegistration
             .AddSingleton<PostImporter>()
             .AddSingleton<ListImporter>()
             .AddSingleton<PagePlacer>()
+            .AddSingleton<PageMover>()
             .AddSingleton<ThreadMatcher>()
             .AddSingleton<ThreadImporter>();
         CommentsClient.AddTo(builder);

@@ -18,6 +18,7 @@ internal sealed partial class ImportRun(
     ListImporter lists,
     PostImporter posts,
     ScheduledFileRedirector scheduled,
+    PageMover mover,
     ThreadImporter threads,
     ImportPace pace,
     IOptions<SiteOptions> site,
@@ -155,6 +156,8 @@ internal sealed partial class ImportRun(
             .Posts.Select(post => PostMedia.IsLeftEmpty(post, media) ? tally.Hold(post, OnlyMissingPictures) : post)
             .Select(post => PostMedia.Attach(post, media, site.Value))
             .ToLookup(post => post.IsPage());
+        foreach (var move in batch.Moves)
+            await mover.MoveAsync(move, lease.Token);
         await lists.AddTermsAsync(batch, job.Language, media, lease.Token);
         await lists.AddPagesAsync([.. isPage[true]], tally, isDryRun: false, lease.Token);
         if (await posts.ImportAsync(job, [.. isPage[false]], tally, isDryRun: false, lease.Token) is { } last)

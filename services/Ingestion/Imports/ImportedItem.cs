@@ -46,6 +46,9 @@ internal sealed record ImportedItem(string Id) : ExtensibleRecord, IDocument
     /// <summary>The ids that a thread's imported comments had at the old site, for the forecast of a dry run.</summary>
     public IReadOnlyList<string>? Comments { get; init; }
 
+    /// <summary>The key of a page's permalink at the old site, if it has another path here.</summary>
+    public string? OldUrl { get; init; }
+
     /// <summary>The files of a scheduled article that wait for their old URLs.</summary>
     public IReadOnlyList<ScheduledFile>? Files { get; init; }
 

@@ -17,19 +17,22 @@ internal sealed class PagePlacer(
     DocumentCollection<ImportedItem> imported,
     SiteRecordStore records,
     RenderingProbe rendering,
+    PageMover mover,
     IOptions<SiteOptions> site
 )
 {
     // Leaves room for a number in a slug that has the greatest length.
     private const int MaxStem = ArticleAddress.SlugLength - 8;
 
-    /// <summary>The places by the ids of the pages.</summary>
+    /// <summary>The places by the ids of the pages, and the earlier pages that must make room.</summary>
     /// <param name="pages">The pages of the export.</param>
     /// <param name="oldKeys">The keys of the URLs that the export's items had.</param>
+    /// <param name="publicKeys">The keys of the permalinks of its public posts and pages.</param>
     /// <param name="cancellation">Ends the search.</param>
-    public async Task<Dictionary<string, PagePlace>> PlaceAsync(
+    public async Task<(Dictionary<string, PagePlace> Places, List<PageMove> Moves)> PlaceAsync(
         IReadOnlyList<ImportPost> pages,
         IReadOnlySet<string> oldKeys,
+        IReadOnlySet<string> publicKeys,
         CancellationToken cancellation
     )
     {
@@ -53,13 +56,39 @@ internal sealed class PagePlacer(
                     break;
         foreach (var (id, place) in places.Where(place => place.Value.IsKnown).ToList())
             places[id] = place with { IsLive = await FindAsync(place.Key, cancellation) is { IsDraft: false } };
-        return places;
+        var moves = new List<PageMove>();
+        foreach (var page in await mover.ListInTheWayAsync(earlier.Values, publicKeys, cancellation))
+        {
+            var own = pages.FirstOrDefault(post => ImportedItem.GetPageId(post.Article.Id) == page.Id);
+            // The old site has renamed it since, perhaps to this very path.
+            if (own is not null && !HadUrl(own, page.OldUrl!))
+                continue;
+            var heir = pages.FirstOrDefault(post => post.IsPublic() && HadUrl(post, PageMover.ToUrlKey(page.Path!)));
+            if (heir is not null && heir == own)
+                continue;
+            var heirKey = heir is null ? null : places[heir.Article.Id].Key;
+            moves.Add(new(page.Id, page.Path!, await FindFreeKeyAsync(page.Path!), heirKey));
+            if (own is not null)
+                places[own.Article.Id] = new(page.Path!, IsKnown: true);
+        }
+        return (places, moves);
+
+        async Task<string> FindFreeKeyAsync(string wanted)
+        {
+            for (var number = 2; ; number++)
+            {
+                var key = AddNumber(wanted, number);
+                var isUsed = await records.WasUsedAsync(SiteRecordKinds.Page, key, cancellation);
+                if (!isUsed && !await IsOthersUrlAsync([], key, oldKeys, cancellation) && taken.Add(key))
+                    return key;
+            }
+        }
 
         async Task<bool> TryPlaceAsync(ImportPost page, string key, string? notice)
         {
             if (taken.Contains(key) || await FindOwnerAsync(page, key, cancellation) is not { } isKnown)
                 return false;
-            if (!isKnown && await IsOthersUrlAsync(page, key, oldKeys, cancellation))
+            if (!isKnown && await IsOthersUrlAsync(page.Article.FormerUrls ?? [], key, oldKeys, cancellation))
                 return false;
             places[page.Article.Id] = new(key, isKnown, isKnown ? null : notice);
             return taken.Add(key);
@@ -72,12 +101,25 @@ internal sealed class PagePlacer(
             pages
                 .Where(page => page.Place is not null)
                 .Select(page =>
-                    imported.SetAsync(
-                        new(ImportedItem.GetPageId(page.Article.Id)) { Path = page.Place!.Key },
+                    imported.UpsertAsync(
+                        ImportedItem.GetPageId(page.Article.Id),
+                        known => known ?? Describe(page),
                         cancellation
                     )
                 )
         );
+
+    private static ImportedItem Describe(ImportPost page) =>
+        new(ImportedItem.GetPageId(page.Article.Id))
+        {
+            Path = page.Place!.Key,
+            OldUrl = HadUrl(page, PageMover.ToUrlKey(page.Place.Key)) ? null : ListUrlKeys(page).FirstOrDefault(),
+        };
+
+    private static bool HadUrl(ImportPost page, string urlKey) => ListUrlKeys(page).Contains(urlKey);
+
+    private static IEnumerable<string?> ListUrlKeys(ImportPost page) =>
+        (page.Article.FormerUrls ?? []).Select(FormerUrl.ToKey);
 
     // False if the key is free, true if it is this page's, and null if it is another's. Release 0.3 remembered no
     // pages: one of its imports shows in the same title, in a redirect of the page's id, or in a deleted page.
@@ -99,14 +141,14 @@ internal sealed class PagePlacer(
 
     // Items of earlier files have left a redirect, or an article with that former URL.
     private async Task<bool> IsOthersUrlAsync(
-        ImportPost page,
+        IReadOnlyList<string> ownUrls,
         string key,
         IReadOnlySet<string> oldKeys,
         CancellationToken cancellation
     )
     {
         var url = FormerUrl.ToKey(StaticPage.GetUrl(key));
-        if (url is null || (page.Article.FormerUrls ?? []).Any(own => FormerUrl.ToKey(own) == url))
+        if (url is null || ownUrls.Any(own => FormerUrl.ToKey(own) == url))
             return false;
         return oldKeys.Contains(url)
             || (await records.FindAsync(SiteRecordKinds.Redirect, url, cancellation))?.Read<RedirectRule>() is not null

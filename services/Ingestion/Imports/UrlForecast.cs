@@ -8,6 +8,7 @@ internal sealed class UrlForecast
     private readonly HashSet<string> liveKeys = ["/"];
     private readonly Dictionary<string, UrlTarget> claims = [];
     private readonly HashSet<string> articleIds = [];
+    private readonly HashSet<string> vacatedKeys = [];
 
     /// <summary>Notes the paths of lists that the import will fill.</summary>
     public void AddLists(IEnumerable<string> paths) =>
@@ -34,9 +35,13 @@ internal sealed class UrlForecast
         }
     }
 
+    /// <summary>Notes that a page will leave its path.</summary>
+    public void Add(PageMove move) => vacatedKeys.Add(PageMover.ToUrlKey(move.From));
+
     /// <summary>The place to which a URL will lead, by that to which it leads now.</summary>
     public UrlTarget Find(OldUrl url, UrlTarget now) =>
-        IsLive(url.Key) ? new(url.Key, null)
+        vacatedKeys.Contains(url.Key) && claims.TryGetValue(url.Key, out var heir) ? heir
+        : IsLive(url.Key) ? new(url.Key, null)
         : now.IsTaken ? Follow(now.EmptyPath) ?? now
         : url.ListPath is { } list ? Follow(list) ?? new(null, null)
         : claims.TryGetValue(url.Key, out var claim)

@@ -112,7 +112,7 @@ internal sealed class RedirectTable(
 
     /// <summary>
     /// Redirects the URL that a page has left to the URL of a page. A rule at the latter goes, because it might close a
-    /// loop; its target is returned.
+    /// loop; its target is returned. Rules that led to the page follow it, since another may take its old URL.
     /// </summary>
     public Task<string?> MovePageAsync(string fromUrl, string toUrl, CancellationToken cancellation) =>
         WriteAsync(
@@ -127,7 +127,11 @@ internal sealed class RedirectTable(
                     null,
                     cancellation
                 );
+                foreach (var record in await store.SearchAsync(Kind, $"\"{fromUrl}\"", cancellation))
+                    await store.ChangeAsync<RedirectRule>(Kind, record.Key, Follow, null, cancellation);
                 return removed?.To;
+
+                RedirectRule? Follow(RedirectRule? rule) => rule?.To == fromUrl ? rule with { To = toUrl } : rule;
 
                 RedirectRule? Remove(RedirectRule? rule)
                 {

@@ -57,21 +57,57 @@ public sealed class ImportedUrlTests(OneProcessSite site) : IClassFixture<OnePro
         Assert.Contains("Sundays.", await ReadAsync($"/{run}_a/"));
     }
 
+    [Theory]
+    [InlineData("page", false)]
+    [InlineData("page", true)]
+    [InlineData("post", false)]
+    [InlineData("post", true)]
+    public async Task A_page_leaves_a_path_that_it_never_had_to_the_item_of_a_later_file(string type, bool isRepeated)
+    {
+        var run = export.Run;
+        var page = export.Post(1, "Rates", "Weekdays.", type: "page", slug: run + "_a");
+        await ImportAsync(export.WordPress(page));
+        await site.ExpectAsync($"301 /{run}-a", $"/{run}_a/");
+        var later = export.WordPress(
+            isRepeated ? page : "",
+            export.Post(2, "Rates", "Sundays.", type: type, slug: run + "-a")
+        );
+
+        foreach (var added in new[] { 1, 0 })
+        {
+            var job = await ImportAsync(later);
+
+            var report = await site.ReadReportAsync(job.Id);
+            Assert.Equal(added, job.Counts.Added);
+            Assert.Equal(added == 1, report.Contains($"The page at /{run}-a moves"));
+            Assert.DoesNotContain("shows something else", report);
+            Assert.Contains("Weekdays.", await ReadAsync($"/{run}_a/"));
+            Assert.Contains("Sundays.", await ReadAsync($"/{run}-a/"));
+        }
+    }
+
     [Fact]
-    public async Task A_page_with_an_underscore_gets_a_free_path_and_a_later_file_that_needs_it_is_told()
+    public async Task The_old_URL_of_a_renamed_page_follows_it_and_an_editors_page_at_its_path_stays()
     {
         var run = export.Run;
         await ImportAsync(export.WordPress(export.Post(1, "Rates", "Weekdays.", type: "page", slug: run + "_a")));
-        await site.ExpectAsync($"301 /{run}-a", $"/{run}_a/");
-
-        var id = await site.UploadExportAsync(
-            export.WordPress(export.Post(2, "Rates", "Sundays.", type: "page", slug: run + "-a"))
+        await ApiCall.SendAsync(site, $"PATCH /api/site/pages/{run}-a", new { path = run + "-old" });
+        await ApiCall.SendAsync(
+            site,
+            "POST /api/site/pages",
+            new
+            {
+                path = run + "-a",
+                title = "Ours",
+                body = "Mondays.",
+            }
         );
-        await site.WaitForImportAsync(id);
 
-        Assert.Contains($"The old URL /{run}-a/ shows something else", await site.ReadReportAsync(id));
+        var job = await ImportAsync(export.WordPress(export.Post(2, "Rates", "Sundays.", slug: run + "-a")));
+
         Assert.Contains("Weekdays.", await ReadAsync($"/{run}_a/"));
-        Assert.Contains("Sundays.", await ReadAsync($"/{run}-a-2"));
+        Assert.Contains("Mondays.", await ReadAsync($"/{run}-a"));
+        Assert.Contains($"The old URL /{run}-a/ shows something else", await site.ReadReportAsync(job.Id));
     }
 
     [Fact]
