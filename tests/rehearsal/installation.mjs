@@ -13,7 +13,7 @@ export function runProgram(program, ...args) {
     const child = execFile(program, args, limits, (error, output, errors) => {
       if (!error) return resolve(output.trim());
       const ending = (output + errors).trim().slice(-2000);
-      reject(new Error(`${program} ${args.join(' ')} ended with ${error.code ?? error.signal}\n${ending}`));
+      reject(new Error(`${program} ${args.join(' ')} ended with ${error.code ?? error.signal}\n${ending}`.trim()));
     });
     child.stdin.end();
   });
