@@ -33,6 +33,15 @@ async function fill(it, count) {
   throw new Error('The import did not end within an hour.');
 }
 
+// After a start, Search and Rendering read all that has changed since two minutes before their last check. That work
+// must not count as the export's.
+async function settle(it) {
+  await sleep(125_000);
+  await it.kill();
+  await it.start(900);
+  await sleep(15_000);
+}
+
 function readOwnMemory(it) {
   const status = readFileSync(`/proc/${it.process.pid}/status`, 'utf8');
   return status.match(/RssAnon:\s+(\d+)/)[1] / 1024;
@@ -63,6 +72,7 @@ for (const count of chosen.posts.split(',').map(Number)) {
   const it = await site();
   try {
     await fill(it, count);
+    await settle(it);
     for (const [name, path] of Object.entries(downloads)) {
       const run = { name, count, ...(await measure(it, path)) };
       console.log(`${name}, ${count} articles: ${run.seconds} s`);

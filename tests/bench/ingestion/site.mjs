@@ -30,7 +30,7 @@ export async function site(settings = {}) {
     log: join(folder, 'site.log'),
     process: null,
   };
-  it.start = async () => {
+  it.start = async (patienceSeconds = 90) => {
     const log = openSync(it.log, 'a');
     it.process = spawn('dotnet', [program, '--no-samples'], {
       stdio: ['ignore', log, log],
@@ -45,7 +45,7 @@ export async function site(settings = {}) {
         ...settings,
       },
     });
-    for (let n = 0; n < 900; n++) {
+    for (let n = 0; n < patienceSeconds * 10; n++) {
       try {
         if ((await fetch(it.address + '/health/ready')).ok) return;
       } catch {
