@@ -25,8 +25,10 @@ public static partial class FigureCaptions
             : Figure()
                 .Replace(body, figure =>
                 {
-                    var (start, caption) = (figure.Groups["start"].Value, figure.Groups["caption"].Value);
-                    var (said, tags) = (WebUtility.HtmlDecode(caption), figure.Groups["picture"].Captures);
+                    var start = figure.Groups["start"].Value;
+                    var caption = figure.Groups["caption"].Value;
+                    var said = WebUtility.HtmlDecode(caption);
+                    var tags = figure.Groups["picture"].Captures;
                     var shots = tags.Select(tag =>
                             CreateShot(tag.Value, pictures, said, tags.Count == 1, creditPattern)
                         )

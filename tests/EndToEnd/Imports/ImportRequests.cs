@@ -14,6 +14,14 @@ internal static class ImportRequests
         return await TestSite.ReadAcceptedIdAsync(response);
     }
 
+    /// <summary>Imports an export to its end, and returns the import's id.</summary>
+    public static async Task<string> ImportAsync(this TestSite site, string export)
+    {
+        var id = await site.UploadExportAsync(export);
+        await site.WaitForImportAsync(id);
+        return id;
+    }
+
     public static Task<ImportState> WaitForImportAsync(this TestSite site, string id, Func<ImportState, bool> isMet) =>
         site.ExpectValueAsync(
             "a state of the import",

@@ -1,0 +1,251 @@
+using System.Text;
+using System.Text.Json.Nodes;
+using Broadsheet.Tests.EndToEnd.Guarantees;
+using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.EndToEnd.Urls;
+using Microsoft.AspNetCore.Http;
+using Xunit;
+
+namespace Broadsheet.Tests.EndToEnd.Imports;
+
+/// <summary>Files move, and only those of public posts keep their old URLs. The web server is the old site.</summary>
+public sealed class ImportedFileTests(OneProcessSite site)
+    : WebServerTestBase(site.TestHostName),
+        IClassFixture<OneProcessSite>
+{
+    private TestExport Export
+    {
+        get => field ??= new(GetAddress(""));
+        set;
+    }
+
+    [Fact]
+    public async Task Documents_move_with_their_links_and_that_of_a_private_post_loses_its_old_URL()
+    {
+        var open = Export.GetUploadPath("audit.pdf");
+        var closed = Export.GetUploadPath("closed.pdf");
+
+        await site.ImportAsync(
+            Export.WordPress(
+                Export.Post(1, "Audit", $"<a href='{open}#page=3'>Audit</a>"),
+                Export.Post(2, "Closed", $"<a href='{closed}'>Papers</a>", "private"),
+                Export.Attachment(3, "closed.pdf")
+            )
+        );
+
+        var path = await site.WaitForTargetAsync(open);
+        Assert.StartsWith("%PDF", await site.GetTextAsync(path));
+        Assert.Contains(
+            $"href=\"{path}#page=3\"",
+            await site.GetTextAsync(await site.WaitForTargetAsync(Export.GetPermalink(1)))
+        );
+        Assert.Equal("404", await site.AskAsync(closed));
+    }
+
+    [Fact]
+    public async Task The_old_URL_of_a_document_waits_for_its_post_and_a_file_that_cannot_move_is_reported()
+    {
+        var late = Export.GetUploadPath("late.pdf");
+        var table = Export.GetUploadPath("votes.zip");
+        await site.ImportAsync(
+            Export.WordPress(
+                Export.Attachment(31, "late.pdf").Replace("</item>", "<wp:post_parent>77777</wp:post_parent></item>"),
+                Export.Attachment(32, "free.pdf")
+            )
+        );
+        Assert.StartsWith("/media/", await site.WaitForTargetAsync(Export.GetUploadPath("free.pdf")));
+        Assert.Equal("404", await site.AskAsync(late));
+
+        var id = await site.ImportAsync(
+            Export.WordPress(Export.Post(1, "Late", $"<a href='{late}'>Audit</a> <a href='{table}'>Votes</a>"))
+        );
+
+        Assert.StartsWith("/media/", await site.WaitForTargetAsync(late));
+        Assert.Contains("votes.zip", await site.ReadReportAsync(id));
+    }
+
+    [Fact]
+    public async Task A_picture_whose_post_is_in_a_later_file_gets_its_old_URL_only_if_that_post_is_public()
+    {
+        Export = new(Export.Origin) { FirstId = 5_500 };
+        string[] states = ["publish", "private", "draft", "future"];
+        var pictures = states.Select((_, index) => Export.GetUploadPath($"{index}.webp")).ToArray();
+        var files = states.Select((_, index) => Export.Attachment(20 + index, $"{index}.webp"));
+        await site.ImportAsync(
+            Export.WordPress(
+                files.Select(file => file.Replace("</item>", "<wp:post_parent>77777</wp:post_parent></item>"))
+            )
+        );
+        await site.ExpectAsync("404", pictures);
+
+        await site.ImportAsync(Export.WordPress(states.Select(CreatePost)));
+
+        Assert.StartsWith("/media/", await site.WaitForTargetAsync(pictures[0]));
+        await site.ExpectAsync("404", pictures[1..]);
+
+        string CreatePost(string state, int index)
+        {
+            var time = state == "future" ? site.Now.AddYears(5) : site.Now.AddYears(-1);
+            return Export.Post(index + 1, state, $"Text. <img src='{pictures[index]}'>", state, time: time.UtcDateTime);
+        }
+    }
+
+    [Fact]
+    public async Task Posts_get_the_pictures_of_an_earlier_file()
+    {
+        await site.ImportAsync(Export.WordPress(Export.Attachment(21, "0.webp"), Export.Attachment(22, "1.webp")));
+
+        var id = await site.ImportAsync(
+            Export.WordPress(
+                Export.Post(1, "Regatta", "[gallery ids=\"22\"]", more: TestExport.Meta("_thumbnail_id", 21))
+            )
+        );
+
+        Assert.DoesNotContain("lacks", await site.ReadReportAsync(id));
+        Assert.Equal(
+            2,
+            (await site.GetTextAsync(await site.WaitForTargetAsync(Export.GetPermalink(1))))
+                .AsSpan()
+                .Count("alt=\"A portrait\"")
+        );
+    }
+
+    [Fact]
+    public async Task A_name_is_declared_harmless_without_another_upload_and_no_article_is_empty()
+    {
+        var picture = Export.GetUploadPath("2.webp");
+        var id = await site.UploadExportAsync(
+            Export.WordPress(
+                Export.Post(1, "Open", $"[frame]Fine words <img src='{picture}'>[/frame]"),
+                Export.Post(2, "Closed", "[frame]Fine[/frame] [club]Secret[/club]"),
+                Export.Post(3, "Empty", "[poll id=\"4\"]")
+            ),
+            "?dryRun=true"
+        );
+        await site.WaitForImportAsync(id, "ready");
+        var job = await site.CallAsync(200, $"GET /api/imports/{id}");
+        Assert.Equal(
+            ("frame", "2", "Fine words"),
+            (job["doubts.0.name"], job["doubts.0.posts"], job["doubts.0.sample"])
+        );
+
+        await site.CallAsync(400, $"POST /api/imports/{id}/harmless?names=restrict");
+        await site.CallAsync(200, $"POST /api/imports/{id}/harmless?names=frame");
+
+        var counts = (await site.WaitForImportAsync(id, "ready")).Counts;
+        Assert.Equal((1, 2), (counts.Published, counts.Review));
+        Assert.DoesNotContain("“Open", await site.ReadReportAsync(id));
+        await site.CallAsync(200, $"POST /api/imports/{id}/start");
+        await site.WaitForImportAsync(id);
+        Assert.Equal(["Open"], (await site.ListArticlesAsync(Export, "published")).Keys);
+        Assert.StartsWith("/media/", await site.WaitForTargetAsync(picture));
+    }
+
+    [Fact]
+    public async Task The_files_of_a_scheduled_post_get_their_old_URLs_when_it_appears()
+    {
+        Export = new(Export.Origin) { FirstId = 7_500 };
+        var paper = Export.GetUploadPath("budget.pdf");
+        var picture = Export.GetUploadPath("4.webp");
+        var time = site.Now.AddMinutes(10);
+        var body = $"<a href='{paper}'>The budget</a><img src='{picture}'>";
+        await site.ImportAsync(Export.WordPress(Export.Post(1, "Budget", body, "future", time: time.UtcDateTime)));
+        await site.ImportAsync(Export.WordPress(Export.Attachment(2, "budget.pdf"), Export.Attachment(3, "4.webp")));
+        await site.ExpectAsync("404", paper, picture);
+
+        await site.AdvancePastAsync(time);
+
+        Assert.StartsWith("/media/", await site.WaitForTargetAsync(paper));
+        Assert.StartsWith("/media/", await site.WaitForTargetAsync(picture));
+    }
+
+    [Theory]
+    [InlineData("PATCH /api/articles/ID", """{"embargo":"2099-05-17T00:00:00Z"}""", """{"embargo":null}""")]
+    [InlineData("PATCH /api/articles/ID", """{"body":"<p>No papers.</p>"}""", null)]
+    [InlineData("POST /api/articles/ID/kill", """{"reason":"Wrong"}""", null)]
+    public async Task The_file_of_a_scheduled_post_that_an_editor_holds_back_stays_hidden_also_in_a_second_import(
+        string request,
+        string change,
+        string? release
+    )
+    {
+        Export = new(Export.Origin) { FirstId = 7_600 };
+        var paper = Export.GetUploadPath("budget.pdf");
+        var time = site.Now.AddMinutes(10);
+        var file = Export.WordPress(
+            Export.Post(1, "Budget", $"<a href='{paper}'>The budget</a>", "future", time: time.UtcDateTime)
+        );
+        await site.ImportAsync(file);
+        request = request.Replace("ID", (await site.ListArticlesAsync(Export, "embargoed"))["Budget"]);
+        Assert.InRange((await ApiCall.SendAsync(site, request, JsonNode.Parse(change))).Status, 200, 202);
+
+        await site.AdvancePastAsync(time);
+        await site.ExpectAsync("404", paper);
+        await site.ImportAsync(file);
+        await site.ExpectAsync("404", paper);
+
+        if (release is null)
+            return;
+        await ApiCall.SendAsync(site, request, JsonNode.Parse(release));
+        Assert.StartsWith("/media/", await site.WaitForTargetAsync(paper));
+    }
+
+    [Fact]
+    public async Task CSV_and_text_files_move_but_not_those_that_describe_the_old_site()
+    {
+        var table = Export.GetUploadPath("votes.csv");
+        var notes = Export.GetUploadPath("notes.txt");
+        var body = $"<a href='{table}'>Votes</a> <a href='{notes}'>Notes</a> <a href='/ads.txt'>Sellers</a>";
+
+        await site.ImportAsync(Export.WordPress(Export.Post(1, "Votes", body), Export.Attachment(2, "votes.csv")));
+
+        var page = await site.GetTextAsync(await site.WaitForTargetAsync(Export.GetPermalink(1)));
+        foreach (var old in new[] { table, notes })
+        {
+            var path = await site.WaitForTargetAsync(old);
+            Assert.Equal("path\n" + old, await site.GetTextAsync(path));
+            Assert.Contains($"href=\"{path}\"", page);
+        }
+        Assert.Contains($"href=\"{Export.Origin}/ads.txt\"", page);
+        Assert.Equal("404", await site.AskAsync("/ads.txt"));
+    }
+
+    [Fact]
+    public async Task A_post_that_has_only_a_missing_picture_waits_in_review()
+    {
+        var gone = $"<img src='{Export.GetUploadPath("gone.png")}'>";
+
+        var id = await site.ImportAsync(
+            Export.WordPress(
+                Export.Post(1, "Empty", gone),
+                Export.Post(2, "Words", gone + "Words."),
+                Export.Post(3, "Picture", $"{gone}<img src='{Export.GetUploadPath("3.webp")}'>")
+            )
+        );
+
+        var counts = (await site.WaitForImportAsync(id)).Counts;
+        Assert.Equal((2, 1), (counts.Published, counts.Review));
+        Assert.Contains("review: “Empty", await site.ReadReportAsync(id));
+        Assert.Equal(["Picture", "Words"], (await site.ListArticlesAsync(Export, "published")).Keys.Order());
+    }
+
+    protected override async Task RespondAsync(HttpContext context)
+    {
+        var path = context.Request.Path.Value!;
+        if (path.EndsWith("gone.png", StringComparison.Ordinal))
+        {
+            context.Response.StatusCode = StatusCodes.Status404NotFound;
+            return;
+        }
+        if (Path.GetExtension(path) is ".csv" or ".txt")
+        {
+            await context.Response.WriteAsync("path\n" + path);
+            return;
+        }
+        await context.Response.Body.WriteAsync(
+            path.EndsWith(".pdf", StringComparison.Ordinal)
+                ? Encoding.ASCII.GetBytes("%PDF-1.4\n" + path)
+                : TestExport.GetPicture(path[^6] - '0')
+        );
+    }
+}
