@@ -51,7 +51,10 @@ internal static class ApiRoutes
                     .AddResponseTransform(SuppressBodyOfHeadAsync);
                 if (transforms.Route.ClusterId == ServiceOptions.NewsroomName)
                     transforms.AddResponseTransform(NewsroomRoutes.ProtectResponseAsync);
-                if (transforms.Route.ClusterId == ServiceOptions.AudienceName)
+                if (
+                    transforms.Route.ClusterId == ServiceOptions.AudienceName
+                    || transforms.Route.RouteId == RenditionPath
+                )
                     transforms.AddResponseTransform(PageEndpoint.RedirectMissingPageAsync);
             })
             .ConfigureHttpClient(

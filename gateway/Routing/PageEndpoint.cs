@@ -130,12 +130,12 @@ internal sealed class PageEndpoint(
             return;
 
         var pages = context.RequestServices.GetRequiredService<PageEndpoint>();
-        transform.SuppressResponseBody |= await pages.FollowFormerUrlAsync(
-            context,
-            withPath: true,
-            isReplacement: true
-        );
+        transform.SuppressResponseBody |= await pages.TryRedirectAsync(context);
     }
+
+    /// <summary>Sends the stored redirect of a URL that its service does not know; false if there is none.</summary>
+    public Task<bool> TryRedirectAsync(HttpContext context) =>
+        FollowFormerUrlAsync(context, withPath: true, isReplacement: true);
 
     private static bool HasNoPage(CacheResult result) => result.Page is { Status: 301 or 302 or 404 or 410 };
 

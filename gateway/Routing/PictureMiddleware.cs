@@ -48,14 +48,15 @@ internal sealed class PictureMiddleware(
 
     private async Task SendAsync(HttpContext context, CacheResult result)
     {
-        if (result.Page is { } picture)
-            await pages.SendPageAsync(context, picture, result);
-        else
+        if (result.Page is not { } picture)
             await GatewayResponses.WriteProblemAsync(
                 context,
                 StatusCodes.Status503ServiceUnavailable,
                 "The service is not responding. Repeat the request in a few seconds."
             );
+        // A picture that was imported from another Broadsheet has a new id.
+        else if (picture.Status != StatusCodes.Status404NotFound || !await pages.TryRedirectAsync(context))
+            await pages.SendPageAsync(context, picture, result);
         PageMetrics.CountResponse(result.State, context.Response.StatusCode, 0, kind: ContentKind.Picture);
     }
 }

@@ -86,14 +86,14 @@ internal sealed partial record RedirectRequest
     private static string SeparateGroups(string target) =>
         GroupInOrigin().Replace(BracedGroup().Replace(target, "$$$1"), "$1/");
 
-    /// <summary>Whether the gateway never asks Rendering for a path.</summary>
+    /// <summary>Whether a rule for a path would never apply.</summary>
     public static bool IsReserved(string path) =>
         path.ToLowerInvariant().Split('/') switch
         {
             [_, "api" or "ops" or ReservedPaths.Newsroom, ..] => true,
             [_, "health", "live" or "ready" or "startup" or "certificate"] => true,
             [_, "live" or "websub"] or [_, "websub", _] => true,
-            [_, "media", var id, ..] => Rendition.IsMediumId(id),
+            [_, "media", var id, _, ..] => Rendition.IsMediumId(id),
             _ => path == FormerUrl.LookupPath,
         };
 

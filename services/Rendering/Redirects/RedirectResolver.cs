@@ -35,6 +35,9 @@ internal sealed class RedirectResolver(
     /// </summary>
     public async Task<PageResponse?> ResolveAsync(string key, CancellationToken cancellation)
     {
+        // No pattern applies, because a recording is missing only until it is converted.
+        if (FormerUrl.FindMediaKey(FormerUrl.Split(key).Path) is { } file)
+            return await FindStepAsync([file], cancellation);
         var hasQuery = key.Contains('?', StringComparison.Ordinal);
         var variant = ListVariant.Parse(key);
         var candidates = variant is null

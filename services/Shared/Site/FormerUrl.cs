@@ -61,6 +61,12 @@ public static partial class FormerUrl
         return Join("/" + string.Join('/', segments), parameters);
     }
 
+    /// <summary>
+    /// The key <c>/media/{id}</c>, which stands for every size and name of a media file; null for other paths.
+    /// </summary>
+    public static string? FindMediaKey(string path) =>
+        path.Split('/') is ["", "media", var id, _] && Rendition.IsMediumId(id) ? $"/media/{id}" : null;
+
     /// <summary>The path of a key and its parameters, each as <c>name=value</c>.</summary>
     public static (string Path, string[] Parameters) Split(string key) =>
         key.Split('?', 2) is [var path, var query] ? (path, query.Split('&')) : (key, []);
