@@ -33,13 +33,14 @@ internal static class ExportReport
             - `media/` has the pictures, recordings and documents, at the paths of their URLs. Only those of public
               posts go into WordPress's library. Files that your articles merely link to stay where they are.
             - `old-urls.csv` redirects this site's URLs to those of WordPress. The plugin Redirection reads it.
-            - `redirects.csv` is this site's own table of redirects.
+            - `redirects.csv` has this site's own redirects, and those of renamed sections, topics and authors.
             - `subscribers.csv` and `members.csv` list your readers, if the site runs the Audience service.
 
             ## What WXR cannot carry
 
             - Corrections, key points, datelines, sponsors' names, sources and live posts have become part of the
-              text. Embedded posts and charts are links.
+              text. Embedded posts and charts are links. Single live posts and comments lose their own URLs.
+            - WordPress takes posts with the same title and time for one, so the second is dated a second later.
             - A lead picture has its caption and credit in its attachment. Many themes show neither.
             - Further bylines and biographies need the plugin Co-Authors Plus, the fields for search engines need
               Yoast SEO, and languages and translations need WPML.

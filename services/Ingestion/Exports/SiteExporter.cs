@@ -47,7 +47,7 @@ internal sealed class SiteExporter(
             await CopyListAsync("readers", "subscribers.csv", tar, cancellation);
             await CopyListAsync("members", "members.csv", tar, cancellation);
         }
-        await tar.AddAsync("redirects.csv", file => redirects.WriteAsync(file, cancellation), cancellation);
+        await tar.AddAsync("redirects.csv", file => WriteRedirectsAsync(file, cancellation), cancellation);
         await output.AddOldUrlAsync("/feed.xml", "/feed/");
         foreach (var edition in site.Value.Editions)
         {
@@ -81,6 +81,12 @@ internal sealed class SiteExporter(
             page = (await storage.ReadArticlesAsync(after, cancellation)).GetOrThrow();
         }
         return after;
+    }
+
+    private async Task WriteRedirectsAsync(Stream file, CancellationToken cancellation)
+    {
+        await redirects.WriteAsync(file, cancellation);
+        await RedirectExporter.WriteMovedTermsAsync(site.Value, file, cancellation);
     }
 
     private async Task CopyListAsync(string list, string name, ExportTar tar, CancellationToken cancellation)

@@ -24,6 +24,29 @@ internal sealed class RedirectExporter(SiteRecordStore store)
         await output.WriteAsync(ToRows(patterns.OrderBy(record => record.Read<RedirectRule>()!.Rank)), cancellation);
     }
 
+    /// <summary>Writes further rows for renamed and merged terms, which this site redirects without a rule.</summary>
+    public static async Task WriteMovedTermsAsync(SiteOptions site, Stream output, CancellationToken cancellation)
+    {
+        foreach (var row in Enum.GetValues<TermKind>().SelectMany(kind => ListMovedTerms(site, kind)))
+            await output.WriteAsync(Encoding.UTF8.GetBytes(row), cancellation);
+    }
+
+    private static IEnumerable<string> ListMovedTerms(SiteOptions site, TermKind kind)
+    {
+        var taxonomy = site.GetTaxonomy();
+        foreach (var term in taxonomy.GetRecords(kind).Values)
+        foreach (var edition in site.Editions.Select(edition => edition.Segment).Prepend(""))
+        {
+            var from = TermAddress.GetPath(site, kind, term.Names, edition);
+            var to = TermAddress.GetPath(site, kind, taxonomy.Resolve(kind, term.Names), edition);
+            if (from != to)
+                yield return RedirectCsv.WriteRow(
+                    FormerUrl.ToKey(from)!,
+                    new(to, StatusCodes.Status301MovedPermanently)
+                );
+        }
+    }
+
     private static byte[] ToRows(IEnumerable<SiteRecord> records)
     {
         var rows = records.Select(record => RedirectCsv.WriteRow(record.Key, record.Read<RedirectRule>()!));
