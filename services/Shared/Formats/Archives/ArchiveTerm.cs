@@ -24,6 +24,9 @@ public sealed record ArchiveTerm : ArchiveEntry
     /// <summary>Whether a published post has it. If not, readers may never have seen it.</summary>
     public bool IsInUse { get; init; }
 
+    /// <summary>The languages of its published posts, as far as they are known; null stands for the site's.</summary>
+    public IReadOnlyList<string?> Languages { get; init; } = [];
+
     /// <summary>Whether it is a category that is a topic of its posts, because each has another section.</summary>
     public bool IsTopicOnly { get; init; }
 

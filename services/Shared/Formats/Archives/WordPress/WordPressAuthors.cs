@@ -27,7 +27,19 @@ internal sealed class WordPressAuthors
     // By login, slug, and Molongui's "user-3" or "guest-12".
     private readonly Dictionary<string, Author> byKey = new(StringComparer.OrdinalIgnoreCase);
     private readonly List<Author> declared = [];
-    private readonly Dictionary<(string Key, string? Name), bool> used = [];
+
+    // With the languages of their published posts.
+    private readonly Dictionary<(string Key, string? Name), HashSet<string?>> used = [];
+    private readonly List<WxrElement> namelessUsers = [];
+    private bool keepsAllNames;
+
+    /// <summary>Keeps names like “Admin” and “Anonymous”, for an export whose users are bylines.</summary>
+    public void KeepAllNames()
+    {
+        keepsAllNames = true;
+        foreach (var user in namelessUsers.ToList())
+            Declare(user);
+    }
 
     /// <summary>Reads a <c>wp:author</c>.</summary>
     public void Declare(WxrElement user)
@@ -39,6 +51,8 @@ internal sealed class WordPressAuthors
             PlainText.ToLine($"{user.FindLine("wp:author_first_name")} {user.FindLine("wp:author_last_name")}"),
             login
         );
+        if (name is null)
+            namelessUsers.Add(user);
         var id = user.FindNumber("wp:author_id");
         Add(new Author(name, IsMail(login) ? null : WordPressTerms.ToSlug(login), id), login, $"user-{id}");
     }
@@ -60,7 +74,11 @@ internal sealed class WordPressAuthors
     public void Use(WxrItem post)
     {
         foreach (var reference in ListReferences(post))
-            used[reference] = used.GetValueOrDefault(reference) || post.IsPublished;
+        {
+            used.TryAdd(reference, []);
+            if (post.IsPublished)
+                used[reference].Add(WordPressPosts.FindLanguage(post));
+        }
     }
 
     public IReadOnlyList<string> ListNames(WxrItem post) =>
@@ -68,7 +86,7 @@ internal sealed class WordPressAuthors
 
     public List<ArchiveTerm> ListEntries(Uri home)
     {
-        var inUse = used.Where(pair => pair.Value).Select(pair => Resolve(pair.Key).Name).ToHashSet();
+        var inUse = used.Where(pair => pair.Value.Count > 0).ToLookup(pair => Resolve(pair.Key).Name);
         return
         [
             .. declared
@@ -90,6 +108,7 @@ internal sealed class WordPressAuthors
                         Description = same.Select(author => author.Biography).FirstOrDefault(text => text is not null),
                         Website = same.Select(author => author.Website).FirstOrDefault(url => url is not null),
                         IsInUse = inUse.Contains(same.Key),
+                        Languages = [.. inUse[same.Key].SelectMany(pair => pair.Value).Distinct()],
                         OldUrls = ArchiveUrl.ToPaths(home, paths.Concat(queries)),
                         OldFeedUrls = ArchiveUrl.ToPaths(home, paths.Select(path => path + "feed/")),
                     };
@@ -139,8 +158,10 @@ internal sealed class WordPressAuthors
     private static string RemovePrefix(string slug) =>
         slug.StartsWith("cap-", StringComparison.Ordinal) ? slug[4..] : slug;
 
-    private static string? ChooseName(params string?[] names) =>
-        names.FirstOrDefault(name => name is not null && !IsMail(name) && !FeedItemCleaner.NoAuthor().IsMatch(name));
+    private string? ChooseName(params string?[] names) =>
+        names.FirstOrDefault(name =>
+            name is not null && !IsMail(name) && (keepsAllNames || !FeedItemCleaner.NoAuthor().IsMatch(name))
+        );
 
     private static bool IsMail(string text) => text.Contains('@') && MailAddress.TryCreate(text, out _);
 

@@ -27,6 +27,8 @@ internal sealed class WordPressIndex
                 Terms.Declare(element);
             else if (element.Name == "wp:author")
                 Authors.Declare(element);
+            else if (element.Name == "generator" && element.Text.StartsWith("Broadsheet ", StringComparison.Ordinal))
+                Authors.KeepAllNames();
             else if (
                 element.Name is "title" or "link" or "description" or "language" or "pubDate" or "wp:base_blog_url"
             )

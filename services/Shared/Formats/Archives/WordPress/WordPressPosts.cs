@@ -170,7 +170,7 @@ internal sealed class WordPressPosts(
         };
     }
 
-    private static string? FindLanguage(WxrItem item) =>
+    public static string? FindLanguage(WxrItem item) =>
         item.Terms.FirstOrDefault(term => term.Taxonomy == "language").Slug
         ?? item.FindValue(WordPressPlugins.LanguageFields);
 

@@ -46,10 +46,10 @@ internal sealed partial class WordPressTerms
     public void Use(WxrItem post)
     {
         foreach (var (taxonomy, slug, name) in post.Terms.Where(term => !IsInternal(term.Taxonomy)))
-            Add(taxonomy, slug, name).IsInUse |= post.IsPublished;
+            Add(taxonomy, slug, name).Use(post);
         foreach (var category in FindSection(post))
         {
-            category.IsInUse |= post.IsPublished;
+            category.Use(post);
             category.IsSection |= post.IsPublished;
         }
     }
@@ -160,6 +160,7 @@ internal sealed partial class WordPressTerms
             Parents = isCategory ? [.. ListPath(term).SkipLast(1).Select(parent => parent.Name)] : [],
             Description = term.Description,
             IsInUse = term.IsInUse,
+            Languages = [.. term.Languages],
             IsTopicOnly = isCategory && term.IsInUse && !term.IsSection,
             OldUrls = ArchiveUrl.ToPaths(home, [.. paths, query]),
             OldFeedUrls = ArchiveUrl.ToPaths(home, paths.Select(path => path + "feed/")),
@@ -183,8 +184,16 @@ internal sealed partial class WordPressTerms
 
         public string? Description { get; set; }
 
-        public bool IsInUse { get; set; }
+        public HashSet<string?> Languages { get; } = [];
+
+        public bool IsInUse => Languages.Count > 0;
 
         public bool IsSection { get; set; }
+
+        public void Use(WxrItem post)
+        {
+            if (post.IsPublished)
+                Languages.Add(WordPressPosts.FindLanguage(post));
+        }
     }
 }
