@@ -72,7 +72,8 @@ internal sealed class DryRun(
         }
         var (places, moves) = await placer.PlaceAsync(pages, oldKeys, publicKeys, lease.Token);
         await PlanMovesAsync(job.Id, moves, lease.Token);
-        moves.ForEach(forecast.Add);
+        foreach (var move in moves.Where(move => !move.IsDraft))
+            forecast.Add(move);
         foreach (var page in pages)
             forecast.Add(page with { Place = places[page.Article.Id] });
         for (var number = 0; number < job.Batches; number++)
@@ -123,8 +124,8 @@ internal sealed class DryRun(
         );
         await store.SetMediaAsync(
             media
-                .Values.Where(file => file.HeldUrls.Count > 0)
-                .Select(file => file with { OldUrls = file.HeldUrls, HeldUrls = [] }),
+                .Values.Where(file => file.HeldUrls.Count > 0 || file.Use == FileUse.Private)
+                .Select(file => file with { OldUrls = file.HeldUrls, HeldUrls = [], Use = FileUse.Public }),
             cancellation
         );
         batch = batch with { Posts = [.. released.UnionBy(batch.Posts, post => post.Article.Id)] };

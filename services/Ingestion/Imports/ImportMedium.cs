@@ -36,6 +36,9 @@ internal sealed record ImportMedium(string Id, string Url, IReadOnlyList<string>
     /// <summary>Its URLs, while only such texts use it.</summary>
     public IReadOnlyList<string> HeldUrls { get; init; } = [];
 
+    /// <summary>Its use in this export; null if the sender may not change redirects.</summary>
+    public FileUse? Use { get; init; }
+
     /// <summary>Headline of the first post that uses it, for the report.</summary>
     public string? UsedBy { get; init; }
 
@@ -56,6 +59,8 @@ internal sealed record ImportMedium(string Id, string Url, IReadOnlyList<string>
         );
 
     public static bool IsUpload(Uri url) => Array.Exists(Roots, url.AbsolutePath.Contains);
+
+    public ImportMedium HoldUrls() => this with { OldUrls = [], HeldUrls = [.. HeldUrls, .. OldUrls] };
 
     public bool IsPicture() => !IsRecording && !IsDocument(Url);
 

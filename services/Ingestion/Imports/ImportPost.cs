@@ -37,11 +37,20 @@ internal sealed record ImportPost(
     /// <summary>URLs of the media files that it shows or links to.</summary>
     public IReadOnlyList<string> Media { get; init; } = [];
 
+    /// <inheritdoc cref="ArchivePost.MissingAttachments"/>
+    public IReadOnlyCollection<long> MissingAttachments { get; init; } = [];
+
+    /// <summary>Number of its media files that the export or the site lacks.</summary>
+    public int MissingMedia { get; init; }
+
     /// <summary>
     /// Whether an earlier import has scheduled it, and readers do not have all its files yet. An editor may have
     /// postponed or changed it here, so the export no longer tells when they do.
     /// </summary>
     public bool HasWaitingFiles { get; init; }
+
+    /// <summary><see cref="MissingMedia"/> as records keep it: null for none.</summary>
+    public int? CountMissingMedia() => MissingMedia > 0 ? MissingMedia : null;
 
     public bool IsPage() => Target is ImportTarget.Page or ImportTarget.UnpublishedPage;
 

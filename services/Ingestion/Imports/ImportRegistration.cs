@@ -20,6 +20,7 @@ internal static class ImportRegistration
         services.AddJob<ScheduledFileRedirector>();
         services
             .AddSingleton<MediaKeeper>()
+            .AddSingleton<FileRedirector>()
             .AddSingleton<PostImporter>()
             .AddSingleton<ListImporter>()
             .AddSingleton<PagePlacer>()

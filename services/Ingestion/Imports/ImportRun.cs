@@ -14,6 +14,7 @@ internal sealed partial class ImportRun(
     ImportStore store,
     MediaDownloader downloader,
     MediaKeeper keeper,
+    FileRedirector redirector,
     OldUrlChecker urls,
     ListImporter lists,
     PostImporter posts,
@@ -107,6 +108,7 @@ internal sealed partial class ImportRun(
         if (files.Count == 0)
             return false;
         files = await downloader.CompleteAsync(files, job.Order.Downloads, lease.Token);
+        files = await redirector.RedirectAsync(job.Status.SiteUrl, files, lease.Token);
         await store.SetMediaAsync(files, lease.Token);
         var stored = files.Where(file => file.Stored is not null).ToList();
         List<ImportNote> notes =
@@ -120,7 +122,6 @@ internal sealed partial class ImportRun(
                         + $"{file.Url} is missing. {file.Error}"
                 )),
         ];
-        await lists.RedirectAsync(stored.Select(file => (file.OldUrls, file.Stored!.Path)), lease.Token);
         await keeper.RememberAttachmentsAsync(job.Status.SiteUrl, stored, lease.Token);
         var last = ImportMedium.GetKey(files[^1].Url);
         await store.SetNotesAsync(job.Id, "c" + last, notes, lease.Token);
@@ -162,6 +163,8 @@ internal sealed partial class ImportRun(
         await lists.AddPagesAsync([.. isPage[true]], tally, isDryRun: false, lease.Token);
         if (await posts.ImportAsync(job, [.. isPage[false]], tally, isDryRun: false, lease.Token) is { } last)
             pace.Add(last);
+        if (!job.Order.IsArticlesOnly)
+            await redirector.RememberMissingAsync(job.Status.SiteUrl, batch.Posts, lease.Token);
         await scheduled.RememberAsync(isPage[false], media, lease.Token);
         await store.SetNotesAsync(job.Id, $"d{job.NextBatch:D7}", tally.Notes, lease.Token);
         await lease.ChangeAsync(known =>

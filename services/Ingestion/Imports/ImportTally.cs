@@ -18,6 +18,15 @@ internal sealed class ImportTally
         Notes.Add(new(ImportNote.Skipped, post.Article.Headline, reason));
     }
 
+    /// <summary>Reports a known draft or page of which the site now has more media files.</summary>
+    public void NoteLateMedia(ImportPost post)
+    {
+        const string Text =
+            "Media that it lacked have arrived. If it was edited, renamed or published here, add them from the "
+            + "media library. Otherwise it has them now.";
+        Notes.Add(new(ImportNote.Changed, post.Article.Headline, Text));
+    }
+
     /// <summary>Sends a post to review that the dry run has counted as published or scheduled.</summary>
     public ImportPost Hold(ImportPost post, string reason)
     {

@@ -52,6 +52,12 @@ internal sealed record ImportedItem(string Id) : ExtensibleRecord, IDocument
     /// <summary>The files of a scheduled article that wait for their old URLs.</summary>
     public IReadOnlyList<ScheduledFile>? Files { get; init; }
 
+    /// <summary>The state of a file's redirects.</summary>
+    public FileUrls? FileUrls { get; init; }
+
+    /// <summary>Number of the media files that a draft or page lacks; null for none.</summary>
+    public int? MissingMedia { get; init; }
+
     /// <summary>Id of the file in the media library.</summary>
     public string? MediaId { get; init; }
 

@@ -63,7 +63,9 @@ internal sealed class ListImporter(
     {
         if (posts.Count == 0)
             return;
-        var requests = posts.Select(post => (ToRequest(post), post.Article.Story)).ToList();
+        var requests = posts
+            .Select(post => new PageImport(ToRequest(post), post.Article.Story, post.CountMissingMedia()))
+            .ToList();
         var results = await pages.AddMissingAsync(requests, isDryRun, cancellation);
         if (!isDryRun)
             await placer.RememberAsync(posts.Where((_, at) => results[at].Ok), cancellation);
@@ -73,7 +75,13 @@ internal sealed class ListImporter(
                 throw new HttpRequestException(outage.Detail);
             else if (!result.Ok)
                 tally.Notes.Add(new(ImportNote.Lost, post.Article.Headline, result.Problem.Detail));
-            else if (!result.Value.IsAdded)
+            else if (post.MissingMedia < post.Place?.MissingMedia)
+            {
+                tally.Skipped++;
+                tally.NoteLateMedia(post);
+            }
+            // In a dry run, a known page has not moved to its new key yet.
+            else if (!result.Value.IsAdded || isDryRun && post.Place is { IsKnown: true })
                 known.Add((post.Article.Headline, result.Value.Url));
             else
             {
@@ -147,7 +155,12 @@ internal sealed class ListImporter(
     /// <summary>The path of the list that a term of a site in this language becomes.</summary>
     public string? GetPath(ArchiveTerm term, string? siteLanguage)
     {
-        var language = LanguageTags.ToCanonical(siteLanguage) ?? site.Value.Language;
+        var main = LanguageTags.ToCanonical(siteLanguage) ?? site.Value.Language;
+        // Each edition has lists of its own, and that of the main one may stay empty.
+        var language = term
+            .Languages.Select(tag => LanguageTags.ToCanonical(tag) ?? main)
+            .OrderBy(tag => site.Value.EditionFor(tag)?.Segment != site.Value.EditionFor(main)?.Segment)
+            .FirstOrDefault(main);
         return GetKind(term) switch
         {
             ArchiveTermKind.Category => terms.GetSectionPath(GetNames(term), language),

@@ -147,10 +147,14 @@ internal sealed class OldSiteMap(
         // The scheduled post that uses a file may be in another file of the export.
         var scheduled = waiting.SelectMany(files => files).Select(file => file.Url).ToHashSet();
         return media.Values.Select(file =>
-            job.Order.IsArticlesOnly ? file with { OldUrls = [] }
-            : uses.GetValueOrDefault(file.Url, !scheduled.Contains(file.Url)) ? file
-            : file with { OldUrls = [], HeldUrls = file.OldUrls }
-        );
+        {
+            if (job.Order.IsArticlesOnly)
+                return file with { OldUrls = [] };
+            var isUsed = file.UsedBy is not null;
+            if (uses.GetValueOrDefault(file.Url, !scheduled.Contains(file.Url)))
+                return file with { Use = isUsed ? FileUse.Public : FileUse.Unused };
+            return file.HoldUrls() with { Use = isUsed ? FileUse.Private : FileUse.Doubtful };
+        });
     }
 
     private bool IsPermalink(string path) =>

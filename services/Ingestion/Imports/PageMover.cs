@@ -16,21 +16,27 @@ internal sealed class PageMover(
     StaticPageEditor editor
 )
 {
-    /// <summary>The pages that stand at one of these old URLs by an import's choice, and not by an editor's.</summary>
-    public async Task<List<ImportedItem>> ListInTheWayAsync(
-        IEnumerable<ImportedItem> pages,
-        IReadOnlySet<string> oldKeys,
-        CancellationToken cancellation
-    )
+    /// <summary>
+    /// The move that frees the path of an imported page. Unless the page is renamed, the caller chooses its new key.
+    /// Null if the page had that URL itself, or if an editor has put something else there.
+    /// </summary>
+    public async Task<PageMove?> PlanAsync(ImportedItem item, CancellationToken cancellation)
     {
-        var found = new List<ImportedItem>();
-        foreach (var page in pages.Where(page => page.OldUrl is not null && oldKeys.Contains(ToUrlKey(page.Path!))))
-        {
-            var redirect = await records.FindAsync(SiteRecordKinds.Redirect, page.OldUrl!, cancellation);
-            if (redirect?.Read<RedirectRule>()?.To == StaticPage.GetUrl(page.Path!))
-                found.Add(page);
-        }
-        return found;
+        var move = new PageMove(item.Id, item.Path!, To: "", Heir: null);
+        var page = (await records.FindAsync(SiteRecordKinds.Page, move.From, cancellation))?.Read<StaticPage>();
+        // It would hide the other item once it is published.
+        if (page is { WasPublished: false, FormerUrls: [_, ..] })
+            return move with { IsDraft = true };
+        if (item.OldUrl is null || await FindTargetAsync(item.OldUrl) is not ['/', ..] target)
+            return null;
+        if (page is not null)
+            return target == StaticPage.GetUrl(move.From) ? move : null;
+        if (target != await FindTargetAsync(ToUrlKey(move.From)))
+            return null;
+        return move with { To = Uri.UnescapeDataString(target[1..]), IsRenamed = true };
+
+        async Task<string?> FindTargetAsync(string key) =>
+            (await records.FindAsync(SiteRecordKinds.Redirect, key, cancellation))?.Read<RedirectRule>()?.To;
     }
 
     public async Task MoveAsync(PageMove move, CancellationToken cancellation)

@@ -10,4 +10,7 @@ internal sealed record PagePlace(string Key, bool IsKnown, string? Notice = null
 {
     /// <summary>Whether it is known, and readers get it at its key now.</summary>
     public bool IsLive { get; init; }
+
+    /// <summary>Number of the media files that its last import lacked; null for none.</summary>
+    public int? MissingMedia { get; init; }
 }

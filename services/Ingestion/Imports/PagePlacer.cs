@@ -39,39 +39,65 @@ internal sealed class PagePlacer(
         var places = new Dictionary<string, PagePlace>();
         var earlier = (await imported.ListAsync(ImportedItem.Pages, cancellation)).ToDictionary(item => item.Id);
         foreach (var id in pages.Select(page => page.Article.Id))
-            if (earlier.GetValueOrDefault(ImportedItem.GetPageId(id)) is { Path: { } key })
-                places[id] = new(key, IsKnown: true);
+            if (earlier.GetValueOrDefault(ImportedItem.GetPageId(id)) is { Path: { } key } item)
+                places[id] = new(key, IsKnown: true) { MissingMedia = item.MissingMedia };
         // Also the pages of other files: one with the same title would pass for this file's page.
         var taken = earlier.Values.Select(item => item.Path).ToHashSet();
-        var waiting = new List<(ImportPost Page, string Key)>();
-        // All get a first choice before any gets a number, which may be another page's own path.
-        foreach (
-            var page in pages.Where(page => !places.ContainsKey(page.Article.Id)).OrderBy(page => !page.IsPublic())
-        )
-            if (CreateKey(page) is var key && !await TryPlaceAsync(page, key, DescribeOtherPath(page, key)))
-                waiting.Add((page, key));
-        foreach (var (page, wanted) in waiting)
-            for (var number = 2; AddNumber(wanted, number) is var key; number++)
-                if (await TryPlaceAsync(page, key, $"Another page has /{wanted}, so this one is at /{key}."))
-                    break;
+        var pagesByPath = pages.ToLookup(page => (page.Article.Language, page.PagePath!));
+        var unplaced = pages.Where(page => !places.ContainsKey(page.Article.Id));
+        foreach (var level in unplaced.GroupBy(page => page.PagePath.AsSpan().Count('/')).OrderBy(level => level.Key))
+            await PlaceLevelAsync(level);
         foreach (var (id, place) in places.Where(place => place.Value.IsKnown).ToList())
             places[id] = place with { IsLive = await FindAsync(place.Key, cancellation) is { IsDraft: false } };
         var moves = new List<PageMove>();
-        foreach (var page in await mover.ListInTheWayAsync(earlier.Values, publicKeys, cancellation))
+        foreach (var page in earlier.Values.Where(page => publicKeys.Contains(PageMover.ToUrlKey(page.Path!))))
         {
+            if (await mover.PlanAsync(page, cancellation) is not { } move)
+                continue;
             var own = pages.FirstOrDefault(post => ImportedItem.GetPageId(post.Article.Id) == page.Id);
             // The old site has renamed it since, perhaps to this very path.
-            if (own is not null && !HadUrl(own, page.OldUrl!))
+            if (own is not null && page.OldUrl is not null && !HadUrl(own, page.OldUrl))
                 continue;
             var heir = pages.FirstOrDefault(post => post.IsPublic() && HadUrl(post, PageMover.ToUrlKey(page.Path!)));
             if (heir is not null && heir == own)
                 continue;
             var heirKey = heir is null ? null : places[heir.Article.Id].Key;
-            moves.Add(new(page.Id, page.Path!, await FindFreeKeyAsync(page.Path!), heirKey));
+            var newKey = move.IsRenamed ? move.To : await FindFreeKeyAsync(move.From);
+            moves.Add(move with { To = newKey, Heir = heirKey });
             if (own is not null)
-                places[own.Article.Id] = new(page.Path!, IsKnown: true);
+                places[own.Article.Id] = new(move.IsDraft ? newKey : move.From, IsKnown: true);
         }
         return (places, moves);
+
+        async Task PlaceLevelAsync(IEnumerable<ImportPost> level)
+        {
+            var waiting = new List<(ImportPost Page, string Key)>();
+            // All get a first choice before any gets a number, which may be another page's own path.
+            foreach (var page in level.OrderBy(page => !page.IsPublic()))
+            {
+                var key = ChooseKey(page);
+                if (!await TryPlaceAsync(page, key, DescribeOtherPath(page, key)))
+                    waiting.Add((page, key));
+            }
+            foreach (var (page, wanted) in waiting)
+                for (var number = 2; AddNumber(wanted, number) is var key; number++)
+                    if (await TryPlaceAsync(page, key, $"Another page has /{wanted}, so this one is at /{key}."))
+                        break;
+        }
+
+        // A page whose URL changes anyway follows a parent that got a number.
+        string ChooseKey(ImportPost page)
+        {
+            var key = CreateKey(page);
+            var parentPath = string.Join('/', page.PagePath!.Split('/')[..^1]);
+            var parent = pagesByPath[(page.Article.Language, parentPath)].MaxBy(one => one.IsPublic());
+            if (parentPath is "" || parent is null || HadUrl(page, PageMover.ToUrlKey(key)))
+                return key;
+            var prefix = CreateKey(parent) + "/";
+            return key.StartsWith(prefix, StringComparison.Ordinal)
+                ? $"{places[parent.Article.Id].Key}/{key[prefix.Length..]}"
+                : key;
+        }
 
         async Task<string> FindFreeKeyAsync(string wanted)
         {
@@ -103,7 +129,7 @@ internal sealed class PagePlacer(
                 .Select(page =>
                     imported.UpsertAsync(
                         ImportedItem.GetPageId(page.Article.Id),
-                        known => known ?? Describe(page),
+                        known => (known ?? Describe(page)) with { MissingMedia = page.CountMissingMedia() },
                         cancellation
                     )
                 )

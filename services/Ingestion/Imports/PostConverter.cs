@@ -94,6 +94,8 @@ internal sealed class PostConverter(
             yield return cleaned with
             {
                 PagePath = post.IsPage ? string.Join('/', post.PagePath) : null,
+                MissingAttachments = post.MissingAttachments,
+                MissingMedia = post.MissingAttachments.Count,
             };
         if (post.WithheldHtml is null)
             yield break;
@@ -148,11 +150,11 @@ internal sealed class PostConverter(
             notes.Add(new(ImportNote.Lost, draft.Headline, cleaned.Problem.Detail));
             return null;
         }
-        // A picture alone is a post too, unless the rest was lost.
+        // A picture or a standfirst alone is a post too, unless the rest was lost.
         if (
             target == ImportTarget.Article
             && cleaned.Value is { Body: "", Videos: [], Audio: [] } empty
-            && (empty.Pictures.Count == 0 || notes.Exists(note => note.Kind == ImportNote.Lost))
+            && (empty is { Pictures: [], Standfirst: null or "" } || notes.Exists(note => note.Kind == ImportNote.Lost))
         )
             (target, reason) = (ImportTarget.Review, "It would be published without any text.");
         var post = new ImportPost(cleaned.Value with { Id = id, Names = [] }, target)

@@ -146,8 +146,31 @@ internal sealed class PostImporter(
     {
         if (posts.Count == 0)
             return;
-        var drafts = posts.ConvertAll(post => new DraftImport(
-            "import-" + post.Article.Id,
+        var sent = await imported.ListAsync(new(ImportedItem.ById.In(posts.Select(GetDraftId))), cancellation);
+        var sentById = sent.ToDictionary(item => item.Id);
+        var due = posts.FindAll(post => FindSent(post) is not { } known || post.MissingMedia < known.MissingMedia);
+        if (due.Count > 0)
+        {
+            var drafts = due.ConvertAll(post => ToDraft(post) with { IsReplacement = FindSent(post) is not null });
+            if (await newsroom.ImportDraftsAsync(drafts, cancellation) is { } problem)
+                throw new HttpRequestException(problem.Detail);
+            await Task.WhenAll(due.Select(RememberAsync));
+            due.FindAll(post => FindSent(post) is not null).ForEach(tally.NoteLateMedia);
+        }
+        tally.Added += posts.Count - sent.Count;
+        tally.Skipped += sent.Count;
+
+        ImportedItem? FindSent(ImportPost post) => sentById.GetValueOrDefault(GetDraftId(post));
+
+        Task RememberAsync(ImportPost post) =>
+            imported.SetAsync(new(GetDraftId(post)) { MissingMedia = post.CountMissingMedia() }, cancellation);
+    }
+
+    private static string GetDraftId(ImportPost post) => "import-" + post.Article.Id;
+
+    private static DraftImport ToDraft(ImportPost post) =>
+        new(
+            GetDraftId(post),
             JsonSerializer.Serialize(
                 ArticleDocument.FromArticle(post.Article) with
                 {
@@ -158,16 +181,5 @@ internal sealed class PostImporter(
             post.Article.Bylines is [var first, ..] ? first.Name : null,
             post.Article.Updated,
             post.Target == ImportTarget.Bin
-        ));
-        var sent = await imported.ListAsync(new(ImportedItem.ById.In(drafts.Select(draft => draft.Id))), cancellation);
-        drafts.RemoveAll(draft => sent.Any(item => item.Id == draft.Id));
-        if (drafts.Count > 0)
-        {
-            if (await newsroom.ImportDraftsAsync(drafts, cancellation) is { } problem)
-                throw new HttpRequestException(problem.Detail);
-            await Task.WhenAll(drafts.Select(draft => imported.SetAsync(new(draft.Id), cancellation)));
-        }
-        tally.Added += drafts.Count;
-        tally.Skipped += sent.Count;
-    }
+        );
 }

@@ -39,7 +39,11 @@ internal static class PostMedia
             .ToDictionary(item => site.AddressOf(item.Path!), item => item.Picture!);
         var hasFeatured = article.Pictures.Count > 0;
         article = PictureAttacher.WithMedia(article, pictures);
-        return post with { Article = hasFeatured ? KeepFeatured(article) : article };
+        return post with
+        {
+            Article = hasFeatured ? KeepFeatured(article) : article,
+            MissingMedia = post.MissingMedia + files.Count(file => file.Stored is null),
+        };
 
         string? Move(string? url) =>
             stored.GetValueOrDefault(url ?? "") is { } item ? site.AddressOf(item.Path!) : null;

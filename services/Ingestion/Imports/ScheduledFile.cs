@@ -8,4 +8,8 @@ namespace Broadsheet.Ingestion.Imports;
 /// <param name="Path">The path at which this site serves it.</param>
 /// <param name="OldUrls">The URLs that shall redirect to that path.</param>
 internal sealed record ScheduledFile(string Url, string MediaId, string Path, IReadOnlyList<string> OldUrls)
-    : ExtensibleRecord;
+    : ExtensibleRecord
+{
+    /// <summary>The URL of its full size at the old site.</summary>
+    public string? OriginalUrl { get; init; }
+}

@@ -12,7 +12,7 @@ namespace Broadsheet.Ingestion.Imports;
 internal sealed class ScheduledFileRedirector(
     DocumentCollection<ImportedItem> imported,
     StorageClient storage,
-    ListImporter lists
+    FileRedirector redirector
 ) : Job(new("imported-files", TimeSpan.FromMinutes(1)) { IsPolling = true, IsRoutine = true })
 {
     private const string Prefix = "scheduled-";
@@ -34,8 +34,11 @@ internal sealed class ScheduledFileRedirector(
         {
             var files = post
                 .Media.Select(url => media[url])
-                .Where(file => file is { Stored: not null, HeldUrls: [_, ..] })
-                .Select(file => new ScheduledFile(file.Url, file.Stored!.MediaId!, file.Stored.Path!, file.HeldUrls))
+                .Where(file => file is { Stored: not null } and ({ HeldUrls: [_, ..] } or { Use: FileUse.Private }))
+                .Select(file => new ScheduledFile(file.Url, file.Stored!.MediaId!, file.Stored.Path!, file.HeldUrls)
+                {
+                    OriginalUrl = file.Sources[0],
+                })
                 .ToList();
             if (files.Count == 0)
                 continue;
@@ -76,7 +79,7 @@ internal sealed class ScheduledFileRedirector(
         // The record is empty if the last run ended before it removed it.
         if (shown is [] && waiting.Files is not [])
             return;
-        await lists.RedirectAsync(shown.Select(file => (file.OldUrls, (string?)file.Path)), stopping);
+        await redirector.ReleaseAsync(shown, stopping);
         var left = await imported.ChangeAsync(
             waiting.Id,
             known =>

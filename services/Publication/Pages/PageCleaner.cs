@@ -88,6 +88,7 @@ internal sealed class PageCleaner(
                 Standfirst = text.Standfirst,
                 Body = text.Body,
                 Pictures = text.Pictures,
+                MissingMedia = null,
             }
         );
     }

@@ -10,4 +10,7 @@ public sealed record DraftImport(string Id, string Article, string? Author, Date
 {
     /// <summary>Newsroom's endpoint for a list of them. The gateway does not forward it.</summary>
     public const string Path = "/drafts/import";
+
+    /// <summary>Whether it was sent before with fewer media. It then replaces only a draft that is unedited.</summary>
+    public bool IsReplacement { get; init; }
 }

@@ -28,6 +28,9 @@ public sealed record StaticPage
     /// <summary>Pictures, as in <see cref="Article.Pictures"/>.</summary>
     public IReadOnlyList<Picture> Pictures { get; init; } = [];
 
+    /// <summary>Number of the media files that its import lacked; null for none, and once its text is edited.</summary>
+    public int? MissingMedia { get; init; }
+
     /// <summary>Whether readers must see nothing of it.</summary>
     public bool IsDraft { get; init; }
 

@@ -6,6 +6,7 @@ using Broadsheet.Tests.EndToEnd.Imports;
 using Broadsheet.Tests.EndToEnd.Members;
 using Broadsheet.Tests.EndToEnd.Recordings;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.EndToEnd.Urls;
 using Xunit;
 using static Broadsheet.Tests.EndToEnd.Guarantees.ApiCall;
 
@@ -31,6 +32,16 @@ public sealed class RoundTripTests(MemberSite site) : MemberTestBase(site), ICla
         var parent = await plain.WriteApprovedAsync(member, Tricky + "\n\nSecond paragraph", name: "Zoë & Co");
         await plain.WriteApprovedAsync(member, "A reply", parent, "Zoë & Co");
         await AddPagesAsync();
+        var flash = await TestThread.PublishAsync(
+            Site,
+            new
+            {
+                body = "",
+                standfirst = "More soon.",
+                section = "Flash",
+            }
+        );
+        await Site.CallAsync(200, "PATCH /api/site/sections/flash", new { name = "Briefs" });
         await using var target = new OneProcessSite();
         await target.InitializeAsync();
         await TestThread.ConfigureAsync(target);
@@ -52,6 +63,9 @@ public sealed class RoundTripTests(MemberSite site) : MemberTestBase(site), ICla
         Assert.Equal(await plain.ListAsync(), TestThread.ListTexts(comments));
         Assert.Contains("Zoë &amp; Co", comments);
         await CheckRichAsync(target, rich);
+        Assert.Equal("More soon.", (await FindAsync(target, $"/articles/{flash.Story.Id}"))["article.standfirst"]);
+        await target.CallAsync(200, "POST /api/site/redirects/csv", export.Read("redirects.csv"), type: "text/csv");
+        Assert.Equal("/briefs", await target.WaitForTargetAsync("/flash"));
         Assert.Contains("Second half", (await FindAsync(target, $"/articles/{live.Id}"))["article.body"]);
         Assert.Null(await target.FollowAsync($"/articles/{closed.Story.Id}"));
         foreach (var path in new[] { "/paper", "/paper/team", "/legal/terms" })
@@ -92,7 +106,7 @@ public sealed class RoundTripTests(MemberSite site) : MemberTestBase(site), ICla
     private static async Task<TestStory.Reply> FindAsync(TestSite site, string oldPath) =>
         await SendAsync(site, "GET /api/articles/" + (await site.WaitForTargetAsync(oldPath))[^16..]);
 
-    private static async Task CheckRichAsync(TestSite target, TestStory story)
+    private async Task CheckRichAsync(TestSite target, TestStory story)
     {
         var moved = await FindAsync(target, $"/articles/{story.Id}");
         var page = await target.GetTextAsync(moved["path"]!);
@@ -112,14 +126,17 @@ public sealed class RoundTripTests(MemberSite site) : MemberTestBase(site), ICla
             3,
             JsonNode.Parse(moved.Text)!["article"]!["pictures"]!.AsArray().Count(one => one!["mediaId"] is not null)
         );
-        var files = Regex
-            .Matches(page, "(?:src|href)=\"[^\"]*(/media/[^\"#]+)")
-            .Select(match => match.Groups[1].Value)
-            .ToList();
+        var files = ListFiles(page);
         Assert.Contains(files, file => file.EndsWith(".pdf"));
         foreach (var file in files)
             Assert.Equal((file, 200), (file, await GetStatusAsync(target, file)));
+        foreach (var old in ListFiles((await Site.GetArticlePageAsync(story.Id))!))
+            Assert.StartsWith("/media/", await target.WaitForTargetAsync(old));
+        await target.ExpectAsync("404", $"/media/{new string('0', 32)}/320.jpg");
     }
+
+    private static List<string> ListFiles(string page) =>
+        [.. Regex.Matches(page, "(?:src|href)=\"[^\"]*(/media/[^\"#]+)").Select(match => match.Groups[1].Value)];
 
     private async Task<ExportFolder> MoveAsync(TestSite target)
     {
@@ -131,6 +148,7 @@ public sealed class RoundTripTests(MemberSite site) : MemberTestBase(site), ICla
         var imported = await CommandLine.RunAsync(target, "import", wxr, "--media", folder, "--comments", "include");
         Assert.True(imported.ExitCode == 0, imported.Output);
         Assert.DoesNotContain("missing:", imported.Output);
+        Assert.DoesNotContain("The old URL /media/", imported.Output);
         await target.SettleAsync();
         return new(folder);
     }
@@ -146,7 +164,7 @@ public sealed class RoundTripTests(MemberSite site) : MemberTestBase(site), ICla
                 standfirst = Tricky,
                 body = Text
                     + "<h2>Head</h2><pre>a\n\n  [b]</pre><ul><li>One<br>two</li></ul><p>https://example.org/</p>",
-                bylines = new[] { "مریم احمدی", "Zoë O’Neil", "Zoe O’Neil" },
+                bylines = new[] { "مریم احمدی", "Zoë O’Neil", "Zoe O’Neil", "Anonymous" },
                 section = "Harbour / Ferries",
                 topics = new[] { "C++", "C#", "Roads & Bridges", "پل" },
                 firstPublished = "2019-03-31T00:30:00Z",

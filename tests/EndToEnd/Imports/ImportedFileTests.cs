@@ -229,6 +229,106 @@ public sealed class ImportedFileTests(OneProcessSite site)
         Assert.Equal(["Picture", "Words"], (await site.ListArticlesAsync(Export, "published")).Keys.Order());
     }
 
+    [Theory]
+    [InlineData("private", true, 8_000)]
+    [InlineData("private", false, 8_100)]
+    [InlineData("draft", true, 8_200)]
+    [InlineData("future", true, 8_300)]
+    public async Task An_unattached_picture_of_a_closed_post_in_another_file_has_no_old_URL_until_it_is_public(
+        string state,
+        bool hasMediaFirst,
+        int firstId
+    )
+    {
+        Export = new(Export.Origin) { FirstId = firstId };
+        string[] urls = [Export.GetUploadPath("1.webp"), $"/?p={firstId + 11}"];
+        var body = $"Text. <img src='{Export.GetUploadPath("1-300x200.webp")}'>";
+        var time = site.Now.AddMinutes(10);
+        var media = Export.WordPress(Export.Attachment(11, "1.webp"), Export.Attachment(12, "2.webp"));
+        var posts = Export.WordPress(Export.Post(1, "Closed", body, state, time: time.UtcDateTime));
+        await site.ImportAsync(hasMediaFirst ? media : posts);
+
+        foreach (var file in new[] { hasMediaFirst ? posts : media, media })
+        {
+            Assert.DoesNotContain("leads nowhere", await site.ReadReportAsync(await site.ImportAsync(file)));
+            await site.ExpectAsync("404", urls);
+            Assert.StartsWith("/media/", await site.WaitForTargetAsync(Export.GetUploadPath("2.webp")));
+        }
+
+        if (state == "future")
+            await site.AdvancePastAsync(time);
+        else
+            await site.ImportAsync(Export.WordPress(Export.Post(2, "Open", body)));
+        await site.ImportAsync(posts);
+        foreach (var url in urls)
+            Assert.StartsWith("/media/", await site.WaitForTargetAsync(url));
+    }
+
+    [Fact]
+    public async Task A_picture_that_an_earlier_file_names_by_its_id_gets_its_old_URL_only_for_a_public_post()
+    {
+        await site.ImportAsync(
+            Export.WordPress(
+                Export.Post(
+                    1,
+                    "Closed",
+                    "[gallery ids=\"22,23\"]",
+                    "private",
+                    more: TestExport.Meta("_thumbnail_id", 21)
+                ),
+                Export.Post(2, "Open", more: TestExport.Meta("_thumbnail_id", 23))
+            )
+        );
+
+        await site.ImportAsync(
+            Export.WordPress(Enumerable.Range(1, 3).Select(number => Export.Attachment(20 + number, $"{number}.webp")))
+        );
+
+        await site.ExpectAsync("404", Export.GetUploadPath("1.webp"), Export.GetUploadPath("2.webp"));
+        Assert.StartsWith("/media/", await site.WaitForTargetAsync(Export.GetUploadPath("3.webp")));
+    }
+
+    [Fact]
+    public async Task A_second_import_brings_the_missing_pictures_of_pages_unless_they_are_edited_or_private_now()
+    {
+        Export = new(Export.Origin) { FirstId = 8_400 };
+        await site.ImportAsync(Export.WordPress(CreatePage(1), CreatePage(2), CreatePage(3)));
+        await site.CallAsync(200, $"PATCH /api/site/pages/{Export.Run}-2", new { body = "Our words." });
+        await site.ImportAsync(Export.WordPress(Export.Attachment(21, "0.webp")));
+
+        var import = await site.ImportAsync(Export.WordPress(CreatePage(1), CreatePage(2), CreatePage(3, "private")));
+
+        Assert.Contains("add them from the media library", await site.ReadReportAsync(import));
+        await site.ExpectTextAsync($"/{Export.Run}-1", "alt=\"A portrait\"");
+        await site.ExpectTextAsync($"/{Export.Run}-2", "Our words.");
+        await site.ExpectTextAsync($"/{Export.Run}-3", "It is publish.");
+
+        string CreatePage(int id, string state = "publish") =>
+            Export.Post(id, "Team", $"It is {state}.", state, "page", more: TestExport.Meta("_thumbnail_id", 8_421));
+    }
+
+    [Fact]
+    public async Task A_second_import_brings_the_missing_pictures_of_drafts_unless_they_are_edited()
+    {
+        var featured = TestExport.Meta("_thumbnail_id", 21);
+        var file = Export.WordPress(
+            Export.Post(1, "One", status: "draft", more: featured),
+            Export.Post(2, "Two", status: "draft", more: featured)
+        );
+        await site.ImportAsync(file);
+        var list = await site.CallAsync(200, "GET /api/drafts?text=" + Export.Run);
+        var untouched = "/api/drafts/" + list["drafts.0.id"];
+        var edited = "/api/drafts/" + list["drafts.1.id"];
+        await site.CallAsync(200, $"PUT {edited}/article", new { headline = "Our words" });
+        await site.ImportAsync(Export.WordPress(Export.Attachment(21, "0.webp")));
+
+        var import = await site.ImportAsync(file);
+
+        Assert.Contains("add them from the media library", await site.ReadReportAsync(import));
+        Assert.Contains("A portrait", (await site.CallAsync(200, "GET " + untouched)).Text);
+        Assert.Contains("Our words", (await site.CallAsync(200, "GET " + edited)).Text);
+    }
+
     protected override async Task RespondAsync(HttpContext context)
     {
         var path = context.Request.Path.Value!;

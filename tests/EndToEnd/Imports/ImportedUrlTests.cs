@@ -203,6 +203,78 @@ public sealed class ImportedUrlTests(OneProcessSite site) : IClassFixture<OnePro
         Assert.Contains("hreflang=\"de\"", await ReadAsync($"/{export.Run}-en"));
     }
 
+    [Theory]
+    [InlineData("private", "_", "page")]
+    [InlineData("draft", "-", "page")]
+    [InlineData("private", "_", "post")]
+    public async Task An_unpublished_page_leaves_its_path_to_the_item_of_a_later_file(
+        string state,
+        string sign,
+        string type
+    )
+    {
+        var run = export.Run;
+        await ImportAsync(export.WordPress(export.Post(1, "Rates", "Weekdays.", state, "page", slug: $"{run}{sign}a")));
+        await ImportAsync(export.WordPress(export.Post(2, "Fares", "Sundays.", type: type, slug: run + "-a")));
+
+        var path = type == "page" ? $"{run}-a-3" : $"{run}-a-2";
+        await site.CallAsync(200, $"PATCH /api/site/pages/{path}", new { isDraft = false });
+
+        Assert.Contains("Weekdays.", await ReadAsync($"/?page_id={export.FirstId + 1}"));
+        Assert.Contains("Sundays.", await ReadAsync($"/{run}-a/"));
+    }
+
+    [Theory]
+    [InlineData("page")]
+    [InlineData("post")]
+    public async Task A_renamed_page_leaves_its_redirect_to_the_item_of_a_later_file(string type)
+    {
+        var run = export.Run;
+        await ImportAsync(export.WordPress(export.Post(1, "Rates", "Weekdays.", type: "page", slug: run + "_a")));
+        await site.CallAsync(200, $"PATCH /api/site/pages/{run}-a", new { path = run + "-old" });
+
+        await ImportAsync(export.WordPress(export.Post(2, "Fares", "Sundays.", type: type, slug: run + "-a")));
+
+        Assert.Contains("Sundays.", await ReadAsync($"/{run}-a/"));
+        await site.ExpectAsync($"301 /{run}-old", $"/{run}_a/");
+    }
+
+    [Fact]
+    public async Task A_child_page_follows_a_parent_that_gets_a_number()
+    {
+        var run = export.Run;
+        var child = export
+            .Post(3, "Team", type: "page", more: $"<wp:post_parent>{export.FirstId + 1}</wp:post_parent>", slug: "team")
+            .Replace("/team/</link>", $"/{run}_a/team/</link>");
+
+        await ImportAsync(
+            export.WordPress(
+                child,
+                export.Post(1, "Rates", type: "page", slug: run + "_a"),
+                export.Post(2, "Fares", type: "page", slug: run + "-a")
+            )
+        );
+
+        await site.ExpectAsync($"301 /{run}-a-2/team", $"/{run}_a/team/");
+    }
+
+    [Fact]
+    public async Task The_old_URL_of_a_term_leads_to_an_edition_in_which_it_has_articles()
+    {
+        await using var bilingual = new OneProcessSite { Settings = { ["Site__Editions__0__Language"] = "fa" } };
+        await bilingual.InitializeAsync();
+        const string Persian = "<category domain='language' nicename='fa'>fa</category>";
+        var mixed = new TestExport(export.Origin);
+        var run = export.Run;
+
+        await bilingual.ImportAsync(export.WordPress(export.Post(1, "One", more: Persian)));
+        await bilingual.ImportAsync(mixed.WordPress(mixed.Post(2, "Two", more: Persian), mixed.Post(3, "Three")));
+
+        foreach (var url in new[] { $"/category/sport-{run}/", $"/tag/tag-{run}/", "/author/editor/" })
+            Assert.StartsWith("/fa/", await bilingual.WaitForTargetAsync(url));
+        Assert.StartsWith("/topics/", await bilingual.WaitForTargetAsync($"/tag/tag-{mixed.Run}/"));
+    }
+
     // As Polylang writes it.
     private string Translate(int id, string language, string group, string status = "publish") =>
         export.Post(

@@ -16,12 +16,19 @@ internal static class DraftImportApi
                 DraftImport.Path,
                 (DraftImport[] sent, DocumentCollection<Draft> drafts, CancellationToken cancellation) =>
                     Task.WhenAll(
-                        sent.Select(one =>
-                            (Task)drafts.UpsertAsync(one.Id, known => known ?? Create(one), cancellation)
-                        )
+                        sent.Select(one => (Task)drafts.UpsertAsync(one.Id, known => Apply(one, known), cancellation))
                     )
             )
             .ExcludeFromDescription();
+
+    private static Draft? Apply(DraftImport sent, Draft? known)
+    {
+        if (!sent.IsReplacement)
+            return known ?? Create(sent);
+        if (known is not { Version: 0, ArticleId: null })
+            return known;
+        return DraftRules.SetArticle(known, Create(sent).Article, Importer);
+    }
 
     private static Draft Create(DraftImport sent) =>
         DraftRules.SetArticle(
