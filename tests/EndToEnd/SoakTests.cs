@@ -44,7 +44,10 @@ public sealed class SoakTests(ITestOutputHelper output)
         var started = Stopwatch.GetTimestamp();
         for (var number = 1; number <= SampleCount; number++)
         {
-            await Task.Delay(Length * number / SampleCount - Stopwatch.GetElapsedTime(started));
+            // Taking a sample can last longer than the interval.
+            var pause = Length * number / SampleCount - Stopwatch.GetElapsedTime(started);
+            if (pause > TimeSpan.Zero)
+                await Task.Delay(pause);
             var sample = new Sample(
                 [.. Servers.Select(name => site[name].ReadUsage())],
                 await ReadQueueLengthAsync(site),

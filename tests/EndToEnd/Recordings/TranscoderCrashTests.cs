@@ -6,6 +6,8 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Recordings;
 
 /// <summary>Two Transcoder processes on RabbitMQ and MongoDB.</summary>
+/// <remarks>ffmpeg has the lowest priority, so a test beside this one would leave it no processor time.</remarks>
+[Collection("whole machine")]
 [Trait("duration", "long")]
 public sealed class TranscoderCrashTests
 {

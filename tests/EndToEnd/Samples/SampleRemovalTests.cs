@@ -43,7 +43,12 @@ public sealed class SampleRemovalTests
     [Trait("duration", "long")]
     public async Task Several_processes_on_MongoDB_end_like_a_site_that_never_had_samples()
     {
-        await using var site = new DistributedSite { NewsroomProcesses = 1, IsBalanced = true };
+        await using var site = new DistributedSite
+        {
+            NewsroomProcesses = 1,
+            AudienceProcesses = 1,
+            IsBalanced = true,
+        };
         site.Settings["Ingestion__Samples"] = SampleSite.Folder;
         await site.InitializeAsync();
         await Task.WhenAll(

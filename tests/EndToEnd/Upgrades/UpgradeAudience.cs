@@ -24,6 +24,9 @@ internal sealed class UpgradeAudience(
     {
         await MemberSite.AddOffersAsync(site);
         var letter = await TestNewsletter.CreateAsync(site);
+        // A gateway that stops may close an idle connection just as a form is sent (RFC 9112, section 9.5). Browsers
+        // then send it again, but HttpClient does not.
+        letter.Desk.Http.DefaultRequestHeaders.ConnectionClose = true;
         await letter.AddReadersAsync(Subscribers);
         var member = await TestMember.CreateAsync(site, relay, MemberSite.Tier);
         return new(site, relay, letter, member, await PaidStory.PublishAsync(site));
