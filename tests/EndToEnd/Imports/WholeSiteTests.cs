@@ -16,7 +16,8 @@ public sealed class WholeSiteTests(OneProcessSite site) : IClassFixture<OneProce
         var seen = new HashSet<string>();
         for (var seed = 0; seed < 40; seed++)
         {
-            var (random, export) = (new Random(seed), new TestExport(Export.Origin) { FirstId = 100 * (seed + 1) });
+            var random = new Random(seed);
+            var export = new TestExport(Export.Origin) { FirstId = 100 * (seed + 1) };
             // Few names, so that they collide with each other, with the export's section and with the site's own paths.
             string[] slugs =
             [
