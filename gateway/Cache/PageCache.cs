@@ -28,6 +28,10 @@ internal class PageCache(
     // After three renderings that became outdated while they ran, the last is served without caching it.
     private const int MaxAttempts = 3;
 
+    // One that a takedown has overtaken cannot be served, so giving up means an error page. Storage and each release
+    // of Rendering announce a kill separately.
+    private const int MaxAttemptsAfterTakedown = 10;
+
     // No event tells that the final rendition is ready.
     private static readonly TimeSpan ProvisionalLife = TimeSpan.FromSeconds(1);
 
@@ -227,10 +231,10 @@ internal class PageCache(
                 store.Set(new CacheEntry(target, page, sequence, requestedAt));
                 return new(page, sequence, IsCached: true);
             }
-            if (attempt == MaxAttempts)
-                return validity == PageValidity.Withdrawn
-                    ? new(null, sequence, IsCached: false, IsFailed: true)
-                    : new(page, sequence, IsCached: false);
+            if (validity == PageValidity.Outdated && attempt >= MaxAttempts)
+                return new(page, sequence, IsCached: false);
+            if (attempt == MaxAttemptsAfterTakedown)
+                return new(null, sequence, IsCached: false, IsFailed: true);
         }
     }
 

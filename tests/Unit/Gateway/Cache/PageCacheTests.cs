@@ -179,6 +179,23 @@ public sealed class PageCacheTests : PageCacheTestBase
         Assert.Equal(("6", CacheState.Pass), await ReadPageAsync("/"));
     }
 
+    [Theory]
+    [InlineData(2, 1)]
+    [InlineData(2, 3)]
+    [InlineData(0, 3)]
+    public async Task A_busy_list_that_a_kill_overtakes_is_rendered_again(int changes, int takedowns)
+    {
+        var rendered = 0;
+        Rendering.Respond = _ =>
+        {
+            if (++rendered > changes + takedowns)
+                return FakeRendering.CreatePage("without it", tags: "home");
+            Cache.Evict(["article:a"], rendered > changes ? ["article:a"] : []);
+            return FakeRendering.CreatePage("killed", tags: "article:a");
+        };
+        Assert.Equal(("without it", CacheState.Miss), await ReadPageAsync("/"));
+    }
+
     [Fact]
     public async Task An_article_withdrawn_during_every_rendering_is_not_served()
     {
