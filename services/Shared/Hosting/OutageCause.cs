@@ -1,6 +1,8 @@
 using System.Net.Sockets;
 using MassTransit;
 using Microsoft.Extensions.DependencyInjection;
+using RabbitMQ.Client;
+using RabbitMQ.Client.Exceptions;
 
 namespace Broadsheet.Hosting;
 
@@ -21,6 +23,9 @@ public sealed record OutageCause(Func<Exception, bool> Matches)
             null => false,
             TimeoutException or OperationCanceledException or SocketException or HttpRequestException => true,
             HttpIOException or ConnectionException => true,
+            // The client has lost its connection, or the broker stops. Its other replies refuse what was asked.
+            OperationInterruptedException { ShutdownReason.Initiator: ShutdownInitiator.Library } => true,
+            OperationInterruptedException { ShutdownReason.ReplyCode: Constants.ConnectionForced } => true,
             // A consumer has run out of time, as under overload.
             ConsumerCanceledException => true,
             AggregateException many => many.InnerExceptions.Any(IsNetworkOutage),
