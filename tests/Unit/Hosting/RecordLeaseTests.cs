@@ -48,6 +48,37 @@ public sealed class RecordLeaseTests : IDisposable
     }
 
     [Fact]
+    public async Task A_write_that_returns_after_a_later_one_does_not_shorten_the_lease()
+    {
+        using var overtaken = new ManualResetEventSlim();
+        var slowEnd = time.GetUtcNow().AddSeconds(31);
+        var reads = 0;
+        var terms = Terms with
+        {
+            Read = work =>
+            {
+                if (work.End == slowEnd && Interlocked.Increment(ref reads) == 1)
+                    Assert.True(overtaken.Wait(TimeSpan.FromMinutes(1)));
+                return Terms.Read(work);
+            },
+        };
+        await records.SetAsync(new("a", null, default), default);
+        await using var lease = await records.TryLeaseAsync("a", terms, time, log, default);
+        time.Advance(TimeSpan.FromSeconds(1));
+        var slow = Task.Run(() => lease!.ChangeAsync(work => work));
+        await TestWait.UntilAsync(() => Volatile.Read(ref reads) > 0);
+
+        time.Advance(TimeSpan.FromSeconds(20));
+        await lease!.ChangeAsync(work => work);
+        sqlite.Dispose();
+        overtaken.Set();
+        await slow;
+        time.Advance(TimeSpan.FromSeconds(20));
+
+        Assert.False(lease.Token.IsCancellationRequested);
+    }
+
+    [Fact]
     public async Task An_idle_job_sees_its_own_writes_at_once_and_those_of_another_process_after_its_rest()
     {
         var watch = new DueWatch<Work>(records, until => new(ByEnd.AtMost(until)), time);

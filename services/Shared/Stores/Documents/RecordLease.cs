@@ -20,6 +20,8 @@ public sealed partial class RecordLease<T> : IAsyncDisposable
     private readonly CancellationTokenSource ending;
     private readonly Task renewal;
     private readonly string? name;
+    private readonly Lock extending = new();
+    private DateTimeOffset latestEnd;
 
     /// <summary>Keeps the lease that the stored record names.</summary>
     public RecordLease(
@@ -33,7 +35,7 @@ public sealed partial class RecordLease<T> : IAsyncDisposable
     {
         (Record, name, this.records, this.terms, this.time) = (record, terms.Read(record).Holder, records, terms, time);
         this.logger = logger;
-        expiry = new(GetTimeLeft(record), time);
+        expiry = new(GetTimeLeft(terms.Read(record).End), time);
         ending = CancellationTokenSource.CreateLinkedTokenSource(stopping, expiry.Token);
         renewal = RenewAsync();
     }
@@ -78,17 +80,29 @@ public sealed partial class RecordLease<T> : IAsyncDisposable
         );
         if (isOwn && stored is not null)
         {
-            expiry.CancelAfter(GetTimeLeft(stored));
+            Extend(terms.Read(stored).End);
             return stored;
         }
         await ending.CancelAsync();
         throw new OperationCanceledException(Token);
     }
 
-    // The last fifth lets the work end, and covers a difference between the clocks of two processes.
-    private TimeSpan GetTimeLeft(T stored)
+    // A renewal and a change may return in either order, and the earlier one must not shorten the lease.
+    private void Extend(DateTimeOffset end)
     {
-        var left = terms.Read(stored).End - terms.Duration / 5 - time.Now();
+        lock (extending)
+        {
+            if (end <= latestEnd)
+                return;
+            latestEnd = end;
+            expiry.CancelAfter(GetTimeLeft(end));
+        }
+    }
+
+    // The last fifth lets the work end, and covers a difference between the clocks of two processes.
+    private TimeSpan GetTimeLeft(DateTimeOffset end)
+    {
+        var left = end - terms.Duration / 5 - time.Now();
         return left > TimeSpan.Zero ? left : TimeSpan.Zero;
     }
 
