@@ -22,8 +22,8 @@ internal sealed class ImportTally
     public void NoteLateMedia(ImportPost post)
     {
         const string Text =
-            "Media that it lacked have arrived. If it was edited, renamed or published here, add them from the "
-            + "media library. Otherwise it has them now.";
+            "Media that it lacked have arrived. They are added only if it is unchanged since its import. "
+            + "Check it, and add any missing ones from the media library.";
         Notes.Add(new(ImportNote.Changed, post.Article.Headline, Text));
     }
 
