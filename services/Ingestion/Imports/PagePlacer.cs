@@ -44,81 +44,14 @@ internal sealed class PagePlacer(
         // Also the pages of other files: one with the same title would pass for this file's page.
         var taken = earlier.Values.Select(item => item.Path).ToHashSet();
         var pagesByPath = pages.ToLookup(page => (page.Article.Language, page.PagePath!));
+        var plan = new Plan(pagesByPath, oldKeys, places, taken);
         var unplaced = pages.Where(page => !places.ContainsKey(page.Article.Id));
         foreach (var level in unplaced.GroupBy(page => page.PagePath.AsSpan().Count('/')).OrderBy(level => level.Key))
-            await PlaceLevelAsync(level);
+            await PlaceLevelAsync(plan, level, cancellation);
         foreach (var (id, place) in places.Where(place => place.Value.IsKnown).ToList())
             places[id] = place with { IsLive = await FindAsync(place.Key, cancellation) is { IsDraft: false } };
-        var moves = new List<PageMove>();
-        foreach (var page in earlier.Values.Where(page => publicKeys.Contains(PageMover.ToUrlKey(page.Path!))))
-        {
-            if (await mover.PlanAsync(page, cancellation) is not { } move)
-                continue;
-            var own = pages.FirstOrDefault(post => ImportedItem.GetPageId(post.Article.Id) == page.Id);
-            // The old site has renamed it since, perhaps to this very path.
-            if (own is not null && page.OldUrl is not null && !HadUrl(own, page.OldUrl))
-                continue;
-            var heir = pages.FirstOrDefault(post => post.IsPublic() && HadUrl(post, PageMover.ToUrlKey(page.Path!)));
-            if (heir is not null && heir == own)
-                continue;
-            var heirKey = heir is null ? null : places[heir.Article.Id].Key;
-            var newKey = move.IsRenamed ? move.To : await FindFreeKeyAsync(move.From);
-            moves.Add(move with { To = newKey, Heir = heirKey });
-            if (own is not null)
-                places[own.Article.Id] = new(move.IsDraft ? newKey : move.From, IsKnown: true);
-        }
-        return (places, moves);
-
-        async Task PlaceLevelAsync(IEnumerable<ImportPost> level)
-        {
-            var waiting = new List<(ImportPost Page, string Key)>();
-            // All get a first choice before any gets a number, which may be another page's own path.
-            foreach (var page in level.OrderBy(page => !page.IsPublic()))
-            {
-                var key = ChooseKey(page);
-                if (!await TryPlaceAsync(page, key, DescribeOtherPath(page, key)))
-                    waiting.Add((page, key));
-            }
-            foreach (var (page, wanted) in waiting)
-                for (var number = 2; AddNumber(wanted, number) is var key; number++)
-                    if (await TryPlaceAsync(page, key, $"Another page has /{wanted}, so this one is at /{key}."))
-                        break;
-        }
-
-        // A page whose URL changes anyway follows a parent that got a number.
-        string ChooseKey(ImportPost page)
-        {
-            var key = CreateKey(page);
-            var parentPath = string.Join('/', page.PagePath!.Split('/')[..^1]);
-            var parent = pagesByPath[(page.Article.Language, parentPath)].MaxBy(one => one.IsPublic());
-            if (parentPath is "" || parent is null || HadUrl(page, PageMover.ToUrlKey(key)))
-                return key;
-            var prefix = CreateKey(parent) + "/";
-            return key.StartsWith(prefix, StringComparison.Ordinal)
-                ? $"{places[parent.Article.Id].Key}/{key[prefix.Length..]}"
-                : key;
-        }
-
-        async Task<string> FindFreeKeyAsync(string wanted)
-        {
-            for (var number = 2; ; number++)
-            {
-                var key = AddNumber(wanted, number);
-                var isUsed = await records.WasUsedAsync(SiteRecordKinds.Page, key, cancellation);
-                if (!isUsed && !await IsOthersUrlAsync([], key, oldKeys, cancellation) && taken.Add(key))
-                    return key;
-            }
-        }
-
-        async Task<bool> TryPlaceAsync(ImportPost page, string key, string? notice)
-        {
-            if (taken.Contains(key) || await FindOwnerAsync(page, key, cancellation) is not { } isKnown)
-                return false;
-            if (!isKnown && await IsOthersUrlAsync(page.Article.FormerUrls ?? [], key, oldKeys, cancellation))
-                return false;
-            places[page.Article.Id] = new(key, isKnown, isKnown ? null : notice);
-            return taken.Add(key);
-        }
+        var inTheWay = earlier.Values.Where(page => publicKeys.Contains(PageMover.ToUrlKey(page.Path!)));
+        return (places, await PlanMovesAsync(plan, pages, inTheWay, cancellation));
     }
 
     /// <summary>Remembers the places, so that a later import knows the pages wherever they are by then.</summary>
@@ -134,6 +67,94 @@ internal sealed class PagePlacer(
                     )
                 )
         );
+
+    private async Task<List<PageMove>> PlanMovesAsync(
+        Plan plan,
+        IReadOnlyList<ImportPost> pages,
+        IEnumerable<ImportedItem> inTheWay,
+        CancellationToken cancellation
+    )
+    {
+        var moves = new List<PageMove>();
+        foreach (var page in inTheWay)
+        {
+            if (await mover.PlanAsync(page, cancellation) is not { } move)
+                continue;
+            var own = pages.FirstOrDefault(post => ImportedItem.GetPageId(post.Article.Id) == page.Id);
+            // The old site has renamed it since, perhaps to this very path.
+            if (own is not null && page.OldUrl is not null && !HadUrl(own, page.OldUrl))
+                continue;
+            var heir = pages.FirstOrDefault(post => post.IsPublic() && HadUrl(post, PageMover.ToUrlKey(page.Path!)));
+            if (heir is not null && heir == own)
+                continue;
+            var heirKey = heir is null ? null : plan.Places[heir.Article.Id].Key;
+            var newKey = move.IsRenamed ? move.To : await FindFreeKeyAsync(plan, move.From, cancellation);
+            moves.Add(move with { To = newKey, Heir = heirKey });
+            if (own is not null)
+                plan.Places[own.Article.Id] = new(move.IsDraft ? newKey : move.From, IsKnown: true);
+        }
+        return moves;
+    }
+
+    private async Task PlaceLevelAsync(Plan plan, IEnumerable<ImportPost> level, CancellationToken cancellation)
+    {
+        var waiting = new List<(ImportPost Page, string Key)>();
+        // All get a first choice before any gets a number, which may be another page's own path.
+        foreach (var page in level.OrderBy(page => !page.IsPublic()))
+        {
+            var key = ChooseKey(plan, page);
+            if (!await TryPlaceAsync(plan, page, key, DescribeOtherPath(page, key), cancellation))
+                waiting.Add((page, key));
+        }
+        foreach (var (page, wanted) in waiting)
+            for (var number = 2; AddNumber(wanted, number) is var key; number++)
+            {
+                var notice = $"Another page has /{wanted}, so this one is at /{key}.";
+                if (await TryPlaceAsync(plan, page, key, notice, cancellation))
+                    break;
+            }
+    }
+
+    // A page whose URL changes anyway follows a parent that got a number.
+    private string ChooseKey(Plan plan, ImportPost page)
+    {
+        var key = CreateKey(page);
+        var parentPath = string.Join('/', page.PagePath!.Split('/')[..^1]);
+        var parent = plan.PagesByPath[(page.Article.Language, parentPath)].MaxBy(one => one.IsPublic());
+        if (parentPath is "" || parent is null || HadUrl(page, PageMover.ToUrlKey(key)))
+            return key;
+        var prefix = CreateKey(parent) + "/";
+        return key.StartsWith(prefix, StringComparison.Ordinal)
+            ? $"{plan.Places[parent.Article.Id].Key}/{key[prefix.Length..]}"
+            : key;
+    }
+
+    private async Task<string> FindFreeKeyAsync(Plan plan, string wanted, CancellationToken cancellation)
+    {
+        for (var number = 2; ; number++)
+        {
+            var key = AddNumber(wanted, number);
+            var isUsed = await records.WasUsedAsync(SiteRecordKinds.Page, key, cancellation);
+            if (!isUsed && !await IsOthersUrlAsync([], key, plan.OldKeys, cancellation) && plan.TakenKeys.Add(key))
+                return key;
+        }
+    }
+
+    private async Task<bool> TryPlaceAsync(
+        Plan plan,
+        ImportPost page,
+        string key,
+        string? notice,
+        CancellationToken cancellation
+    )
+    {
+        if (plan.TakenKeys.Contains(key) || await FindOwnerAsync(page, key, cancellation) is not { } isKnown)
+            return false;
+        if (!isKnown && await IsOthersUrlAsync(page.Article.FormerUrls ?? [], key, plan.OldKeys, cancellation))
+            return false;
+        plan.Places[page.Article.Id] = new(key, isKnown, isKnown ? null : notice);
+        return plan.TakenKeys.Add(key);
+    }
 
     private static ImportedItem Describe(ImportPost page) =>
         new(ImportedItem.GetPageId(page.Article.Id))
@@ -206,4 +227,12 @@ internal sealed class PagePlacer(
             $"{key[..start]}{Slug.Create(key[start..], MaxStem)}-{number}"
         );
     }
+
+    /// <summary>An export's pages, and the places that were given out so far.</summary>
+    private sealed record Plan(
+        ILookup<(string Language, string Path), ImportPost> PagesByPath,
+        IReadOnlySet<string> OldKeys,
+        Dictionary<string, PagePlace> Places,
+        HashSet<string?> TakenKeys
+    );
 }
