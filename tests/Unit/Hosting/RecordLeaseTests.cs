@@ -68,12 +68,13 @@ public sealed class RecordLeaseTests : IDisposable
         var slow = Task.Run(() => lease!.ChangeAsync(work => work));
         await TestWait.UntilAsync(() => Volatile.Read(ref reads) > 0);
 
-        time.Advance(TimeSpan.FromSeconds(20));
+        // This is before the first renewal. The slow write allows work until second 25, and this one until 25.5.
+        time.Advance(TimeSpan.FromSeconds(0.5));
         await lease!.ChangeAsync(work => work);
         sqlite.Dispose();
         overtaken.Set();
         await slow;
-        time.Advance(TimeSpan.FromSeconds(20));
+        time.Advance(TimeSpan.FromSeconds(23.75));
 
         Assert.False(lease.Token.IsCancellationRequested);
     }
