@@ -298,7 +298,7 @@ public sealed class ImportedFileTests(OneProcessSite site)
 
         var import = await site.ImportAsync(Export.WordPress(CreatePage(1), CreatePage(2), CreatePage(3, "private")));
 
-        Assert.Contains("add them from the media library", await site.ReadReportAsync(import));
+        Assert.Contains("add any missing ones from the media library", await site.ReadReportAsync(import));
         await site.ExpectTextAsync($"/{Export.Run}-1", "alt=\"A portrait\"");
         await site.ExpectTextAsync($"/{Export.Run}-2", "Our words.");
         await site.ExpectTextAsync($"/{Export.Run}-3", "It is publish.");
@@ -324,7 +324,7 @@ public sealed class ImportedFileTests(OneProcessSite site)
 
         var import = await site.ImportAsync(file);
 
-        Assert.Contains("add them from the media library", await site.ReadReportAsync(import));
+        Assert.Contains("add any missing ones from the media library", await site.ReadReportAsync(import));
         Assert.Contains("A portrait", (await site.CallAsync(200, "GET " + untouched)).Text);
         Assert.Contains("Our words", (await site.CallAsync(200, "GET " + edited)).Text);
     }
