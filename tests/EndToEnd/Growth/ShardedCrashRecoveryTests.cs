@@ -4,6 +4,7 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Growth;
 
 /// <summary>The services that write, and every part of a MongoDB with two shards.</summary>
+[Collection("whole machine")]
 [Trait("duration", "long")]
 public sealed class ShardedCrashRecoveryTests(ShardedCrashRecoveryTests.Shards shards, ITestOutputHelper output)
     : CrashRecoveryTests(shards.Site, output),
