@@ -19,7 +19,7 @@ internal static class LimitBench
         var rows = new List<(HostileInput Input, TimeSpan Eighth, TimeSpan Full)>();
         foreach (var input in inputs)
         {
-            var eighth = FindFastest(() => input.Measure(input.Limit / 8));
+            var eighth = FindFastest(() => input.Measure(input.GetLength(8)));
             var full = FindFastest(() => input.Measure(input.Limit));
             rows.Add((input, eighth, full));
             if (rows.Count % 100 == 0)

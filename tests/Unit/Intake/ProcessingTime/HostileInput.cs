@@ -28,6 +28,14 @@ internal sealed record HostileInput(EntryPoint EntryPoint, string Name, string S
             8
         );
 
+    /// <summary>The size in bytes with the repetitions of the largest document divided by this number.</summary>
+    public int GetLength(int divisor)
+    {
+        // A long beginning must not take the place of the repetitions, whose growth is what is measured.
+        var frame = Encoding.UTF8.GetByteCount(Start) + Encoding.UTF8.GetByteCount(End);
+        return frame + (Limit - frame) / divisor;
+    }
+
     /// <summary>The processor time that the product takes for a document of this length.</summary>
     public TimeSpan Measure(int length)
     {

@@ -46,17 +46,30 @@ public sealed class ProcessingTimeTests
         Assert.Throws<TrueException>(() => AssertLinear(new(quadratic, "letters", "", "a", "")));
     }
 
+    [Fact]
+    public void A_smaller_document_has_its_share_of_repetitions_after_a_long_beginning()
+    {
+        var shape = new HostileInput(EntryPoint.Page, "letters", new string('b', 4_000), "a", "") { MaxBytes = 12_000 };
+
+        var eighth = shape.ToBytes(shape.GetLength(8));
+
+        Assert.InRange(eighth.Count(letter => letter == 'a'), 990, 1_000);
+    }
+
     // Growing from a small size warms up the code, and fails early for input that would take minutes at its limit.
     private static void AssertLinear(HostileInput shape)
     {
-        var shorter = shape.Measure(shape.Limit / 512);
+        var shorter = shape.Measure(shape.GetLength(512));
         foreach (var part in new[] { 64, 8, 1 })
         {
-            var length = shape.Limit / part;
+            var length = shape.GetLength(part);
             var longer = shape.Measure(length);
+            // A shared processor can slow one run down severalfold. Quadratic work is slow in every run.
+            if (HostileInput.GetExponent(shorter, longer) > MaxExponent)
+                longer = shape.Measure(length);
             Assert.True(
                 HostileInput.GetExponent(shorter, longer) <= MaxExponent,
-                $"{length / 8:N0} bytes take {shorter.TotalMilliseconds:N0} ms, "
+                $"{shape.GetLength(part * 8):N0} bytes take {shorter.TotalMilliseconds:N0} ms, "
                     + $"and {length:N0} take {longer.TotalMilliseconds:N0} ms."
             );
             shorter = longer;
