@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Text.RegularExpressions;
 using Broadsheet.Tests.Unit.Intake.ProcessingTime;
 using Xunit;
+using Xunit.Sdk;
 
 namespace Broadsheet.Tests.Unit.Rules;
 
@@ -14,10 +15,11 @@ public sealed class RegexPerformanceTests
     // Maximum length of test inputs. An expression of quadratic time needs about half a second for it.
     private const int MaxTextLength = 4_000;
     private const int TextCount = 1_000;
+    private const int PairCount = 9;
     private const double MaxGrowthExponent = 1.4;
 
-    // Shorter times are noise: an expression of linear time needs a hundredth of this.
-    private static readonly TimeSpan NoiseThreshold = TimeSpan.FromMilliseconds(2);
+    // Shorter times are noise: most expressions of linear time need a hundredth of this.
+    private static readonly TimeSpan NoiseThreshold = TimeSpan.FromMilliseconds(4);
 
     public static TheoryData<string> Names => [.. ProductRegex.All.Select(expression => expression.Name)];
 
@@ -46,23 +48,46 @@ public sealed class RegexPerformanceTests
     {
         var expression = ProductRegex.All.Single(other => other.Name == name).Regex;
         var most = Math.Min(RegexTextLengths.All.GetValueOrDefault(name, int.MaxValue), MaxTextLength);
+        AssertLinear(name, expression, most);
+    }
+
+    [Fact]
+    public void A_regex_that_takes_quadratic_time_fails_the_check()
+    {
+        var quadratic = new Regex("(?:ab)+c", RegexOptions.None, TimeSpan.FromMinutes(1));
+
+        Assert.Throws<TrueException>(() => AssertLinear("quadratic", quadratic, MaxTextLength));
+    }
+
+    private static void AssertLinear(string name, Regex expression, int most)
+    {
         foreach (var way in AdversarialTexts.CreateRecipes(expression, TextCount))
         {
             var full = MeasureTime(expression, way, most, runs: 1);
             if (full < NoiseThreshold || (full = MeasureTime(expression, way, most, runs: 5)) < NoiseThreshold)
                 continue;
-            var (quarter, half) = (
-                MeasureTime(expression, way, most / 4, runs: 5),
-                MeasureTime(expression, way, most / 2, runs: 5)
-            );
-            var power = Math.Log(full / quarter, 4);
+            var power = MeasureGrowthExponent(expression, way, most);
             Assert.True(
-                power <= MaxGrowthExponent || full < NoiseThreshold * 2,
-                $"{name}: “{way.Start}” + “{way.Part}”… + “{way.End}”: {most / 4} characters take "
-                    + $"{quarter.TotalMilliseconds:0.00} ms, {most / 2} {half.TotalMilliseconds:0.00} ms, {most} "
-                    + $"{full.TotalMilliseconds:0.00} ms (power {power:0.0})"
+                power <= MaxGrowthExponent,
+                $"{name}: “{way.Start}” + “{way.Part}”… + “{way.End}”: {most} characters take "
+                    + $"{full.TotalMilliseconds:0.00} ms, and the time grows with the power {power:0.0}"
             );
         }
+    }
+
+    // A shared processor changes its speed severalfold within moments. So each long text is compared with a short one
+    // that ran just before it, and the median leaves out the pairs that such a change has split.
+    private static double MeasureGrowthExponent(Regex expression, (string, string, string) way, int length)
+    {
+        var exponents = new double[PairCount];
+        for (var pair = 0; pair < PairCount; pair++)
+        {
+            var quarter = MeasureTime(expression, way, length / 4, runs: 1);
+            var full = MeasureTime(expression, way, length, runs: 1);
+            exponents[pair] = Math.Log(full / quarter, 4);
+        }
+        Array.Sort(exponents);
+        return exponents[PairCount / 2];
     }
 
     private static TimeSpan MeasureTime(Regex expression, (string, string, string) way, int length, int runs)
