@@ -76,6 +76,8 @@ internal sealed class SampleRemover(
             var erased = await storage.EraseAsync(sample.Id, new(sample.Version, kept.Value), cancellation);
             if (!erased.Ok)
                 return erased.Problem;
+            // Storage sends its receipt only once, so a crash loses it.
+            await intake.RecordErasureAsync(erased.Value);
             if (await cleanup.RemoveDeletedAsync(sample.Media, cancellation) is { } unlisted)
                 return unlisted;
             tombstones.Add(erased.Value);

@@ -3,6 +3,7 @@ using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Microsoft.Data.Sqlite;
 using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Samples;
@@ -86,6 +87,27 @@ public sealed class SampleRemovalTests
         var backup = await site.ReadBackupAsync();
         foreach (var part in new[] { "articles", "pictures", "live-posts", "claims", "receipts" })
             Assert.Equal((part, ""), (part, backup[part]));
+    }
+
+    [Fact]
+    public async Task A_repeated_removal_erases_the_receipts_that_a_crash_of_Storage_has_left()
+    {
+        await using var site = new OneProcessSite { HasSamples = true };
+        await site.InitializeAsync();
+        await site.WaitForSamplesAsync();
+        await site.RunAsync("samples", "remove");
+        await site.SettleAsync();
+        await using (var database = new SqliteConnection($"Data Source={site.Data}/ingestion.db;Pooling=false"))
+        {
+            await database.OpenAsync();
+            await using var command = new SqliteCommand("UPDATE receipts SET version = 1, path = '/old'", database);
+            await command.ExecuteNonQueryAsync();
+        }
+        Assert.Contains("/old", await site.Operator.GetStringAsync("/api/backup/receipts"));
+
+        await site.RunAsync("samples", "remove");
+
+        Assert.Equal("", await site.Operator.GetStringAsync("/api/backup/receipts"));
     }
 
     private static async Task CheckRemovalAsync(TestSite site, string folder, Func<Task> restart)
