@@ -87,6 +87,9 @@ internal sealed class LiveEndpoint(LiveHub hub, SiteHosts hosts, PageEndpoint pa
         // Proxies must not cache the stream, buffer it (nginx: X-Accel-Buffering) or compress it, which buffers too.
         response.Headers.CacheControl = "no-store, no-transform";
         response.Headers["X-Accel-Buffering"] = "no";
+        // A stream ends when the process stops. On the same connection, the page would come back to this process.
+        if (HttpProtocol.IsHttp11(context.Request.Protocol))
+            response.Headers.Connection = "close";
         await response.StartAsync(context.RequestAborted);
         var host = context.Request.Headers.Host.ToString();
         var mirror = hosts.Table.GetKind(host) == HostKind.Mirror ? host : null;
