@@ -64,9 +64,6 @@ public sealed class ProcessingTimeTests
         {
             var length = shape.GetLength(part);
             var longer = shape.Measure(length);
-            // A shared processor can slow one run down severalfold. Quadratic work is slow in every run.
-            if (HostileInput.GetExponent(shorter, longer) > MaxExponent)
-                longer = shape.Measure(length);
             Assert.True(
                 HostileInput.GetExponent(shorter, longer) <= MaxExponent,
                 $"{shape.GetLength(part * 8):N0} bytes take {shorter.TotalMilliseconds:N0} ms, "
