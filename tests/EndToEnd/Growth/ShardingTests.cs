@@ -61,9 +61,11 @@ public sealed class ShardingTests : IAsyncDisposable
         async Task<(TestStory, string)> PublishAsync(int width)
         {
             var story = new TestStory(site);
-            await story.PostAsync(
+            var reply = await story.PostAsync(
                 new { pictures = new[] { new { address = $"http://127.0.0.1:{pictures.Port}/{width}.jpg" } } }
             );
+            Assert.True(reply.Status == 202, reply.Text);
+            await story.WaitForPageAsync(story.Marker);
             await story.WaitForPageAsync("<picture>");
             var page = await site.GetArticlePageAsync(story.Id);
             var picture = Regex.Match(page![page!.IndexOf("<picture>")..], "/media/[^ \"]+\\.jpg").Value;
