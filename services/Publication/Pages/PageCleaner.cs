@@ -23,7 +23,7 @@ internal sealed class PageCleaner(
     private const int MaxBody = 500_000;
 
     // Nothing adds late pictures to a page, so it waits longer for them than an article does.
-    private static readonly TimeSpan MaxPictureWait = TimeSpan.FromSeconds(12);
+    private static readonly TimeSpan MaxPictureWait = TimeSpan.FromSeconds(15);
 
     /// <summary>The page after a request. <paramref name="changes"/> gets a sentence for each loss.</summary>
     public async Task<Result<StaticPage>> ApplyAsync(
@@ -139,13 +139,7 @@ internal sealed class PageCleaner(
     {
         if (!PictureAttacher.NeedsPictures(text))
             return text;
-        var attached = await pictures.AttachPicturesAsync(text, cancellation);
-        if (attached.PendingPictures is { } late)
-        {
-            await late.WaitAsync(MaxPictureWait, time, cancellation)
-                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            attached = await pictures.AttachPicturesAsync(text, cancellation);
-        }
+        var attached = await pictures.AttachPicturesAsync(text, cancellation, extraWait: MaxPictureWait);
         if (attached.ShouldRetry)
             return new Problem("The page's pictures cannot be stored now. Send it again in a minute.", 503);
         changes.AddRange(attached.Changes);

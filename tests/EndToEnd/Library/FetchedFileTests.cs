@@ -37,6 +37,32 @@ public sealed class FetchedFileTests(OneProcessSite site) : IClassFixture<OnePro
         Assert.DoesNotContain("latePictures", Collections.FindWord(site.Data, story.Marker));
     }
 
+    [Fact]
+    public async Task A_server_that_is_slow_every_time_is_waited_for()
+    {
+        await using var server = await StartSlowServerAsync(new byte[1234]);
+
+        await story.PostAsync(
+            new { audio = new[] { new { address = $"http://127.0.0.1:{server.Port}/{story.Marker}.mp3" } } }
+        );
+        await site.SettleAsync();
+
+        Assert.Contains($"{story.Marker}.mp3\" length=\"1234\"", await site.GetTextAsync("/podcast.xml"));
+    }
+
+    [Fact]
+    public async Task A_live_post_waits_for_its_slow_picture()
+    {
+        await using var server = await StartSlowServerAsync(TestPicture.CreateFile(story.Marker));
+        await story.PostAsync(new { kind = "Live" });
+        await story.ReadAsync();
+
+        var pictures = new[] { new { address = $"http://127.0.0.1:{server.Port}/slow.jpg" } };
+        var post = await story.SendAsync("POST /posts", new { body = "<p>The count begins.</p>", pictures });
+
+        Assert.True(post["pictures.0.mediaId"] is not null, post.Text);
+    }
+
     [Theory]
     [InlineData(null, 1234)]
     [InlineData(0, 1234)]
@@ -62,4 +88,17 @@ public sealed class FetchedFileTests(OneProcessSite site) : IClassFixture<OnePro
         }
         Assert.Equal("2", (await story.ReadAsync())["version"]);
     }
+
+    // Each answer takes a little longer than an article waits. The clock moves in steps, so that the site can react.
+    private Task<LocalWebServer> StartSlowServerAsync(byte[] file) =>
+        LocalWebServer.StartAsync(async context =>
+        {
+            for (var step = 0; step < 22; step++)
+            {
+                await Task.Delay(20);
+                site.SkipTime(site.PicturePatience / 20);
+            }
+            context.Response.ContentLength = file.Length;
+            await context.Response.Body.WriteAsync(file);
+        });
 }

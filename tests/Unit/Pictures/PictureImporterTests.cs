@@ -29,6 +29,7 @@ public sealed class PictureImporterTests : IDisposable
     private readonly LogRecorder log = new();
     private readonly PictureImporter importer;
     private readonly PictureAttacher attacher;
+    private Func<Task> catalogue = () => Task.CompletedTask;
 
     public PictureImporterTests()
     {
@@ -43,7 +44,8 @@ public sealed class PictureImporterTests : IDisposable
             new AudioSizeFinder(new Fetcher(network, new FetchOptions(), time)),
             site,
             Options.Create(new PictureOptions()),
-            time
+            time,
+            (_, _, _) => catalogue()
         );
     }
 
@@ -338,6 +340,28 @@ public sealed class PictureImporterTests : IDisposable
         );
         // The third picture was not requested.
         Assert.Single(log.Lines, line => line.Contains("left alone for a minute", StringComparison.Ordinal));
+    }
+
+    [Fact(Timeout = 60_000)]
+    public async Task A_picture_that_arrives_just_after_the_wait_counts_as_late()
+    {
+        const string Address = "https://stalls.example/a.jpg";
+        network.Serve("/a.jpg", SamplePictures.Jpeg(400, 300));
+        var article = CreateArticle(Address);
+        catalogue = () =>
+        {
+            var download = importer.ImportAsync(Address, null, article.Source);
+            network.EndOfStall.SetResult();
+            return download;
+        };
+
+        var attaching = attacher.AttachPicturesAsync(article, CancellationToken.None);
+        time.Advance(new PictureOptions().Patience);
+        var attached = await attaching;
+
+        Assert.Single(network.StoredMedia);
+        Assert.Null(attached.Article.Pictures[0].MediaId);
+        Assert.NotNull(attached.PendingPictures);
     }
 
     [Fact]

@@ -5,7 +5,7 @@ using Broadsheet.Clients.Storage;
 
 namespace Broadsheet.Tests.Unit.Pictures;
 
-/// <summary>Servers with pictures, one server that never answers, and a fake Storage.</summary>
+/// <summary>Servers with pictures, one server that stalls, and a fake Storage.</summary>
 internal sealed class PictureNetwork : HttpMessageHandler, IHttpClientFactory
 {
     private readonly ConcurrentDictionary<string, byte[]> served = new();
@@ -15,6 +15,8 @@ internal sealed class PictureNetwork : HttpMessageHandler, IHttpClientFactory
     public ConcurrentQueue<string> FetchedAddresses { get; } = new();
 
     public SemaphoreSlim Stalled { get; } = new(0);
+
+    public TaskCompletionSource EndOfStall { get; } = new();
 
     public bool StorageIsAway { get; set; }
 
@@ -47,7 +49,7 @@ internal sealed class PictureNetwork : HttpMessageHandler, IHttpClientFactory
         if (address.Host == "stalls.example")
         {
             Stalled.Release();
-            await Task.Delay(Timeout.Infinite, cancellationToken);
+            await EndOfStall.Task.WaitAsync(cancellationToken);
         }
         return served.TryGetValue(address.PathAndQuery, out var content)
             ? new HttpResponseMessage { Content = new ByteArrayContent(content) }

@@ -107,12 +107,7 @@ internal sealed partial class LatePictureSender(
         if (!await IsNewestAsync(late.ArticleId, pending.Fingerprint, stopping))
             return true;
 
-        var result = await pictures.AttachPicturesAsync(pending.Article, stopping);
-        if (result.PendingPictures is { } downloads)
-        {
-            await downloads.WaitAsync(stopping);
-            result = await pictures.AttachPicturesAsync(pending.Article, stopping);
-        }
+        var result = await pictures.AttachPicturesAsync(pending.Article, stopping, extraWait: MaxAge);
         if (result.ShouldRetry && time.Now() - Acceptance.GetTime(Guid.Parse(late.Id)) < MaxAge)
             return false;
 
@@ -120,7 +115,9 @@ internal sealed partial class LatePictureSender(
         var hasMore = ArticlePictures.CountFetched(result.Article) > late.Fetched;
         // Resolved late, because the outbox needs this class.
         if (hasMore && await IsNewestAsync(late.ArticleId, pending.Fingerprint, stopping))
-            await services.GetRequiredService<Outbox>().AcceptAsync([pending], stopping);
+            await services
+                .GetRequiredService<Outbox>()
+                .AcceptWithPicturesAsync(pending with { Article = result.Article }, stopping);
         return true;
     }
 

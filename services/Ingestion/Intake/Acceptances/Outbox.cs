@@ -73,14 +73,22 @@ internal sealed partial class Outbox(
                     TraceParent = Activity.Current?.Id,
                 },
             ],
+            mayNeedPictures: false,
             cancellation
         );
 
     /// <summary>Accepts articles together. When this returns, none of them can be lost any more.</summary>
-    public Task AcceptAsync(IReadOnlyCollection<PendingArticle> articles, CancellationToken cancellation)
+    public Task AcceptAsync(IReadOnlyCollection<PendingArticle> articles, CancellationToken cancellation) =>
+        AddAsync(CreateAcceptances(articles), mayNeedPictures: true, cancellation);
+
+    /// <summary>Accepts an article whose pictures are attached. Fetched again, they could be late again.</summary>
+    public Task AcceptWithPicturesAsync(PendingArticle article, CancellationToken cancellation) =>
+        AddAsync(CreateAcceptances([article]), mayNeedPictures: false, cancellation);
+
+    private List<Acceptance> CreateAcceptances(IReadOnlyCollection<PendingArticle> articles)
     {
         var now = time.Now();
-        var acceptances = articles
+        return articles
             .Select(incoming => new Acceptance
             {
                 Id = Guid.CreateVersion7(now),
@@ -92,24 +100,27 @@ internal sealed partial class Outbox(
                 TraceParent = Activity.Current?.Id,
             })
             .ToList();
-        return AddAsync(acceptances, cancellation);
     }
 
-    private async Task AddAsync(IReadOnlyList<Acceptance> acceptances, CancellationToken cancellation)
+    private async Task AddAsync(
+        IReadOnlyList<Acceptance> acceptances,
+        bool mayNeedPictures,
+        CancellationToken cancellation
+    )
     {
         acceptances = await PendingOriginals.RestrictTranslationsAsync(acceptances, store, cancellation);
         await store.AddAsync(acceptances, cancellation);
         foreach (var acceptance in acceptances)
-            if (
-                !HoldForPictures(acceptance)
-                && queuedIds.TryAdd(acceptance.Id, true)
-                && !freshQueue.Writer.TryWrite(acceptance)
-            )
+        {
+            if (mayNeedPictures && HoldForPictures(acceptance))
+                continue;
+            if (queuedIds.TryAdd(acceptance.Id, true) && !freshQueue.Writer.TryWrite(acceptance))
             {
                 queuedIds.TryRemove(acceptance.Id, out _);
                 if (overflowIds.Count < MaxOverflow)
                     overflowIds.TryAdd(acceptance.Id, true);
             }
+        }
     }
 
     // Puts an article with pictures into its queue, and returns false for others. If the queue is full, the sweep finds

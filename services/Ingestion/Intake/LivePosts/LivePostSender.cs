@@ -27,6 +27,9 @@ internal sealed class LivePostSender(
     // The sender's clock may be a little fast.
     private static readonly TimeSpan MaxAhead = TimeSpan.FromMinutes(5);
 
+    // Nothing adds a post's pictures later. The gateway gives up on the request after 30 seconds.
+    private static readonly TimeSpan MaxPictureWait = TimeSpan.FromSeconds(20);
+
     /// <summary>The id of a post. The same guid in the same article always has the same id.</summary>
     public static string GetId(string articleId, string guid) => ArticleIdentity.GetId(articleId, guid, null, "", "");
 
@@ -48,7 +51,7 @@ internal sealed class LivePostSender(
         // Pictures in the text do not count, only those that the request names.
         var named = content with { Body = "" };
         if (PictureAttacher.NeedsPictures(named))
-            named = (await pictures.AttachPicturesAsync(named, cancellation)).Article;
+            named = (await pictures.AttachPicturesAsync(named, cancellation, extraWait: MaxPictureWait)).Article;
         return await storage.EditPostAsync(
             articleId,
             postId,

@@ -40,12 +40,13 @@ public sealed partial class PictureAttacher(
 
     /// <summary>
     /// Waits for the pictures, the renditions of the lead picture and the captions of videos, but not longer than the
-    /// setting allows.
+    /// setting allows. Downloads that are still running then get <paramref name="extraWait"/>.
     /// </summary>
     public async Task<PictureAttachResult> AttachPicturesAsync(
         Article article,
         CancellationToken cancellation,
-        MediumLookup? lookup = null
+        MediumLookup? lookup = null,
+        TimeSpan extraWait = default
     )
     {
         lookup ??= new(library, CancellationToken.None);
@@ -63,7 +64,8 @@ public sealed partial class PictureAttacher(
             .Take(CaptionImporter.MaxPerArticle)
             .ToDictionary(track => track.Address, track => captions.ImportAsync(track.Address, track.Language));
         var sizes = AudioSizeFinder.ListAddresses(article).ToDictionary(address => address, audio.FindAsync);
-        var all = Task.WhenAll([.. tasks.Values, .. texts.Values, .. sizes.Values]);
+        Task[] downloads = [.. tasks.Values, .. texts.Values, .. sizes.Values];
+        var all = Task.WhenAll(downloads);
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         var lead =
             tasks.Count > 0 && time.GetUtcNow() - article.FirstPublished < MaxAgeOfNews
@@ -71,7 +73,10 @@ public sealed partial class PictureAttacher(
                 : Task.CompletedTask;
         await Task.WhenAny(Task.WhenAll(all, lead), Task.Delay(limits.Patience, time, ending.Token));
         await ending.CancelAsync();
+        await all.WaitAsync(extraWait, time, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         cancellation.ThrowIfCancellationRequested();
+        // Decided before the results are read. Otherwise a download that ends in between is neither attached nor late.
+        var pending = downloads.All(download => download.IsCompleted) ? null : all;
         var imported = tasks
             .Where(task => task.Value.IsCompletedSuccessfully)
             .ToDictionary(task => task.Key, task => task.Value.Result);
@@ -93,11 +98,7 @@ public sealed partial class PictureAttacher(
         var illustrated = WithMedia(WithoutKilled(captioned, killed), media);
         if (attached is not null)
             await attached(illustrated, media.Values, cancellation);
-        return new PictureAttachResult(
-            illustrated,
-            all.IsCompleted ? null : all,
-            imported.Values.Any(one => one.ShouldRetry)
-        )
+        return new PictureAttachResult(illustrated, pending, imported.Values.Any(one => one.ShouldRetry))
         {
             Changes = [.. DescribeMissing(article, imported), .. DescribeCaptions(article, texts)],
         };
