@@ -19,6 +19,21 @@ public sealed class NewsroomSettingsTests
     };
 
     [Fact]
+    public async Task A_change_is_previewed_while_the_first_preview_is_still_arriving()
+    {
+        await using var browser = new BrowserFixture();
+        await browser.InitializeAsync();
+        await using var tab = await NewsroomPage.OpenAsync(browser, "administrator", "/newsroom/settings");
+        var frame = tab.Page.Locator("#preview-stage iframe:first-child");
+        // Leaves the frame as it is between the headers of a page and its first tag.
+        await frame.EvaluateAsync("frame => { frame.contentDocument.open(); }");
+
+        await tab.Page.GetByLabel("Name", new() { Exact = true }).FillAsync("Harbour Post");
+
+        await Expect(frame.ContentFrame.Locator(".masthead .name")).ToHaveTextAsync("Harbour Post");
+    }
+
+    [Fact]
     public async Task A_new_administrator_brands_the_sample_with_a_preview_and_restores_it()
     {
         await using var browser = new BrowserFixture

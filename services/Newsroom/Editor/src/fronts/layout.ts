@@ -32,7 +32,7 @@ function skipViewTransition(): void {
   sheet.replaceSync('@view-transition { navigation: none; }');
   view.document.adoptedStyleSheets = [sheet];
   // The rule counts only once styles are computed, and the next page may arrive before the browser does that by itself.
-  view.document.documentElement.getBoundingClientRect();
+  view.document.firstElementChild?.getBoundingClientRect();
 }
 
 export function placeRows(): void {

@@ -37,7 +37,8 @@ export function setUpPreview(form: HTMLFormElement): () => void {
   }
 
   function reload(): void {
-    load(shown.contentDocument?.documentElement.scrollTop ?? 0);
+    // Asks the window, because a page that has only begun to arrive has no root element.
+    load(shown.contentDocument?.defaultView?.scrollY ?? 0);
   }
 
   function open(event: Event, url: URL): void {
