@@ -50,7 +50,7 @@ public sealed class RecordingJourneyTests
         await DropAsync(editor.Page.Locator(".text-body > p").Last, "voice.wav", voice);
         await Expect(editor.Page.Locator(".text-recording audio")).ToBeVisibleAsync();
         await Expect(block.Locator("video[poster]")).ToBeVisibleAsync();
-        await editor.ReadSavedAsync();
+        Assert.Matches(@"Harbour\swords", await editor.ReadBodyAsync());
         await editor.Page.ReloadAsync();
         await Expect(block.GetByLabel("Caption")).ToHaveValueAsync("At the <quay>");
         await editor.Tab.CheckAsync("text-recordings");
@@ -124,7 +124,8 @@ public sealed class RecordingJourneyTests
         );
         var page = await context.NewPageAsync();
         await page.GotoAsync(mirror.AbsoluteUri);
-        await page.GotoAsync($"{mirror}search?q=harbour");
+        var results = await page.GotoAsync($"{mirror}search?q=harbour");
+        Assert.Equal(200, results!.Status);
         await page.Locator("main")
             .GetByRole(AriaRole.Link, new() { NameRegex = new Regex("^Ferry") })
             .ClickAndWaitAsync();

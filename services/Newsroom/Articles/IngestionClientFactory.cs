@@ -11,6 +11,7 @@ namespace Broadsheet.Newsroom.Articles;
 /// <summary>Creates clients that call the public API with the rights of an actor, and answer in its language.</summary>
 internal sealed class IngestionClientFactory(
     IHttpClientFactory clients,
+    TimeProvider time,
     ServiceForwarder forwarder,
     IConfiguration configuration,
     HttpContext context,
@@ -32,6 +33,7 @@ internal sealed class IngestionClientFactory(
     {
         return new(
             clients,
+            time,
             forwarder,
             new(
                 request => Authorize(request, GetActor(), scope),

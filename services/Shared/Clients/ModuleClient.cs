@@ -7,8 +7,12 @@ using Broadsheet.Hosting.Modules;
 namespace Broadsheet.Clients;
 
 /// <summary>Calls the endpoints of the module contract, which every service has, at any service.</summary>
-public sealed class ModuleClient(IHttpClientFactory clients, ServiceForwarder forwarder, IConfiguration configuration)
-    : ServiceClient(clients, nameof(ModuleClient), Unavailable)
+public sealed class ModuleClient(
+    IHttpClientFactory clients,
+    TimeProvider time,
+    ServiceForwarder forwarder,
+    IConfiguration configuration
+) : ServiceClient(clients, time, nameof(ModuleClient), Unavailable)
 {
     private static readonly Problem Unavailable = new(
         "The service is not responding.",

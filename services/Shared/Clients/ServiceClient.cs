@@ -7,9 +7,10 @@ namespace Broadsheet.Clients;
 
 /// <summary>The base of the typed clients. A rejection or an outage is returned as a problem.</summary>
 /// <param name="clients">Creates the HTTP client.</param>
+/// <param name="time">The clock on which a request times out.</param>
 /// <param name="name">Name of the HTTP client, see <see cref="ClientRegistration"/>.</param>
 /// <param name="outage">The problem of a service that does not answer.</param>
-public abstract class ServiceClient(IHttpClientFactory clients, string name, Problem outage)
+public abstract class ServiceClient(IHttpClientFactory clients, TimeProvider time, string name, Problem outage)
 {
     protected HttpClient CreateClient() => clients.CreateClient(name);
 
@@ -57,11 +58,13 @@ public abstract class ServiceClient(IHttpClientFactory clients, string name, Pro
             message.Content = body as HttpContent ?? JsonContent.Create(body, options: JsonDefaults.Options);
         request.Prepare?.Invoke(message);
         var client = clients.CreateClient(request.ClientName ?? name);
-        if (request.Timeout is { } timeout)
-            client.Timeout = timeout;
+        // HttpClient's own time-out knows only the system's clock.
+        using var timeout = new CancellationTokenSource(request.Timeout ?? client.Timeout, time);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellation, timeout.Token);
+        client.Timeout = Timeout.InfiniteTimeSpan;
         try
         {
-            using var response = await client.SendAsync(message, cancellation);
+            using var response = await client.SendAsync(message, linked.Token);
             return await read(response);
         }
         catch (Exception exception) when (IsOutage(exception, cancellation))

@@ -206,7 +206,7 @@ public abstract class WebhookOrderTests : IHttpClientFactory
         var worker = new DeliveryWorker(
             Store,
             sender,
-            new FeedClient(new(this), site),
+            new FeedClient(new(this, TimeProvider.System), site),
             new OutsideHub(sender, new ConfigurationBuilder().Build(), site, time, NullLogger<OutsideHub>.Instance),
             time,
             NullLogger<DeliveryWorker>.Instance

@@ -13,7 +13,12 @@ public sealed class IngestionClientTests : HttpMessageHandler, IHttpClientFactor
     private HttpRequestMessage? sent;
 
     private IngestionClient Api =>
-        new(this, null!, new(_ => { }, problem => problem with { Detail = "! " + problem.Detail }, default));
+        new(
+            this,
+            TimeProvider.System,
+            null!,
+            new(_ => { }, problem => problem with { Detail = "! " + problem.Detail }, default)
+        );
 
     public HttpClient CreateClient(string name) => new(this, false) { BaseAddress = new("http://127.0.0.1") };
 

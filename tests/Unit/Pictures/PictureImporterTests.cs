@@ -39,7 +39,7 @@ public sealed class PictureImporterTests : IDisposable
         importer = CreateImporter(new PictureOptions(), time);
         attacher = new PictureAttacher(
             importer,
-            new MediaClient(network),
+            new MediaClient(network, TimeProvider.System),
             new CaptionImporter(new Fetcher(network, new FetchOptions(), time)),
             new AudioSizeFinder(new Fetcher(network, new FetchOptions(), time)),
             site,
@@ -54,7 +54,7 @@ public sealed class PictureImporterTests : IDisposable
         var options = Options.Create(pictures);
         return new PictureImporter(
             new Fetcher(network, new FetchOptions(), clock),
-            new MediaClient(network),
+            new MediaClient(network, TimeProvider.System),
             new SourceNoteWriter(sources, clock, NullLogger<SourceNoteWriter>.Instance),
             options,
             clock,

@@ -45,12 +45,16 @@ internal sealed class PollingServices : IDisposable
         Queue = queue ?? new ReadingQueue(time);
         var fetcher = new Fetcher(network, this.options.Value.Fetch, time);
         var subscriptions = new SqliteDocumentCollection<Subscription>(file.Sqlite, SubscriptionStore.Schema);
-        var finder = new KilledArticleFinder(new(new AbsentService()), NullLogger<KilledArticleFinder>.Instance);
+        var finder = new KilledArticleFinder(
+            new(new AbsentService(), TimeProvider.System),
+            NullLogger<KilledArticleFinder>.Instance
+        );
         var bus = new BusConnectionMonitor(NullLogger<BusConnectionMonitor>.Instance);
         Reviews = new SqliteDocumentCollection<ReviewItem>(file.Sqlite, ReviewItem.Schema);
         var outbox = new Outbox(Acceptances, null!, null!, null!, null!, null!, time, NullLogger<Outbox>.Instance);
         var storage = new StorageClient(
             network,
+            TimeProvider.System,
             null!,
             new IntakeProgress(
                 new(Acceptances, bus, this.options, time),

@@ -237,7 +237,7 @@ public sealed class DeliveryTests : HttpMessageHandler, IHttpClientFactory
         return new DeliveryWorker(
             store,
             sender,
-            new FeedClient(new(this), site),
+            new FeedClient(new(this, TimeProvider.System), site),
             new OutsideHub(sender, new ConfigurationBuilder().Build(), site, time, NullLogger<OutsideHub>.Instance),
             time,
             NullLogger<DeliveryWorker>.Instance

@@ -6,8 +6,8 @@ using Broadsheet.Site.Newsletters;
 namespace Broadsheet.Clients.Audience;
 
 /// <summary>Calls the internal endpoints of Audience. The caller checks the person's rights.</summary>
-public sealed class AudienceClient(IHttpClientFactory clients, ServiceForwarder forwarder)
-    : ServiceClient(clients, nameof(AudienceClient), Unavailable)
+public sealed class AudienceClient(IHttpClientFactory clients, TimeProvider time, ServiceForwarder forwarder)
+    : ServiceClient(clients, time, nameof(AudienceClient), Unavailable)
 {
     /// <summary>The path below which the endpoints are. The gateway does not forward it.</summary>
     public const string Root = "/audience";

@@ -4,8 +4,8 @@ using Broadsheet.Site.Members;
 namespace Broadsheet.Clients.Audience;
 
 /// <summary>Calls Audience's endpoints for members. Addresses travel in bodies, so that no log has them.</summary>
-public sealed class MemberClient(IHttpClientFactory clients)
-    : ServiceClient(clients, nameof(AudienceClient), AudienceClient.Unavailable)
+public sealed class MemberClient(IHttpClientFactory clients, TimeProvider time)
+    : ServiceClient(clients, time, nameof(AudienceClient), AudienceClient.Unavailable)
 {
     public const string Root = AudienceClient.Root + "/members";
 

@@ -6,8 +6,8 @@ using Broadsheet.Site.Comments;
 namespace Broadsheet.Clients.Comments;
 
 /// <summary>Calls Audience's internal endpoints for comments. Editors use <see cref="ModerationClient"/>.</summary>
-public sealed class CommentsClient(IHttpClientFactory clients)
-    : ServiceClient(clients, nameof(CommentsClient), AudienceClient.Unavailable)
+public sealed class CommentsClient(IHttpClientFactory clients, TimeProvider time)
+    : ServiceClient(clients, time, nameof(CommentsClient), AudienceClient.Unavailable)
 {
     // Well below the time for which the gateway waits for a page.
     private static readonly TimeSpan PageTimeout = TimeSpan.FromSeconds(2);

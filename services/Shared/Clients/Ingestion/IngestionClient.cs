@@ -12,10 +12,11 @@ namespace Broadsheet.Clients.Ingestion;
 /// </summary>
 public sealed class IngestionClient(
     IHttpClientFactory clients,
+    TimeProvider time,
     ServiceForwarder forwarder,
     ClientIdentity identity,
     TimeSpan? timeout = null
-) : ServiceClient(clients, nameof(IngestionClient), Unavailable)
+) : ServiceClient(clients, time, nameof(IngestionClient), Unavailable)
 {
     public static readonly Problem Unavailable = new(
         "Ingestion is not responding.",
@@ -28,6 +29,7 @@ public sealed class IngestionClient(
     private static readonly TimeSpan OpsTimeout = TimeSpan.FromSeconds(28);
 
     private readonly IHttpClientFactory factory = clients;
+    private readonly TimeProvider clock = time;
 
     public ArticlesClient Articles => new(this);
 
@@ -54,7 +56,7 @@ public sealed class IngestionClient(
     public TermsClient Terms(TermKind kind) => new(this, kind);
 
     /// <summary>A client with another time limit.</summary>
-    public IngestionClient Within(TimeSpan limit) => new(factory, forwarder, identity, limit);
+    public IngestionClient Within(TimeSpan limit) => new(factory, clock, forwarder, identity, limit);
 
     /// <summary>Forwards a request to a page below <c>/ops</c>. False if Ingestion does not answer.</summary>
     /// <param name="context">The request.</param>

@@ -3,8 +3,8 @@ using Broadsheet.Contracts;
 namespace Broadsheet.Clients.Newsroom;
 
 /// <summary>Calls the internal endpoints of Newsroom.</summary>
-public sealed class NewsroomClient(IHttpClientFactory clients)
-    : ServiceClient(clients, nameof(NewsroomClient), Unavailable)
+public sealed class NewsroomClient(IHttpClientFactory clients, TimeProvider time)
+    : ServiceClient(clients, time, nameof(NewsroomClient), Unavailable)
 {
     private static readonly Problem Unavailable = new(
         "Newsroom is not responding.",

@@ -9,8 +9,8 @@ using Broadsheet.Themes;
 namespace Broadsheet.Clients.Rendering;
 
 /// <summary>Asks Rendering for previews, counts and feeds. Readers' pages go through the gateway.</summary>
-public sealed class RenderingServiceClient(IHttpClientFactory clients)
-    : ServiceClient(clients, nameof(RenderingServiceClient), Unavailable)
+public sealed class RenderingServiceClient(IHttpClientFactory clients, TimeProvider time)
+    : ServiceClient(clients, time, nameof(RenderingServiceClient), Unavailable)
 {
     // Bridges a restart of Rendering.
     private const string RetryingClient = "rendering";

@@ -3,7 +3,8 @@ using Broadsheet.Contracts;
 namespace Broadsheet.Clients.Search;
 
 /// <summary>Asks Search for articles.</summary>
-public sealed class SearchClient(IHttpClientFactory clients) : ServiceClient(clients, nameof(SearchClient), Unavailable)
+public sealed class SearchClient(IHttpClientFactory clients, TimeProvider time)
+    : ServiceClient(clients, time, nameof(SearchClient), Unavailable)
 {
     // Bridges a restart of Search for a reader.
     private const string RetryingClient = "search";

@@ -6,8 +6,8 @@ namespace Broadsheet.Clients.Storage;
 /// <summary>
 /// Takes and returns the work of a Transcoder. Status 409: the lease is lost. Status 503: Storage cannot be reached.
 /// </summary>
-public sealed class ConversionClient(IHttpClientFactory clients)
-    : ServiceClient(clients, nameof(ConversionClient), Outage)
+public sealed class ConversionClient(IHttpClientFactory clients, TimeProvider time)
+    : ServiceClient(clients, time, nameof(ConversionClient), Outage)
 {
     private const string Root = "/articles/conversions";
 

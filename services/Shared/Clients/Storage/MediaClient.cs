@@ -8,8 +8,8 @@ namespace Broadsheet.Clients.Storage;
 /// Reads and stores pictures at Storage. It does not repeat failed requests, unlike other clients, because the article
 /// waits meanwhile and the outbox repeats everything.
 /// </summary>
-public sealed class MediaClient(IHttpClientFactory clients)
-    : ServiceClient(clients, nameof(StorageClient), RecordingOutage)
+public sealed class MediaClient(IHttpClientFactory clients, TimeProvider time)
+    : ServiceClient(clients, time, nameof(StorageClient), RecordingOutage)
 {
     /// <summary>The answer to a request with pictures while Storage cannot be reached.</summary>
     public static readonly Problem Unavailable = new(

@@ -5,8 +5,8 @@ using Microsoft.Extensions.Hosting;
 namespace Broadsheet.Clients.Storage;
 
 /// <summary>Reads articles and files from Storage for the site's export.</summary>
-public sealed class SiteExportClient(IHttpClientFactory clients)
-    : ServiceClient(clients, nameof(SiteExportClient), StorageClient.Unreachable)
+public sealed class SiteExportClient(IHttpClientFactory clients, TimeProvider time)
+    : ServiceClient(clients, time, nameof(SiteExportClient), StorageClient.Unreachable)
 {
     /// <summary>Registers the client.</summary>
     public static void AddTo(IHostApplicationBuilder builder) =>

@@ -6,8 +6,12 @@ using Broadsheet.Site;
 namespace Broadsheet.Clients.Storage;
 
 /// <summary>Reads and changes stored articles at Storage, over HTTP.</summary>
-public sealed class StorageClient(IHttpClientFactory clients, ServiceForwarder forwarder, IIntake pending)
-    : ServiceClient(clients, nameof(StorageClient), Unreachable)
+public sealed class StorageClient(
+    IHttpClientFactory clients,
+    TimeProvider time,
+    ServiceForwarder forwarder,
+    IIntake pending
+) : ServiceClient(clients, time, nameof(StorageClient), Unreachable)
 {
     public static readonly Problem Unreachable = new(
         "The article store cannot be reached. Try again in a moment.",
@@ -15,7 +19,7 @@ public sealed class StorageClient(IHttpClientFactory clients, ServiceForwarder f
     );
 
     /// <summary>The files of pictures and recordings.</summary>
-    public MediaClient Media { get; } = new(clients);
+    public MediaClient Media { get; } = new(clients, time);
 
     /// <summary>The articles whose announcement is late.</summary>
     public Task<Result<StorageStatus>> ReadStatusAsync(CancellationToken cancellation) =>

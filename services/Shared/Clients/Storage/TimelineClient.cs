@@ -4,8 +4,8 @@ using Broadsheet.Contracts;
 namespace Broadsheet.Clients.Storage;
 
 /// <summary>Asks Storage when articles came out or will.</summary>
-public sealed class TimelineClient(IHttpClientFactory clients)
-    : ServiceClient(clients, nameof(TimelineClient), StorageClient.Unreachable)
+public sealed class TimelineClient(IHttpClientFactory clients, TimeProvider time)
+    : ServiceClient(clients, time, nameof(TimelineClient), StorageClient.Unreachable)
 {
     private const int PageSize = 200;
 

@@ -5,7 +5,8 @@ using Microsoft.AspNetCore.Http;
 namespace Broadsheet.Clients.Storage;
 
 /// <summary>Passes the parts of large files to Storage, and reads the whole files back.</summary>
-public sealed class UploadClient(IHttpClientFactory clients) : ServiceClient(clients, nameof(StorageClient), Outage)
+public sealed class UploadClient(IHttpClientFactory clients, TimeProvider time)
+    : ServiceClient(clients, time, nameof(StorageClient), Outage)
 {
     private static readonly Problem Outage = new(
         "Storage, which keeps uploads, is not responding. Continue the upload in a few seconds.",
