@@ -5,7 +5,7 @@ using Xunit;
 
 namespace Broadsheet.Tests.Unit.Clients;
 
-/// <summary>How a request ends that Search never answers.</summary>
+/// <summary>Time-outs and cancellation of requests that Search never answers.</summary>
 public sealed class SearchClientTests : HttpMessageHandler, IHttpClientFactory
 {
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
