@@ -28,11 +28,12 @@ install_debian_packages() {
     "${sudo[@]}" env DEBIAN_FRONTEND=noninteractive apt-get -qq install -y --no-install-recommends "${packages[@]}" >/dev/null
 }
 
-# provide VARIABLE NAME: fills a folder of the cache with tests/NAME/setup, unless VARIABLE names another.
+# provide VARIABLE NAME [VERSION]: fills a folder of the cache with tests/NAME/setup, unless VARIABLE names another.
 provide() {
+  local folder=$cache/$2${3:+-$3}
   [ -z "${!1:-}" ] || return 0
-  if "tests/$2/setup" "$cache/$2"; then
-    printf 'export %s=%q\n' "$1" "$cache/$2" >>tests/out/servers/variables
+  if "tests/$2/setup" "$folder" "${@:3}"; then
+    printf 'export %s=%q\n' "$1" "$folder" >>tests/out/servers/variables
   else
     echo "tests/$2/setup failed, so the tests that need it are skipped."
   fi
@@ -53,7 +54,10 @@ set_up() {
       if [ "$long" = 1 ]; then provide BROADSHEET_TEST_POSTFIX postfix; fi
     fi
   fi
-  if wants endtoend && [[ $long = 1 || $filter == *Upgrade* ]]; then provide BROADSHEET_TEST_RELEASE release; fi
+  if wants endtoend && [[ $long = 1 || $filter == *Upgrade* ]]; then
+    provide BROADSHEET_TEST_RELEASE release
+    provide BROADSHEET_TEST_RELEASE_04 release 8410a463
+  fi
   has npm || return 0
   if wants format endtoend; then
     npm ci --prefix tests/client --prefer-offline --engine-strict --silent || echo "npm ci failed in tests/client."

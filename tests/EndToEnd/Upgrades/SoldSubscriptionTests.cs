@@ -5,15 +5,15 @@ using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Upgrades;
 
-/// <summary>The last release sells a subscription, and this build carries it on.</summary>
+/// <summary>Release 0.4 sells a subscription without a product in Stripe, and this build carries it on.</summary>
 [Trait("level", "all"), Trait("duration", "long")]
 public sealed class SoldSubscriptionTests
 {
     [Fact]
     public async Task It_renews_changes_plan_and_is_cancelled()
     {
-        var release = Environment.GetEnvironmentVariable("BROADSHEET_TEST_RELEASE");
-        Assert.SkipWhen(string.IsNullOrEmpty(release), "No BROADSHEET_TEST_RELEASE: see tests/release/setup --help.");
+        var release = Environment.GetEnvironmentVariable("BROADSHEET_TEST_RELEASE_04");
+        Assert.SkipWhen(string.IsNullOrEmpty(release), "No BROADSHEET_TEST_RELEASE_04: use tests/run --long.");
         using var relay = new ScriptedRelay();
         await using var site = new SiteWithOwnServers
         {

@@ -1,9 +1,9 @@
 #!/usr/bin/env node
-// CPU time of uncached and cached pages in each shipped theme, beside the last release, all-in-one.
+// CPU time of uncached and cached pages in each shipped theme, beside release 0.4, all-in-one.
 //
 //   tests/bench/run themes --release FOLDER --programs FOLDER [--articles 400] [--rounds 5] [--no-build]
 //
-//   --release    the programs that tests/release/setup has built
+//   --release    the programs that tests/release/setup FOLDER 8410a463 has built
 //   --programs   this build, published likewise; tests/run --all leaves it in tests/out/programs
 //
 // Both sites have the samples with their pictures, and the generated articles. They take turns in each round. An event
