@@ -1,4 +1,5 @@
 using Broadsheet.Storage.Articles;
+using Broadsheet.Tests.Unit;
 using Xunit;
 
 namespace Broadsheet.Tests.Stores.Lives;
@@ -15,7 +16,8 @@ public sealed class SqliteArticleLifeTests : ArticleLifeTests, IDisposable
     internal override IArticleStore Store => store;
 
     [Fact]
-    public Task Everybody_gets_what_the_model_says_after_each_step_of_random_lives() => PlayLivesAsync(Lives);
+    public Task Everybody_gets_what_the_model_says_after_each_step_of_random_lives() =>
+        PlayLivesAsync(TestLevel.IsQuick ? 15 : Lives);
 
     protected override string? CreateMongoConnection() => null;
 

@@ -168,7 +168,7 @@ public abstract class TakeoverTests : IAsyncLifetime
         );
     }
 
-    [Theory, MemberData(nameof(AttackNamesWithItemReference))]
+    [Theory, MemberData(nameof(AttackNamesWithItemReference)), Trait("duration", "slow")]
     public async Task An_earlier_copy_cannot_keep_the_owner_from_its_article(string form)
     {
         var attack = Attacks[form];
@@ -222,7 +222,7 @@ public abstract class TakeoverTests : IAsyncLifetime
         );
     }
 
-    [Fact]
+    [Fact, Trait("duration", "slow")]
     public async Task The_final_article_does_not_depend_on_the_order_of_its_copies()
     {
         var corrected = Original with

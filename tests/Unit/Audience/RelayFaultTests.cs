@@ -13,7 +13,7 @@ public sealed class RelayFaultTests : ModelTestBase
 {
     private static readonly string First = ModelSite.GetAddress(0);
 
-    [Theory]
+    [Theory, Trait("duration", "slow")]
     [InlineData(40, 0, "RCPT", "550 5.1.1 User unknown in relay recipient table")]
     [InlineData(40, 15, "RCPT", "550 5.1.1 User unknown in relay recipient table")]
     [InlineData(3, 0, "RCPT", "550 5.1.1 User unknown in relay recipient table")]

@@ -35,7 +35,7 @@ public sealed class UnauthenticatedRequestTests : IAsyncLifetime
 
     public ValueTask DisposeAsync() => service.DisposeAsync();
 
-    [Fact]
+    [Fact, Trait("duration", "slow")]
     public async Task Requests_without_a_key_are_answered_before_their_body_is_read()
     {
         var asksForKey = new HashSet<(string Method, string Path)>();

@@ -28,7 +28,7 @@ public sealed class ImageNormalizerTests
     private static void AssertRed(double[] colour) =>
         Assert.True(colour is [> 180, < 80, < 80, ..], string.Join(' ', colour));
 
-    [Fact]
+    [Fact, Trait("duration", "slow")]
     public void A_large_photograph_is_reduced_to_at_most_2560_pixels()
     {
         var developed = Normalize(SamplePictures.Jpeg(6_000, 4_000));

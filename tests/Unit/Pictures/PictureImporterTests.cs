@@ -153,7 +153,7 @@ public sealed class PictureImporterTests : IDisposable
         Assert.Equal(2, network.FetchedAddresses.Count);
     }
 
-    [Fact]
+    [Fact, Trait("duration", "slow")]
     public async Task Uploaded_pictures_may_have_more_pixels_than_fetched_ones()
     {
         network.Serve("/large.jpg", SamplePictures.Jpeg(5_200, 5_000));
@@ -199,7 +199,7 @@ public sealed class PictureImporterTests : IDisposable
         Assert.Equal((Gazette.Id, SourceNoteKind.Pictures), (note.SourceId, note.Kind));
     }
 
-    [Fact]
+    [Fact, Trait("duration", "slow")]
     public async Task A_single_picture_of_one_source_does_not_wait_for_hundreds_of_another()
     {
         // One at a time, so that pictures are stored in the order of the turns.

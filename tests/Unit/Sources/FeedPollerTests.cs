@@ -55,7 +55,7 @@ public sealed class FeedPollerTests : HttpMessageHandler, IHttpClientFactory
         Assert.False(services.Queue.IsSlow("large.example"));
     }
 
-    [Fact]
+    [Fact, Trait("duration", "slow")]
     public async Task Many_long_articles_are_taken_in_over_several_polls()
     {
         var items = Enumerable

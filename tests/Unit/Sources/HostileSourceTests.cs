@@ -38,7 +38,7 @@ public sealed class HostileSourceTests : HttpMessageHandler, IHttpClientFactory
 
     HttpClient IHttpClientFactory.CreateClient(string name) => new(this, disposeHandler: false);
 
-    [Fact]
+    [Fact, Trait("duration", "slow")]
     public async Task Feeds_that_are_costly_to_read_are_paused_while_ordinary_feeds_are_still_polled()
     {
         using var services = new PollingServices(

@@ -53,7 +53,7 @@ public sealed class RestrictionModelTests
     [Fact]
     public void No_edits_picture_kills_and_translations_show_restricted_content_in_public()
     {
-        foreach (var number in Enumerable.Range(0, 200))
+        foreach (var number in Enumerable.Range(0, TestLevel.IsQuick ? 40 : 200))
             Steps
                 .Array[1, 15]
                 .Sample(Run, seed: new PCG(1, (ulong)number).ToString(), iter: 1, threads: 1, print: steps =>

@@ -75,7 +75,7 @@ public sealed class SqliteDatabaseTests : IDisposable
         using var same = SqliteDatabase.OpenPrimary(path, Schema, [Upgrade, Upgrade]);
     }
 
-    [Fact]
+    [Fact, Trait("duration", "slow")]
     public async Task The_write_ahead_log_stays_short_under_constant_reads()
     {
         using var stop = new CancellationTokenSource();

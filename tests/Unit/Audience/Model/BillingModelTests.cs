@@ -14,7 +14,8 @@ public sealed class BillingModelTests
     );
 
     [Fact]
-    public Task Access_matches_payment_and_nobody_is_sold_twice_or_billed_after_erasure() => SearchAsync(0, 25);
+    public Task Access_matches_payment_and_nobody_is_sold_twice_or_billed_after_erasure() =>
+        SearchAsync(0, TestLevel.IsQuick ? 4 : 25);
 
     [Fact, Trait("level", "all"), Trait("duration", "long")]
     public Task The_same_holds_for_many_more_sequences() => SearchAsync(25, 400);

@@ -41,7 +41,8 @@ public sealed class MailingListModelTests
     );
 
     [Fact]
-    public Task Readers_get_what_they_agreed_to_once_and_the_counts_are_true() => SearchAsync(0, 25);
+    public Task Readers_get_what_they_agreed_to_once_and_the_counts_are_true() =>
+        SearchAsync(0, TestLevel.IsQuick ? 4 : 25);
 
     [Fact, Trait("level", "all"), Trait("duration", "long")]
     public Task The_same_holds_for_many_more_sequences() => SearchAsync(25, 500);

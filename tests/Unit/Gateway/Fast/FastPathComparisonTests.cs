@@ -30,7 +30,7 @@ public sealed partial class FastPathComparisonTests(MirroredGatewayFixture edge)
     private static readonly int RequestCount = ReadSetting("BROADSHEET_TEST_EDGE_REQUESTS", 20_000);
     private static readonly int Seed = ReadSetting("BROADSHEET_TEST_EDGE_SEED", 1);
 
-    [Fact(Timeout = 3_600_000)]
+    [Fact(Timeout = 3_600_000), Trait("duration", "slow")]
     public async Task Fast_and_ordinary_paths_answer_random_requests_with_the_same_bytes()
     {
         edge.EnableMirrors();
