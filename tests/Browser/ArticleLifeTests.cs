@@ -50,7 +50,7 @@ public sealed class ArticleLifeTests(BrowserFixture browser) : IClassFixture<Bro
     }
 
     [Theory]
-    [InlineData(false)]
+    [InlineData(false, Traits = ["level", "gate"])]
     [InlineData(true)]
     public async Task An_article_lives_its_whole_life_by_keyboard_alone_and_by_touch_on_a_phone(bool touch)
     {

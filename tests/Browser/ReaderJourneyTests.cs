@@ -44,7 +44,7 @@ public sealed class ReaderJourneyTests(BrowserFixture browser) : IClassFixture<B
         }
     }
 
-    [Theory, MemberData(nameof(Readers))]
+    [Theory, MemberData(nameof(Readers)), Trait("level", "gate")]
     public async Task A_reader_can_browse_search_share_and_switch_language(string language, int width, bool script)
     {
         var told = InLanguage[language];

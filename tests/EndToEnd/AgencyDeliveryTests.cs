@@ -16,7 +16,7 @@ public abstract class AgencyDeliveryTests(TestSite site)
 {
     private string run = "w" + Guid.NewGuid().ToString("N")[..8];
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task Agency_articles_corrections_and_kills_reach_the_site()
     {
         using var answer = await site.Operator.PostAsync(
@@ -81,7 +81,7 @@ public abstract class AgencyDeliveryTests(TestSite site)
         );
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick"), Trait("guards", "embargo")]
     public async Task An_embargoed_article_appears_nowhere_before_its_release_time()
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, "/live?topics=home");

@@ -102,7 +102,7 @@ public abstract partial class ArticleDeskTests(TestSite site)
         );
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_correction_is_told_to_readers_and_search_engines()
     {
         var id = await PostAsync();
@@ -133,7 +133,7 @@ public abstract partial class ArticleDeskTests(TestSite site)
         );
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_planned_change_is_visible_soon_after_its_time_and_hides_nothing_before()
     {
         var id = await PostAsync();

@@ -35,7 +35,7 @@ public abstract class ArticleLifecycleTests(TestSite site)
             source = new { name = "The End-to-End Gazette" },
         };
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task Receipts_show_when_an_article_was_stored_indexed_and_visible()
     {
         var id = await site.PostArticleAsync(Article("Receipts are kept", "Words.", "2026-05-03T08:00:00Z"));
@@ -49,7 +49,7 @@ public abstract class ArticleLifecycleTests(TestSite site)
         Assert.Equal(1, receipts["version"]!.GetValue<int>());
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task Only_a_newer_changed_copy_creates_a_new_version()
     {
         var first = Article("Bridge closed for a week", "The bridge is closd.", "2026-05-03T08:00:00Z");
@@ -98,7 +98,7 @@ public abstract class ArticleLifecycleTests(TestSite site)
         );
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_changed_headline_redirects_the_old_address()
     {
         var id = await site.PostArticleAsync(Article("Mayor to step down", "He says so.", "2026-05-03T08:00:00Z"));
@@ -121,7 +121,7 @@ public abstract class ArticleLifecycleTests(TestSite site)
         Assert.DoesNotContain("Mayor to step down", await site.GetTextAsync("/news/politics"));
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_deleted_article_disappears_everywhere_until_it_is_revived()
     {
         // A running site may have articles of earlier test runs.
@@ -162,7 +162,7 @@ public abstract class ArticleLifecycleTests(TestSite site)
             (await site.SearchAsync("q=%22Rumour+about+the+harbour%22"))["total"]!.GetValue<int>();
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task Right_to_left_articles_have_their_direction_and_addresses_in_their_own_script()
     {
         var id = await site.PostArticleAsync(

@@ -27,7 +27,7 @@ public abstract class ArticleListTests(TestSite site)
         Assert.Empty(await ListAsync($"order=newest&{query}&since=2099-01-01T00:00:00Z"));
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task Each_filter_finds_its_article_and_no_other()
     {
         await story.PostAsync(

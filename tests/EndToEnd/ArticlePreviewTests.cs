@@ -10,7 +10,7 @@ public abstract class ArticlePreviewTests(TestSite site)
 {
     private readonly TestStory story = new(site);
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_preview_cleans_resolves_uploads_and_neither_stores_nor_fetches()
     {
         var requests = 0;

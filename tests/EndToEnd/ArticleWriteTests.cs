@@ -57,7 +57,7 @@ public abstract class ArticleWriteTests(TestSite site)
         Assert.Equal("Second", (await story.ReadAsync())["article.headline"]);
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_read_sees_the_write_before_it()
     {
         var since = Uri.EscapeDataString($"{site.Now.AddSeconds(-1):O}");

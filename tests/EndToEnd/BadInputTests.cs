@@ -94,7 +94,7 @@ public abstract class BadInputTests(TestSite site)
             },
         };
 
-    [Theory, MemberData(nameof(Cases), DisableDiscoveryEnumeration = true)]
+    [Theory, MemberData(nameof(Cases), DisableDiscoveryEnumeration = true), Trait("level", "quick")]
     public async Task A_bad_request_gets_a_problem_that_says_what_to_do(
         string name,
         string path,
@@ -108,7 +108,7 @@ public abstract class BadInputTests(TestSite site)
         await AssertProblemAsync(answer, status, name, advice);
     }
 
-    [Theory]
+    [Theory, Trait("level", "quick")]
     [InlineData(null)]
     [InlineData("Bearer wrong-key")]
     [InlineData("Bearer")]
@@ -164,7 +164,7 @@ public abstract class BadInputTests(TestSite site)
         Assert.InRange((int)answer.StatusCode, 300, 499);
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task Hostile_text_in_every_field_comes_out_harmless()
     {
         var page = await HostileArticle.PostAndGetPageAsync(site);

@@ -23,7 +23,7 @@ public abstract class DraftTests(TestSite site)
         Assert.Equal(200, await picture.GetStatusAsync());
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_draft_is_unseen_until_it_is_published_and_publishing_twice_makes_one_version()
     {
         await CreateAsync(
@@ -237,7 +237,7 @@ public abstract class DraftTests(TestSite site)
         Assert.StartsWith("Pending", bin["drafts.0.headline"]);
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_draft_goes_back_and_forth_between_writer_and_editors()
     {
         using var writer = await NewsroomClient.CreateAsync(site, "writer");
@@ -303,7 +303,7 @@ public abstract class DraftTests(TestSite site)
         }
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_share_link_shows_the_real_page_uncached_until_it_expires_or_is_removed()
     {
         await CreateAsync(story.Create());

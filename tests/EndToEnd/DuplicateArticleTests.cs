@@ -18,7 +18,7 @@ public abstract class DuplicateArticleTests(TestSite site)
         $"<p>The bridge over the {run} was closed on Tuesday after engineers found a crack in its northern pier, the city said. Traffic is led over the old ford until repairs are done. "
         + "The mayor spoke of the better part of a summer, and of a ferry for those who walk. Shops on both banks fear for their trade, and have asked the council for a word on rents before the month is out.</p>";
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task The_same_item_from_two_feeds_is_one_page_with_two_sources()
     {
         Assert.SkipWhen(

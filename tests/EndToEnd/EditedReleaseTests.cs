@@ -10,7 +10,7 @@ public abstract class EditedReleaseTests(TestSite site)
     private const string Later = "2099-05-17T06:00:00Z";
     private readonly TestStory story = new(site);
 
-    [Theory]
+    [Theory, Trait("level", "quick")]
     [InlineData(null, "published")]
     [InlineData(Later, "embargoed")]
     public async Task The_edited_text_is_the_first_version_and_the_wires_next_is_a_proposal(string? time, string state)

@@ -19,7 +19,7 @@ public abstract class FeedPollingTests(TestSite site) : WebServerTestBase(site.T
     private readonly List<int> statuses = [];
     private string feed = "";
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task An_edited_feed_item_creates_exactly_one_new_version()
     {
         feed = CreateFeed(("one", "First headline", "First text."), ("two", "Second headline", "Second text."));

@@ -36,7 +36,7 @@ public abstract class KeyRightsTests(TestSite site)
         Assert.Contains(story.Id, (await story.SendAsync("GET /api/export", null, header)).Text);
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task No_endpoint_of_another_sections_article_is_open()
     {
         var key = await CreateKeyAsync(SportKey);

@@ -43,7 +43,7 @@ public abstract class LiveBlogTests(TestSite site)
         return (answer.StatusCode, JsonNode.Parse(await answer.Content.ReadAsStringAsync())!);
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_post_reaches_the_page_and_open_pages_and_leaves_both()
     {
         var id = await PostBlogAsync();

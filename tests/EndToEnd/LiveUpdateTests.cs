@@ -41,7 +41,7 @@ public abstract class LiveUpdateTests(TestSite site)
         }
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task Open_lists_are_notified_of_new_and_withdrawn_articles()
     {
         using var home = await OpenAsync("home");

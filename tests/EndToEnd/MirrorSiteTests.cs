@@ -13,7 +13,7 @@ namespace Broadsheet.Tests.EndToEnd;
 /// </summary>
 public abstract class MirrorSiteTests(TestSite site)
 {
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task The_main_address_and_mirrors_serve_the_same_page_and_other_hosts_are_rejected()
     {
         var path = await PostArticleAsync("Served under every name");

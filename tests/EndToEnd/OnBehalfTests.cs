@@ -8,7 +8,7 @@ public abstract class OnBehalfTests(TestSite site)
 {
     private readonly TestStory story = new(site);
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_person_has_only_the_rights_that_the_key_has_too()
     {
         var created = await story.SendAsync(

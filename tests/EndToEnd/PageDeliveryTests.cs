@@ -9,7 +9,7 @@ namespace Broadsheet.Tests.EndToEnd;
 /// <summary>Delivery of pages: compression, conditional requests, headers, fresh pages.</summary>
 public abstract class PageDeliveryTests(TestSite site)
 {
-    [Theory]
+    [Theory, Trait("level", "quick")]
     [InlineData("br")]
     [InlineData("gzip")]
     [InlineData("identity")]
@@ -50,7 +50,7 @@ public abstract class PageDeliveryTests(TestSite site)
         Assert.Empty(await unchanged.Content.ReadAsByteArrayAsync());
     }
 
-    [Theory]
+    [Theory, Trait("level", "quick")]
     [InlineData("/")]
     [InlineData("/search?q=x")]
     [InlineData("/nothing/here")]

@@ -146,7 +146,7 @@ public abstract partial class PictureDeliveryTests(TestSite site, ITestOutputHel
         Assert.Equal(2, (await site.GetReceiptsAsync(id))["version"]!.GetValue<int>());
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task An_uploaded_picture_can_be_used_by_its_id()
     {
         using var content = new ByteArrayContent(SamplePictures.Jpeg(1_300, 900));

@@ -10,7 +10,7 @@ namespace Broadsheet.Tests.EndToEnd;
 /// <summary><c>broadsheet rebuild</c> on a site whose read model was tampered with.</summary>
 public sealed class RebuildTests
 {
-    [Theory]
+    [Theory, Trait("level", "quick")]
     [InlineData("sqlite")]
     [InlineData("mongodb", Traits = ["level", "all"])]
     public async Task A_rebuild_rewrites_wrong_and_unreadable_rows_before_the_command_ends(string store)

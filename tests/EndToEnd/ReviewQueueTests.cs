@@ -10,7 +10,7 @@ public abstract class ReviewQueueTests(TestSite site)
     private const string Note = "Keep it back until Friday";
     private readonly TestStory story = new(site);
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_doubtful_item_is_stored_whole_and_unseen_until_it_is_released()
     {
         var sent = await story.SendWireAsync(new { ednote = Note });

@@ -33,7 +33,7 @@ public abstract class SavedPageTests(TestSite site, ITestOutputHelper output)
         Watch the Gazette on Apple TV and Roku
         """;
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_page_saved_as_text_appears_in_all_lists_the_feed_and_search()
     {
         var page = await WaitUntilEverywhereAsync(

@@ -16,7 +16,7 @@ public abstract class SourceManagementTests(TestSite site) : WebServerTestBase(s
 {
     private readonly string run = Guid.NewGuid().ToString("N")[..8];
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_feed_is_found_by_the_sites_address_and_its_teasers_get_the_full_text()
     {
         var found = await SendRequestAsync(HttpMethod.Post, "/api/sources/find", new { address = GetAddress("/") });

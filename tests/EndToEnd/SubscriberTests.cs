@@ -22,7 +22,7 @@ public abstract class SubscriberTests(TestSite site) : WebServerTestBase(site.Te
     private readonly ConcurrentQueue<ReceivedRequest> received = new();
     private int refusals;
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_subscriber_of_a_feed_confirms_and_gets_new_articles_signed()
     {
         var feed = await WaitForFeedAsync();
@@ -84,7 +84,7 @@ public abstract class SubscriberTests(TestSite site) : WebServerTestBase(site.Te
         );
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_webhook_gets_each_message_signed_until_it_accepts_it()
     {
         using var added = await site.Operator.PostAsJsonAsync(

@@ -53,7 +53,7 @@ public abstract class SyndicationTests(TestSite site)
             source = new { name = "The End-to-End Gazette" },
         };
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task An_article_is_in_every_feed_and_sitemap_until_it_is_withdrawn()
     {
         var guid = "machines-" + Guid.NewGuid();

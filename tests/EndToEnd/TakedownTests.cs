@@ -67,7 +67,7 @@ public abstract class TakedownTests(TestSite site)
             }
         );
 
-    [Fact]
+    [Fact, Trait("level", "quick"), Trait("guards", "kill")]
     public async Task A_killed_article_is_gone_from_every_output_and_every_process_confirms_it()
     {
         var id = await PostAsync();
@@ -133,7 +133,7 @@ public abstract class TakedownTests(TestSite site)
             || text.Contains($"report-{marker}", StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_killed_picture_is_gone_from_its_address_and_its_articles_and_is_refused_for_ever()
     {
         using var picture = new ByteArrayContent(SamplePictures.Jpeg(Random.Shared.Next(700, 1_400), 600));

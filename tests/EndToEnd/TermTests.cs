@@ -16,7 +16,7 @@ public abstract class TermTests(TestSite site) : WebServerTestBase(site.TestHost
     private readonly string run = "t" + Guid.NewGuid().ToString("N")[..8];
     private readonly ConcurrentQueue<string> messages = new();
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_renamed_section_takes_its_articles_along_and_announces_nothing()
     {
         var story = await PublishAsync(new { section = $"Old {run} / Local" });

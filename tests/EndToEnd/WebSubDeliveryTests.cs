@@ -23,7 +23,7 @@ public abstract class WebSubDeliveryTests(TestSite site) : WebServerTestBase(sit
     private static readonly HttpClient HubClient = new() { Timeout = TestSite.DefaultTimeout };
     private string feed = "";
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task Only_signed_hub_deliveries_are_published_and_the_lease_is_renewed()
     {
         feed = CreateFeed("Polled");

@@ -114,7 +114,7 @@ public sealed class BackupSafetyTests(BackedUpSite shared) : IClassFixture<Backe
     [Fact]
     public void Only_the_owner_can_read_a_backup() => AssertOwnerOnly(shared.Backup);
 
-    [Fact]
+    [Fact, Trait("level", "quick"), Trait("guards", "restore")]
     public async Task The_restored_site_has_the_name_logo_and_pages_of_the_publication()
     {
         var files = new Dictionary<string, string>

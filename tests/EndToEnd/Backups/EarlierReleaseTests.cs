@@ -45,7 +45,7 @@ public sealed class EarlierReleaseTests
         await copy.Site.ExpectValueAsync("the revived article", () => copy.Site.GetArticlePageAsync(FerryId));
     }
 
-    [Theory]
+    [Theory, Trait("level", "quick"), Trait("guards", "restore")]
     [InlineData("sqlite", "sqlite")]
     [InlineData("sqlite", "mongodb", Traits = ["level", "all"])]
     [InlineData("mongodb", "sqlite", Traits = ["level", "all"])]

@@ -14,7 +14,7 @@ public sealed class CommentModelTests
     private const int Steps = 150;
 
     [Theory]
-    [InlineData(1)]
+    [InlineData(1, Traits = ["level", "quick"])]
     [InlineData(2)]
     public async Task The_public_sees_exactly_the_approved_comments_of_articles_that_it_may_read(int seed)
     {

@@ -9,7 +9,7 @@ namespace Broadsheet.Tests.EndToEnd.Comments;
 /// <summary>Comments follow their article and their author.</summary>
 public sealed class FollowingTests(MemberSite site) : MemberTestBase(site), IClassFixture<MemberSite>
 {
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task Comments_leave_with_a_kill_and_an_unpublishing_and_return_with_the_article()
     {
         var thread = await OpenAsync();

@@ -12,7 +12,7 @@ public sealed class ModerationTests(MemberSite site) : MemberTestBase(site), ICl
 {
     private const string Queue = "/newsroom/comments";
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_newcomer_waits_for_two_approvals_and_again_with_another_name()
     {
         var thread = await OpenAsync();
@@ -252,7 +252,7 @@ public sealed class ModerationTests(MemberSite site) : MemberTestBase(site), ICl
         Assert.Empty(await thread.ListAsync());
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task An_error_report_opens_the_correction_and_its_address_gets_no_mail()
     {
         var thread = await OpenAsync();

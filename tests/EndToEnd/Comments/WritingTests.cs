@@ -97,7 +97,7 @@ public sealed class WritingTests(MemberSite site) : MemberTestBase(site), IClass
         }
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_form_that_is_sent_twice_makes_one_comment_and_a_deleted_one_can_be_written_again()
     {
         var thread = await OpenAsync();

@@ -50,7 +50,7 @@ public sealed class ArticleHistoryPageTests(DeskSite desk)
         await story.WaitForPageAsync("Bridge closed");
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task An_article_is_unpublished_and_published_again_in_the_persons_name()
     {
         var story = await desk.PostAsync();
@@ -126,7 +126,7 @@ public sealed class ArticleHistoryPageTests(DeskSite desk)
         await story.WaitForPageAsync("The bridge has two lanes.");
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_confirmed_kill_leads_to_its_receipts_and_is_undone_by_a_revival()
     {
         var story = await desk.PostAsync();

@@ -31,7 +31,7 @@ public sealed class ArticleMetadataTests(OneProcessSite site)
         await draft.PublishAsync();
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task Search_and_sharing_have_their_own_title_description_and_picture()
     {
         var picture = await TestPicture.UploadAsync(site);

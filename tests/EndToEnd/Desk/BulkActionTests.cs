@@ -32,7 +32,7 @@ public sealed class BulkActionTests(DeskSite desk)
         Assert.Equal([second], await ListAsync("drafts"));
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task Publishing_skips_what_fails_the_checklist_or_has_changed_and_says_why()
     {
         var (good, edited) = (await CreateDraftAsync("Good"), await CreateDraftAsync("Edited"));

@@ -8,7 +8,7 @@ public sealed class CorrectionTests(OneProcessSite site)
 {
     private readonly TestStory story = new(site);
 
-    [Theory]
+    [Theory, Trait("level", "quick")]
     [InlineData(true)]
     [InlineData(false)]
     public async Task A_fix_goes_out_alone_and_stays_when_the_other_edits_follow(bool isScheduled)

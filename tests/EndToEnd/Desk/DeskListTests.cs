@@ -13,7 +13,7 @@ public sealed class DeskListTests(DeskSite desk)
     // A section of the test's own keeps the other tests' articles out of its lists.
     private readonly string section = "s" + Guid.NewGuid().ToString("N");
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task Each_view_lists_its_own_rows_newest_first()
     {
         var older = await desk.PostAsync(new { section });

@@ -13,7 +13,7 @@ public sealed class DraftHistoryTests(OneProcessSite site)
     private string path = "";
     private int version;
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_text_that_a_colleague_has_overwritten_is_restored_and_so_is_theirs()
     {
         using var ada = await CreateAsync("Ada");

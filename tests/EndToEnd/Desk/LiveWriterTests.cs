@@ -7,7 +7,7 @@ namespace Broadsheet.Tests.EndToEnd.Desk;
 /// <summary>An editor lets a writer post to one live blog.</summary>
 public sealed class LiveWriterTests(OneProcessSite site)
 {
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_writer_posts_and_edits_own_posts_only_in_that_blog_and_only_while_allowed()
     {
         using var editor = await NewsroomClient.CreateAsync(site);

@@ -9,7 +9,7 @@ public sealed class PageDraftTests(OneProcessSite site)
 {
     private readonly string path = "p" + Guid.NewGuid().ToString("N");
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_page_is_saved_previewed_published_and_renamed_from_its_draft()
     {
         using var editor = await NewsroomClient.CreateAsync(site);

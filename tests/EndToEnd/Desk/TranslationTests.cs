@@ -12,7 +12,7 @@ public sealed class TranslationTests(TranslationTests.BilingualSite fixture)
     private readonly OneProcessSite site = fixture.Site;
     private readonly TestStory story = new(fixture.Site);
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task One_action_makes_one_draft_whose_page_and_the_original_link_to_each_other()
     {
         using var editor = await NewsroomClient.CreateAsync(site);

@@ -14,7 +14,7 @@ namespace Broadsheet.Tests.EndToEnd.Exports;
 /// <summary>The export for WordPress has all that may leave, and makes nothing public that is not.</summary>
 public sealed class SiteExportTests(MemberSite site) : MemberTestBase(site), IClassFixture<MemberSite>
 {
-    [Theory]
+    [Theory, Trait("level", "quick")]
     [InlineData("free", "publish", null)]
     [InlineData("restricted", "private", "restricted to paid")]
     [InlineData("embargoed", "draft", "must not appear before")]
@@ -236,7 +236,7 @@ public sealed class SiteExportTests(MemberSite site) : MemberTestBase(site), ICl
         Assert.Contains("an export of this site", (await Site.WaitForImportAsync(id, "failed")).Error);
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task An_administrator_downloads_it_with_the_lists_and_the_audit_log_says_so()
     {
         var member = await SignInAsync();

@@ -51,7 +51,7 @@ public sealed class CallerRightsTests(OneProcessSite site) : IClassFixture<OnePr
         Assert.Equal("review", (await SendAsync(site, $"POST {draft}/publish", new { }, key))["outcome"]);
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_key_without_read_gets_no_unpublished_words_in_the_response_to_a_change()
     {
         var key = await CreateKeyAsync(site, new { scopes = "write".Split() });
@@ -106,7 +106,7 @@ public sealed class CallerRightsTests(OneProcessSite site) : IClassFixture<OnePr
         );
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task Only_responses_that_are_meant_for_everybody_may_be_cached()
     {
         string[] paths =

@@ -95,7 +95,7 @@ public sealed class CrossOriginTests(MemberSite site) : MemberTestBase(site)
         Assert.Equal((status, isOpen), ((int)response.StatusCode, response.Headers.Contains(AllowOrigin)));
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_script_can_ask_whether_a_feed_has_changed()
     {
         await Site.SettleAsync();

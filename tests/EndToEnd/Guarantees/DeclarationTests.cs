@@ -93,7 +93,7 @@ public sealed class DeclarationTests(OneProcessSite site) : IClassFixture<OnePro
             // The gateway's own routes forward every method.
             .Where(endpoint => endpoint.Metadata.GetMetadata<IHttpMethodMetadata>() is not null);
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public void Every_endpoint_of_the_API_declares_its_rights()
     {
         var api = Endpoints.Where(endpoint => GetPath(endpoint).StartsWith("/api/", StringComparison.Ordinal)).ToList();
@@ -109,7 +109,7 @@ public sealed class DeclarationTests(OneProcessSite site) : IClassFixture<OnePro
         );
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public void Every_collection_declares_the_data_that_it_holds()
     {
         Assert.True(Collections.All.Count > 30);
@@ -118,7 +118,7 @@ public sealed class DeclarationTests(OneProcessSite site) : IClassFixture<OnePro
         );
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public void Every_collection_with_personal_data_has_a_rule_or_a_documented_reason()
     {
         var manual = File.ReadAllText(Path.Combine(TestEnvironment.Root, "docs/reference/personal-data.md"));
@@ -129,7 +129,7 @@ public sealed class DeclarationTests(OneProcessSite site) : IClassFixture<OnePro
         Assert.All(Collections.Reasons, kept => Assert.Contains($"| `{kept.Key}` | {kept.Value} |", manual));
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public void Every_stored_record_keeps_unknown_fields_at_any_depth()
     {
         var stored = new HashSet<Type>();
@@ -150,7 +150,7 @@ public sealed class DeclarationTests(OneProcessSite site) : IClassFixture<OnePro
         }
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick"), Trait("guards", "rights")]
     public async Task Every_change_is_closed_to_read_only_section_limited_and_reviewed_callers()
     {
         var ids = await CreatePoliticsAsync();
@@ -190,7 +190,7 @@ public sealed class DeclarationTests(OneProcessSite site) : IClassFixture<OnePro
         Assert.True(open is [], string.Join('\n', open));
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task No_form_of_the_newsroom_changes_another_section_or_lets_a_writer_change_the_site()
     {
         var ids = await CreatePoliticsAsync();

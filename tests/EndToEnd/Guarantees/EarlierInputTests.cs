@@ -70,7 +70,7 @@ public sealed class EarlierInputTests(OneProcessSite site) : IClassFixture<OnePr
         Assert.Equal(404, await GetStatusAsync(site, "/_account/other"));
     }
 
-    [Theory]
+    [Theory, Trait("level", "quick")]
     [InlineData("""{"publishAt":"2099-01-01T09:00:00Z"}""", "embargoed")]
     [InlineData("""{"embargo_until":"2099-01-01"}""", "embargoed")]
     [InlineData("""{"embargoUntil":4070941200}""", "embargoed")]

@@ -12,7 +12,7 @@ namespace Broadsheet.Tests.EndToEnd.Guarantees;
 /// <summary>One address is used as a reader and as staff, and then erased.</summary>
 public sealed class PersonErasureTests(MemberSite site) : MemberTestBase(site), IClassFixture<MemberSite>
 {
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task An_erased_person_is_left_only_where_a_declaration_gives_a_reason()
     {
         using var staff = await NewsroomClient.CreateAsync(Site, "administrator");

@@ -11,7 +11,7 @@ public sealed class UnclearRequestTests(OneProcessSite site)
 {
     private readonly TestStory story = new(site);
 
-    [Theory]
+    [Theory, Trait("level", "quick")]
     [InlineData("pages", """{"title":"Secret","draft":true}""")]
     [InlineData("pages", """{"title":"Secret","status":"draft"}""")]
     [InlineData("pages", """{"title":"Secret","embargo":"2040-01-01T00:00:00Z"}""")]
@@ -27,7 +27,7 @@ public sealed class UnclearRequestTests(OneProcessSite site)
             (await story.SendAsync(kind == "pages" ? "POST /api/site/pages" : "POST /api/articles", json)).Status
         );
 
-    [Theory]
+    [Theory, Trait("level", "quick")]
     [InlineData("site/pages", """{"title":"One","draft":false}""", "draft")]
     [InlineData("site/pages", """{"title":"Two","status":"published"}""", "status")]
     [InlineData("site/pages", """{"Title":"Three","embargo":null}""", "embargo")]

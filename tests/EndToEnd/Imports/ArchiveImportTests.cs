@@ -13,7 +13,7 @@ public abstract class ArchiveImportTests(TestSite site) : WebServerTestBase(site
 {
     private readonly ConcurrentQueue<string> requests = [];
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_dry_run_changes_nothing_and_the_import_puts_each_thing_in_its_place()
     {
         var export = new TestExport(GetAddress(""));

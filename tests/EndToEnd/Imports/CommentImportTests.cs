@@ -22,7 +22,7 @@ public sealed class CommentImportTests(OneProcessSite site)
 
     private readonly TestExport export = new("https://bell.example");
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task Comments_come_with_their_posts_once_and_as_the_dry_run_says()
     {
         await SetAsync(new { enabled = false });

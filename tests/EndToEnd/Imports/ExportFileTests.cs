@@ -62,7 +62,7 @@ public sealed class ExportFileTests(ExportFileTests.SmallSite fixture) : IClassF
         Assert.Contains("routes.yaml has no routes", output);
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task The_command_lists_the_losses_of_a_dry_run_and_then_imports_with_a_media_folder()
     {
         var folder = TestEnvironment.CreateFolder("ghost");

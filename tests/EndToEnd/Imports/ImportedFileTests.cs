@@ -19,7 +19,7 @@ public sealed class ImportedFileTests(OneProcessSite site)
         set;
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task Documents_move_with_their_links_and_that_of_a_private_post_loses_its_old_URL()
     {
         var open = Export.GetUploadPath("audit.pdf");

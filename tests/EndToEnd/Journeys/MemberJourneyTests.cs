@@ -33,7 +33,7 @@ public sealed class MemberJourneyTests : IAsyncDisposable
 
     private string ThreadUrl => "/_comments/" + articleId;
 
-    [Fact]
+    [Fact, Trait("level", "gate")]
     public async Task A_reader_pays_comments_gets_a_correction_outlasts_an_outage_cancels_and_is_erased()
     {
         await OpenSiteAsync();

@@ -13,7 +13,7 @@ public abstract class DocumentTests(TestSite site)
 
     private byte[] Pdf => Encoding.ASCII.GetBytes($"%PDF-1.4\n<script>alert('{story.Marker}')</script>\n%%EOF");
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_document_is_a_download_that_leaves_with_a_kill_and_is_deleted_by_an_erasure()
     {
         var file = await UploadAsync(Pdf, "Council%20agenda.pdf");

@@ -10,7 +10,7 @@ namespace Broadsheet.Tests.EndToEnd.Library;
 /// <summary>The media library by its API and its forms, and what readers get of it.</summary>
 public abstract class MediaLibraryTests(TestSite site)
 {
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task An_upload_is_found_by_the_words_in_its_file_and_tells_no_place()
     {
         Assert.Contains("exif-ifd3-GPSLatitude", ListTraces(TestPicture.CreateFile("Ferry")));

@@ -10,7 +10,7 @@ namespace Broadsheet.Tests.EndToEnd.Mail;
 /// <summary>The page Mail and invitations, whose outcome an administrator sees at once.</summary>
 public sealed class MailPageTests(StaffMailSite site) : IClassFixture<StaffMailSite>
 {
-    [Theory]
+    [Theory, Trait("level", "quick")]
     [InlineData("END", null, "The relay has accepted the mail", 1)]
     [InlineData("MAIL", "550 5.7.1 sender not verified", "(?s)was not sent.*550 5.7.1 sender not verified", 0)]
     [InlineData("END", ScriptedRelay.HangUp, "may or may not have been sent", 1)]

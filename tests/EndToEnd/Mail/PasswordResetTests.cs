@@ -52,7 +52,7 @@ public sealed class PasswordResetTests(StaffMailSite site)
         await visitor.SubmitAsync("/newsroom/sign-in", ("email", person.Email), ("password", NewsroomClient.Password));
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task The_link_has_the_configured_URL_is_stored_only_as_a_hash_and_starts_no_session()
     {
         using var person = await NewsroomClient.CreateAsync(site);

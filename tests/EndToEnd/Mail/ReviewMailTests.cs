@@ -8,7 +8,7 @@ public sealed class ReviewMailTests(StaffMailSite site)
 {
     private const string Secret = "Takeover";
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_request_goes_once_to_those_who_may_publish_in_the_section_except_its_sender()
     {
         using var sender = await NewsroomClient.CreateAsync(site, "editor", name: "Sam Sender");

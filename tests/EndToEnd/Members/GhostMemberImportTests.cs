@@ -15,7 +15,7 @@ public sealed class GhostMemberImportTests(MemberSite site) : MemberTestBase(sit
           "stripe_products":[{"product_id":"2","stripe_product_id":"prod_gold"}]}}]}
         """;
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task An_import_keeps_opt_outs_paid_time_tiers_and_gifts_and_sends_no_mail()
     {
         using var letter = await TestNewsletter.CreateAsync(Site);

@@ -11,7 +11,7 @@ public sealed class PurchaseTests(MemberSite site) : MemberTestBase(site), IClas
     private const string Join = "/_account/join";
     private const string Donate = "/_account/donate";
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_supporter_at_a_patrons_article_is_told_so_and_can_only_change_to_that_tier()
     {
         await AddTiersAsync();
@@ -91,7 +91,7 @@ public sealed class PurchaseTests(MemberSite site) : MemberTestBase(site), IClas
         Assert.DoesNotContain(story.Id, page);
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick"), Trait("guards", "amount-charged")]
     public async Task A_donor_and_an_administrator_write_a_comma_and_are_asked_about_an_ambiguous_number()
     {
         var donor = CreateReader().Browser;

@@ -34,7 +34,7 @@ public sealed class ReaderAccountTests(MemberSite site) : MemberTestBase(site)
         Assert.Equal(400, await PostAsync(reader, link, token));
     }
 
-    [Theory]
+    [Theory, Trait("level", "quick")]
     [InlineData(4, 0, 302)]
     [InlineData(5, 0, 400)]
     [InlineData(0, 31, 400)]
@@ -261,7 +261,7 @@ public sealed class ReaderAccountTests(MemberSite site) : MemberTestBase(site)
         Assert.Equal(Free, await reader.ReadLevelsAsync());
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_gift_opens_one_article_for_14_days_and_a_revoked_one_still_counts_against_the_limit()
     {
         using var giver = await TestMember.CreateAsync(Site, Site.Relay, MemberSite.Tier);

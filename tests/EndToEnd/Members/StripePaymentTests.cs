@@ -17,7 +17,7 @@ public sealed class StripePaymentTests(MemberSite site) : MemberTestBase(site)
 
     private FakeStripe Fake => Site.Stripe;
 
-    [Fact]
+    [Fact, Trait("level", "quick"), Trait("guards", "amount-charged")]
     public async Task A_reader_returns_from_checkout_to_the_article_before_any_event_but_not_without_paying()
     {
         var reader = CreateReader();
@@ -98,7 +98,7 @@ public sealed class StripePaymentTests(MemberSite site) : MemberTestBase(site)
         Assert.Equal(Paid, await reader.ReadLevelsAsync());
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task Two_tabs_make_one_customer_and_one_subscription()
     {
         var reader = await SignInAsync();

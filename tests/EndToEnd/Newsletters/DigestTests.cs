@@ -7,7 +7,7 @@ namespace Broadsheet.Tests.EndToEnd.Newsletters;
 /// <summary>Digests send themselves, but never after a restore.</summary>
 public sealed class DigestTests(MailSite site) : MailTestBase(site)
 {
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_daily_digest_has_each_public_story_once_in_the_readers_sections_and_is_never_empty()
     {
         var due = await CreateDigestAsync();

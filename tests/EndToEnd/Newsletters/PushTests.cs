@@ -10,7 +10,7 @@ public sealed class PushTests(MailSite site) : MailTestBase(site), IClassFixture
 {
     private static readonly (string, string) Breaking = ("breaking", "true");
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_device_gets_what_it_follows_once_and_a_correction_replaces_it()
     {
         await using var breaking = await SubscribeAsync(Breaking);

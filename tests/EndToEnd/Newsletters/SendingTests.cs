@@ -8,7 +8,7 @@ namespace Broadsheet.Tests.EndToEnd.Newsletters;
 /// <summary>Every reader gets a mail once, whatever the relay and the process do.</summary>
 public sealed class SendingTests(MailSite site) : MailTestBase(site)
 {
-    [Fact]
+    [Fact, Trait("level", "quick"), Trait("guards", "one-mail-per-reader")]
     public async Task An_article_reaches_each_subscriber_once_and_cannot_be_ordered_again()
     {
         await Letter.AddReadersAsync(30);
@@ -215,7 +215,7 @@ public sealed class SendingTests(MailSite site) : MailTestBase(site)
         Assert.DoesNotContain(story.Marker, await Site.GetTextAsync("/_account"));
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_correction_goes_once_to_those_who_got_the_story_and_have_not_left()
     {
         await Letter.AddReadersAsync("stays", "leaves");

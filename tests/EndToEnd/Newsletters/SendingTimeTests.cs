@@ -9,7 +9,7 @@ namespace Broadsheet.Tests.EndToEnd.Newsletters;
 /// <summary>A mail follows the time of its story.</summary>
 public sealed class SendingTimeTests(MailSite site) : MailTestBase(site)
 {
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_scheduled_article_is_mailed_when_it_comes_out_and_not_before_a_later_embargo()
     {
         await Letter.AddReadersAsync(1);

@@ -7,7 +7,7 @@ namespace Broadsheet.Tests.EndToEnd.Newsletters;
 /// <summary>Another system keeps the mailing list through the API.</summary>
 public sealed class SubscriberApiTests(MailSite site) : MailTestBase(site)
 {
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_subscriber_is_added_found_suppressed_exported_and_erased_and_the_audit_log_names_nobody()
     {
         var email = Letter.GetAddress("ada");

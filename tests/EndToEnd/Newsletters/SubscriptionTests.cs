@@ -27,7 +27,7 @@ public sealed class SubscriptionTests(MailSite site) : MailTestBase(site)
         Assert.DoesNotContain("signup", await Site.GetTextAsync("/"));
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_scanner_that_opens_every_link_changes_nothing_and_one_click_unsubscribes()
     {
         await SignUpAsync("ada");
@@ -165,7 +165,7 @@ public sealed class SubscriptionTests(MailSite site) : MailTestBase(site)
         );
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_dry_run_reports_what_the_import_does_and_opt_outs_stay_out_of_later_lists()
     {
         var (ada, bo) = (Letter.GetAddress("ada"), Letter.GetAddress("bo"));

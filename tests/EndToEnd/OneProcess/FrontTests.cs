@@ -12,7 +12,7 @@ public sealed class FrontTests(OneProcessSite site) : IClassFixture<OneProcessSi
 
     private string Editor => "/newsroom/fronts/" + front.Id;
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_draft_is_previewed_as_the_page_then_launched_and_undone()
     {
         var ids = await front.PublishAsync(9);

@@ -14,7 +14,7 @@ namespace Broadsheet.Tests.EndToEnd.OneProcess;
 /// <summary>The operators' pages in the newsroom, where an administrator needs no key.</summary>
 public sealed class NewsroomOperationsTests(OneProcessSite site)
 {
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task Every_page_is_in_the_frame_and_the_language_of_the_person_and_links_into_the_newsroom()
     {
         using var person = await NewsroomClient.CreateAsync(site, "administrator");
@@ -114,7 +114,7 @@ public sealed class NewsroomOperationsTests(OneProcessSite site)
         );
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_key_is_created_and_removed_and_a_mirror_is_switched()
     {
         using var person = await NewsroomClient.CreateAsync(site, "administrator");

@@ -15,7 +15,7 @@ public sealed class NewsroomRoleTests(OneProcessSite site, NewsroomRoleTests.Sta
     //   people  W writer, S editor of the section Sport, E editor, A administrator; all things are in News
     //   keys    r read, w read and write, s read and write in Sport, k kill, o operate
     // A person calls /api below /newsroom. A body is JSON, or else a form.
-    [Theory]
+    [Theory, Trait("level", "quick"), Trait("guards", "rights")]
     [InlineData("WSEA    ", "GET /newsroom")]
     [InlineData("WSEA    ", "GET /newsroom/account")]
     [InlineData("WSEA    ", "GET /newsroom/api/palette?q=a")]

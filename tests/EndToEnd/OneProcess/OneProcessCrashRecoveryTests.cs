@@ -4,6 +4,7 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.OneProcess;
 
 /// <summary>One process, killed three times.</summary>
+[Trait("level", "gate"), Trait("guards", "crash")]
 public sealed class OneProcessCrashRecoveryTests(AllInOneProcess site, ITestOutputHelper output)
     : CrashRecoveryTests(site, output),
         IClassFixture<AllInOneProcess>

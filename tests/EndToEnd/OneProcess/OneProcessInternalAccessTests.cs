@@ -7,7 +7,7 @@ namespace Broadsheet.Tests.EndToEnd.OneProcess;
 /// <inheritdoc />
 public sealed class OneProcessInternalAccessTests(OneProcessSite site) : InternalAccessTests
 {
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task The_internal_ports_reject_requests_without_the_service_token()
     {
         // Another thread writes the log.
@@ -24,7 +24,7 @@ public sealed class OneProcessInternalAccessTests(OneProcessSite site) : Interna
             await AssertAllRejectedAsync(address);
     }
 
-    [Theory]
+    [Theory, Trait("level", "quick")]
     [InlineData("/backup")]
     [InlineData("/backup/articles")]
     [InlineData("/Backup/live-posts")]

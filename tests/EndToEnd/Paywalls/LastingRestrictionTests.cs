@@ -62,7 +62,7 @@ public sealed class LastingRestrictionTests(MemberSite site) : MemberTestBase(si
         Assert.Equal("paid", replaced["article.restrictedTo.0"]);
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_translation_takes_the_restriction_and_its_sender_is_told()
     {
         await story.PostAsync(new { restrictedTo = "paid" });

@@ -11,7 +11,7 @@ namespace Broadsheet.Tests.EndToEnd.Paywalls;
 
 public sealed class RestrictedArticleTests(MemberSite site) : MemberTestBase(site)
 {
-    [Fact]
+    [Fact, Trait("level", "gate"), Trait("guards", "paywall")]
     public async Task Nothing_behind_the_paywall_is_on_a_public_URL_after_restricting_correcting_and_rebuilding()
     {
         var paid = await PaidStory.PublishAsync(Site, level: null);
@@ -46,7 +46,7 @@ public sealed class RestrictedArticleTests(MemberSite site) : MemberTestBase(sit
         Assert.Equal(1, (int)(await Site.SearchAsync("q=" + paid.Word))["total"]!);
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick"), Trait("guards", "paywall")]
     public async Task A_correction_and_a_kill_reach_all_cached_variants()
     {
         var (paid, member, free) = (await PaidStory.PublishAsync(Site), await JoinAsync(), await SignInAsync());
@@ -107,7 +107,7 @@ public sealed class RestrictedArticleTests(MemberSite site) : MemberTestBase(sit
         Assert.Empty(await PublicCrawl.FindLeaksAsync(Site, Site.Address, paid));
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task The_API_shows_one_body_and_only_an_explicit_request_lifts_a_restriction()
     {
         var paid = await PaidStory.PublishAsync(Site);

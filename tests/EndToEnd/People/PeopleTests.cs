@@ -37,7 +37,7 @@ public abstract class PeopleTests(PeopleSite fixture) : SignInTests(fixture)
         }
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task An_invitation_works_once_among_concurrent_requests_and_survives_a_bad_form()
     {
         var token = await NewsroomClient.InviteAsync(Site, "once@example.org", "writer", "Sport News/Local");
@@ -83,7 +83,7 @@ public abstract class PeopleTests(PeopleSite fixture) : SignInTests(fixture)
     public async Task An_unclear_invitation_is_rejected(string json) =>
         Assert.Equal(400, await CallAsync("invitations", JsonNode.Parse(json)));
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_new_role_a_sign_out_and_disabling_act_at_once_in_every_process()
     {
         using var person = await NewsroomClient.CreateAsync(Site, "writer");

@@ -154,7 +154,7 @@ public abstract class SignInTests(PeopleSite fixture)
         Assert.Empty(Directory.GetFiles(fixture.Home, "key-*.xml", SearchOption.AllDirectories));
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_passkey_signs_in_once_for_each_challenge_from_this_site_until_the_person_is_disabled()
     {
         using var person = await NewsroomClient.CreateAsync(Site);
@@ -181,7 +181,7 @@ public abstract class SignInTests(PeopleSite fixture)
         }
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task The_provider_lets_in_the_invited_by_a_verified_address_and_then_by_subject()
     {
         Assert.Null(await SignInByProviderAsync("ida", "ida@example.org", true));

@@ -15,7 +15,7 @@ public sealed class SettingsTests(SettingsTests.OwnSite own) : IClassFixture<Set
 
     private readonly OneProcessSite site = own.Site;
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_change_reaches_every_cached_page_feed_and_icon_and_a_restore_undoes_it()
     {
         var story = new TestStory(site);

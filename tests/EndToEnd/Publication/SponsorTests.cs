@@ -12,7 +12,7 @@ public sealed class SponsorTests(MailSite site) : MailTestBase(site), IClassFixt
 {
     private const string Api = "/api/site/sponsors";
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_sponsor_is_part_of_cached_pages_and_of_mail_and_is_counted_without_cookies()
     {
         var picture = await TestPicture.UploadAsync(Site);

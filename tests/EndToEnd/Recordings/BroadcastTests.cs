@@ -57,7 +57,7 @@ public sealed class BroadcastTests(BroadcastTests.BroadcasterSite fixture)
         Assert.Equal(404, await GetStatusAsync(site, "/de" + feed));
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_recording_plays_at_its_place_in_the_text_with_its_own_credit()
     {
         var url = (await TestRecording.UploadAsync(site, "phone.mp4")).Url;
@@ -173,7 +173,7 @@ public sealed class BroadcastTests(BroadcastTests.BroadcasterSite fixture)
         Assert.Contains("سلام پدر", (await SendAsync(site, "POST /api/subtitles?language=fa", subtitles))["text"]);
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_live_channel_has_a_page_a_link_a_block_and_entries_in_the_feeds_of_its_edition()
     {
         var channel = new

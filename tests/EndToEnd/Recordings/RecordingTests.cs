@@ -42,7 +42,7 @@ public sealed class RecordingTests(OneProcessSite site)
         Assert.Equal(file.Length, (await served.Content.ReadAsByteArrayAsync()).Length);
     }
 
-    [Theory]
+    [Theory, Trait("level", "quick")]
     [InlineData("phone.mp4", "loci")]
     [InlineData("upright.mp4", "+52.5200+013.4050")]
     public async Task The_location_leaves_an_MP4_file_and_its_samples_stay(string name, string location)

@@ -19,7 +19,7 @@ public sealed class UploadTests(OneProcessSite site) : IClassFixture<OneProcessS
                 .SelectMany(frame => new byte[] { 0xFF, 0xFB, 0x90, 0 }.Concat(Enumerable.Repeat((byte)frame, 413))),
         ];
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_recording_in_parts_survives_a_restart_and_is_served_whole()
     {
         var file = CreateMp3(6_000);

@@ -27,8 +27,9 @@ public sealed class LongExceptFramework : XunitTestFramework
             var isLong = exceptions is not null && !exceptions.Methods.Contains(testMethod.MethodName);
             return base.FindTestsForMethod(testMethod, discoveryOptions, test =>
             {
+                // The second value tells tests/runner/shards.sh that the test takes only seconds.
                 if (isLong)
-                    ((XunitTestCase)test).Traits["duration"] = ["long"];
+                    ((XunitTestCase)test).Traits["duration"] = ["long", "repetition"];
                 return discoveryCallback(test);
             });
         }

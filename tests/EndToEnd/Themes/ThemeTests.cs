@@ -14,7 +14,7 @@ public sealed class ThemeTests(ThemeTests.ThemedSite site) : IClassFixture<Theme
     private const string Themes = "/api/site/themes";
     private const string Change = "PATCH /api/site/settings";
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task It_is_previewed_activated_replaced_rolled_back_and_deleted()
     {
         const string Footer = "First {{ theme.settings.motto }}";

@@ -10,7 +10,7 @@ public sealed class OutsideServiceTests(OneProcessSite site) : IClassFixture<One
     private const string Settings = "PATCH /api/site/settings";
     private const string Script = "<script defer data-site='a' onload='x()' src='https://count.example/a.js'></script>";
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task Tags_and_files_are_served_as_the_settings_have_them()
     {
         await site.CallAsync(

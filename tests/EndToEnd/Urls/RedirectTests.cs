@@ -96,7 +96,7 @@ public abstract class RedirectTests(TestSite site)
         await site.ExpectAsync("404", "/1987/05/04");
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task Former_urls_lead_to_the_article_in_one_step_through_all_its_changes()
     {
         var (story, permalink, shortLink) = (new TestStory(site), $"/2023/05/{name}/", $"/?p={number}");
@@ -184,7 +184,7 @@ public abstract class RedirectTests(TestSite site)
         await site.ExpectAsync("200", "/?utm_source=x", "/?tag=" + name, "/?id=%EF%BF%BE%FF", topic + "?p=1");
     }
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_rule_is_added_changed_found_and_deleted()
     {
         var from = $"/{name}/story.php?id=5&lang=en";

@@ -13,7 +13,7 @@ public abstract class StaticPageTests(TestSite site)
 
     private readonly string name = "p" + Guid.NewGuid().ToString("N")[..10];
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public async Task A_page_is_public_only_while_it_is_published()
     {
         using var upload = await site.Operator.PostAsync(

@@ -7,7 +7,7 @@ using Xunit;
 namespace Broadsheet.Tests.Stores.Rendering;
 
 /// <summary>In MongoDB at <c>BROADSHEET_TEST_MONGODB</c>, each test in a database of its own.</summary>
-[Trait("level", "all")]
+[Trait("level", "all"), Trait("level", "gate")]
 public sealed class MongoReadModelTests : ReadModelTests
 {
     private IMongoDatabase? database;

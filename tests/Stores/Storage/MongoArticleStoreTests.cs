@@ -12,7 +12,7 @@ using Xunit;
 namespace Broadsheet.Tests.Stores.Storage;
 
 /// <inheritdoc />
-[Trait("level", "all")]
+[Trait("level", "all"), Trait("level", "gate")]
 public sealed class MongoArticleStoreTests : ArticleStoreTests, IAsyncLifetime
 {
     private readonly TemporaryDatabase temporary = new();
