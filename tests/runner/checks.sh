@@ -41,6 +41,19 @@ check_logs() {
   return $found
 }
 
+# Every run of .ci/run must test these, whichever shard it gets.
+check_guarantees() {
+  local guarantee guarded is_complete=1
+  guarded=$(level=quick query_suite endtoend traits; query_suite endtoend traits)
+  for guarantee in kill embargo paywall rights crash restore one-mail-per-reader amount-charged; do
+    if ! grep -q "^\"guards\": .*\"$guarantee\"" <<<"$guarded"; then
+      echo "No test of the gate guards: $guarantee"
+      is_complete=0
+    fi
+  done
+  [ $is_complete = 1 ]
+}
+
 run_checks() {
   local eslint=''
   announce "format and lint"
@@ -61,7 +74,7 @@ check_packages() {
     skip_check "The packages need a git checkout on Debian or Ubuntu, with jq."
     return
   fi
-  if [ "$long" = 0 ]; then
+  if [ "$level" != long ]; then
     run_check "tests/run --only packages" deploy/packaging/build --check --platforms $platform
     return
   fi

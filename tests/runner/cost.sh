@@ -19,7 +19,7 @@ run_phase() {
 sum_class_times() {
   local name
   for name in "${finished[@]}"; do
-    [ ! -f "tests/out/$name$suffix.xml" ] || grep -o '<test [^>]*' "tests/out/$name$suffix.xml" || true
+    [ ! -f "tests/out/$name.xml" ] || grep -o '<test [^>]*' "tests/out/$name.xml" || true
   done | awk '
     function read(name) {
       match($0, " " name "=\"[^\"]*")

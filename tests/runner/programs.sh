@@ -1,12 +1,9 @@
 # shellcheck shell=bash disable=SC2154 # tests/run sets the options.
 # Part of tests/run: builds and runs the test programs, shows their progress, and reports.
 
-declare -A projects=([unit]=Unit [stores]=Stores [endtoend]=EndToEnd [browser]=Browser)
 declare -A running=() started=() lines_shown=()
 finished=() failures=() skip_reasons=()
 passed=0 failed=0 skipped=0
-chosen_level=$level suffix=''
-[ "$level" != rest ] || suffix=-rest
 
 stop_programs() {
   local pid
@@ -15,6 +12,7 @@ stop_programs() {
 
 build_tests() {
   local target=Broadsheet.slnx analysers=true
+  if [ "$build" = 0 ] || ! wants unit stores endtoend browser; then return; fi
   if [ ${#parts[@]} = 1 ]; then
     target=tests/${projects[${parts[0]}]}
   elif [ "$level" = quick ]; then
@@ -30,75 +28,36 @@ build_tests() {
 # restore allows publishing without another build.
 compile_programs_ahead() {
   local publication=(deploy/AllInOne --use-current-runtime -p:PublishReadyToRun=true -v quiet)
-  announce "compiling the programs ahead"
-  if dotnet restore "${publication[@]}" && dotnet publish "${publication[@]}" -c "$configuration" --no-build \
-    --self-contained false -p:AppendRuntimeIdentifierToOutputPath=false -o "$PWD/tests/out/programs"; then
-    export BROADSHEET_TEST_PROGRAMS=$PWD/tests/out/programs
-  else
-    echo "The programs are not compiled ahead: the end-to-end tests take longer."
-  fi
-}
-
-# Sets program to the command of a part's test program, with the filter. Rows of a theory have their own level, so
-# they are listed before the run.
-set_program() {
-  program=("tests/${projects[$1]}/bin/$configuration/net10.0/Broadsheet.Tests.${projects[$1]}")
-  [ -x "${program[0]}" ] || { echo "run: ${program[0]} is not built; leave out --no-build" >&2; exit 2; }
-  program+=(-noColor -noLogo -noAutoReporters -preEnumerateTheories)
-  [ -z "$filter" ] || program+=(-method "*$filter*")
-}
-
-# Keeps the parts in which the filter matches, and goes down to the quick level if that has all matches.
-choose_parts_with_matches() {
-  local part matching=() needs_all=0
-  for part in "${parts[@]}"; do
-    [ -z "${projects[$part]:-}" ] || set_program "$part"
-    if [ -z "${projects[$part]:-}" ]; then
-      needs_all=1
-    elif [ "$("${program[@]}" -list methods/json)" = '[]' ]; then
-      continue
-    elif [ "$part" = browser ] || [[ $("${program[@]}" -list traits) =~ level|duration ]]; then
-      needs_all=1
+  local folder=$PWD/tests/out/programs fingerprint
+  fingerprint=$(find "deploy/AllInOne/bin/$configuration/net10.0" -type f -exec cksum {} + | sort)
+  if [ "$(cat "$folder/build.txt" 2>/dev/null)" != "$fingerprint" ]; then
+    announce "compiling the programs ahead"
+    rm -rf "$folder"
+    if ! dotnet restore "${publication[@]}" || ! dotnet publish "${publication[@]}" -c "$configuration" --no-build \
+      --self-contained false -p:AppendRuntimeIdentifierToOutputPath=false -o "$folder"; then
+      echo "The programs are not compiled ahead: the end-to-end tests take longer."
+      return
     fi
-    matching+=("$part")
-  done
-  parts=("${matching[@]}")
-  [ $needs_all = 1 ] || [ "$level" = rest ] || level=quick
+    echo "$fingerprint" >"$folder/build.txt"
+  fi
+  export BROADSHEET_TEST_PROGRAMS=$folder
 }
 
-# start_program NAME: NAME is a part, or "timing" for the unit tests that measure processor time. Those have a process
-# of their own, because the garbage of other tests would disturb them.
+# start_program SUITE
 start_program() {
-  local part=$1 calls=4000
-  [ "$part" != timing ] || part=unit
-  set_program "$part"
+  local part=${1/timing/unit} calls=4000 threads=3
+  set_program "$1"
   # A real process of a distributed site takes the processor time of several hosted sites.
-  [ "$part" != endtoend ] || [ "$level" = quick ] || program+=(-maxThreads $((3 - long)))
-  case "$1" in
-    unit) program+=(-trait- measures=time) ;;
-    timing) program+=(-trait measures=time) ;;
-    endtoend)
-      if [ -n "${BROADSHEET_TEST_SITE:-}" ]; then
-        program+=(-trait shape=running)
-      else
-        program+=(-trait- shape=running)
-      fi ;;
-  esac
-  [ "$long" = 1 ] || [ -n "$filter${BROADSHEET_TEST_SITE:-}" ] || program+=(-trait- duration=long)
-  # Every test of timing and of the browser is beyond the quick level. Two -trait options would mean either.
-  if [ "$level" = quick ]; then
-    program+=(-trait- level=all -trait- duration=long)
-  elif [ "$level" = rest ] && [ "$1" != timing ] && [ "$1" != browser ]; then
-    program+=(-trait level=all)
-    [ "$long" = 0 ] || program+=(-trait duration=long)
-  fi
+  [ "$level" != long ] || threads=2
+  if needs_whole_machine "$1"; then program+=(-maxThreads "$threads"); fi
   # Most code of a site runs only for seconds. There it does not pay off to compile a method again after 30 calls (1E),
   # with optimisation, but only after 16,384 (4000). Both numbers are hexadecimal.
   [ "$part" != unit ] || calls=1E
   # Idle threads sleep at once, instead of spinning on a core that others need. The process group lets an interrupted
   # run end the sites of a program too.
-  BROADSHEET_TEST_LONG=1 DOTNET_TC_CallCountThreshold=$calls DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0 \
-    setsid "${program[@]}" -reporter verbose -xml "tests/out/$1$suffix.xml" >"tests/out/$1$suffix.txt" 2>&1 &
+  BROADSHEET_TEST_LONG=1 BROADSHEET_TEST_LEVEL=$level \
+    DOTNET_TC_CallCountThreshold=$calls DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0 \
+    setsid "${program[@]}" -reporter verbose -xml "tests/out/$1.xml" >"tests/out/$1.txt" 2>&1 &
   running[$1]=$!
   started[$1]=$SECONDS
 }
@@ -109,19 +68,19 @@ describe_progress() {
     /\[FINISHED\]/ { done++ }
     /\[FAIL\]$/ { failed++ }
     END { printf "%s %d%s", name, done, failed ? " (" failed " failed)" : "" }
-  ' "tests/out/$1$suffix.txt"
+  ' "tests/out/$1.txt"
 }
 
 # show_new_failures NAME: names each failure when it happens, because a run that is cut off never gets to its report.
 show_new_failures() {
-  local log=tests/out/$1$suffix.txt lines
+  local log=tests/out/$1.txt lines
   lines=$(wc -l <"$log")
   head -n "$lines" "$log" | tail -n "+$((${lines_shown[$1]:-0} + 1))" | grep -A 2 '\[FAIL\]$' | cut -c 1-300 || true
   lines_shown[$1]=$lines
 }
 
 # Real processes have deadlines of seconds, which a neighbour makes them miss.
-needs_whole_machine() { [ "$1" = endtoend ] && [ "$level" != quick ]; }
+needs_whole_machine() { [ "$1" = endtoend ] && [ "$needs_setup" = 1 ]; }
 
 # can_start NAME: otherwise two programs run at a time, because tests often wait for a disk, a server or a page.
 can_start() {
@@ -129,11 +88,9 @@ can_start() {
   [ ${#running[@]} = 1 ] && ! needs_whole_machine "$1" && ! needs_whole_machine "${!running[*]}"
 }
 
-# The longest programs start first.
 run_programs() {
   local name waiting=() shown=$SECONDS progress
-  for name in endtoend browser unit stores; do ! wants "$name" || waiting+=("$name"); done
-  if wants unit && [ "$level" != quick ]; then waiting+=(timing); fi
+  mapfile -t waiting < <(list_suites)
   [ ${#waiting[@]} = 0 ] || announce "running ${waiting[*]}"
   while [ $((${#waiting[@]} + ${#running[@]})) -gt 0 ]; do
     while [ ${#waiting[@]} -gt 0 ] && can_start "${waiting[0]}"; do
@@ -165,14 +122,11 @@ add_failure() { failures+=("[FAIL] $1"$'\n'"       $2"); }
 
 # count_program NAME: prints the failures of a program, and adds its results to the totals.
 count_program() {
-  local log=tests/out/$1$suffix.txt part=${1/timing/unit} totals test name bad left again
-  again="tests/run --$level --only $part${filter:+ --filter $(printf %q "$filter")}"
+  local log=tests/out/$1.txt part=${1/timing/unit} totals test name bad left
   totals=$(grep -E 'Total: [0-9]+, Errors: ' "$log" | tail -1 || true)
-  # A filter need not match in every program.
-  if [ -z "$totals" ] && [ -n "$filter" ] && grep -q ' Total: 0$' "$log"; then return; fi
   if [ -z "$totals" ]; then
     grep -vE '\[(STARTING|FINISHED)\]' "$log" | tail -40 || true
-    add_failure "$1 ended without a result; see $log" "$again"
+    add_failure "$1 ended without a result; see $log" "$invocation"
     failed=$((failed + 1))
     return
   fi
@@ -189,7 +143,7 @@ count_program() {
     name=$(sed -E 's/^Broadsheet\.Tests\.[A-Za-z]+\.//; s/[(<].*//' <<<"$test")
     add_failure "$test" "tests/run --only $part --filter $(printf %q "$name")"
   done < <(sed -n 's/ \[FAIL\]$//p' "$log")
-  [ "$(number Errors)" = 0 ] || add_failure "$1 had errors outside its tests; see $log" "$again"
+  [ "$(number Errors)" = 0 ] || add_failure "$1 had errors outside its tests; see $log" "$invocation"
 }
 
 report() {
@@ -209,11 +163,11 @@ report() {
   fi
   if [ $((passed + failed + skipped)) = 0 ]; then
     failures+=("[FAIL] No test's name contains $filter.")
-    [ "$chosen_level" = all ] || failures+=("       Only the tests of --$chosen_level were searched.")
+    [ "$level" != gate ] || failures+=("       Only the tests of --gate were searched.")
     failed=1
   fi
   report_cost
-  announce "done"
+  announce "done${shard:+: shard $shard of --$level}"
   [ ${#failures[@]} = 0 ] || printf '%s\n' "${failures[@]}"
   echo "$passed passed, $failed failed, $skipped skipped"
   [ $failed = 0 ]

@@ -51,13 +51,11 @@ set_up() {
     if wants endtoend; then
       provide BROADSHEET_TEST_PROMETHEUS prometheus
       provide BROADSHEET_TEST_PROXIES proxies
-      if [ "$long" = 1 ]; then provide BROADSHEET_TEST_POSTFIX postfix; fi
+      if has_long_test PostfixTests; then provide BROADSHEET_TEST_POSTFIX postfix; fi
     fi
   fi
-  if wants endtoend && [[ $long = 1 || $filter == *Upgrade* ]]; then
-    provide BROADSHEET_TEST_RELEASE release
-    provide BROADSHEET_TEST_RELEASE_04 release 8410a463
-  fi
+  if has_long_test RollingUpgradeTests; then provide BROADSHEET_TEST_RELEASE release; fi
+  if has_long_test SoldSubscriptionTests; then provide BROADSHEET_TEST_RELEASE_04 release 8410a463; fi
   has npm || return 0
   if wants format endtoend; then
     npm ci --prefix tests/client --prefer-offline --engine-strict --silent || echo "npm ci failed in tests/client."
