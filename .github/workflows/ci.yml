@@ -2,7 +2,7 @@ name: CI
 
 on:
   push:
-    branches: [main]
+    branches: ["**"]
   pull_request:
   schedule:
     - cron: "17 2 * * *"
@@ -10,6 +10,9 @@ on:
 
 permissions:
   contents: read
+
+env:
+  LEVEL: ${{ github.event_name == 'schedule' && '--long' || '--all' }}
 
 jobs:
   # The README's test command, as an ordinary user with only the SDK.
@@ -32,25 +35,42 @@ jobs:
             tests/out/*.txt
             tests/out/**/*.log
 
-  rest:
+  # The number of shards follows the number of tests, which only a build can tell.
+  plan:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    outputs:
+      shards: ${{ steps.count.outputs.shards }}
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-dotnet@v5
+        with:
+          global-json-file: global.json
+      - id: count
+        run: |
+          count=$(tests/run "$LEVEL" --count-shards)
+          echo "shards=[$(seq -s , "$count")]" >>"$GITHUB_OUTPUT"
+
+  shard:
+    needs: plan
     strategy:
       fail-fast: false
       matrix:
-        part: [format, unit, stores, endtoend, browser, packages]
+        shard: ${{ fromJSON(needs.plan.outputs.shards) }}
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     # The tests take Chromium and Prometheus from Debian. They start servers in namespaces and mount a tmpfs.
     container:
       image: node:22-bookworm
       options: --init --cap-add SYS_ADMIN --security-opt apparmor=unconfined --shm-size 1g --ulimit nofile=64000
-    env:
-      IS_LONG: ${{ github.event_name == 'schedule' && contains('stores endtoend packages', matrix.part) }}
     steps:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-          # The long tests build the last release from the history.
-          fetch-depth: ${{ env.IS_LONG == 'true' && '0' || '1' }}
+          # The long tests build earlier releases from the history.
+          fetch-depth: ${{ env.LEVEL == '--long' && '0' || '1' }}
       - uses: actions/setup-dotnet@v5
         with:
           global-json-file: global.json
@@ -59,14 +79,11 @@ jobs:
           init-shell: none
       # The checkout belongs to the runner's user, and the container runs as root.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      # No other job builds the benchmarks, or applies the analysers to them.
-      - if: matrix.part == 'format'
-        run: dotnet build Broadsheet.slnx -c Release
-      - run: tests/run --rest --only ${{ matrix.part }} ${{ env.IS_LONG == 'true' && '--long' || '' }}
+      - run: tests/run "$LEVEL" --shard ${{ matrix.shard }}/${{ strategy.job-total }}
       - if: failure()
         uses: actions/upload-artifact@v6
         with:
-          name: test-logs-${{ matrix.part }}
+          name: test-logs-${{ matrix.shard }}
           path: |
             tests/out/*.txt
             tests/out/**/*.log
