@@ -27,6 +27,8 @@ public sealed class SiteExportTests(MemberSite site) : MemberTestBase(site), ICl
         string? note
     )
     {
+        // The report has a further line for a post whose section has no public article.
+        await new TestStory(Site).PostAsync();
         var story = new TestStory(Site);
         var later = Site.Now.AddDays(3);
         await story.PostAsync(state == "embargoed" ? new { embargo = later } : null);
