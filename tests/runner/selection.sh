@@ -45,7 +45,8 @@ set_program() {
 # query_suite SUITE KIND [FILTER…]: prints the methods, tests or traits of the chosen tests.
 query_suite() {
   set_program "$1"
-  "${program[@]}" -list "$2" "${@:3}" | sed '/^$/d'
+  # A list begins with the runner's name, despite -noLogo.
+  "${program[@]}" -list "$2" "${@:3}" | sed '/^$/d; /^xUnit\.net /d'
 }
 
 # has_long_test NAME: whether the run includes this long end-to-end class.
@@ -80,6 +81,7 @@ choose_matches() {
 
 list_tests() {
   local name
+  [ ${#parts[@]} -gt 0 ] || reject "no test's name contains $filter"
   for name in $(list_suites); do query_suite "$name" tests; done
   for name in format packages; do ! wants $name || echo $name; done
 }

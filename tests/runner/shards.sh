@@ -44,7 +44,7 @@ list_kinds() {
 list_costs() { list_kinds | awk '!seen[$3]++'; }
 
 count_shards() {
-  list_costs | LC_ALL=C awk -v size=$shard_seconds '{ total += $1 } END { print int(total / size) }'
+  list_costs | LC_ALL=C awk -v size=$shard_seconds '{ total += $1 } END { if (NR) print int(total / size) }'
 }
 
 # Keeps the parts and methods of the shard K/N: the K-th of N slices of the list that take equally long.
