@@ -77,6 +77,9 @@ internal sealed record MediaEntry : ExtensibleRecord, IDocument
 
     public double? Duration { get; init; }
 
+    /// <summary>The omissions of a picture. Storage has those of a recording, because conversions alter them.</summary>
+    public IReadOnlyList<Omission>? Omissions { get; init; }
+
     /// <summary>Whether a person has changed it. Nothing fills in its words from then on.</summary>
     public bool IsEdited { get; init; }
 

@@ -66,6 +66,9 @@ public sealed record MediaItem : IRedactable
     /// <summary>Its conversion, while that is unfinished.</summary>
     public ConversionStatus? Conversion { get; init; }
 
+    /// <summary>The parts of the uploaded file that readers do not get; null if none are known.</summary>
+    public IReadOnlyList<Omission>? Omissions { get; init; }
+
     object IRedactable.Redact() =>
         new MediaItem
         {
