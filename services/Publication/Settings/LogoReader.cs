@@ -56,17 +56,10 @@ internal static class LogoReader
                 StatusCodes.Status415UnsupportedMediaType
             );
         VipsSetup.Prepare();
-        using (var header = Raster.NewFromBuffer(content))
+        using (var header = Raster.NewFromBuffer(PictureFormat.MakeLoadable(content)))
             if ((long)header.Width * header.Height > MaxPixels)
                 return new Problem($"The picture has more than {MaxPixels / 1_000_000} megapixels. Scale it down.");
-        using var sized = Raster.ThumbnailBuffer(
-            content,
-            MaxWidth,
-            "fail_on=truncated",
-            height: MaxHeight,
-            size: Enums.Size.Down,
-            outputProfile: "srgb"
-        );
+        using var sized = SrgbDecoder.Decode(content, MaxWidth, MaxHeight);
         using var pixels = sized.CopyMemory();
         var png = pixels.PngsaveBuffer(compression: 9, keep: Enums.ForeignKeep.None);
         if (png.Length <= MaxPngBytes)

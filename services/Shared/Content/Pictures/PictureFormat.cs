@@ -36,8 +36,12 @@ public static class PictureFormat
         return new Problem(what + " Give a JPEG, PNG, WebP, AVIF or GIF.", StatusCodes.Status415UnsupportedMediaType);
     }
 
+    /// <summary>The file as libvips takes it. That reads the still of an AVIF sequence only under this brand.</summary>
+    public static byte[] MakeLoadable(byte[] content) =>
+        HasBrand(content, "avis") ? [.. content.AsSpan(0, 8), .. "avif"u8, .. content.AsSpan(12)] : content;
+
     // ISO/IEC 14496-12, section 4.3: the first box lists the file's brands, the major one first.
-    private static bool HasBrand(ReadOnlySpan<byte> content, params string[] names)
+    internal static bool HasBrand(ReadOnlySpan<byte> content, params string[] names)
     {
         if (content.Length < 16 || !content[4..].StartsWith("ftyp"u8))
             return false;
