@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Unicode;
 using System.Xml;
 using System.Xml.Linq;
+using Broadsheet.Content.Pictures;
 using Broadsheet.Imaging;
 using NetVips;
 
@@ -27,8 +28,9 @@ internal static class PictureMetadata
     public static MediaWords Read(byte[] content)
     {
         VipsSetup.Prepare();
-        using var image = Image.NewFromBuffer(content, access: Enums.Access.Sequential);
+        using var image = Image.NewFromBuffer(PictureFormat.MakeLoadable(content), access: Enums.Access.Sequential);
         var (xmp, iim, exif) = (ReadXmp(Get("xmp-data")), ReadIim(Get("iptc-data")), ReadExif(Get("exif-data")));
+        var device = string.Join(' ', [.. exif[0x010F], .. exif[0x0110], .. exif[0x0131]]);
         var creator = Find(DublinCore + "creator", 80, 0x013B);
         var credit = Find(Photoshop + "Credit", 110);
         // Agencies put embargoes and restrictions into the instructions. They come first, where no limit cuts them.
@@ -41,7 +43,7 @@ internal static class PictureMetadata
         ];
         return new()
         {
-            Caption = Find(DublinCore + "description", 120, 0x010E) ?? Find(Photoshop + "Headline", 105),
+            Caption = FindCaption(DublinCore + "description", 120, 0x010E) ?? FindCaption(Photoshop + "Headline", 105),
             // Agencies put their own name in the credit, and the photographer's beside it.
             Credit =
                 creator is null || credit is null || credit.Contains(creator, StringComparison.OrdinalIgnoreCase)
@@ -53,6 +55,12 @@ internal static class PictureMetadata
         };
 
         byte[] Get(string name) => image.Contains(name) ? (byte[])image.Get(name) : [];
+
+        // Photo editors copy a camera's filler from Exif into the other two.
+        string? FindCaption(XName property, int dataset, int tag = -1) =>
+            new[] { ListValues(xmp, property), iim[dataset], exif[tag] }
+                .Select(values => Join(values, ", "))
+                .FirstOrDefault(text => text is not null && !CameraFiller.Matches(text, device));
 
         string? Find(XName property, int dataset = -1, int tag = -1) =>
             Join(ListValues(xmp, property), ", ") ?? Join(iim[dataset], ", ") ?? Join(exif[tag], ", ");
