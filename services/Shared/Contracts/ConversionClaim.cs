@@ -18,9 +18,15 @@ public sealed record ConversionClaim(string Id, string Holder, long Size)
     /// <summary>Whether the source still has frames that were cut away. ffprobe does not tell.</summary>
     public bool IsTrimmed { get; init; }
 
-    /// <summary>Whether the source is the result of an earlier attempt, which must not be converted again.</summary>
+    /// <summary>Whether an earlier attempt has stored the main file, which must not be made again.</summary>
     public bool IsConverted { get; init; }
 
     /// <summary>Whether only the light copy remains. It has its own turn, after other uploads.</summary>
     public bool IsForLightCopy { get; init; }
+
+    /// <summary>Whether nobody waits for it, so that it pauses for new uploads.</summary>
+    public bool IsBackground { get; init; }
+
+    /// <summary>The numbers of the sound tracks that an editor has chosen; null leaves it to the plan.</summary>
+    public IReadOnlyList<int>? Sounds { get; init; }
 }

@@ -6,6 +6,9 @@ namespace Broadsheet.Contracts;
 /// <param name="Fault">The reason for the last failure, or for the need of a conversion that is unavailable.</param>
 public sealed record ConversionStatus(ConversionState State, int Percent, RecordingFault? Fault)
 {
+    /// <summary>The ability that ffmpeg lacks for this file, such as <c>decoder hevc</c>.</summary>
+    public string? MissingAbility { get; init; }
+
     /// <summary>The fault and its remedy in English.</summary>
-    public string? Problem => Fault is { } fault ? RecordingFaults.Describe(fault) : null;
+    public string? Problem => Fault is { } fault ? RecordingFaults.Describe(fault, MissingAbility) : null;
 }

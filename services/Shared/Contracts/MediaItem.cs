@@ -69,6 +69,9 @@ public sealed record MediaItem : IRedactable
     /// <summary>The parts of the uploaded file that readers do not get; null if none are known.</summary>
     public IReadOnlyList<Omission>? Omissions { get; init; }
 
+    /// <summary>The tracks and the original of a video or sound file.</summary>
+    public RecordingSource? Source { get; init; }
+
     object IRedactable.Redact() =>
         new MediaItem
         {

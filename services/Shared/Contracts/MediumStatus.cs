@@ -11,4 +11,10 @@ public sealed record MediumStatus(string Id, bool IsStored, bool IsWithdrawn)
 
     /// <summary>Its conversion, while that is unfinished.</summary>
     public ConversionStatus? Conversion { get; init; }
+
+    /// <summary>The parts of a recording that readers do not get; null if none are known.</summary>
+    public IReadOnlyList<Omission>? Omissions { get; init; }
+
+    /// <summary>The uploaded file of a recording.</summary>
+    public RecordingSource? Source { get; init; }
 }

@@ -83,6 +83,9 @@ public sealed record Recording : ExtensibleRecord
     /// <summary>That fault and its remedy in English.</summary>
     public string? Warning => Fault is { } fault ? RecordingFaults.Describe(fault) : null;
 
+    /// <summary>The parts that readers do not get, as far as is known before the conversion; null if none.</summary>
+    public IReadOnlyList<Omission>? Omissions { get; init; }
+
     /// <summary>Its path on the site.</summary>
     public string Url =>
         FindDocumentExtension() is { } extension
@@ -99,7 +102,11 @@ public sealed record Recording : ExtensibleRecord
     public static string? FindId(string path) =>
         path.Split('/') is ["", "media", { Length: 32 } id, var name]
         && id.All(char.IsAsciiHexDigitLower)
-        && (FileNames.ContainsValue(name) || name is "web.mp4" or "web.m4a" or "light.mp4")
+        && (FileNames.ContainsValue(name) || IsDerivedName(name))
             ? id
             : null;
+
+    /// <summary>Whether a file name is that of a copy. A repeated conversion adds its number: web-1.mp4.</summary>
+    public static bool IsDerivedName(string name) =>
+        name.Split('.') is [var stem, "mp4" or "m4a"] && stem.Split('-')[0] is "web" or "light";
 }

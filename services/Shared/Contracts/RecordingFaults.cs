@@ -4,9 +4,12 @@ namespace Broadsheet.Contracts;
 public static class RecordingFaults
 {
     /// <summary>A sentence with the problem, and one with its remedy.</summary>
-    public static string Describe(RecordingFault fault) =>
+    public static string Describe(RecordingFault fault, string? missingAbility = null) =>
         fault switch
         {
+            _ when missingAbility is not null => $"The server's ffmpeg lacks the {missingAbility}, which this file "
+                + "needs. Ask your administrator to install Debian's ffmpeg, or export the file as MP4 with H.264 and "
+                + "AAC, without HDR.",
             RecordingFault.Unplayable => "Many browsers cannot play this file. Export it as MP4 with H.264 and AAC, "
                 + "or ask your administrator to install ffmpeg, which converts it.",
             RecordingFault.HiddenData => "This file has hidden content: a data track that may tell where it was "
@@ -19,6 +22,7 @@ public static class RecordingFaults
             RecordingFault.NoSpace => "The server has too little disk space to convert the file. "
                 + "Ask your administrator to make room, then try again.",
             RecordingFault.TimedOut => "The conversion took too long. Export the file as MP4 with H.264 and AAC.",
-            _ => "The conversion was interrupted. Try again; if it still fails, export the file as MP4.",
+            _ => "The conversion ended without a result, although the file may be fine. Try again; if it still fails, "
+                + "export the file as MP4. Your administrator finds the reason in the Transcoder's log.",
         };
 }

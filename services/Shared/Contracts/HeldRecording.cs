@@ -1,0 +1,6 @@
+namespace Broadsheet.Contracts;
+
+/// <summary>A recording of an earlier release that is not converted, because it would lose content.</summary>
+/// <param name="Id">Id of the recording.</param>
+/// <param name="AtRisk">The parts that it would lose.</param>
+public sealed record HeldRecording(string Id, IReadOnlyList<Omission> AtRisk);
