@@ -36,7 +36,7 @@ public sealed class SeiScrubberTests : IDisposable
         await chunks.WriteAsync("file", 0, file, default);
         await using var stream = new ChunkStream(chunks, "file", file.Length);
 
-        await Mp4Scrubber.ScrubAsync(stream, default);
+        await Mp4Scrubber.ScrubAsync(stream, new(allowsLoss: true), default);
 
         var scrubbed = await stream.ReadAtAsync(8, sample.Length, default);
         Assert.DoesNotContain("52.5163N", Encoding.Latin1.GetString(scrubbed));

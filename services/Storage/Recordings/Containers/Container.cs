@@ -54,9 +54,7 @@ internal static class Container
                 IsStreamable = true,
             });
         if (WebmReader.DetectMatroska(first))
-            return WebmReader
-                .Read(id, first, file.Length)
-                .Then<ContainerFacts>(facts => new ContainerFacts(facts) { IsForeign = !WebmReader.Detect(first) });
+            return WebmReader.Read(id, first, file.Length);
         if (Mp4Reader.DetectQuickTime(first))
             return (await Mp4Reader.ReadAsync(id, file, cancellation)).Then<ContainerFacts>(read =>
                 read with
@@ -82,16 +80,23 @@ internal static class Container
     }
 
     /// <summary>Blanks the metadata of a file that was read without a problem. It may be repeated.</summary>
-    public static async Task ScrubAsync(Recording facts, ChunkStream file, CancellationToken cancellation)
+    public static async Task<ScrubPlan> ScrubAsync(
+        Recording facts,
+        ChunkStream file,
+        bool allowsLoss,
+        CancellationToken cancellation
+    )
     {
+        var plan = new ScrubPlan(allowsLoss);
         await (
             facts.Type switch
             {
-                "audio/mpeg" => Mp3Scrubber.ScrubAsync(file, cancellation),
-                "audio/webm" or "video/webm" => WebmScrubber.ScrubAsync(file, cancellation),
-                _ => Mp4Scrubber.ScrubAsync(file, cancellation),
+                "audio/mpeg" => Mp3Scrubber.ScrubAsync(file, plan, cancellation),
+                "audio/webm" or "video/webm" => WebmScrubber.ScrubAsync(file, plan, cancellation),
+                _ => Mp4Scrubber.ScrubAsync(file, plan, cancellation),
             }
         );
         await file.FlushAsync(cancellation);
+        return plan;
     }
 }

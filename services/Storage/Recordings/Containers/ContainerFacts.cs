@@ -14,4 +14,7 @@ internal sealed record ContainerFacts(Recording Facts)
 
     /// <summary>Whether it still has frames that were cut away, which copying its streams would keep.</summary>
     public bool IsTrimmed { get; init; }
+
+    /// <summary>The tracks that cannot be blanked in place, and that a conversion leaves out.</summary>
+    public IReadOnlyList<Omission> SpareTracks { get; init; } = [];
 }

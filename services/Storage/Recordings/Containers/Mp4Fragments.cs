@@ -28,8 +28,7 @@ internal static class Mp4Fragments
         [EnumeratorCancellation] CancellationToken cancellation
     )
     {
-        var header = Mp4Box.Find(track, "tkhd");
-        var trackId = ReadNumber(header, header.Span is [1, ..] ? 5 : 3);
+        var trackId = Mp4Tracks.ReadId(track);
         var defaults = Mp4Box.FindAll(Mp4Box.Find(movie, "mvex"), "trex").ToList();
         await foreach (var box in Mp4Box.ListAsync(file, cancellation))
         {

@@ -30,6 +30,8 @@ internal static class Mp4Reader
         && (
             start[4..12].SequenceEqual("ftypqt  "u8)
             || Encoding.ASCII.GetString(start[4..8]) is "moov" or "mdat" or "wide"
+            // These boxes are small, which tells them from a text with the same word.
+            || (start[0] == 0 && Encoding.ASCII.GetString(start[4..8]) is "free" or "skip" or "pnot" or "junk")
         );
 
     public static async Task<Result<ContainerFacts>> ReadAsync(
@@ -60,6 +62,7 @@ internal static class Mp4Reader
         {
             IsStreamable = isIndexFirst && !IsFragmented(movie),
             IsTrimmed = IsTrimmed(movie),
+            SpareTracks = ListSpareTracks(movie),
         };
     }
 
@@ -83,19 +86,31 @@ internal static class Mp4Reader
     private static RecordingFault? FindFault(Memory<byte> movie, ILookup<string, Memory<byte>> tracks)
     {
         // The index of a fragmented file does not say where the samples of a track are.
-        if (IsFragmented(movie) && tracks.Any(kind => kind.Key is not ("vide" or "soun")))
+        if (IsFragmented(movie) && Mp4Tracks.ListOthers(movie).Count > 0)
             return RecordingFault.HiddenData;
-        // Podcasts keep the pictures of their chapters in a video track, which players pass over.
-        var videos = tracks["vide"]
-            .Where(track => Mp4Box.FindSampleEntry(track).Type is not ("jpeg" or "png "))
-            .ToList();
+        var videos = tracks["vide"].Where(IsMoving).ToList();
         if (videos.Count > 0 && !videos.Exists(HasWebCodec))
             return RecordingFault.Unplayable;
         if (tracks.Contains("soun") && !tracks["soun"].Any(HasWebCodec))
             return RecordingFault.Unplayable;
-        // Players use one track of each kind. A studio's second one may have talkback, or the words that were bleeped.
-        var hasSpareTrack = videos.Count > 1 || tracks["soun"].Count() > 1;
-        return hasSpareTrack || IsTrimmed(movie) ? RecordingFault.HiddenData : null;
+        return ListSpareTracks(movie).Count > 0 || IsTrimmed(movie) ? RecordingFault.HiddenData : null;
+    }
+
+    // Podcasts keep the pictures of their chapters in a video track, which players pass over.
+    private static bool IsMoving(Memory<byte> video) => Mp4Box.FindSampleEntry(video).Type is not ("jpeg" or "png ");
+
+    // Players use one track of each kind. A studio's second one may have talkback, or the words that were bleeped.
+    private static List<Omission> ListSpareTracks(Memory<byte> movie)
+    {
+        var tracks = Mp4Box.FindAll(movie, "trak").ToLookup(Mp4Box.ReadHandler);
+        var kinds = new List<OmissionKind>();
+        if (tracks["soun"].Count() > 1)
+            kinds.Add(OmissionKind.OtherSound);
+        if (tracks["vide"].Count(IsMoving) > 1)
+            kinds.Add(OmissionKind.OtherVideo);
+        if (IsFragmented(movie))
+            kinds.AddRange(Mp4Tracks.ListOthers(movie).Select(Mp4Tracks.Classify).Distinct());
+        return kinds.ConvertAll(kind => new Omission(kind));
     }
 
     // A cut without encoding keeps the frames, and lets players skip them by an edit list (section 8.6.6).
@@ -143,7 +158,7 @@ internal static class Mp4Reader
         return configuration.Span is [_, 66 or 77 or 88 or 100, ..];
     }
 
-    private static bool IsFragmented(Memory<byte> movie) => Mp4Box.FindAll(movie, "mvex").Any();
+    public static bool IsFragmented(Memory<byte> movie) => Mp4Box.FindAll(movie, "mvex").Any();
 
     // The movie header of a fragmented file counts only the samples before the first fragment. The whole length is in
     // the optional box mehd (section 8.8.2).

@@ -41,7 +41,7 @@ internal static class WebmReader
 
     public static bool DetectMatroska(ReadOnlySpan<byte> start) => start.StartsWith<byte>([0x1A, 0x45, 0xDF, 0xA3]);
 
-    public static Result<Recording> Read(string id, ReadOnlyMemory<byte> start, long size)
+    public static Result<ContainerFacts> Read(string id, ReadOnlyMemory<byte> start, long size)
     {
         var segment = ListElements(start).FirstOrDefault(element => element.Id == Segment);
         var tracks = ListElements(Find(segment.Content, Tracks)).Where(track => track.Id == TrackEntry).ToList();
@@ -59,7 +59,9 @@ internal static class WebmReader
             _ => 0,
         };
         var seconds = units * (ReadNumber(Find(info, TimestampScale).Span) ?? 1_000_000) / 1e9;
-        return new Recording
+        var entries = tracks.ConvertAll(track => track.Content);
+        var spare = ListSpareTracks(entries);
+        var facts = new Recording
         {
             Id = id,
             Type = video.IsEmpty ? "audio/webm" : "video/webm",
@@ -67,25 +69,41 @@ internal static class WebmReader
             Duration = seconds > 0 && double.IsFinite(seconds) ? seconds : null,
             Width = (int?)ReadNumber(Find(video, PixelWidth).Span),
             Height = (int?)ReadNumber(Find(video, PixelHeight).Span),
-            Fault = FindFault([.. tracks.Select(track => track.Content)]),
+            Fault = spare.Count > 0 ? RecordingFault.HiddenData : FindFault(entries),
         };
+        return new ContainerFacts(facts) { IsForeign = !Detect(start), SpareTracks = spare };
     }
 
-    // Type 1 is video and 2 is audio. The blocks of other tracks lie between theirs.
+    // The blocks of all tracks lie between each other. Type 1 is video, 2 is audio, and 17 is subtitles.
+    private static List<Omission> ListSpareTracks(List<ReadOnlyMemory<byte>> tracks)
+    {
+        var types = tracks.ConvertAll(track => ReadNumber(Find(track, TrackType).Span));
+        types.Remove(1);
+        types.Remove(2);
+        var kinds = types.Select(type =>
+            type switch
+            {
+                1 => OmissionKind.OtherVideo,
+                2 => OmissionKind.OtherSound,
+                17 => OmissionKind.Subtitles,
+                _ => OmissionKind.Data,
+            }
+        );
+        return [.. kinds.Distinct().Select(kind => new Omission(kind))];
+    }
+
     private static RecordingFault? FindFault(List<ReadOnlyMemory<byte>> tracks)
     {
-        if (tracks.Exists(track => ReadNumber(Find(track, TrackType).Span) > 2))
-            return RecordingFault.HiddenData;
         var codecs = tracks.Select(track => Encoding.ASCII.GetString(Find(track, CodecId).Span));
         var isPlayable = codecs.All(codec => WebCodecs.Any(known => codec.StartsWith(known, StringComparison.Ordinal)));
         return isPlayable ? null : RecordingFault.Unplayable;
     }
 
-    private static ReadOnlyMemory<byte> Find(ReadOnlyMemory<byte> elements, long id) =>
+    public static ReadOnlyMemory<byte> Find(ReadOnlyMemory<byte> elements, long id) =>
         ListElements(elements).FirstOrDefault(element => element.Id == id).Content;
 
     // An element may reach beyond the bytes. A size with all bits set, as browsers record it, means unknown.
-    private static IEnumerable<(long Id, ReadOnlyMemory<byte> Content, long? End)> ListElements(
+    public static IEnumerable<(long Id, ReadOnlyMemory<byte> Content, long? End)> ListElements(
         ReadOnlyMemory<byte> bytes
     )
     {

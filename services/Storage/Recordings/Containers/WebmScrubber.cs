@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using Broadsheet.Contracts;
 
 namespace Broadsheet.Storage.Recordings.Containers;
 
@@ -9,14 +10,21 @@ internal static class WebmScrubber
 {
     private const byte Void = 0xEC;
     private const int MaxHeaderBytes = 12;
+    private const long Chapters = 0x1043A770;
+    private const long Attachments = 0x1941A469;
+    private const long Title = 0x7BA9;
+    private const long Tags = 0x1254C367;
+    private const long Tag = 0x7373;
+    private const long SimpleTag = 0x67C8;
+    private const long TagName = 0x45A3;
 
-    // Segment, Info, Tracks and TrackEntry.
-    private static readonly long[] Parents = [0x18538067, 0x1549A966, 0x1654AE6B, 0xAE];
+    // Segment, Info, Tracks, TrackEntry and Tag.
+    private static readonly long[] Parents = [0x18538067, 0x1549A966, 0x1654AE6B, 0xAE, Tag];
 
-    // Tags, Attachments, Chapters, Title, DateUTC, the Name of a track, and padding, which may hold former tags.
-    private static readonly long[] Metadata = [0x1254C367, 0x1941A469, 0x1043A770, 0x7BA9, 0x4461, 0x536E, Void];
+    // DateUTC, the Name of a track, and padding, which may hold former tags.
+    private static readonly long[] DeviceData = [0x4461, 0x536E, Void];
 
-    public static async Task ScrubAsync(ChunkStream file, CancellationToken cancellation)
+    public static async Task ScrubAsync(ChunkStream file, ScrubPlan plan, CancellationToken cancellation)
     {
         for (long at = 0; at < file.Length; )
         {
@@ -29,15 +37,34 @@ internal static class WebmScrubber
                 continue;
             }
             var end = Math.Min(at + headerBytes + size.Value, file.Length);
-            if (Metadata.Contains(id))
+            var textBytes = id is Title or Tags or SimpleTag ? (int)Math.Min(size.Value, IChunkStore.ChunkBytes) : 0;
+            var content = await file.ReadAtAsync(at + headerBytes, textBytes, cancellation);
+            plan.HasChapters |= id == Chapters;
+            if (Removes(id, content, plan))
             {
                 var header = CreateVoidHeader(end - at);
                 await file.OverwriteAsync(at, header, cancellation);
                 await file.ClearAsync(at + header.Length, end, cancellation);
             }
+            // Some of them stay, so each is decided by itself.
+            else if (id == Tags)
+                end = at + headerBytes;
             at = end;
         }
     }
+
+    private static bool Removes(long id, ReadOnlyMemory<byte> content, ScrubPlan plan) =>
+        id switch
+        {
+            Attachments => plan.Removes(OmissionKind.Attachment),
+            Tags or Tag => WebmReader
+                .ListElements(content)
+                .Where(child => child.Id == (id == Tags ? Tag : SimpleTag))
+                .All(child => Removes(child.Id, child.Content, plan)),
+            SimpleTag when !TagText.IsDescriptive(TagText.ReadAscii(WebmReader.Find(content, TagName).Span)) => true,
+            SimpleTag or Title => TagText.HasCoordinates(content.Span) || plan.Removes(OmissionKind.Tags),
+            _ => DeviceData.Contains(id),
+        };
 
     private static (long Id, int HeaderBytes, long? Size)? ReadHeader(ReadOnlySpan<byte> bytes)
     {

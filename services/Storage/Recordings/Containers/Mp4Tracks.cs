@@ -1,0 +1,77 @@
+using System.Buffers.Binary;
+using System.Text;
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Storage.Recordings.Containers;
+
+/// <summary>Tells chapters, subtitles and data apart among the tracks of an MP4 file.</summary>
+internal static class Mp4Tracks
+{
+    private const int SampledCues = 20;
+    private const int MaxCueBytes = 2_000;
+
+    public static long ReadId(Memory<byte> track)
+    {
+        var header = Mp4Box.Find(track, "tkhd");
+        return Mp4Samples.ReadNumber(header, header.Span is [1, ..] ? 5 : 3);
+    }
+
+    /// <summary>The ids of the tracks that other tracks name as their chapters.</summary>
+    public static HashSet<long> ListChapterIds(Memory<byte> movie) =>
+        [
+            .. from track in Mp4Box.FindAll(movie, "trak")
+            let ids = Mp4Box.Find(track, "tref", "chap")
+            from index in Enumerable.Range(0, ids.Length / 4)
+            select Mp4Samples.ReadNumber(ids, index),
+        ];
+
+    /// <summary>The tracks that have neither video, audio nor chapters.</summary>
+    public static List<Memory<byte>> ListOthers(Memory<byte> movie)
+    {
+        var chapters = ListChapterIds(movie);
+        return
+        [
+            .. Mp4Box
+                .FindAll(movie, "trak")
+                .Where(track => Mp4Box.ReadHandler(track) is not ("vide" or "soun"))
+                .Where(track => Classify(track) == OmissionKind.Data || !chapters.Contains(ReadId(track))),
+        ];
+    }
+
+    /// <summary>The kind of one of those by its header.</summary>
+    public static OmissionKind Classify(Memory<byte> track) =>
+        Mp4Box.ReadHandler(track) is "text" or "sbtl" or "subt" or "subp" or "clcp"
+            ? OmissionKind.Subtitles
+            : OmissionKind.Data;
+
+    /// <summary>The kind of one of those by its samples too, because drones log their flight as subtitles.</summary>
+    public static async Task<OmissionKind> ClassifyAsync(
+        ChunkStream file,
+        Memory<byte> track,
+        CancellationToken cancellation
+    )
+    {
+        if (Classify(track) == OmissionKind.Data)
+            return OmissionKind.Data;
+        var chunks = Mp4Samples.ListChunks(track).Where(chunk => chunk.Start >= 0).ToList();
+        var cues = new List<string>();
+        for (var index = 0; index < chunks.Count; index += 1 + chunks.Count / SampledCues)
+        {
+            var length = (int)Math.Clamp(chunks[index].End - chunks[index].Start, 0, MaxCueBytes);
+            cues.AddRange(ReadCues(await file.ReadAtAsync(chunks[index].Start, length, cancellation)));
+        }
+        return Coordinates.AreLoggedIn(cues) ? OmissionKind.Data : OmissionKind.Subtitles;
+    }
+
+    // A sample is the length of its text, and that text (3GPP TS 26.245). Empty ones fill the pauses.
+    private static IEnumerable<string> ReadCues(byte[] samples)
+    {
+        for (var at = 0; at + 2 < samples.Length; )
+        {
+            var length = Math.Min(BinaryPrimitives.ReadUInt16BigEndian(samples.AsSpan(at)), samples.Length - at - 2);
+            if (length > 0)
+                yield return Encoding.Latin1.GetString(samples, at + 2, length);
+            at += 2 + length;
+        }
+    }
+}
