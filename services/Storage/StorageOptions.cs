@@ -37,6 +37,12 @@ internal sealed class StorageOptions
     public TimeSpan RenditionLifetime { get; set; } = TimeSpan.FromDays(90);
 
     /// <summary>
+    /// Time for which the original of a video or audio file is kept privately. Zero deletes it after its conversion.
+    /// </summary>
+    [Range(typeof(TimeSpan), "00:00:00", "3650.00:00:00")]
+    public TimeSpan OriginalLifetime { get; set; } = TimeSpan.FromDays(30);
+
+    /// <summary>
     /// Start with an empty article store, even if the stores of other services show that it once had articles.
     /// </summary>
     public bool StartEmpty { get; set; }

@@ -4,12 +4,18 @@ using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.Storage.LivePosts;
 using Broadsheet.Storage.Media;
+using Broadsheet.Storage.Recordings;
 using MassTransit;
 
 namespace Broadsheet.Storage.Articles;
 
 /// <summary>Publishes new versions on the bus and marks them as announced.</summary>
-internal sealed class ArticleAnnouncer(IArticleStore store, IBus bus, ILivePostStore? posts = null)
+internal sealed class ArticleAnnouncer(
+    IArticleStore store,
+    IBus bus,
+    ILivePostStore? posts = null,
+    OriginalKill? originals = null
+)
 {
     private readonly RequestBatcher<ArticlePublished> publishedBatcher = new(
         (events, cancellation) =>
@@ -34,7 +40,7 @@ internal sealed class ArticleAnnouncer(IArticleStore store, IBus bus, ILivePostS
         // Nobody has the article, so nobody may learn of it by its withdrawal.
         if (!stored.WasPublic)
         {
-            await store.MarkAnnouncedAsync(stored.Id, stored.Article.Version, cancellation);
+            await CompleteAsync(stored, cancellation);
             return;
         }
         if (Takedown.CreateEvent(stored, before) is { } takedown)
@@ -55,7 +61,7 @@ internal sealed class ArticleAnnouncer(IArticleStore store, IBus bus, ILivePostS
                 },
                 cancellation
             );
-        await store.MarkAnnouncedAsync(stored.Id, stored.Article.Version, cancellation);
+        await CompleteAsync(stored, cancellation);
         SiteMetrics.RecordNewest("storage", stored.StoredAt);
         SiteMetrics.Announcements.Add(
             1,
@@ -64,5 +70,13 @@ internal sealed class ArticleAnnouncer(IArticleStore store, IBus bus, ILivePostS
                 stored.Article.Status == ArticleStatus.Withdrawn ? "withdrawn" : "published"
             )
         );
+    }
+
+    // After the events, because deleting large files must not delay a takedown.
+    private async Task CompleteAsync(StoredArticle stored, CancellationToken cancellation)
+    {
+        if (originals is not null && stored.Article.Kill is not null)
+            await originals.DeleteOriginalsAsync(stored, cancellation);
+        await store.MarkAnnouncedAsync(stored.Id, stored.Article.Version, cancellation);
     }
 }

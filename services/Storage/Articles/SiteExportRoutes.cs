@@ -100,10 +100,8 @@ internal static class SiteExportRoutes
         if (rules.HasEnded(id))
             return Results.Problem("The right to show it has ended.", statusCode: StatusCodes.Status410Gone);
 
-        if (await recordings.FindAsync(id, cancellation) is { } upload)
+        if (await recordings.FindAsync(id, cancellation) is { Main: var file })
         {
-            var converted = await recordings.FindAsync(StoredRecording.GetKey(id, StoredRecording.Web), cancellation);
-            var file = converted ?? upload;
             response.Headers.ContentLocation = file.GetPath();
             return Results.Stream(recordings.Open(file), file.Facts.Type);
         }

@@ -2,7 +2,6 @@ using Broadsheet.Contracts;
 using Broadsheet.Site;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Storage.LivePosts;
-using Broadsheet.Storage.Recordings;
 using Broadsheet.Storage.Recordings.Conversions;
 
 namespace Broadsheet.Storage.Media;
@@ -25,7 +24,6 @@ internal static class MediumRoutes
     private static Task<MediumStatus[]> ListStatusesAsync(
         string[] ids,
         IMediaStore store,
-        RecordingStore recordings,
         PlaybackReader playbacks,
         PictureRules rules,
         IArticleStore articles,
@@ -37,15 +35,8 @@ internal static class MediumRoutes
         async Task<MediumStatus> ReadStatusAsync(string id)
         {
             var isWithdrawn = await MediaRoutes.IsWithdrawnAsync(id, articles, rules, cancellation);
-            if (await recordings.FindAnyAsync(id, cancellation) is null)
-                return new(id, await store.FindAsync(id, cancellation) is not null, isWithdrawn);
-            // Read first, so that a conversion which has ended is never reported with the earlier files.
-            var conversion = await playbacks.FindStatusAsync(id, cancellation);
-            return new(id, IsStored: true, isWithdrawn)
-            {
-                Conversion = conversion,
-                Playback = await playbacks.FindAsync(id, cancellation),
-            };
+            return await playbacks.FindStatusAsync(id, isWithdrawn, cancellation)
+                ?? new(id, await store.FindAsync(id, cancellation) is not null, isWithdrawn);
         }
     }
 

@@ -47,8 +47,16 @@ internal sealed class ChunkedFiles(
     /// <summary>Deletes the chunks unless a recording has them. The end of a request is often the reason.</summary>
     public async Task ReleaseAsync(LooseChunks chunks)
     {
-        if (await FindOwnerAsync(chunks.Id, CancellationToken.None) is null)
-            await GetStore(chunks.IsInS3).DeleteAsync(chunks.Id, CancellationToken.None);
+        // An original is retained before it leaves the waiting ones, so this order cannot miss both.
+        var owner = await FindOwnerAsync(chunks.Id, CancellationToken.None);
+        DocumentQuery<StoredRecording> query = new(StoredRecording.ByFile.Is(chunks.Id));
+        if (await recordings.Retained.CountAsync(query, CancellationToken.None) == 0)
+        {
+            var store = GetStore(chunks.IsInS3);
+            await store.DeleteAsync(OriginalChunks.GetName(chunks.Id), CancellationToken.None);
+            if (owner is null)
+                await store.DeleteAsync(chunks.Id, CancellationToken.None);
+        }
         await loose.RemoveAsync(chunks.Id, CancellationToken.None);
     }
 

@@ -12,6 +12,7 @@ namespace Broadsheet.Storage.Recordings;
 internal sealed class RecordingBackup(
     RecordingCollections recordings,
     ChunkedFiles files,
+    OriginalStore originals,
     IMediaStore media,
     IBus bus,
     TimeProvider time
@@ -30,6 +31,13 @@ internal sealed class RecordingBackup(
             (all, cancellation) => all.Conversions.ScanPagesAsync(cancellation),
             (all, conversion, cancellation) => all.Conversions.SetAsync(conversion, cancellation),
             (all, id, cancellation) => all.Conversions.RemoveAsync(id, cancellation)
+        );
+        services.AddBackupPart<RecordingCollections, EmbeddedSubtitles>(
+            service,
+            EmbeddedSubtitles.Schema.Name,
+            (all, cancellation) => all.Subtitles.ScanPagesAsync(cancellation),
+            (all, subtitles, cancellation) => all.Subtitles.SetAsync(subtitles, cancellation),
+            (all, id, cancellation) => all.Subtitles.RemoveAsync(id, cancellation)
         );
         AddFiles(StoredRecording.OriginalSchema.Name, all => all.Originals);
         AddFiles(StoredRecording.Schema.Name, all => all.Published);
@@ -84,7 +92,10 @@ internal sealed class RecordingBackup(
             return;
         var id = key.Split('.')[0];
         if (id == key)
+        {
+            await files.DeleteAsync(recordings.Retained, id, cancellation);
             await media.DeleteAsync(id, cancellation);
+        }
         await PictureKill.PurgeAsync(id, bus, time, cancellation);
     }
 
@@ -94,13 +105,16 @@ internal sealed class RecordingBackup(
         [EnumeratorCancellation] CancellationToken cancellation
     )
     {
+        // An unconverted upload is the only copy of its recording. A site that protects sources would rather lose it.
+        if (collection == recordings.Originals && !originals.IsEnabled)
+            yield break;
         foreach (var stored in await collection.ListAsync(query, cancellation))
             for (var index = 0; (long)index * IChunkStore.ChunkBytes < stored.Facts.Size; index++)
             {
                 var content = await files.GetStore(stored.IsInS3).ReadAsync(stored.File, index, cancellation);
                 if (content is not null)
                     yield return new($"{stored.Id}/{index}", stored.Facts, index, content);
-                // An original is deleted as soon as its result is stored, and that is read later.
+                // An original leaves as soon as its result is stored, and that is read later.
                 else if (await collection.FindAsync(stored.Id, cancellation) is null)
                     break;
                 else

@@ -9,8 +9,28 @@ namespace Broadsheet.Storage.Recordings;
 /// Uploads that wait for their conversion. They are apart, because each removal makes a backup reread the collection.
 /// </param>
 /// <param name="Conversions">The work on each recording.</param>
+/// <param name="Retained">Originals that are kept for a while, and are in no backup.</param>
+/// <param name="Subtitles">The subtitles that were read from originals.</param>
 internal sealed record RecordingCollections(
     DocumentCollection<StoredRecording> Published,
     DocumentCollection<StoredRecording> Originals,
-    DocumentCollection<Conversion> Conversions
-);
+    DocumentCollection<Conversion> Conversions,
+    DocumentCollection<StoredRecording> Retained,
+    DocumentCollection<EmbeddedSubtitles> Subtitles
+)
+{
+    /// <summary>The public files of a recording; null if it has none at its own URL.</summary>
+    public async Task<PublishedFiles?> FindPublishedAsync(string id, CancellationToken cancellation)
+    {
+        var files = await ListPublishedAsync(id, cancellation);
+        // An earlier release erases a recording without its copies.
+        return files is [var first, ..] && first.Id == id ? new(first, [.. files.Skip(1)]) : null;
+    }
+
+    /// <summary>The public files of a recording in the order of their ids. The slash follows the dot.</summary>
+    public Task<IReadOnlyList<StoredRecording>> ListPublishedAsync(string id, CancellationToken cancellation) =>
+        Published.ListAsync(
+            new(StoredRecording.ById.AtLeast(id), StoredRecording.ById.LessThan(id + "/")),
+            cancellation
+        );
+}

@@ -16,7 +16,9 @@ internal static class RecordingRegistration
         services.AddSingleton(provider => new RecordingCollections(
             MediaRegistration.Open(provider, StoredRecording.Schema),
             MediaRegistration.Open(provider, StoredRecording.OriginalSchema),
-            MediaRegistration.Open(provider, Conversion.Schema)
+            MediaRegistration.Open(provider, Conversion.Schema),
+            MediaRegistration.Open(provider, StoredRecording.RetainedSchema),
+            MediaRegistration.Open(provider, EmbeddedSubtitles.Schema)
         ));
         services.AddSingleton(provider => MediaRegistration.Open(provider, LooseChunks.Schema));
         if (builder.Configuration.GetMongoConnection() is null)
@@ -29,6 +31,11 @@ internal static class RecordingRegistration
             ));
         services.AddSingleton<RecordingStore>().AddSingleton<UploadStore>().AddSingleton<RecordingRemover>();
         services.AddSingleton<ConversionQueue>().AddSingleton<ConversionFiles>().AddSingleton<PlaybackReader>();
+        services.AddSingleton<OriginalKill>().AddSingleton<Reconverter>().AddSingleton<ArchiveRecovery>();
+        services.AddJob<OriginalStore>(
+            new("original-expiry", TimeSpan.FromHours(1)) { FirstPause = TimeSpan.FromMinutes(1) },
+            (originals, stopping) => originals.DeleteExpiredAsync(stopping)
+        );
         services.AddJob<RecordingFollower>();
         services.AddJob<ArchiveScrubber>();
         services.AddJob<ChunkedFiles>(

@@ -23,11 +23,11 @@ internal static class RecordingRoutes
         routes.MapDelete("/articles/recordings/{id}", DeleteAsync);
         routes.MapUploads();
         routes.MapConversions();
+        routes.MapOriginals();
     }
 
     private static async Task<IResult> ServeAsync(
         string id,
-        string name,
         string extension,
         HttpContext context,
         RecordingStore store,
@@ -36,13 +36,10 @@ internal static class RecordingRoutes
         CancellationToken cancellation
     )
     {
-        var isDerived = name is StoredRecording.Web or StoredRecording.Light && extension is "mp4" or "m4a";
-        if (
-            await store.FindAsync(isDerived ? StoredRecording.GetKey(id, name) : id, cancellation) is not { } stored
-            || (stored.GetPath() != context.Request.Path && stored.Facts.FindDocumentExtension() != extension)
-            // An earlier release erases a recording without its copies.
-            || (isDerived && await store.FindAsync(id, cancellation) is null)
-        )
+        var files = await store.FindAsync(id, cancellation);
+        var documentExtension = files?.First.Facts.FindDocumentExtension();
+        var stored = documentExtension is null ? files?.Resolve(context.Request.Path.Value!) : files!.First;
+        if (stored is null || (documentExtension ?? extension) != extension)
         {
             // Not cached, because a recording that is being converted has its URL already.
             context.Response.Headers.CacheControl = "no-store";
@@ -54,17 +51,17 @@ internal static class RecordingRoutes
             context.Response.Headers.CacheControl = "no-store";
             return Results.Problem("This file has been taken down.", statusCode: StatusCodes.Status410Gone);
         }
-        // Such a file could not be cleaned in place.
-        if (
-            stored.Facts.Fault == RecordingFault.HiddenData
-            && await store.FindAsync(StoredRecording.GetKey(id, StoredRecording.Web), cancellation) is { } clean
-        )
-            return Results.Redirect(clean.GetPath());
+        if (documentExtension is null && stored.GetPath() != context.Request.Path)
+        {
+            // Not cached, because the next conversion changes the target.
+            context.Response.Headers.CacheControl = "no-store";
+            return Results.Redirect(stored.GetPath());
+        }
         context.Response.Headers.CacheControl = MediaRoutes.LimitToRights(id, context.Response, TimeSpan.FromDays(1))
             ?? "public, max-age=31536000, immutable";
         MediaRoutes.AddCdnTags(id, context.Response);
         // A PDF can hold script. A download is opened apart from the site's origin, and from editors' sessions.
-        if (stored.Facts.FindDocumentExtension() is not null)
+        if (documentExtension is not null)
             context.Response.Headers.ContentDisposition = "attachment";
         return Results.Stream(
             store.Open(stored),
@@ -74,8 +71,14 @@ internal static class RecordingRoutes
         );
     }
 
-    private static async Task<IResult> SaveAsync(string? document, HttpContext context, RecordingStore store) =>
-        await store.SaveAsync(context.Request.Body, document, context.RequestAborted) is var saved && saved.Ok
+    private static async Task<IResult> SaveAsync(
+        string? document,
+        bool? isBacklog,
+        HttpContext context,
+        RecordingStore store
+    ) =>
+        await store.SaveAsync(context.Request.Body, document, context.RequestAborted, isBacklog == true) is var saved
+        && saved.Ok
             ? Results.Ok(saved.Value)
             : Results.Problem(saved.Problem.Detail, statusCode: saved.Problem.Status);
 

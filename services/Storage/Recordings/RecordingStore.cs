@@ -13,25 +13,34 @@ internal sealed class RecordingStore(
     RecordingCollections recordings,
     ChunkedFiles files,
     UploadStore uploads,
-    ConversionQueue conversions
+    ConversionQueue conversions,
+    OriginalStore originals,
+    TimeProvider time
 )
 {
-    /// <summary>A public file, by the id of its recording or the key of a derived file.</summary>
-    public Task<StoredRecording?> FindAsync(string key, CancellationToken cancellation) =>
-        recordings.Published.FindAsync(key, cancellation);
+    /// <summary>The public files of a recording or a document.</summary>
+    public Task<PublishedFiles?> FindAsync(string id, CancellationToken cancellation) =>
+        recordings.FindPublishedAsync(id, cancellation);
 
     /// <summary>The file at a recording's URL, or else the upload that waits for its conversion.</summary>
     public async Task<StoredRecording?> FindAnyAsync(string id, CancellationToken cancellation)
     {
         // The original leaves only after its result has come, so this order cannot miss both.
         var original = await recordings.Originals.FindAsync(id, cancellation);
-        return await FindAsync(id, cancellation) ?? original;
+        return await recordings.Published.FindAsync(id, cancellation) ?? original;
     }
 
     public ChunkStream Open(StoredRecording stored) => files.Open(stored);
 
-    /// <summary>Stores a file while it arrives. The same file again only retries a failed conversion.</summary>
-    public async Task<Result<Recording>> SaveAsync(Stream content, string? document, CancellationToken cancellation)
+    /// <summary>
+    /// Stores a file while it arrives. The same file again retries a failed conversion, and renews the original.
+    /// </summary>
+    public async Task<Result<Recording>> SaveAsync(
+        Stream content,
+        string? document,
+        CancellationToken cancellation,
+        bool isBacklog = false
+    )
     {
         var first = await ChunkedFiles.ReadChunkAsync(content, cancellation);
         if (CheckStart(first, document) is { } problem)
@@ -40,7 +49,7 @@ internal sealed class RecordingStore(
         try
         {
             return await files.WriteAsync(upload, first, content, cancellation) is var (id, size)
-                ? await KeepAsync(id, upload, size, document, cancellation)
+                ? await KeepAsync(id, upload, size, document, isBacklog, cancellation)
                 : Recording.TooLarge;
         }
         finally
@@ -58,7 +67,7 @@ internal sealed class RecordingStore(
     {
         // The response to an earlier request may have been lost.
         if (await files.FindOwnerAsync(uploadId, cancellation) is { } saved)
-            return await QueueAsync(saved.Facts, uploadId, cancellation);
+            return await QueueAsync(saved.Facts, uploadId, isBacklog: false, cancellation);
         if (
             await conversions.FindByUploadAsync(uploadId, cancellation) is { } conversion
             && await FindAnyAsync(conversion.Id, cancellation) is { } converted
@@ -69,7 +78,8 @@ internal sealed class RecordingStore(
             return found.Problem!;
         var id = Convert.ToHexStringLower(upload.Digest, 0, 16);
         var first = (await files.GetStore(upload.IsInS3).ReadAsync(upload.Id, 0, cancellation))!;
-        var kept = CheckStart(first, document) ?? await KeepAsync(id, upload, upload.Received, document, cancellation);
+        var kept = CheckStart(first, document)
+            ?? await KeepAsync(id, upload, upload.Received, document, isBacklog: false, cancellation);
         // Not after an exception, so that an outage costs no second upload.
         await files.ReleaseAsync(upload);
         return kept;
@@ -81,8 +91,10 @@ internal sealed class RecordingStore(
         // First, so that no result is added meanwhile. The main file is last, so that a repetition finds the rest.
         await recordings.Conversions.RemoveAsync(id, cancellation);
         var wasStored = await files.DeleteAsync(recordings.Originals, id, cancellation);
-        foreach (var key in Enumerable.Reverse(StoredRecording.ListKeys(id)))
-            wasStored |= await files.DeleteAsync(recordings.Published, key, cancellation);
+        await files.DeleteAsync(recordings.Retained, id, cancellation);
+        await recordings.Subtitles.RemoveAsync(id, cancellation);
+        foreach (var file in (await recordings.ListPublishedAsync(id, cancellation)).Reverse())
+            wasStored |= await files.DeleteAsync(recordings.Published, file.Id, cancellation);
         return wasStored;
     }
 
@@ -91,6 +103,7 @@ internal sealed class RecordingStore(
         LooseChunks upload,
         long size,
         string? document,
+        bool isBacklog,
         CancellationToken cancellation
     )
     {
@@ -100,14 +113,25 @@ internal sealed class RecordingStore(
             : await ReadDocumentAsync(id, document, file, cancellation);
         if (!read.Ok)
             return read;
+        var uploaded = new StoredRecording(id, read.Value, upload.Id, upload.IsInS3);
         var stored = await FindAnyAsync(id, cancellation);
-        var collection = read.Value.IsPending == true ? recordings.Originals : recordings.Published;
-        stored ??= await collection.UpsertAsync(
-            id,
-            known => known ?? new(id, read.Value, upload.Id, upload.IsInS3),
-            cancellation
-        );
-        return await QueueAsync(stored!.Facts, stored.File == upload.Id ? upload.Id : null, cancellation);
+        if (stored is null)
+            stored = await AddAsync(uploaded, cancellation);
+        else if (document is null && originals.IsEnabled && stored.Facts.IsPending != true)
+            await originals.RetainAsync(uploaded, cancellation);
+        return await QueueAsync(stored!.Facts, stored.File == upload.Id ? upload.Id : null, isBacklog, cancellation);
+    }
+
+    private async Task<StoredRecording?> AddAsync(StoredRecording file, CancellationToken cancellation)
+    {
+        if (file.Facts.IsPending == true)
+        {
+            var original = file with { Since = time.Now() };
+            return await recordings.Originals.UpsertAsync(file.Id, known => known ?? original, cancellation);
+        }
+        if (file.Facts.FindDocumentExtension() is null)
+            file = file.AddOmissions((await originals.ScrubAsync(file, allowsLoss: true, cancellation)).Removed);
+        return await recordings.Published.UpsertAsync(file.Id, known => known ?? file, cancellation);
     }
 
     private async Task<Result<Recording>> ReadRecordingAsync(
@@ -120,10 +144,17 @@ internal sealed class RecordingStore(
         if (!read.Ok)
             return read.Problem;
         var facts = read.Value.Facts;
-        if (read.Value.IsForeign || (facts.Fault is not null && conversions.HasTranscoder))
-            return facts with { Type = facts.IsVideo() ? "video/mp4" : "audio/mp4", IsPending = true, Fault = null };
-        await Container.ScrubAsync(facts, file, cancellation);
-        return facts;
+        if (!read.Value.IsForeign && (facts.Fault is null || !conversions.HasTranscoder))
+            return facts;
+        // In a studio's container, two tracks may be left and right. Only the conversion tells.
+        var hasSpareTracks = read.Value is { IsForeign: false, SpareTracks.Count: > 0 };
+        return facts with
+        {
+            Type = facts.IsVideo() ? "video/mp4" : "audio/mp4",
+            IsPending = true,
+            Fault = null,
+            Omissions = hasSpareTracks ? read.Value.SpareTracks : null,
+        };
     }
 
     private static async Task<Result<Recording>> ReadDocumentAsync(
@@ -137,10 +168,15 @@ internal sealed class RecordingStore(
         return await OfficeFileReader.ReadAsync(id, name, first, file, cancellation);
     }
 
-    private async Task<Recording> QueueAsync(Recording facts, string? uploadId, CancellationToken cancellation)
+    private async Task<Recording> QueueAsync(
+        Recording facts,
+        string? uploadId,
+        bool isBacklog,
+        CancellationToken cancellation
+    )
     {
         if (facts.FindDocumentExtension() is null)
-            await conversions.AddAsync(facts.Id, uploadId, cancellation);
+            await conversions.AddAsync(facts.Id, uploadId, isBacklog, cancellation);
         return facts;
     }
 

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Broadsheet.Contracts;
 using Broadsheet.Stores.Documents;
 
@@ -33,13 +34,35 @@ internal sealed record StoredRecording(string Id, Recording Facts, string File, 
         IsJournaled = true,
     };
 
-    /// <summary>The id of a derived file.</summary>
-    public static string GetKey(string id, string name) => $"{id}.{name}";
+    /// <summary>Originals whose recording is public. See <see cref="OriginalStore"/>.</summary>
+    public static readonly DocumentSchema<StoredRecording> RetainedSchema = new("retainedOriginals", [ByFile])
+    {
+        Holds = HeldData.Picture,
+        IsBackedUp = false,
+    };
 
-    /// <summary>The ids of all public files that a recording may have.</summary>
-    public static string[] ListKeys(string id) => [id, GetKey(id, Web), GetKey(id, Light)];
+    /// <summary>Time from which an original's lifetime counts; null for other files.</summary>
+    public DateTimeOffset? Since { get; init; }
+
+    /// <summary>The id of a derived file. Each repeated conversion has a higher revision, and so new URLs.</summary>
+    public static string GetKey(string id, string name, int revision) =>
+        revision == 0 ? $"{id}.{name}" : $"{id}.{name}-{revision}";
+
+    public int GetRevision() => Id.Split('-') is [_, var number] ? int.Parse(number, CultureInfo.InvariantCulture) : 0;
+
+    public bool IsLight() => Id == GetKey(Facts.Id, Light, GetRevision());
+
+    /// <summary>Whether the Transcoder has made it.</summary>
+    public bool IsConverted() => Id != Facts.Id || Facts.IsPending == false;
 
     /// <summary>Its path on the site.</summary>
     public string GetPath() =>
         Id == Facts.Id ? Facts.Url : $"/media/{Facts.Id}/{Id[(Facts.Id.Length + 1)..]}{Path.GetExtension(Facts.Url)}";
+
+    /// <summary>The file with a note of the parts that were blanked in it.</summary>
+    public StoredRecording AddOmissions(IReadOnlyList<Omission> removed)
+    {
+        var all = (Facts.Omissions ?? []).Union(removed).ToList();
+        return this with { Facts = Facts with { Omissions = all is [] ? null : all } };
+    }
 }

@@ -1,10 +1,12 @@
 using Broadsheet.S3;
+using Broadsheet.Storage;
 using Broadsheet.Storage.Recordings;
 using Broadsheet.Storage.Recordings.Conversions;
 using Broadsheet.Stores;
 using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
@@ -28,7 +30,9 @@ public sealed class RecordingStoreTests : IAsyncLifetime
         recordings = new(
             new SqliteDocumentCollection<StoredRecording>(sqlite, StoredRecording.Schema),
             new SqliteDocumentCollection<StoredRecording>(sqlite, StoredRecording.OriginalSchema),
-            new SqliteDocumentCollection<Conversion>(sqlite, Conversion.Schema)
+            new SqliteDocumentCollection<Conversion>(sqlite, Conversion.Schema),
+            new SqliteDocumentCollection<StoredRecording>(sqlite, StoredRecording.RetainedSchema),
+            new SqliteDocumentCollection<EmbeddedSubtitles>(sqlite, EmbeddedSubtitles.Schema)
         );
     }
 
@@ -78,7 +82,7 @@ public sealed class RecordingStoreTests : IAsyncLifetime
         var store = Open(s3.Bucket);
         var id = (await store.SaveAsync(new MemoryStream(CreateMp3(10)), null, default)).Value!.Id;
         await new S3ChunkStore(s3.Bucket).WriteAsync("crashed", 0, [1], default);
-        foreach (var file in new[] { "crashed", (await store.FindAsync(id, default))!.File })
+        foreach (var file in new[] { "crashed", (await store.FindAnyAsync(id, default))!.File })
             await loose.SetAsync(new(file, true, time.GetUtcNow()), default);
 
         await OpenFiles(s3.Bucket).DeleteAbandonedAsync(default);
@@ -131,7 +135,15 @@ public sealed class RecordingStoreTests : IAsyncLifetime
             recordings,
             OpenFiles(bucket),
             new(loose, OpenFiles(bucket), time),
-            new(recordings, new ConfigurationBuilder().Build(), null!, time, NullLogger<ConversionQueue>.Instance)
+            new(recordings, new ConfigurationBuilder().Build(), null!, time, NullLogger<ConversionQueue>.Instance),
+            new(
+                recordings,
+                OpenFiles(bucket),
+                new ConfigurationBuilder().Build(),
+                Options.Create(new StorageOptions()),
+                time
+            ),
+            time
         );
 
     private ChunkedFiles OpenFiles(S3Bucket? bucket) =>
@@ -140,7 +152,7 @@ public sealed class RecordingStoreTests : IAsyncLifetime
     private static async Task<byte[]> ReadAsync(RecordingStore store, string id)
     {
         using var copy = new MemoryStream();
-        await using var file = store.Open((await store.FindAsync(id, default))!);
+        await using var file = store.Open((await store.FindAnyAsync(id, default))!);
         await file.CopyToAsync(copy);
         return copy.ToArray();
     }

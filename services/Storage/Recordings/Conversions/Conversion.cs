@@ -28,7 +28,7 @@ internal sealed record Conversion(string Id, ConversionStage Stage) : Extensible
 
     private static readonly TimeSpan RetryPause = TimeSpan.FromSeconds(30);
 
-    /// <summary>Whether it is part of an archive that is being prepared. New uploads go first.</summary>
+    /// <summary>Whether it is part of an archive that is being prepared or imported. New uploads go first.</summary>
     public bool IsBacklog { get; init; }
 
     /// <summary>The upload that brought the file, so that a repeated request still finds the recording.</summary>
@@ -51,9 +51,54 @@ internal sealed record Conversion(string Id, ConversionStage Stage) : Extensible
     /// <summary>Time at which the articles with this recording are to be compared with its files.</summary>
     public DateTimeOffset? FollowAt { get; init; }
 
-    /// <summary>A conversion that begins, or a failed one that begins again.</summary>
+    /// <summary>The ability that ffmpeg lacked at the last failure.</summary>
+    public string? MissingAbility { get; init; }
+
+    /// <summary>The revision of the files to make. It grows when an editor has the recording converted again.</summary>
+    public int Revision { get; init; }
+
+    /// <summary>The numbers of the sound tracks that an editor has chosen.</summary>
+    public IReadOnlyList<int>? Sounds { get; init; }
+
+    /// <summary>The account of the last conversion that succeeded.</summary>
+    public RecordingContents? Contents { get; init; }
+
+    /// <summary>Whether somebody has agreed that an earlier release's file loses more than its location.</summary>
+    public bool AllowsLoss { get; init; }
+
+    /// <summary>The parts for whose sake such a file is not converted; null if it is not held.</summary>
+    public IReadOnlyList<Omission>? AtRisk { get; init; }
+
     public static Conversion Begin(string id, ConversionStage stage, DateTimeOffset now) =>
         new(id, stage) { Due = now };
+
+    /// <summary>Begins again with the same choices, and ends any lease.</summary>
+    public Conversion Restart(DateTimeOffset now) =>
+        this with
+        {
+            // An upload was scrubbed when it came.
+            Stage = UploadId is null ? ConversionStage.Scrub : ConversionStage.Main,
+            Due = now,
+            Holder = null,
+            Attempts = 0,
+            Percent = 0,
+            Fault = null,
+            MissingAbility = null,
+            AtRisk = null,
+        };
+
+    /// <summary>Passes a scrubbed file on to the Transcoder, unless it would lose parts without consent.</summary>
+    public Conversion EndScrub(IReadOnlyList<Omission> atRisk) =>
+        atRisk is [] || AllowsLoss
+            ? this with
+            {
+                Stage = ConversionStage.Main,
+            }
+            : this with
+            {
+                Stage = ConversionStage.Done,
+                AtRisk = atRisk,
+            };
 
     /// <summary>Gives the lease to a Transcoder if it is free. After too many attempts it fails instead.</summary>
     public Conversion Claim(string holder, DateTimeOffset now)
@@ -80,7 +125,7 @@ internal sealed record Conversion(string Id, ConversionStage Stage) : Extensible
     {
         if (holder != Holder)
             return this;
-        var free = this with { Holder = null, Due = now, Percent = 0 };
+        var free = this with { Holder = null, Due = now, Percent = 0, MissingAbility = outcome.MissingAbility };
         if (outcome.IsReleased)
             return free with { Attempts = Attempts - 1 };
         if (outcome.Fault is not { } fault)
@@ -91,6 +136,7 @@ internal sealed record Conversion(string Id, ConversionStage Stage) : Extensible
                 Stage = needsLightCopy ? ConversionStage.Light : ConversionStage.Done,
                 Attempts = 0,
                 Fault = null,
+                Contents = MergeContents(outcome.Contents),
             };
         }
         // The fault of the file itself would only repeat.
@@ -113,8 +159,16 @@ internal sealed record Conversion(string Id, ConversionStage Stage) : Extensible
         Stage switch
         {
             ConversionStage.Done or ConversionStage.Light => null,
-            ConversionStage.Failed => new(ConversionState.Failed, 0, Fault),
+            ConversionStage.Failed => new(ConversionState.Failed, 0, Fault) { MissingAbility = MissingAbility },
             _ when Holder is not null && Due > now => new(ConversionState.Converting, Percent, null),
             _ => new(ConversionState.Waiting, 0, Fault),
         };
+
+    // Once the original is gone, the source is the scrubbed upload, which has no subtitles.
+    private RecordingContents? MergeContents(RecordingContents? latest)
+    {
+        if (latest is null || Contents is null)
+            return latest ?? Contents;
+        return latest.Subtitles is [] ? latest with { Subtitles = Contents.Subtitles } : latest;
+    }
 }

@@ -41,13 +41,15 @@ internal sealed partial class ConversionQueue(
     /// <summary>Queues a recording, unless it is queued or done.</summary>
     /// <param name="id">Id of the recording.</param>
     /// <param name="uploadId">The upload that has just stored its file; null if the file was there before.</param>
+    /// <param name="isBacklog">Whether it is part of an archive.</param>
     /// <param name="cancellation">Cancels the write.</param>
-    public async Task AddAsync(string id, string? uploadId, CancellationToken cancellation)
+    public async Task AddAsync(string id, string? uploadId, bool isBacklog, CancellationToken cancellation)
     {
         // Articles may still name a recording that was deleted and is uploaded again.
         var begun = Conversion.Begin(id, ConversionStage.Main, time.Now()) with
         {
             UploadId = uploadId,
+            IsBacklog = isBacklog,
             FollowAt = time.Now(),
         };
         await conversions.UpsertAsync(
@@ -56,7 +58,10 @@ internal sealed partial class ConversionQueue(
                 known switch
                 {
                     null when uploadId is null => begun with { Stage = ConversionStage.Scrub },
-                    null or { Stage: ConversionStage.Failed } => begun,
+                    null => begun,
+                    // A restore has brought the conversion without its file.
+                    _ when uploadId is not null && uploadId != known.UploadId => begun,
+                    { Stage: ConversionStage.Failed } => known.Restart(time.Now()) with { IsBacklog = isBacklog },
                     _ => known,
                 },
             cancellation
@@ -64,8 +69,10 @@ internal sealed partial class ConversionQueue(
         await WakeTranscodersAsync(id);
     }
 
-    /// <summary>Queues the recordings of one page that were never prepared, or whose conversion has failed.</summary>
-    public async Task<PreparationStep> AddBacklogAsync(string after, CancellationToken cancellation)
+    /// <summary>
+    /// Queues the recordings of one page that were never prepared or have failed, and with consent the held ones.
+    /// </summary>
+    public async Task<PreparationStep> AddBacklogAsync(string after, bool allowsLoss, CancellationToken cancellation)
     {
         DocumentQuery<StoredRecording> next = new(StoredRecording.ById.GreaterThan(after)) { Limit = PageSize };
         var page = await recordings.Published.ListAsync(next, cancellation);
@@ -75,22 +82,41 @@ internal sealed partial class ConversionQueue(
         {
             if (file.Id != file.Facts.Id || file.Facts.FindDocumentExtension() is not null)
                 continue;
-            var begun = Conversion.Begin(file.Id, ConversionStage.Scrub, time.Now()) with { IsBacklog = true };
-            var stored = await conversions.UpsertAsync(
+            if (!IsUnprepared(await conversions.FindAsync(file.Id, cancellation)))
+                continue;
+            await conversions.UpsertAsync(
                 file.Id,
-                known => known is null or { Stage: ConversionStage.Failed } ? begun : known,
+                known => IsUnprepared(known) ? Queue(file, known) : known,
                 cancellation
             );
-            queued += stored == begun ? 1 : 0;
+            queued++;
         }
         return new(queued, page.Count == PageSize ? page[^1].Id : null);
+
+        bool IsUnprepared(Conversion? known) =>
+            known is null or { Stage: ConversionStage.Failed }
+            || (allowsLoss && known is { AtRisk: not null } or { Stage: ConversionStage.Scrub, AllowsLoss: false });
+
+        Conversion Queue(StoredRecording file, Conversion? known)
+        {
+            var begun = known?.Restart(time.Now()) ?? Conversion.Begin(file.Id, ConversionStage.Scrub, time.Now());
+            return begun with { IsBacklog = true, AllowsLoss = begun.AllowsLoss || allowsLoss };
+        }
     }
 
+    /// <summary>The recordings that are not converted, because they would lose content.</summary>
+    public ValueTask<List<HeldRecording>> ListHeldAsync(CancellationToken cancellation) =>
+        conversions
+            .ScanPagesAsync(cancellation)
+            .Where(conversion => conversion.AtRisk is not null)
+            .Select(conversion => new HeldRecording(conversion.Id, conversion.AtRisk!))
+            .ToListAsync(cancellation);
+
     /// <summary>Leases the most urgent recording; null if none is due.</summary>
-    public async Task<Conversion?> ClaimAsync(CancellationToken cancellation)
+    public async Task<Conversion?> ClaimAsync(bool isUrgentOnly, CancellationToken cancellation)
     {
         var holder = RandomNumberGenerator.GetHexString(32, lowercase: true);
-        foreach (var (stage, isBacklog) in Priorities)
+        foreach (var (stage, isBacklog) in isUrgentOnly ? Priorities[..1] : Priorities)
         {
             DocumentQuery<Conversion> due = new(
                 Conversion.ByStage.Is(stage),
@@ -136,7 +162,7 @@ internal sealed partial class ConversionQueue(
         return new(
             HasTranscoder,
             pending,
-            failed.ToDictionary(one => one.Id, one => RecordingFaults.Describe(one.Fault!.Value))
+            failed.ToDictionary(one => one.Id, one => RecordingFaults.Describe(one.Fault!.Value, one.MissingAbility))
         );
     }
 
@@ -170,7 +196,7 @@ internal sealed partial class ConversionQueue(
             cancellation
         );
         if (after?.Stage == ConversionStage.Failed && before?.Stage != ConversionStage.Failed)
-            Log.Failed(logger, id, RecordingFaults.Describe(after.Fault!.Value));
+            Log.Failed(logger, id, RecordingFaults.Describe(after.Fault!.Value, after.MissingAbility));
         return after;
     }
 

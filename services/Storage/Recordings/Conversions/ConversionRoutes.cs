@@ -12,10 +12,15 @@ internal static class ConversionRoutes
         all.MapGet("/report", (ConversionQueue queue, CancellationToken cancellation) =>
             queue.ReportAsync(cancellation)
         );
+        all.MapGet("/held", (ConversionQueue queue, CancellationToken cancellation) =>
+            queue.ListHeldAsync(cancellation)
+        );
         all.MapPost("/backlog", AddBacklogAsync);
-        all.MapPost("/claims", ClaimAsync);
-        var one = all.MapGroup("/{id:length(32)}");
+        all.MapPost("/claims", ClaimAnyAsync);
+        all.MapPost("/claims/urgent", ClaimUrgentAsync);
+        var one = all.MapGroup("/{id}");
         one.MapPost("/retry", RetryAsync);
+        one.MapPost("/repeat", RepeatAsync);
         one.MapGet("/source", ReadSourceAsync);
         one.MapPut("/lease", RenewAsync);
         one.MapPut("/results/{output}", SaveResultAsync).WithMetadata(new DisableRequestSizeLimitAttribute());
@@ -24,44 +29,48 @@ internal static class ConversionRoutes
 
     private static async Task<PreparationStep> AddBacklogAsync(
         string? after,
+        bool? allowLoss,
         ConversionQueue queue,
         ArchiveScrubber scrubber,
         CancellationToken cancellation
     )
     {
-        var step = await queue.AddBacklogAsync(after ?? "", cancellation);
+        var step = await queue.AddBacklogAsync(after ?? "", allowLoss == true, cancellation);
         scrubber.Wake();
         return step;
     }
 
-    private static async Task<IResult> RetryAsync(
+    private static async Task<IResult> RetryAsync(string id, Reconverter reconverter, CancellationToken cancellation) =>
+        Respond(await reconverter.RetryAsync(id, cancellation));
+
+    private static async Task<IResult> RepeatAsync(
         string id,
-        RecordingStore store,
-        ConversionQueue queue,
-        ArchiveScrubber scrubber,
+        ReconversionOrder order,
+        Reconverter reconverter,
         CancellationToken cancellation
-    )
-    {
-        var stored = await store.FindAnyAsync(id, cancellation);
-        if (stored is null || stored.Facts.FindDocumentExtension() is not null)
-            return Results.Problem("There is no such recording.", statusCode: StatusCodes.Status404NotFound);
-        if (!queue.HasTranscoder)
-            return Results.Problem(
-                "This site converts no recordings. Install ffmpeg, or run the Transcoder.",
-                statusCode: StatusCodes.Status409Conflict
-            );
-        await queue.AddAsync(id, uploadId: null, cancellation);
-        scrubber.Wake();
-        return Results.NoContent();
-    }
+    ) => Respond(await reconverter.RepeatAsync(id, order, cancellation));
+
+    private static Task<IResult> ClaimAnyAsync(
+        ConversionQueue queue,
+        ConversionFiles files,
+        CancellationToken cancellation
+    ) => ClaimAsync(isUrgentOnly: false, queue, files, cancellation);
+
+    // A path of its own, because an earlier release would ignore a parameter and hand out any work.
+    private static Task<IResult> ClaimUrgentAsync(
+        ConversionQueue queue,
+        ConversionFiles files,
+        CancellationToken cancellation
+    ) => ClaimAsync(isUrgentOnly: true, queue, files, cancellation);
 
     private static async Task<IResult> ClaimAsync(
+        bool isUrgentOnly,
         ConversionQueue queue,
         ConversionFiles files,
         CancellationToken cancellation
     )
     {
-        while (await queue.ClaimAsync(cancellation) is { } claimed)
+        while (await queue.ClaimAsync(isUrgentOnly, cancellation) is { } claimed)
         {
             if (await files.DescribeAsync(claimed, cancellation) is { } claim)
                 return Results.Ok(claim);
@@ -71,13 +80,16 @@ internal static class ConversionRoutes
 
     private static async Task<IResult> ReadSourceAsync(
         string id,
-        ConversionFiles results,
-        ChunkedFiles files,
+        RecordingCollections recordings,
+        ConversionFiles files,
+        OriginalStore originals,
         CancellationToken cancellation
-    ) =>
-        await results.FindSourceAsync(id, cancellation) is { } source
-            ? Results.Stream(files.Open(source))
-            : Respond(ConversionFiles.LeaseLost);
+    )
+    {
+        var conversion = await recordings.Conversions.FindAsync(id, cancellation);
+        var source = conversion is null ? null : await files.FindSourceAsync(conversion, cancellation);
+        return source is null ? Respond(ConversionFiles.LeaseLost) : Results.Stream(originals.Open(source));
+    }
 
     private static async Task<IResult> RenewAsync(
         string id,
@@ -106,13 +118,17 @@ internal static class ConversionRoutes
         string holder,
         ConversionOutcome outcome,
         ConversionQueue queue,
+        ConversionFiles files,
+        OriginalStore originals,
         RecordingFollower follower,
         CancellationToken cancellation
     )
     {
         // A crash may have come between an earlier attempt's result and its articles.
         await follower.RequestAsync(id, cancellation);
-        await queue.FinishAsync(id, holder, outcome, cancellation);
+        var accepted = await files.AcceptAsync(id, holder, outcome, cancellation);
+        await queue.FinishAsync(id, holder, accepted, cancellation);
+        await originals.DeleteIfExpiredAsync(id, cancellation);
         return Results.NoContent();
     }
 

@@ -7,6 +7,7 @@ namespace Broadsheet.Storage.Recordings.Conversions;
 internal sealed class PlaybackReader(
     RecordingCollections recordings,
     RecordingStore store,
+    OriginalStore originals,
     ConversionQueue queue,
     IMediaStore media,
     TimeProvider time
@@ -29,7 +30,8 @@ internal sealed class PlaybackReader(
         var upload = await store.FindAnyAsync(id, cancellation);
         if (upload is null || upload.Facts.FindDocumentExtension() is not null)
             return null;
-        var main = await store.FindAsync(StoredRecording.GetKey(id, StoredRecording.Web), cancellation) ?? upload;
+        var published = await store.FindAsync(id, cancellation);
+        var main = published?.Main ?? upload;
         var playback = new Playback
         {
             Path = main.GetPath(),
@@ -40,7 +42,7 @@ internal sealed class PlaybackReader(
         };
         if (main.Facts.IsPending == true)
             return playback;
-        var light = await store.FindAsync(StoredRecording.GetKey(id, StoredRecording.Light), cancellation);
+        var light = published?.Light;
         var poster = await media.FindAsync(id, cancellation);
         return playback with
         {
@@ -60,15 +62,51 @@ internal sealed class PlaybackReader(
         };
     }
 
-    /// <summary>Null if an editor has nothing to wait for and nothing to do.</summary>
-    public async Task<ConversionStatus?> FindStatusAsync(string id, CancellationToken cancellation)
+    /// <summary>The state of a recording or a document for the library; null if there is none.</summary>
+    public async Task<MediumStatus?> FindStatusAsync(string id, bool isWithdrawn, CancellationToken cancellation)
     {
+        // Read first, so that a conversion which has ended is never reported with the earlier files.
         var conversion = await recordings.Conversions.FindAsync(id, cancellation);
+        if (await store.FindAnyAsync(id, cancellation) is not { } stored)
+            return null;
+        var status = new MediumStatus(id, IsStored: true, isWithdrawn);
+        if (stored.Facts.FindDocumentExtension() is not null)
+            return status;
+        var hasOriginal = await originals.FindAsync(id, cancellation) is not null;
+        return status with
+        {
+            Conversion = Describe(conversion, stored.Facts),
+            Playback = await FindAsync(id, cancellation),
+            Omissions = ListOmissions(conversion?.Contents?.Omissions ?? [], stored.Facts.Omissions ?? []),
+            Source = new()
+            {
+                Sounds = conversion?.Contents?.Sounds ?? [],
+                Subtitles = conversion?.Contents?.Subtitles ?? [],
+                HasOriginal = hasOriginal,
+                OriginalExpires = await originals.FindExpiryAsync(id, cancellation),
+                IsConvertible = queue.HasTranscoder && (hasOriginal || !stored.IsConverted()),
+                AtRisk = conversion?.AtRisk ?? [],
+            },
+        };
+    }
+
+    // The Transcoder names the tracks, so its word replaces the scrubber's about the same kind.
+    private static List<Omission>? ListOmissions(IReadOnlyList<Omission> converted, IReadOnlyList<Omission> scrubbed)
+    {
+        var named = converted.Select(one =>
+            one.Kind == OmissionKind.UnreadSubtitles ? OmissionKind.Subtitles : one.Kind
+        );
+        List<Omission> all = [.. converted, .. scrubbed.ExceptBy(named, one => one.Kind)];
+        return all is [] ? null : all;
+    }
+
+    // Null if an editor has nothing to wait for and nothing to do.
+    private ConversionStatus? Describe(Conversion? conversion, Recording facts)
+    {
         var status = conversion?.Describe(time.Now());
         if (conversion is not null && (queue.HasTranscoder || status is null))
             return status;
-        var facts = (await store.FindAnyAsync(id, cancellation))?.Facts;
-        var fault = facts?.IsPending == true ? RecordingFault.Unplayable : facts?.Fault;
+        var fault = facts.IsPending == true ? RecordingFault.Unplayable : facts.Fault;
         return fault is null ? null : new(ConversionState.Unavailable, 0, fault);
     }
 }
