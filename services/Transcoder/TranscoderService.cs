@@ -33,13 +33,14 @@ public sealed class TranscoderService() : SiteModule(ModuleManifest.Find(Service
                 "ffmpeg and ffprobe were not found. Install them, or give the path of ffmpeg in Transcoder__Ffmpeg."
             );
         builder.AddConversionClient();
-        builder.Services.AddSingleton(installation).AddSingleton<Ffmpeg>().AddSingleton<RecordingConverter>();
+        builder.Services.AddSingleton(installation).AddSingleton<FfmpegInspector>().AddSingleton<ClaimRunner>();
         builder.Services.AddJob<ConversionWorker>();
         builder.AddOutsideService(
             "ffmpeg",
-            "Install ffmpeg 5.1 or later from Debian or conda-forge. Until then, uploads that need it wait.",
+            "Install ffmpeg 5.1 or later from Debian, or 8 or later from conda-forge, and restart. "
+                + "Then run broadsheet media prepare to retry failed conversions.",
             TimeSpan.FromHours(1),
-            (services, stopping) => services.GetRequiredService<Ffmpeg>().FindProblemAsync(stopping)
+            (services, stopping) => services.GetRequiredService<FfmpegInspector>().FindProblemAsync(stopping)
         );
     }
 

@@ -2,95 +2,103 @@ using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Jobs;
+using Broadsheet.Transcoder.Plans;
 using Broadsheet.Transcoder.Programs;
 
 namespace Broadsheet.Transcoder.Conversions;
 
-/// <summary>Claims one recording after another, and renews the lease of each with its progress.</summary>
-internal sealed partial class ConversionWorker(
+/// <summary>Claims one recording after another. Work on an archive or a light copy pauses for new uploads.</summary>
+internal sealed class ConversionWorker(
     ConversionClient storage,
-    RecordingConverter converter,
-    Ffmpeg ffmpeg,
+    ClaimRunner runner,
+    FfmpegInspector inspector,
     DataFolder data,
     IHostApplicationLifetime lifetime,
-    TimeProvider time,
-    ILogger<ConversionWorker> logger
+    TimeProvider time
 ) : Job(new("conversions", TimeSpan.FromSeconds(10)) { IsPolling = true, IsRoutine = true })
 {
-    private static readonly TimeSpan RenewalInterval = TimeSpan.FromSeconds(1);
-
-    private volatile int percent;
+    private static readonly TimeSpan UploadPollInterval = TimeSpan.FromSeconds(1);
 
     public override async Task RunAsync(CancellationToken stopping)
     {
         ScratchFolder.Delete(data);
         // The check of the outside service reports it. Uploads wait meanwhile, and use up no attempt.
-        if (await ffmpeg.FindProblemAsync(stopping) is not null)
+        if (await inspector.FindAbilitiesAsync(stopping) is not { } abilities)
             return;
         // Jobs stop after the drain, but a supervisor's signal reaches ffmpeg at once.
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(stopping, lifetime.ApplicationStopping);
-        while (!ending.IsCancellationRequested && (await storage.ClaimAsync(stopping)).Value is { } claim)
+        while (
+            !ending.IsCancellationRequested
+            && (await storage.ClaimAsync(isUrgentOnly: false, stopping)).Value is { } claim
+        )
         {
-            var outcome = await WorkAsync(claim, ending.Token);
-            // If this fails, the lease ends by itself, and the next attempt finds the stored results.
-            await storage.FinishAsync(claim, outcome, CancellationToken.None);
+            if (claim.IsBackground)
+                await WorkInBackgroundAsync(claim, abilities, ending.Token);
+            else
+                await WorkAsync(claim, abilities, new(), ending.Token);
         }
     }
 
-    private async Task<ConversionOutcome> WorkAsync(ConversionClaim claim, CancellationToken stopping)
+    private async Task WorkAsync(
+        ConversionClaim claim,
+        FfmpegAbilities abilities,
+        PauseSwitch pause,
+        CancellationToken stopping
+    )
     {
-        percent = 0;
-        using var lease = CancellationTokenSource.CreateLinkedTokenSource(stopping);
-        var renewal = RenewAsync(claim, lease);
-        var started = time.GetTimestamp();
+        var outcome = await runner.RunAsync(claim, abilities, pause, stopping);
+        // An upload has taken its time or its room, so this was no fair attempt.
+        if (pause.WasUsed && outcome.Fault is RecordingFault.TimedOut or RecordingFault.NoSpace)
+            outcome = new() { IsReleased = true };
+        await FinishAsync(claim, outcome);
+    }
+
+    private async Task WorkInBackgroundAsync(
+        ConversionClaim claim,
+        FfmpegAbilities abilities,
+        CancellationToken stopping
+    )
+    {
+        var pause = new PauseSwitch();
+        using var release = CancellationTokenSource.CreateLinkedTokenSource(stopping);
+        var background = WorkAsync(claim, abilities, pause, release.Token);
         try
         {
-            var outcome = await converter.ConvertAsync(claim, done => percent = done, lease.Token);
-            var seconds = time.GetElapsedTime(started).TotalSeconds;
-            Log.Converted(logger, claim.Id, claim.IsForLightCopy ? "light copy" : "files", seconds);
-            return outcome;
-        }
-        catch (ConversionException exception) when (!lease.IsCancellationRequested)
-        {
-            Log.Failed(logger, claim.Id, exception.Fault, exception.Message);
-            return new() { Fault = exception.Fault };
-        }
-        catch (Exception exception) when (exception is OperationCanceledException or ConversionException)
-        {
-            Log.Released(logger, claim.Id, exception.Message);
-            return new() { IsReleased = true };
+            while (await WaitForUploadAsync(background, stopping) is { } upload)
+            {
+                pause.SetPaused(true);
+                var outcome = await runner.RunAsync(upload, abilities, new(), stopping);
+                // The paused conversion may have the room that the upload needs.
+                if (outcome.Fault == RecordingFault.NoSpace)
+                {
+                    await release.CancelAsync();
+                    await background;
+                    outcome = await runner.RunAsync(upload, abilities, new(), stopping);
+                }
+                await FinishAsync(upload, outcome);
+                pause.SetPaused(false);
+            }
         }
         finally
         {
-            await lease.CancelAsync();
-            await renewal.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await release.CancelAsync();
+            await background;
         }
     }
 
-    // An outage of Storage does not end the work: nobody else can claim the recording meanwhile.
-    private async Task RenewAsync(ConversionClaim claim, CancellationTokenSource lease)
+    // Null when the background work has ended, or must end.
+    private async Task<ConversionClaim?> WaitForUploadAsync(Task background, CancellationToken stopping)
     {
-        Problem? problem;
-        do
+        while (!background.IsCompleted && !stopping.IsCancellationRequested)
         {
-            await Task.Delay(RenewalInterval, time, lease.Token);
-            problem = await storage.RenewAsync(claim, percent, lease.Token);
-        } while (problem?.Status != StatusCodes.Status409Conflict);
-        await lease.CancelAsync();
+            if ((await storage.ClaimAsync(isUrgentOnly: true, CancellationToken.None)).Value is { } upload)
+                return upload;
+            await Task.WhenAny(background, Task.Delay(UploadPollInterval, time, stopping));
+        }
+        return null;
     }
 
-    private static partial class Log
-    {
-        [LoggerMessage(
-            Level = LogLevel.Information,
-            Message = "Made the {Result} of recording {Id} in {Seconds:0.0} s"
-        )]
-        public static partial void Converted(ILogger logger, string id, string result, double seconds);
-
-        [LoggerMessage(Level = LogLevel.Warning, Message = "Could not convert recording {Id} ({Fault}): {Details}")]
-        public static partial void Failed(ILogger logger, string id, RecordingFault fault, string details);
-
-        [LoggerMessage(Level = LogLevel.Information, Message = "Gave recording {Id} back: {Reason}")]
-        public static partial void Released(ILogger logger, string id, string reason);
-    }
+    // If this fails, the lease ends by itself, and the next attempt finds the stored results.
+    private Task<Problem?> FinishAsync(ConversionClaim claim, ConversionOutcome outcome) =>
+        storage.FinishAsync(claim, outcome, CancellationToken.None);
 }

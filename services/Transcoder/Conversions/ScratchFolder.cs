@@ -10,13 +10,16 @@ internal sealed class ScratchFolder : IDisposable
     // The databases of all-in-one are on the same disk.
     private const long MaxReserveBytes = 1L << 30;
 
+    private readonly DirectoryInfo root;
     private readonly string path;
     private readonly long limitBytes;
 
+    /// <param name="data">The data folder.</param>
+    /// <param name="limitBytes">The limit for this conversion and a paused one together.</param>
     public ScratchFolder(DataFolder data, long limitBytes)
     {
-        Delete(data);
-        path = data.GetFolderPath(Name);
+        root = new(data.GetFolderPath(Name));
+        path = root.CreateSubdirectory(Path.GetRandomFileName()).FullName;
         this.limitBytes = limitBytes;
     }
 
@@ -34,7 +37,7 @@ internal sealed class ScratchFolder : IDisposable
     {
         var disk = new DriveInfo(path);
         var free = disk.AvailableFreeSpace - Math.Min(MaxReserveBytes, disk.TotalSize / 10);
-        var used = new DirectoryInfo(path).EnumerateFiles().Sum(file => file.Length);
+        var used = root.EnumerateFiles("*", SearchOption.AllDirectories).Sum(file => file.Length);
         return Math.Min(free, limitBytes - used);
     }
 

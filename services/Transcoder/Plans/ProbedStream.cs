@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Broadsheet.Transcoder.Plans;
 
-/// <summary>A stream in ffprobe's answer. The names are ffprobe's.</summary>
+/// <summary>A stream in ffprobe's answer. The names are ffprobe's, except for our own findings.</summary>
 internal sealed record ProbedStream
 {
     public int Index { get; init; }
@@ -10,6 +10,8 @@ internal sealed record ProbedStream
     public string? CodecType { get; init; }
 
     public string? CodecName { get; init; }
+
+    public string? CodecTagString { get; init; }
 
     public string? Profile { get; init; }
 
@@ -23,11 +25,25 @@ internal sealed record ProbedStream
 
     public string? ColorTransfer { get; init; }
 
+    public string? ColorSpace { get; init; }
+
+    public string? ColorPrimaries { get; init; }
+
+    /// <summary>1 if broadcast captions travel inside the video.</summary>
+    public int ClosedCaptions { get; init; }
+
     public string? SampleAspectRatio { get; init; }
 
     public string? AvgFrameRate { get; init; }
 
     public int Channels { get; init; }
+
+    public string? ChannelLayout { get; init; }
+
+    /// <summary>Number of frames that could be decoded, if ffprobe was asked to count.</summary>
+    public long NbReadFrames { get; init; }
+
+    public long NbReadPackets { get; init; }
 
     /// <summary>Bits per second.</summary>
     public double? BitRate { get; init; }
@@ -40,6 +56,28 @@ internal sealed record ProbedStream
     public Dictionary<string, string> Tags { get; init; } = [];
 
     public IReadOnlyList<SideData> SideDataList { get; init; } = [];
+
+    /// <summary>A finding: whether it is silent throughout.</summary>
+    public bool IsSilent { get; init; }
+
+    /// <summary>A finding: the gaps between its packets.</summary>
+    public Dropouts Dropouts { get; init; }
+
+    /// <summary>A finding: its subtitles as WebVTT; null if they cannot be read.</summary>
+    public string? Text { get; init; }
+
+    /// <summary>A finding: whether its subtitles are a drone's positions.</summary>
+    public bool IsPositionLog { get; init; }
+
+    public bool HasKnownCodec => CodecName is not (null or "none" or "unknown" or "apple_apac");
+
+    public bool IsDefault => Disposition.GetValueOrDefault("default") == 1;
+
+    /// <summary>Whether it is uncompressed mono. Studios and cameras store each channel as such a track.</summary>
+    public bool IsStudioChannel => Channels == 1 && CodecName?.StartsWith("pcm_", StringComparison.Ordinal) == true;
+
+    /// <summary>Its language as a BCP 47 tag, if the file states it.</summary>
+    public string? Language => TrackLanguage.ToTag(Tags.GetValueOrDefault("language"));
 
     public bool IsInterlaced => FieldOrder is "tt" or "bb" or "tb" or "bt";
 

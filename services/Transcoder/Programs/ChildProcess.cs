@@ -8,12 +8,13 @@ namespace Broadsheet.Transcoder.Programs;
 internal static class ChildProcess
 {
     // .NET cannot tie a child to its parent. The shell kills the program when its input closes, which the system does
-    // even after kill -9. The arguments pass through "$@", so the shell never interprets them.
+    // even after kill -9. The arguments pass through "$@", so the shell never interprets them. Each line of
+    // the input names a signal for the program.
     private const string Supervisor = """
         exec 3<&0
         nice -n 19 "$@" </dev/null 3<&- &
         program=$!
-        { read -r _ <&3; kill -9 "$program"; } >/dev/null 2>&1 &
+        { while read -r signal <&3; do kill -s "$signal" "$program"; done; kill -9 "$program"; } >/dev/null 2>&1 &
         watcher=$!
         wait "$program"
         status=$?
@@ -33,6 +34,7 @@ internal static class ChildProcess
         IEnumerable<string> arguments,
         string folder,
         Action<string> readLine,
+        PauseSwitch? pause,
         CancellationToken cancellation
     )
     {
@@ -40,8 +42,11 @@ internal static class ChildProcess
         var errors = new Queue<string>();
         try
         {
+            // Windows has no such signals, so two conversions share its processors.
             if (OperatingSystem.IsWindows())
                 process.PriorityClass = ProcessPriorityClass.Idle;
+            else
+                pause?.Connect(process.StandardInput);
             await Task.WhenAll(
                 ReadLinesAsync(process.StandardOutput, readLine, cancellation),
                 ReadLinesAsync(process.StandardError, KeepError, cancellation)
@@ -51,7 +56,9 @@ internal static class ChildProcess
         }
         finally
         {
-            process.StandardInput.Close();
+            pause?.Connect(null);
+            // Not the writer, which would flush, and fail if a signal has found the pipe broken.
+            process.StandardInput.BaseStream.Close();
             if (OperatingSystem.IsWindows())
                 process.Kill();
             await process.WaitForExitAsync(CancellationToken.None).WaitAsync(ExitTimeout, CancellationToken.None);

@@ -6,4 +6,7 @@ namespace Broadsheet.Transcoder.Programs;
 internal sealed class ConversionException(RecordingFault fault, string message) : Exception(message)
 {
     public RecordingFault Fault => fault;
+
+    /// <summary>The ability that ffmpeg lacks for the file.</summary>
+    public string? MissingAbility { get; init; }
 }

@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text;
 using Broadsheet.Contracts;
 using Broadsheet.Transcoder.Plans;
-using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Transcoder.Programs;
 
@@ -10,87 +9,74 @@ namespace Broadsheet.Transcoder.Programs;
 /// Runs ffprobe and ffmpeg on a file that anybody may have made. They open that one file, as one of the listed
 /// containers. Playlists are not among them, so a file cannot name another file or a URL.
 /// </summary>
-internal sealed class Ffmpeg(FfmpegInstallation installation, IOptions<TranscoderOptions> options, TimeProvider time)
+internal sealed class Ffmpeg(
+    FfmpegInstallation installation,
+    TranscoderOptions options,
+    PauseSwitch pause,
+    TimeProvider time
+)
 {
     private const string Containers =
         "mov,matroska,mxf,mpegts,mpeg,avi,asf,flv,dv,ogg,wav,aiff,caf,flac,mp3,aac,ac3,eac3,amr";
     private const string ProgressPrefix = "out_time_us=";
 
+    // A day of sound.
+    private const int MaxTimedPackets = 4_000_000;
+
     private static readonly TimeSpan ProbeTimeout = TimeSpan.FromMinutes(5);
 
-    private readonly string threads = Format(options.Value.Threads ?? Math.Min(Environment.ProcessorCount, 8));
-    private volatile string? configuration;
-
-    /// <summary>
-    /// Whether it has the filter zscale. Builds without it, such as conda-forge's, map colours in scale.
-    /// </summary>
-    public bool HasZscale => configuration?.Contains("--enable-libzimg", StringComparison.Ordinal) == true;
-
-    /// <summary>The reason why this installation cannot convert; null if it can.</summary>
-    public async Task<string?> FindProblemAsync(CancellationToken cancellation)
-    {
-        if (configuration is not null)
-            return null;
-        var output = new StringBuilder();
-        try
-        {
-            await RunAsync(
-                installation.Ffmpeg,
-                ["-version"],
-                AppContext.BaseDirectory,
-                line => output.AppendLine(line),
-                ProbeTimeout,
-                cancellation
-            );
-        }
-        catch (ConversionException exception)
-        {
-            return $"{installation.Ffmpeg} does not run: {exception.Message}";
-        }
-        if (!output.ToString().Contains("--enable-libx264", StringComparison.Ordinal))
-            return $"{installation.Ffmpeg} cannot write H.264, because it was built without libx264.";
-        configuration = output.ToString();
-        return null;
-    }
+    private readonly string threads = Format(options.Threads ?? Math.Min(Environment.ProcessorCount, 8));
 
     /// <exception cref="ConversionException">The file cannot be read.</exception>
-    public async Task<Probe> ProbeAsync(string file, CancellationToken cancellation)
+    public Task<Probe> ProbeAsync(string file, CancellationToken cancellation) =>
+        ProbeAsync(file, "", ProbeTimeout, cancellation);
+
+    /// <summary>
+    /// Whether most of a chosen stream cannot be decoded. This uses none of the plan's arguments, so it tells a fault
+    /// of the file from one of ours.
+    /// </summary>
+    public async Task<bool> IsDamagedAsync(string file, ConversionPlan plan, CancellationToken cancellation)
     {
-        var json = new StringBuilder();
-        string[] arguments =
-        [
-            "-v",
-            "error",
-            "-of",
-            "json",
-            "-show_entries",
-            Probe.Entries,
-            .. ListInputArguments(file),
-        ];
-        await RunAsync(
-            installation.Ffprobe,
-            arguments,
-            Path.GetDirectoryName(file)!,
-            line => json.Append(line),
-            ProbeTimeout,
-            cancellation
-        );
-        return Probe.Parse(json.ToString());
+        var counted = await ProbeAsync(file, "-count_frames -count_packets", GetTimeLimit(plan), cancellation);
+        // An interlaced frame can be two packets.
+        return counted
+            .Streams.IntersectBy(plan.Streams.Select(stream => stream.Index), stream => stream.Index)
+            .Any(stream => 3 * stream.NbReadFrames <= stream.NbReadPackets);
+    }
+
+    /// <summary>Reads the times of a stream's packets, without decoding them.</summary>
+    public async Task<Dropouts> MeasureDropoutsAsync(
+        string file,
+        ConversionPlan plan,
+        int stream,
+        CancellationToken cancellation
+    )
+    {
+        var times = new List<double>();
+        var question = $"-select_streams {Format(stream)} -show_entries packet=dts_time -of default=nw=1:nk=1";
+        await AskAsync(file, question, ReadTime, GetTimeLimit(plan), cancellation);
+        return Dropouts.Measure(times);
+
+        void ReadTime(string line)
+        {
+            if (times.Count < MaxTimedPackets && double.TryParse(line, CultureInfo.InvariantCulture, out var seconds))
+                times.Add(seconds);
+        }
     }
 
     /// <summary>Writes a result beside its source.</summary>
     /// <param name="source">Path of the source.</param>
+    /// <param name="plan">The plan for it.</param>
     /// <param name="output">The arguments between the input and the name of the result.</param>
     /// <param name="result">Path of the result.</param>
-    /// <param name="timeout">Time after which ffmpeg is killed.</param>
     /// <param name="reportSeconds">Gets the length of the result so far.</param>
     /// <param name="cancellation">Kills ffmpeg.</param>
     /// <exception cref="ConversionException">ffmpeg has failed.</exception>
     public Task ConvertAsync(
         string source,
+        ConversionPlan plan,
         IEnumerable<string> output,
         string result,
-        TimeSpan timeout,
         Action<double> reportSeconds,
         CancellationToken cancellation
     )
@@ -99,6 +85,7 @@ internal sealed class Ffmpeg(FfmpegInstallation installation, IOptions<Transcode
         string[] arguments =
         [
             .. general,
+            .. plan.ListInputArguments(),
             .. ListInputArguments(source),
             .. output,
             "-threads",
@@ -110,7 +97,7 @@ internal sealed class Ffmpeg(FfmpegInstallation installation, IOptions<Transcode
             arguments,
             Path.GetDirectoryName(source)!,
             ReadProgress,
-            timeout,
+            GetTimeLimit(plan),
             cancellation
         );
 
@@ -121,6 +108,48 @@ internal sealed class Ffmpeg(FfmpegInstallation installation, IOptions<Transcode
                 && long.TryParse(line.AsSpan(ProgressPrefix.Length), CultureInfo.InvariantCulture, out var microseconds)
             )
                 reportSeconds(microseconds / 1e6);
+        }
+    }
+
+    // One slow core needs about ten times the length for 4K with HDR, and gets only the time that readers leave.
+    private static TimeSpan GetTimeLimit(ConversionPlan plan) =>
+        TimeSpan.FromSeconds(Math.Min(600 + 30 * (plan.Duration ?? 3_600), TimeSpan.SecondsPerDay * 2));
+
+    private async Task<Probe> ProbeAsync(string file, string counting, TimeSpan timeout, CancellationToken cancellation)
+    {
+        var json = new StringBuilder();
+        var question = $"-of json -show_entries {Probe.Entries} {counting}";
+        await AskAsync(file, question, line => json.Append(line), timeout, cancellation);
+        return Probe.Parse(json.ToString());
+    }
+
+    private async Task AskAsync(
+        string file,
+        string question,
+        Action<string> readLine,
+        TimeSpan timeout,
+        CancellationToken cancellation
+    )
+    {
+        string[] arguments = ["-v", "error", .. ConversionPlan.Split(question), .. ListInputArguments(file)];
+        try
+        {
+            await RunAsync(
+                installation.Ffprobe,
+                arguments,
+                Path.GetDirectoryName(file)!,
+                readLine,
+                timeout,
+                cancellation
+            );
+        }
+        // ffprobe names the file only if it cannot open it.
+        catch (ConversionException exception)
+            when (exception.Fault == RecordingFault.Interrupted
+                && exception.Message.Contains(Path.GetFileName(file) + ": ", StringComparison.Ordinal)
+            )
+        {
+            throw new ConversionException(RecordingFault.Damaged, exception.Message);
         }
     }
 
@@ -145,12 +174,19 @@ internal sealed class Ffmpeg(FfmpegInstallation installation, IOptions<Transcode
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellation);
         try
         {
-            var (exitCode, errors) = await ChildProcess.RunAsync(program, arguments, folder, readLine, ending.Token);
+            var (exitCode, errors) = await ChildProcess.RunAsync(
+                program,
+                arguments,
+                folder,
+                readLine,
+                pause,
+                ending.Token
+            );
             // Some versions report a full disk and still end with 0.
             if (errors.Contains("No space left on device", StringComparison.Ordinal))
                 throw new ConversionException(RecordingFault.NoSpace, errors);
             if (exitCode != 0)
-                throw new ConversionException(FindFault(exitCode, errors), $"Exit code {exitCode}. {errors}");
+                throw new ConversionException(FindFault(errors), $"Exit code {exitCode}. {errors}");
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
@@ -158,16 +194,15 @@ internal sealed class Ffmpeg(FfmpegInstallation installation, IOptions<Transcode
         }
     }
 
-    // Recent versions end with their error's number, so only the codes of the shell and of signals are told apart.
-    private static RecordingFault FindFault(int exitCode, string errors)
+    // Any other error may be that of our own arguments, so it does not blame the file.
+    private static RecordingFault FindFault(string errors)
     {
-        if (exitCode is 126 or 127 or 130 or 137 or 143 or 255)
-            return RecordingFault.Interrupted;
         if (errors.Contains("exceeds specified max pixel count", StringComparison.Ordinal))
             return RecordingFault.TooLarge;
-        return errors.Contains("not on whitelist", StringComparison.Ordinal)
-            ? RecordingFault.Unsupported
-            : RecordingFault.Damaged;
+        var isRefused =
+            errors.Contains("not on whitelist", StringComparison.Ordinal)
+            || errors.Contains("exceeds max_streams", StringComparison.Ordinal);
+        return isRefused ? RecordingFault.Unsupported : RecordingFault.Interrupted;
     }
 
     private static string Format(int number) => number.ToString(CultureInfo.InvariantCulture);

@@ -6,6 +6,10 @@ namespace Broadsheet.Tests.Unit.Transcoder;
 
 public sealed class ConversionPlanTests
 {
+    internal static readonly FfmpegAbilities Abilities = new(
+        "decoder h264,decoder hevc,decoder aac,decoder pcm_s24le,filter zscale,filter bwdif".Split(',').ToHashSet()
+    );
+
     private static readonly ProbedStream Web = new()
     {
         CodecType = "video",
@@ -63,15 +67,21 @@ public sealed class ConversionPlanTests
 
     [Fact]
     public void Surround_sound_becomes_stereo_beside_a_copied_picture() =>
-        Assert.Contains("-c:v copy -map 0:1 -c:a aac -ac 2", ListArguments(Web, Aac with { Channels = 6 }));
+        Assert.Matches("-c:v copy -map 0:1 .* -c:a aac -ac 2", ListArguments(Web, Aac with { Channels = 6 }));
 
     [Theory]
-    [InlineData("eng", true)]
-    [InlineData("fas", false)]
-    public void Two_mono_tracks_are_left_and_right_unless_their_languages_differ(string language, bool areJoined)
+    [InlineData("pcm_s24le", "eng", true)]
+    [InlineData("pcm_s24le", "fas", false)]
+    [InlineData("aac", "eng", false)]
+    public void Two_mono_tracks_are_left_and_right_only_as_a_studio_stores_them(
+        string codec,
+        string language,
+        bool areJoined
+    )
     {
         var left = Aac with
         {
+            CodecName = codec,
             Channels = 1,
             Tags = new() { ["language"] = "eng" },
         };
@@ -81,7 +91,7 @@ public sealed class ConversionPlanTests
             Tags = new() { ["language"] = language },
         };
 
-        Assert.Equal(areJoined, ListArguments(Web, left, right).Contains("join=", StringComparison.Ordinal));
+        Assert.Equal(areJoined, ListArguments(Web, left, right).Contains("amix=", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -100,7 +110,10 @@ public sealed class ConversionPlanTests
             CodecName = "bin_data",
         };
 
-        Assert.StartsWith("-map 0:1 -c:a copy -map_metadata -1", ListArguments(Aac, cover, positions));
+        Assert.StartsWith(
+            "-map_chapters -1 -map 0:1 -c:a copy -map_metadata:g -1",
+            ListArguments(Aac, cover, positions)
+        );
     }
 
     [Theory]
@@ -113,17 +126,74 @@ public sealed class ConversionPlanTests
     [Fact]
     public void A_file_is_not_published_without_its_picture_or_its_sound()
     {
-        Assert.Equal(RecordingFault.Unsupported, Plan(Web with { CodecName = null }, Aac).Fault);
-        Assert.Equal(RecordingFault.Unsupported, Plan(Web, Aac with { CodecName = null }).Fault);
-        Assert.Null(Plan(Web).Fault);
+        Assert.Equal(RecordingFault.Unsupported, Plan(Web with { CodecName = null }, Aac).FindFault());
+        Assert.Equal(RecordingFault.Unsupported, Plan(Web, Aac with { CodecName = null }).FindFault());
+        Assert.Null(Plan(Web).FindFault());
     }
 
     [Fact]
     public void A_picture_above_8K_is_too_large() =>
-        Assert.Equal(RecordingFault.TooLarge, Plan(Web with { Width = 16_000, Height = 9_000 }).Fault);
+        Assert.Equal(RecordingFault.TooLarge, Plan(Web with { Width = 16_000, Height = 9_000 }).FindFault());
+
+    [Theory]
+    [InlineData("hevc", "decoder hevc")]
+    [InlineData("HDR", "filter zscale")]
+    [InlineData("interlaced", "filter bwdif")]
+    public void A_missing_ability_is_named_and_stops_only_the_files_that_need_it(string name, string ability)
+    {
+        var fewer = new FfmpegAbilities(Abilities.Names.Except([ability]).ToHashSet());
+
+        Assert.Equal(ability, FindMissing(Videos[name]));
+        Assert.Null(FindMissing(Web));
+        Assert.Contains(ability, fewer.DescribeGaps());
+
+        string? FindMissing(ProbedStream video) =>
+            new ConversionPlan(new([video], new("mov")), new("id", "holder", 1), fewer).FindMissingAbility();
+    }
+
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(5, false)]
+    public void Rounded_times_are_no_dropout_but_missing_packets_are(int missing, bool isCopied)
+    {
+        var packets = Enumerable.Range(0, 100_000).Except(Enumerable.Range(500, missing));
+        var dropouts = Dropouts.Measure([.. packets.Select(packet => Math.Round(packet * 1_024 / 48_000.0, 3))]);
+
+        Assert.Equal(isCopied, Plan(Web, Aac with { Dropouts = dropouts }).CopiesAll);
+    }
+
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(15, false)]
+    public void A_long_gap_stays_unless_the_clock_of_all_streams_has_jumped(double videoGap, bool stays)
+    {
+        var plan = Plan(
+            Web with
+            {
+                Duration = 60,
+                Dropouts = new(videoGap, videoGap),
+            },
+            Aac with
+            {
+                Dropouts = new(15, 15),
+            }
+        );
+
+        Assert.Equal(stays, plan.ListInputArguments().Contains("-dts_delta_threshold"));
+    }
+
+    [Theory]
+    [InlineData("fas", "fa")]
+    [InlineData("per", "fa")]
+    [InlineData("ENG", "en")]
+    [InlineData("ckb", "ckb")]
+    [InlineData("und", null)]
+    [InlineData("<b>", null)]
+    public void The_language_of_a_track_becomes_a_tag(string code, string? tag) =>
+        Assert.Equal(tag, TrackLanguage.ToTag(code));
 
     private static ConversionPlan Plan(params ProbedStream[] streams) =>
-        new(new(streams, new("mov,mp4", 10)), isAudio: false, hasZscale: true);
+        new(new(streams, new("mov,mp4", 10)), new("id", "holder", 1), Abilities);
 
     private static string ListArguments(params ProbedStream[] streams) =>
         string.Join(' ', Plan(streams).ListMainArguments());

@@ -19,10 +19,10 @@ public sealed class ConversionClient(IHttpClientFactory clients, TimeProvider ti
     // Far more than the largest file needs between two services.
     private static readonly TimeSpan TransferTimeout = TimeSpan.FromHours(1);
 
-    /// <summary>Leases the most urgent recording. Status 204: none waits.</summary>
-    public Task<Result<ConversionClaim>> ClaimAsync(CancellationToken cancellation) =>
+    /// <summary>Leases the most urgent recording, or only one that an editor waits for. Status 204: none.</summary>
+    public Task<Result<ConversionClaim>> ClaimAsync(bool isUrgentOnly, CancellationToken cancellation) =>
         SendAsync<ConversionClaim>(
-            new(HttpMethod.Post, $"{Root}/claims"),
+            new(HttpMethod.Post, isUrgentOnly ? $"{Root}/claims/urgent" : $"{Root}/claims"),
             async response =>
                 response.StatusCode switch
                 {
