@@ -1,11 +1,13 @@
 using Broadsheet.Api;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Formats.Text;
 using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
 
 namespace Broadsheet.Publication.Library;
 
-/// <summary>Endpoints that order the conversion of recordings which the site has already.</summary>
+/// <summary>Endpoints for the conversions and the originals of recordings that the site has already.</summary>
 internal static class ConversionsApi
 {
     public static void MapConversions(this RouteGroupBuilder api)
@@ -16,14 +18,17 @@ internal static class ConversionsApi
             .ProducesProblem(404)
             .ProducesProblem(409)
             .ProducesProblem(503);
-        api.MapPost("/recordings/conversions", (string? after, MediaClient media, CancellationToken cancellation) =>
-                RespondAsync(media.PrepareRecordingsAsync(after, cancellation))
+        api.MapPost(
+                "/recordings/conversions",
+                (string? after, bool? allowLoss, MediaClient media, CancellationToken cancellation) =>
+                    RespondAsync(media.PrepareRecordingsAsync(after, allowLoss == true, cancellation))
             )
             .RequireScope(KeyScope.Operate)
             .Declare(SectionReach.Site)
             .WithSummary(
                 "Queue some recordings that were never prepared; repeat with after=NEXT until there is no next"
             )
+            .WithDescription("A file that would lose more than its location is held, unless allowLoss is true.")
             .ProducesProblem(503);
         api.MapGet("/recordings/conversions", (MediaClient media, CancellationToken cancellation) =>
                 RespondAsync(media.ReportConversionsAsync(cancellation))
@@ -32,6 +37,95 @@ internal static class ConversionsApi
             .Declare(SectionReach.Site)
             .WithSummary("Count the pending conversions, and list the failed ones")
             .ProducesProblem(503);
+        api.MapGet("/recordings/conversions/held", (MediaClient media, CancellationToken cancellation) =>
+                RespondAsync(media.ListHeldRecordingsAsync(cancellation))
+            )
+            .RequireScope(KeyScope.Operate)
+            .Declare(SectionReach.Site)
+            .WithSummary("List the earlier recordings that are not converted, because they would lose content")
+            .ProducesProblem(503);
+        MapOriginals(api.MapGroup("/recordings/{id}").ProducesProblem(503));
+    }
+
+    private static void MapOriginals(RouteGroupBuilder one)
+    {
+        one.MapPost("/reconversion", ReconvertAsync)
+            .Accepts<ReconversionOrder>(isOptional: true, "application/json")
+            .WithSummary("Convert a recording again from its original, with other sound tracks if you name them")
+            .ProducesProblem(400)
+            .ProducesProblem(404)
+            .ProducesProblem(409)
+            .ProducesProblem(410);
+        one.MapGet("/subtitles/{number:int}", ReadSubtitlesAsync)
+            .WithSummary("Read subtitles that were embedded in a recording, for videos[].captions[].text")
+            .ProducesProblem(404)
+            .ProducesProblem(413)
+            .ProducesProblem(422);
+        one.MapGet("/original", DownloadAsync)
+            .RequireScope(KeyScope.Operate)
+            .Declare(SectionReach.Site)
+            .WithSummary("Download a recording as it was uploaded, with its location")
+            .Produces<byte[]>(contentType: "application/octet-stream")
+            .ProducesProblem(404);
+        one.MapPost("/recovery", (string id, HttpRequest request, MediaClient media, CancellationToken cancellation) =>
+                RespondAsync(media.RecoverAsync(id, request.Body, cancellation))
+            )
+            .RequireScope(KeyScope.Operate)
+            .Declare(SectionReach.Site)
+            .WithMetadata(new DisableRequestSizeLimitAttribute())
+            .Accepts<byte[]>("application/octet-stream", "*/*")
+            .WithSummary("Send a recording's file from a backup, to get back what release 0.5 removed from it")
+            .ProducesProblem(422);
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> ReconvertAsync(
+        string id,
+        HttpRequest request,
+        MediaLibrary library,
+        MediaClient media,
+        CancellationToken cancellation
+    )
+    {
+        var order = await RequestBody.ReadOptionalJsonAsync<ReconversionOrder>(request);
+        var problem = await library.CheckUsesAsync(id, RequestActor.GetSections(request), cancellation)
+            ?? order.Problem
+            ?? await media.ReconvertAsync(id, order.Value!, cancellation);
+        return problem is null ? TypedResults.NoContent() : problem.ToHttpResult();
+    }
+
+    private static async Task<Results<Ok<Subtitles>, ProblemHttpResult>> ReadSubtitlesAsync(
+        string id,
+        int number,
+        HttpRequest request,
+        MediaLibrary library,
+        MediaClient media,
+        CancellationToken cancellation
+    )
+    {
+        // They are unpublished words of the articles that have the recording.
+        if (await library.CheckUsesAsync(id, RequestActor.GetSections(request), cancellation) is { } refusal)
+            return refusal.ToHttpResult();
+        var track = await media.ReadSubtitlesAsync(id, number, cancellation);
+        var read = track.Then(found => CaptionParser.Read(found.Text!));
+        return read.Ok ? TypedResults.Ok(read.Value) : read.Problem.ToHttpResult();
+    }
+
+    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> DownloadAsync(
+        string id,
+        HttpResponse response,
+        MediaClient media,
+        MediaCatalog catalog,
+        CancellationToken cancellation
+    )
+    {
+        var original = await media.OpenOriginalAsync(id, cancellation);
+        if (!original.Ok)
+            return original.Problem.ToHttpResult();
+        response.RegisterForDispose(original.Value);
+        var name = (await catalog.FindAsync(id, cancellation))?.FileName ?? id;
+        response.ContentLength = original.Value.Content.Headers.ContentLength;
+        var content = await original.Value.Content.ReadAsStreamAsync(cancellation);
+        return TypedResults.Stream(content, "application/octet-stream", name);
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> RetryAsync(

@@ -233,6 +233,8 @@ internal sealed class MediaLibrary(
                 Duration = status?.Playback?.Duration ?? entry.Duration,
                 Playback = status?.Playback,
                 Conversion = status?.Conversion,
+                Omissions = status?.Omissions ?? entry.Omissions,
+                Source = status?.Source,
             };
     }
 

@@ -50,4 +50,14 @@ public sealed class LibraryClient(IngestionClient api)
             $"/api/subtitles{language:language}",
             IngestionClient.CreateContent(new MemoryStream(file), "application/octet-stream")
         );
+
+    public Task<Result<Subtitles>> ReadEmbeddedSubtitlesAsync(string id, int number) =>
+        api.GetAsync<Subtitles>($"/api/recordings/{id}/subtitles/{number}");
+
+    public Task<Problem?> ReconvertAsync(string id, ReconversionOrder order) =>
+        api.ExecuteAsync(HttpMethod.Post, $"/api/recordings/{id}/reconversion", order);
+
+    /// <summary>Streams a recording's original to the sender of a request.</summary>
+    public Task DownloadOriginalAsync(string id, HttpContext context, Func<Problem, IResult> fail) =>
+        api.DownloadAsync(context, $"/api/recordings/{Uri.EscapeDataString(id)}/original", fail);
 }

@@ -87,16 +87,21 @@ public sealed class MediaClient(IHttpClientFactory clients, TimeProvider time)
     }
 
     /// <summary>Stores a video or an audio file. Status 415: it is none. Status 422: it is damaged.</summary>
-    /// <remarks>With the name of a <paramref name="document"/>, the file must be a PDF or office document.</remarks>
+    /// <remarks>
+    /// With the name of a <paramref name="document"/>, the file must be a PDF or office document. A file from an
+    /// archive <paramref name="isBacklog"/>, and is converted after new uploads.
+    /// </remarks>
     public Task<Result<Recording>> UploadRecordingAsync(
         Stream content,
         CancellationToken cancellation,
-        string? document = null
+        string? document = null,
+        bool isBacklog = false
     ) =>
         SendAsync<Recording>(
             new(
                 HttpMethod.Post,
-                "/articles/recordings" + (document is null ? "" : QueryString.Create("document", document).Value),
+                "/articles/recordings"
+                    + (document is null ? $"?isBacklog={isBacklog}" : QueryString.Create("document", document).Value),
                 new StreamContent(content)
             )
             {
@@ -129,13 +134,52 @@ public sealed class MediaClient(IHttpClientFactory clients, TimeProvider time)
         ExecuteAsync(new(HttpMethod.Post, $"/articles/conversions/{Uri.EscapeDataString(id)}/retry"), cancellation);
 
     /// <summary>Queues some of the recordings that were never prepared.</summary>
-    public Task<Result<PreparationStep>> PrepareRecordingsAsync(string? after, CancellationToken cancellation) =>
+    public Task<Result<PreparationStep>> PrepareRecordingsAsync(
+        string? after,
+        bool allowLoss,
+        CancellationToken cancellation
+    ) =>
         PostAsync<PreparationStep>(
-            $"/articles/conversions/backlog{QueryString.Create("after", after ?? "")}",
+            $"/articles/conversions/backlog{QueryString.Create("after", after ?? "")}&allowLoss={allowLoss}",
             null,
             cancellation
         );
 
     public Task<Result<ConversionReport>> ReportConversionsAsync(CancellationToken cancellation) =>
         GetAsync<ConversionReport>("/articles/conversions/report", cancellation);
+
+    public Task<Result<List<HeldRecording>>> ListHeldRecordingsAsync(CancellationToken cancellation) =>
+        SendAsync<List<HeldRecording>>(
+            new(HttpMethod.Get, "/articles/conversions/held") { Timeout = ListingLimit },
+            cancellation
+        );
+
+    /// <summary>Converts a recording again. Status 409: it cannot be now. Status 410: its original is gone.</summary>
+    public Task<Problem?> ReconvertAsync(string id, ReconversionOrder order, CancellationToken cancellation) =>
+        ExecuteAsync(
+            new(HttpMethod.Post, $"/articles/conversions/{Uri.EscapeDataString(id)}/repeat", order),
+            cancellation
+        );
+
+    /// <summary>A recording as it was uploaded. The caller disposes the response.</summary>
+    public Task<Result<HttpResponseMessage>> OpenOriginalAsync(string id, CancellationToken cancellation) =>
+        OpenAsync($"/articles/recordings/{Uri.EscapeDataString(id)}/original", cancellation);
+
+    public Task<Result<CaptionTrack>> ReadSubtitlesAsync(string id, int number, CancellationToken cancellation) =>
+        GetAsync<CaptionTrack>($"/articles/recordings/{Uri.EscapeDataString(id)}/subtitles/{number}", cancellation);
+
+    /// <summary>Offers a recording's file from a backup. Status 422: it is another file.</summary>
+    public Task<Result<RecoveryReport>> RecoverAsync(string id, Stream content, CancellationToken cancellation) =>
+        SendAsync<RecoveryReport>(
+            new(
+                HttpMethod.Post,
+                $"/articles/recordings/{Uri.EscapeDataString(id)}/recovery",
+                new StreamContent(content)
+            )
+            {
+                Timeout = Recording.UploadTimeout,
+                ExplainedStatuses = [503, 507],
+            },
+            cancellation
+        );
 }
