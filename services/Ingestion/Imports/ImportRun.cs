@@ -16,6 +16,7 @@ internal sealed partial class ImportRun(
     MediaKeeper keeper,
     FileRedirector redirector,
     OldUrlChecker urls,
+    OmissionReporter omissions,
     ListImporter lists,
     PostImporter posts,
     ScheduledFileRedirector scheduled,
@@ -90,7 +91,10 @@ internal sealed partial class ImportRun(
                 is [_, ..] files
         )
         {
-            var (notes, last) = (await urls.CheckAsync(files, lease.Token), ImportMedium.GetKey(files[^1].Url));
+            var last = ImportMedium.GetKey(files[^1].Url);
+            // This late, most conversions have ended.
+            var notes = await omissions.ListNotesAsync(files, lease.Token);
+            notes.AddRange(await urls.CheckAsync(files, lease.Token));
             await store.SetNotesAsync(lease.Record.Id, "v" + last, notes, lease.Token);
             await lease.ChangeAsync(known =>
                 known.Advance(0, counts => counts, notes) with

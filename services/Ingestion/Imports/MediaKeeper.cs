@@ -165,7 +165,7 @@ internal sealed class MediaKeeper(
     )
     {
         var document = file.IsRecording ? null : PlainText.ToLine(file.GetFileName(), MediaEntry.MaxName);
-        var uploaded = await storage.UploadRecordingAsync(content, cancellation, document);
+        var uploaded = await storage.UploadRecordingAsync(content, cancellation, document, isBacklog: true);
         if (uploaded.Value is not { } recording)
             return uploaded.Problem!;
         if (Slug.Create(Path.GetFileNameWithoutExtension(document ?? "")) is { Length: > 0 } words)
