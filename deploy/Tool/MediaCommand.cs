@@ -9,9 +9,10 @@ namespace Broadsheet.Tool;
 internal static class MediaCommand
 {
     public static Command Create() =>
-        new("media", "Move pictures to S3, or prepare video and audio")
+        new("media", "Move pictures to S3, or prepare and recover video and audio")
         {
             PrepareCommand.Create(),
+            Backup.RecoverCommand.Create(),
             new Command(
                 "move",
                 "Move pictures from files or GridFS to the bucket of ConnectionStrings__S3; run it again to continue"
