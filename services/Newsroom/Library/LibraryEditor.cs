@@ -224,6 +224,6 @@ internal sealed class LibraryEditor(
     }
 
     // The entry names no words of the file, because an erasure would not find them there.
-    private Task RecordAsync(string action, string id) =>
+    public Task RecordAsync(string action, string id) =>
         audit.RecordAsync(actor, "media." + action, id, "/newsroom/media/" + id);
 }

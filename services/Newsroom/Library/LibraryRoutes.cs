@@ -9,7 +9,7 @@ namespace Broadsheet.Newsroom.Library;
 /// <summary>The pages of the media library, and the endpoints of their scripts.</summary>
 internal static class LibraryRoutes
 {
-    private const string FilePath = "/media/{id:length(32)}";
+    public const string FilePath = "/media/{id:length(32)}";
 
     private static readonly FormLimit UploadLimit = new((LibraryEditor.MaxPictureMegabytes << 20) + 4096, true);
 
@@ -50,6 +50,7 @@ internal static class LibraryRoutes
             )
             .WithMetadata(new DisableRequestSizeLimitAttribute());
         pages.MapRecordingEndpoints();
+        pages.MapOriginalEndpoints();
         pages.MapPost(FilePath, SaveAsync).Require(Permissions.Write);
         pages.MapPost("/media/delete", DeleteUnusedAsync).Require(Permissions.Publish);
         pages.MapPost(FilePath + "/kill", KillAsync).Require(Permissions.Kill);
@@ -82,7 +83,7 @@ internal static class LibraryRoutes
         return list.Ok ? PageResults.Render<T>(new { Filter = filter, List = list.Value }) : list.Problem.ToResult();
     }
 
-    private static async Task<IResult> ShowFileAsync(
+    public static async Task<IResult> ShowFileAsync(
         string id,
         LibraryEditor editor,
         string? done = null,

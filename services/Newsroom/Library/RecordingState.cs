@@ -17,17 +17,33 @@ internal sealed record RecordingState(
     string Message
 )
 {
+    /// <summary>The parts that readers do not get, in the person's language.</summary>
+    public IReadOnlyList<string> Omissions { get; init; } = [];
+
+    /// <summary>The embedded subtitles that can be added to an article.</summary>
+    public IReadOnlyList<RecordingTrack> Subtitles { get; init; } = [];
+
     public static RecordingState Create(MediaItem item, UiText text)
     {
         var conversion = item.Conversion;
         var state = conversion is null ? "" : text["media.conversion." + conversion.State] + ".";
         var fault = conversion?.Fault is { } known ? text["media.fault." + known] : "";
+        if (conversion?.MissingAbility is { } ability)
+            fault = text["media.fault.MissingAbility", ability];
         return new(
             item.Playback is { IsReady: false } ? null : item.Playback?.Path ?? new Uri(item.Url).AbsolutePath,
             item.Playback?.Poster is null ? null : item.GetPageUrl() + "/preview",
             conversion?.State,
             conversion?.Percent ?? 0,
             $"{state} {fault}".Trim()
-        );
+        )
+        {
+            Omissions = DescribeOmissions(item.Omissions, text),
+            Subtitles = item.Source?.Subtitles ?? [],
+        };
     }
+
+    /// <summary>One sentence for each kind.</summary>
+    public static List<string> DescribeOmissions(IReadOnlyList<Omission>? omissions, UiText text) =>
+        [.. (omissions ?? []).Select(omission => text["media.omission." + omission.Kind]).Distinct()];
 }

@@ -33,6 +33,7 @@ export function createRecordingHost({ siteUrl, channels }: Start): RecordingHost
     },
     pickPoster: () => pickMedia('picture').then(picked => picked && toUrl(picked.url)),
     readSubtitles: (file, language) => request('POST', `/subtitles?${new URLSearchParams({ language })}`, file),
+    readEmbeddedSubtitles: (id, track) => request('GET', `/media/${id}/subtitles/${track.number}`),
     createPreview: (id, kind) => new RecordingPreview(id, kind, t(`text.${kind}`)),
   };
 }

@@ -1,6 +1,7 @@
 import { h } from '../page/dom';
 import { request, RequestError } from '../page/request';
 import { t } from '../page/text';
+import type { EmbeddedTrack } from '../text/host';
 
 /** See RecordingState.cs. */
 interface RecordingState {
@@ -9,6 +10,8 @@ interface RecordingState {
   state?: 'Waiting' | 'Converting' | 'Failed' | 'Unavailable';
   percent: number;
   message: string;
+  omissions?: string[];
+  subtitles?: EmbeddedTrack[];
 }
 
 const pollMs = 1_500;
@@ -18,11 +21,14 @@ const pollMs = 1_500;
  */
 export class RecordingPreview {
   readonly dom: HTMLElement;
+  /** Gets the embedded subtitles when the conversion has read them. */
+  onSubtitles?: (tracks: EmbeddedTrack[]) => void;
   private readonly player: HTMLMediaElement;
   private readonly progress = h('progress', { max: 100 });
   private readonly message = h('span', { role: 'status' });
   private readonly retry = h('button', { type: 'button', className: 'plain' }, t('media.upload.convertAgain'));
   private readonly status = h('p', { hidden: true }, this.progress, this.message, this.retry);
+  private readonly omissions = h('ul', { className: 'omissions' });
   private readonly path: string;
   private frame: string | undefined;
   private poster: string | undefined;
@@ -31,7 +37,7 @@ export class RecordingPreview {
     this.path = `/media/${id}/conversion`;
     this.player = h(kind, { controls: true, preload: 'metadata', hidden: true, ariaLabel: name });
     this.progress.ariaLabel = name;
-    this.dom = h('div', { className: 'recording-preview' }, this.player, this.status);
+    this.dom = h('div', { className: 'recording-preview' }, this.player, this.status, this.omissions);
     this.retry.onclick = () =>
       request('POST', this.path).then(
         () => this.refresh(),
@@ -60,7 +66,7 @@ export class RecordingPreview {
     if (isPending) setTimeout(() => void (this.dom.isConnected && this.refresh()), pollMs);
   }
 
-  private show({ path, posterUrl, state, percent, message }: RecordingState): boolean {
+  private show({ path, posterUrl, state, percent, message, omissions = [], subtitles = [] }: RecordingState): boolean {
     const isPending = state === 'Waiting' || state === 'Converting';
     // A better file must not interrupt somebody who is watching.
     if (path && path !== this.player.getAttribute('src') && this.player.played.length === 0) this.player.src = path;
@@ -74,6 +80,8 @@ export class RecordingPreview {
     else this.progress.removeAttribute('value');
     if (this.message.textContent !== message) this.message.textContent = message;
     this.retry.hidden = state !== 'Failed';
+    this.omissions.replaceChildren(...omissions.map(sentence => h('li', {}, sentence)));
+    if (!isPending) this.onSubtitles?.(subtitles);
     return isPending;
   }
 }

@@ -26,6 +26,27 @@ export interface StoredRecording {
   credit?: string | undefined;
 }
 
+/** Subtitles in an uploaded video, which readers get only if they are added to the article. */
+export interface EmbeddedTrack {
+  number: number;
+  language?: string;
+}
+
+/** Subtitles as WebVTT. `unreadLines` have cues that were left out. */
+export interface Subtitles {
+  text: string;
+  cues: number;
+  unreadLines: number[];
+  codePage?: string;
+}
+
+/** A player that follows the conversion of its file. */
+export interface Preview {
+  dom: HTMLElement;
+  showPoster(url: string | undefined): void;
+  onSubtitles?: (tracks: EmbeddedTrack[]) => void;
+}
+
 /** The services for the recordings and live channels of an article. */
 export interface RecordingHost {
   channels: { name: string; url: string }[];
@@ -35,13 +56,9 @@ export interface RecordingHost {
   pick(kind: 'video' | 'audio'): Promise<StoredRecording | File | null>;
   /** Lets the user choose a picture, and returns its absolute URL; null if they cancel. */
   pickPoster(): Promise<string | null>;
-  /** Converts a file to WebVTT. `unreadLines` have cues that were left out. */
-  readSubtitles(
-    file: File,
-    language: string,
-  ): Promise<{ text: string; cues: number; unreadLines: number[]; codePage?: string }>;
-  /** A player that follows the file's conversion. */
-  createPreview(id: string, kind: 'video' | 'audio'): { dom: HTMLElement; showPoster(url: string | undefined): void };
+  readSubtitles(file: File, language: string): Promise<Subtitles>;
+  readEmbeddedSubtitles(id: string, track: EmbeddedTrack): Promise<Subtitles>;
+  createPreview(id: string, kind: 'video' | 'audio'): Preview;
 }
 
 /** The services that the editor needs from the page around it. A rejection's `message` is shown to the user. */

@@ -13,7 +13,8 @@ export function createRecordingView(host: TextHost, recordings: RecordingHost): 
   return (first, view, getPos) => {
     const owner = { view, host, getPos };
     const kind = getText(first, 'list') === 'audio' ? 'audio' : 'video';
-    const preview = recordings.createPreview(findMediaId(getText(first, 'href')) ?? '', kind);
+    const id = findMediaId(getText(first, 'href')) ?? '';
+    const preview = recordings.createPreview(id, kind);
     const fields = [
       createField(owner, 'caption', host.t('text.recordingCaption'), 2000),
       createField(owner, 'credit', host.t('text.recordingCredit'), 300),
@@ -34,6 +35,7 @@ export function createRecordingView(host: TextHost, recordings: RecordingHost): 
     if (kind === 'video') {
       const poster = createPosterField(owner, recordings, url => preview.showPoster(url));
       const subtitles = createSubtitleField(owner, recordings);
+      preview.onSubtitles = tracks => subtitles.offer(id, tracks);
       const actions = create('div', { class: 'text-recording-actions' }, ...poster.controls, ...subtitles.controls);
       dom.append(actions, ...subtitles.parts);
       dom.addEventListener('drop', event => subtitles.handleDrop(event));

@@ -2,7 +2,7 @@ import type { Node } from 'prosemirror-model';
 import { isSubtitles, subtitleEndings } from '../../library/files';
 import { create, createButton } from '../dom';
 import { chooseFiles } from '../editing/uploads';
-import type { RecordingHost } from '../host';
+import type { EmbeddedTrack, RecordingHost, Subtitles } from '../host';
 import { createIconButton } from '../icons';
 import { getText } from '../model/parts';
 import { readSubtitles, type SubtitleTrack } from '../model/recordings';
@@ -16,6 +16,7 @@ const maxNamedLines = 10;
 export function createSubtitleField(owner: Owner, recordings: RecordingHost) {
   const { view, host } = owner;
   const tracks = create('ul', { class: 'text-tracks' });
+  const offers = create('div', { class: 'text-recording-actions' });
   const notice = create('p', { class: 'text-track-notice', role: 'status' });
   const label = host.t('text.subtitleLanguage');
   const language = create('input', {
@@ -26,7 +27,7 @@ export function createSubtitleField(owner: Owner, recordings: RecordingHost) {
     'aria-label': label,
     title: label,
   });
-  const choose = () => chooseFiles(view, subtitleEndings.join(), false, ([file]) => void (file && add(file)));
+  const choose = () => chooseFiles(view, subtitleEndings.join(), false, ([file]) => void (file && addFile(file)));
   const button = createButton({ class: 'text-button' }, [host.t('text.addSubtitles')], choose);
   const getDefault = () => view.dom.lang;
   let shown: string | null | undefined;
@@ -38,10 +39,22 @@ export function createSubtitleField(owner: Owner, recordings: RecordingHost) {
       else setAttribute(owner, 'subtitles', next.length > 0 ? JSON.stringify(next) : null);
     });
 
-  async function add(file: File): Promise<void> {
+  function addFile(file: File): Promise<void> {
     const tag = language.value.trim() || getDefault();
+    return add(file.name, tag, recordings.readSubtitles(file, tag));
+  }
+
+  function createOffer(id: string, track: EmbeddedTrack): HTMLElement {
+    const name = track.language ? `${track.number} (${track.language})` : `${track.number}`;
+    return createButton({ class: 'text-button' }, [host.t('text.addEmbeddedSubtitles', name)], () => {
+      const tag = language.value.trim() || (track.language ?? getDefault());
+      void add(name, tag, recordings.readEmbeddedSubtitles(id, track));
+    });
+  }
+
+  async function add(name: string, tag: string, reading: Promise<Subtitles>): Promise<void> {
     try {
-      const { text, cues, unreadLines, codePage } = await recordings.readSubtitles(file, tag);
+      const { text, cues, unreadLines, codePage } = await reading;
       const lines = unreadLines.slice(0, maxNamedLines).join(', ');
       notice.textContent = [
         host.t('text.subtitlesAdded', cues),
@@ -51,7 +64,7 @@ export function createSubtitleField(owner: Owner, recordings: RecordingHost) {
       const isOther = (track: SubtitleTrack) => (track.language ?? getDefault()).toLowerCase() !== tag.toLowerCase();
       change(present => [...present.filter(isOther), { language: tag, text }]);
     } catch (error) {
-      notice.textContent = host.t('text.uploadFailed', file.name, error instanceof Error ? error.message : '');
+      notice.textContent = host.t('text.uploadFailed', name, error instanceof Error ? error.message : '');
     }
   }
 
@@ -68,14 +81,18 @@ export function createSubtitleField(owner: Owner, recordings: RecordingHost) {
 
   return {
     controls: [button, language],
-    parts: [tracks, notice],
+    parts: [offers, tracks, notice],
+    /** Shows a button for each track of subtitles in the video's own file. */
+    offer(id: string, embedded: EmbeddedTrack[]): void {
+      offers.replaceChildren(...embedded.map(track => createOffer(id, track)));
+    },
     /** Takes a dropped file of subtitles, and leaves others to the text. */
     handleDrop(event: DragEvent): void {
       const file = [...(event.dataTransfer?.files ?? [])].find(isSubtitles);
       if (!file) return;
       event.preventDefault();
       event.stopPropagation();
-      void add(file);
+      void addFile(file);
     },
     update(node: Node): void {
       language.placeholder = getText(view.state.doc, 'language') ?? document.documentElement.lang;
