@@ -65,6 +65,40 @@ public sealed class RecordingJourneyTests
     }
 
     [Fact]
+    public async Task An_editor_approves_embedded_subtitles_and_another_sound_track()
+    {
+        var inputs = $"{TestFfmpeg.Film()} {TestFfmpeg.Cues("سلام")} -map 0 -map 1 -map 1 -map 2";
+        var film = await TestFfmpeg.MakeAsync(
+            "two.mkv",
+            $"{inputs} -metadata:s:2 language=fas -metadata:s:3 language=fas"
+        );
+        await using var browser = new BrowserFixture { Site = TestFfmpeg.CreateSite() };
+        await browser.InitializeAsync();
+        await using var editor = await TextEditorPage.OpenAsync(browser, "<p>Harbour</p>", "Harbour");
+        var page = editor.Page;
+
+        await DropAsync(page.Locator(".text-body > p"), "two.mkv", film);
+        await Expect(page.Locator(".omissions")).ToContainTextAsync("A further sound track is left out");
+        await page.GetByText("Add subtitles from the file: 1 (fa)").ClickAsync();
+        await Expect(page.Locator(".text-tracks")).ToContainTextAsync("سلام");
+        await editor.Tab.CheckAsync("text-embedded-subtitles");
+        var mediaId = (await page.Locator("video").GetAttributeAsync("src"))!.Split('/')[2];
+        var id = (string)(await editor.PublishAsync())["articleId"]!;
+
+        await page.GotoAsync(new Uri(browser.Site.Address, "/newsroom/media/" + mediaId).AbsoluteUri);
+        await page.GetByLabel("Track 1").UncheckAsync();
+        await page.GetByLabel("Track 2 (fa)").CheckAsync();
+        await editor.Tab.CheckAsync("media-original");
+        await page.SetViewportSizeAsync(390, 1_800);
+        await editor.Tab.CheckAsync("media-original-phone");
+        await page.Locator("form[action$=reconversion] button").ClickAndWaitAsync();
+
+        var item = await new TestRecording(browser.Site, mediaId, "").WaitForConversionAsync();
+        Assert.Equal(("false", "true"), (item["source.sounds.0.isPublished"], item["source.sounds.1.isPublished"]));
+        Assert.Matches("(?s)web-1.mp4.*srclang=\"fa\"", await browser.Site.GetArticlePageAsync(id));
+    }
+
+    [Fact]
     public async Task The_checklist_names_a_recording_that_is_not_ready_and_the_block_says_why()
     {
         var file = await TestFfmpeg.MakeAsync("half.mxf", $"{TestFfmpeg.Film()} -ar 48000");

@@ -54,6 +54,7 @@ set_up() {
       if has_long_test PostfixTests; then provide BROADSHEET_TEST_POSTFIX postfix; fi
     fi
   fi
+  if wants endtoend; then provide BROADSHEET_TEST_FFMPEG ffmpeg; fi
   if has_long_test RollingUpgradeTests; then provide BROADSHEET_TEST_RELEASE release; fi
   if has_long_test SoldSubscriptionTests; then provide BROADSHEET_TEST_RELEASE_04 release 8410a463; fi
   has npm || return 0

@@ -14,13 +14,22 @@ public sealed class SectionLimitTests(OneProcessSite site) : IClassFixture<OnePr
     private readonly TestStory story = new(site);
 
     [Fact]
-    public async Task A_recording_is_deleted_only_by_a_caller_who_reaches_all_its_articles()
+    public async Task A_recording_is_deleted_or_converted_again_only_by_a_caller_who_reaches_all_its_articles()
     {
         var recording = await UploadRecordingAsync(site);
         await story.PostAsync(new { section = "Politics", audio = new[] { new { address = recording["url"] } } });
         await story.ReadAsync();
         var deletion = "DELETE /api/recordings/" + recording["id"];
-        Assert.Equal(403, (await SendAsync(site, deletion, null, await CreateKeyForAsync("Sport"))).Status);
+        var sport = await CreateKeyForAsync("Sport");
+        Assert.Equal(
+            403,
+            (await SendAsync(site, $"POST /api/recordings/{recording["id"]}/reconversion", null, sport)).Status
+        );
+        Assert.Equal(
+            403,
+            (await SendAsync(site, $"GET /api/recordings/{recording["id"]}/subtitles/1", null, sport)).Status
+        );
+        Assert.Equal(403, (await SendAsync(site, deletion, null, sport)).Status);
         Assert.Equal(204, (await SendAsync(site, deletion, null, await CreateKeyForAsync("Politics"))).Status);
     }
 

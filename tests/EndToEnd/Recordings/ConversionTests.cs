@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using Broadsheet.Tests.EndToEnd.Backups;
+using Broadsheet.Tests.EndToEnd.Imports;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Xunit;
 using static Broadsheet.Tests.EndToEnd.Guarantees.ApiCall;
@@ -160,6 +161,26 @@ public sealed class ConversionTests(ConversionTests.ConvertingSite fixture)
     }
 
     [Fact]
+    public async Task The_response_and_the_report_of_an_import_name_what_is_left_out()
+    {
+        var arguments = $"{Film()} {Cues("Harbour")} -c:s mov_text";
+        var reply = await SendAsync(site, "POST /api/recordings", await MakeAsync("subtitled.mp4", arguments));
+        Assert.Equal("Subtitles", reply["omissions.0.kind"]);
+
+        var export = new TestExport("https://bell.example");
+        var post = export.Post(1, "Clip", $"<video src='{export.Origin}{export.GetUploadPath("clip.mov")}'></video>");
+        var id = await site.UploadExportAsync(export.WordPress(post), "?dryRun=true&download=false");
+        await site.WaitForImportAsync(id, "ready");
+        var key = (await SendAsync(site, $"GET /api/imports/{id}/media"))["files.0.id"];
+        await SendAsync(site, $"PUT /api/imports/{id}/media/{key}", await MakeAsync("clip.mov", arguments));
+        await site.SettleAsync();
+        await SendAsync(site, $"POST /api/imports/{id}/start?download=false");
+        await site.WaitForImportAsync(id);
+
+        Assert.Matches("lost: “Clip.*clip.mov: Embedded subtitles are left out", await site.ReadReportAsync(id));
+    }
+
+    [Fact]
     public async Task Silent_tracks_give_way_to_those_with_sound()
     {
         const string Tracks =
@@ -170,6 +191,7 @@ public sealed class ConversionTests(ConversionTests.ConvertingSite fixture)
 
         var sound = await MakeAsync("sound.raw", $"-i {new Uri(site.Address, recording.Url)} -f u8");
         Assert.InRange(sound.Max(), 135, 255);
+        Assert.Equal("SilentSound SilentSound", await recording.ListOmissionsAsync());
     }
 
     [Fact]

@@ -42,12 +42,47 @@ public static class TestFfmpeg
         return path;
     }
 
+    /// <summary>Writes a text, such as subtitles, and returns its path.</summary>
+    public static string SaveText(string name, string text)
+    {
+        var path = Path.Combine(TestEnvironment.CreateFolder("recordings"), name);
+        File.WriteAllText(path, text);
+        return path;
+    }
+
+    /// <summary>The input of subtitles with these cues, all within the first second.</summary>
+    public static string Cues(params string[] cues) =>
+        "-i "
+        + SaveText(
+            "cues.srt",
+            string.Concat(cues.Select((cue, at) => $"{at + 1}\n00:00:00,{at}00 --> 00:00:00,{at + 1}00\n{cue}\n\n"))
+        );
+
+    /// <summary>The input of chapters with these titles, 300 ms each.</summary>
+    public static string Chapters(params string?[] titles)
+    {
+        var chapters = titles.Select(
+            (title, at) =>
+                title is null ? "" : $"[CHAPTER]\nTIMEBASE=1/10\nSTART={3 * at}\nEND={3 * at + 3}\ntitle={title}\n"
+        );
+        return "-i " + SaveText("chapters.txt", ";FFMETADATA1\n" + string.Concat(chapters));
+    }
+
+    /// <summary>The loudness of each tenth of a second from 0 to 127. Like a player, this ignores times.</summary>
+    public static async Task<int[]> ListenAsync(TestSite site, string url)
+    {
+        var samples = await MakeAsync("sound.raw", $"-i {new Uri(site.Address, url)} -ac 1 -ar 8000 -f u8");
+        return [.. samples.Chunk(800).Select(part => part.Max() - 128)];
+    }
+
     /// <summary>The streams and the format of a file.</summary>
     public static async Task<JsonNode> ProbeAsync(byte[] file)
     {
         var path = Path.Combine(TestEnvironment.CreateFolder("recordings"), "probed");
         await File.WriteAllBytesAsync(path, file);
-        return JsonNode.Parse(await RunAsync("ffprobe", ["-of", "json", "-show_streams", "-show_format", path]))!;
+        return JsonNode.Parse(
+            await RunAsync("ffprobe", ["-of", "json", "-show_streams", "-show_format", "-show_chapters", path])
+        )!;
     }
 
     /// <summary>Starts ffmpeg or ffprobe. The letter q on its input ends ffmpeg in an orderly way.</summary>

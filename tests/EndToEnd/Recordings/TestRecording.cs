@@ -1,3 +1,6 @@
+using System.Security.Cryptography;
+using System.Text.Json.Nodes;
+using Broadsheet.Contracts;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Xunit;
 using static Broadsheet.Tests.EndToEnd.Guarantees.ApiCall;
@@ -34,4 +37,32 @@ public sealed record TestRecording(TestSite Site, string Id, string Url)
             await Site.SettleAsync();
         return await ReadAsync();
     }
+
+    /// <summary>Stores a small file as a backup of release 0.4 has it: unprepared, and without a conversion.</summary>
+    public static async Task<TestRecording> RestoreAsync(TestSite site, byte[] file, string type, string? id = null)
+    {
+        var recording = new Recording
+        {
+            Id = id ?? Convert.ToHexStringLower(SHA256.HashData(file), 0, 16),
+            Type = type,
+            Size = file.Length,
+        };
+        var chunk = new
+        {
+            id = recording.Id + "/0",
+            recording,
+            index = 0,
+            content = file,
+        };
+        var reply = await SendAsync(site, "POST /api/backup/recordings", chunk);
+        Assert.True(reply.Status < 300, reply.Text);
+        return new(site, recording.Id, recording.Url);
+    }
+
+    /// <summary>The kinds of its omissions.</summary>
+    public async Task<string> ListOmissionsAsync() =>
+        string.Join(
+            ' ',
+            JsonNode.Parse((await ReadAsync())["omissions"] ?? "[]")!.AsArray().Select(part => part!["kind"])
+        );
 }

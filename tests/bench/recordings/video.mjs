@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 // Time from a finished upload to a playable video, beside the same ffmpeg command alone; the site's memory with a file
-// ten times as large; and the latency of readers' pages with and without a conversion. All-in-one.
+// ten times as large; the latency of readers' pages with and without a conversion; and the time for a short clip with
+// and without work on the archive. All-in-one.
 //
 //   tests/bench/run video [--seconds 120] [--rounds 1] [--no-build]
 //
@@ -9,7 +10,7 @@
 // The large file has the clip's length ten times, in a codec that is only copied, so that the run stays short.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { createReadStream, readdirSync, readFileSync, statSync } from 'node:fs';
+import { createReadStream, readdirSync, readFileSync, readlinkSync, realpathSync, statSync } from 'node:fs';
 import { request } from 'node:http';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
@@ -42,7 +43,7 @@ function findCommand(site) {
   for (const pid of readdirSync('/proc').filter(name => /^\d+$/.test(name))) {
     try {
       const args = readFileSync(`/proc/${pid}/cmdline`, 'utf8').split('\0').slice(0, -1);
-      const isOwn = statSync(`/proc/${pid}/cwd`).ino === statSync(join(site.own, 'data/transcoder')).ino;
+      const isOwn = readlinkSync(`/proc/${pid}/cwd`).startsWith(realpathSync(join(site.own, 'data/transcoder')));
       if (isOwn && args[0].endsWith('ffmpeg') && args.includes('libx264')) return args.slice(1);
     } catch {
       // The process has ended, or the conversion has not begun.
@@ -96,12 +97,36 @@ async function measureMemory(site, name) {
   return [statSync(join(cwd, name)).size / 1e6, peak];
 }
 
+async function measureClip(site) {
+  const clip = await upload(site, 'clip.avi');
+  const milliseconds = await time(() => until('the clip', () => isPlayable(site, clip), PATIENCE_SECONDS, 50));
+  await remove(site, clip);
+  return milliseconds / 1000;
+}
+
+// The long file arrives as a backup of an earlier release has it, so that it counts as archive work.
+async function measureClipBesideArchive(site) {
+  const recording = { id: 'a'.repeat(32), type: 'video/mp4', size: statSync(join(cwd, 'source')).size };
+  let index = 0;
+  for await (const chunk of createReadStream(join(cwd, 'source'), { highWaterMark: 1 << 20 })) {
+    const record = { id: `${recording.id}/${index}`, recording, index: index++, content: chunk.toString('base64') };
+    await ask(site, '/api/backup/recordings', { method: 'POST', headers, body: JSON.stringify(record) });
+  }
+  await ask(site, '/api/recordings/conversions', { method: 'POST', headers });
+  await until('ffmpeg', () => findCommand(site), 60, 250);
+  const seconds = await measureClip(site);
+  if (!findCommand(site)) throw new Error('The archive was converted before the clip. Give more --seconds.');
+  await remove(site, recording);
+  return seconds;
+}
+
 console.error('Making the files');
 const inputs = length =>
   `-f lavfi -i testsrc2=size=1920x1080:rate=25:duration=${length} -f lavfi -i sine=duration=${length}`;
 await ffmpeg(`${inputs(seconds)} -c:v mpeg2video -b:v 15M -c:a pcm_s16le -f mov source`.split(' '));
 await ffmpeg(`${inputs(10)} -c:v libx264 -preset ultrafast -b:v 7M -c:a aac part.mov`.split(' '));
 await ffmpeg(`-stream_loop ${Math.ceil(seconds / 10) - 1} -i part.mov -c copy usual.mov`.split(' '));
+await ffmpeg(`${inputs(5)} -s 640x360 clip.avi`.split(' '));
 await ffmpeg('-stream_loop 9 -i usual.mov -c copy large.mov'.split(' '));
 
 const site = await oneProcess();
@@ -127,6 +152,8 @@ for (let round = 1; round <= rounds; round++) {
 }
 console.error('Measuring memory');
 const memory = [await measureMemory(site, 'usual.mov'), await measureMemory(site, 'large.mov')];
+console.error('Interrupting the archive');
+const clips = [await measureClip(site), await measureClipBesideArchive(site)];
 
 const [ours, alone] = [0, 1].map(column => median(times.map(row => row[column])));
 console.log(`${seconds} s of 1080p, median of ${rounds} rounds; load ${uptime()}`);
@@ -134,6 +161,7 @@ table([
   ['', 'upload to playable s', 'ffmpeg alone s', 'ratio'],
   ['conversion', ours, alone, ours / alone],
 ]);
+table([['', 'idle s', 'during archive work s'], ['clip of 5 s, upload to playable', ...clips]]);
 table([['', 'file MB', 'peak memory of the site MiB'], ['usual', ...memory[0]], ['large', ...memory[1]]]);
 table([
   ['page ms', 'uncached median', 'uncached 99 %', 'cached median', 'cached 99 %'],
