@@ -33,7 +33,8 @@ internal static class MediaApi
                     + "The parameter focus sets the focal point for crops: fractions from the left and the top, "
                     + "like 0.5,0.25. The parameter name is the file's name in the media library, which also gets the "
                     + "caption and credit from XMP, IPTC or Exif. Metadata, location included, is stripped from the "
-                    + "picture. HEIC is rejected: export it as JPEG."
+                    + "picture. GIF and WebP keep their motion; omissions lists the parts that readers do not get. "
+                    + "HEIC is rejected: export it as JPEG."
             )
             .ProducesProblem(400)
             .ProducesProblem(413)
@@ -81,6 +82,8 @@ internal static class MediaApi
                 Caption = words.Caption,
                 Credit = words.Credit,
                 Alt = words.Alt,
+                IsAnimated = picture.IsAnimated,
+                Omissions = picture.Omissions,
             }
         );
     }

@@ -106,6 +106,11 @@ internal sealed class MediaCatalog(DocumentCollection<MediaEntry> entries, TimeP
             && filled != known
         )
             next = filled with { ArticleId = known.ArticleId ?? offered.ArticleId, Version = known.Version + 1 };
+        // An earlier release may have written the entry, without these facts.
+        if (known.Omissions is null && offered.Omissions is not null)
+            next = next with { Omissions = offered.Omissions };
+        if (known.IsAnimated is null && offered.IsAnimated is true)
+            next = next with { IsAnimated = true };
         if (known.Sections is { } sections)
             if (offered.Sections is null)
                 next = next with { Sections = null };

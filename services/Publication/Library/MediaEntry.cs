@@ -65,6 +65,8 @@ internal sealed record MediaEntry : ExtensibleRecord, IDocument
 
     public string? Colour { get; init; }
 
+    public bool? IsAnimated { get; init; }
+
     /// <summary>The master's focal point.</summary>
     public FocalPoint? Focus { get; init; }
 
@@ -110,6 +112,8 @@ internal sealed record MediaEntry : ExtensibleRecord, IDocument
             Width = medium.Width,
             Height = medium.Height,
             Colour = medium.Colour,
+            IsAnimated = medium.IsAnimated,
+            Omissions = medium.Omissions,
             Focus = medium.Focus,
         };
 
@@ -148,6 +152,7 @@ internal sealed record MediaEntry : ExtensibleRecord, IDocument
             Width = Width,
             Height = Height,
             Colour = Colour,
+            IsAnimated = IsAnimated,
         };
 
     public MediaWords GetWords() =>

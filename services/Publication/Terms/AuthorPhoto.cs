@@ -16,7 +16,7 @@ internal static class AuthorPhoto
     /// <summary>A WebP file without metadata, cropped around what draws the eye.</summary>
     public static Result<byte[]> Create(byte[] content)
     {
-        var normalized = ImageNormalizer.NormalizeImage(content, null);
+        var normalized = ImageNormalizer.CreateStill(content, null);
         if (!normalized.Ok)
             return normalized.Problem with { Detail = "The photograph was rejected. " + normalized.Problem.Detail };
         using var square = Image.ThumbnailBuffer(

@@ -23,4 +23,10 @@ public sealed record Medium : ExtensibleRecord
 
     /// <summary>The most frequent colour, as <c>#rrggbb</c>; null if the picture has transparency.</summary>
     public string? Colour { get; init; }
+
+    /// <summary>True if the master is an animated WebP; null for a still.</summary>
+    public bool? IsAnimated { get; init; }
+
+    /// <summary>The parts of the original file that the master lacks; null if there are none.</summary>
+    public IReadOnlyList<Omission>? Omissions { get; init; }
 }

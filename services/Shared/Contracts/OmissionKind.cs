@@ -38,4 +38,13 @@ public enum OmissionKind
 
     /// <summary>The motion of an animation that exceeds the limits.</summary>
     LargeAnimation,
+
+    /// <summary>The motion of an animation that is not kept for another reason, such as its format.</summary>
+    Animation,
+
+    /// <summary>The pictures of a file besides its main one.</summary>
+    FurtherPictures,
+
+    /// <summary>The short video that a phone has saved within a photo.</summary>
+    MotionPhoto,
 }

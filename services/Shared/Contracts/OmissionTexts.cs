@@ -21,6 +21,12 @@ internal static class OmissionTexts
             OmissionKind.Tags => "Tags such as the title and the author are left out, because they can name a source.",
             OmissionKind.LargeAnimation => "The animation is too large, so readers get its first frame. "
                 + "Upload it as a video to keep its motion.",
+            OmissionKind.Animation => "The motion of this file was not kept, so readers get a still. "
+                + "Save it as a new GIF, WebP or video, and upload that.",
+            OmissionKind.FurtherPictures => "The file has several pictures, and readers get only the main one. "
+                + "Upload the others as separate files.",
+            OmissionKind.MotionPhoto => "The photo contains a short video, which is left out. "
+                + "To publish it, export it as a video on the phone.",
             _ => "The file has content of an unknown kind, which is left out.",
         };
 }

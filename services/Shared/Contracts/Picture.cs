@@ -39,6 +39,10 @@ public sealed record Picture : ExtensibleRecord
     /// </summary>
     public string? Colour { get; init; }
 
+    /// <summary>True if its master is an animation; otherwise null. The site sets it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? IsAnimated { get; init; }
+
     /// <summary>The point that no crop may cut off, if known.</summary>
     public FocalPoint? Focus { get; init; }
 

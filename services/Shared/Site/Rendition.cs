@@ -30,12 +30,17 @@ public sealed record Rendition(AspectRatio Ratio, int Width, string Format)
     /// </summary>
     public const int WidestForPrograms = 1280;
 
+    /// <summary>The motion of an animation, in the size of its master. All other renditions are stills.</summary>
+    public static Rendition Animation { get; } = new(AspectRatio.Original, 0, "webp");
+
     private static readonly FrozenDictionary<string, Rendition> All = (
         from ratio in Enum.GetValues<AspectRatio>()
         from width in Widths
         from format in Formats
         select new Rendition(ratio, width, format.Extension)
-    ).ToFrozenDictionary(rendition => rendition.Name, StringComparer.Ordinal);
+    )
+        .Append(Animation)
+        .ToFrozenDictionary(rendition => rendition.Name, StringComparer.Ordinal);
 
     /// <summary>
     /// The focal point of a crop in place of the master's, in whole hundredths: <c>640-16x9-30x70.webp</c>. It is in
@@ -44,7 +49,9 @@ public sealed record Rendition(AspectRatio Ratio, int Width, string Format)
     public FocalPoint? Focus { get; init; }
 
     /// <summary>File name.</summary>
-    public string Name =>
+    public string Name => this == Animation ? "animation.webp" : StillName;
+
+    private string StillName =>
         Ratio == AspectRatio.Original
             ? $"{Width}.{Format}"
             : $"{Width}-{Shapes[(int)Ratio].Width}x{Shapes[(int)Ratio].Height}{FocusSuffix}.{Format}";
@@ -74,6 +81,10 @@ public sealed record Rendition(AspectRatio Ratio, int Width, string Format)
         && crop.Name == name
             ? crop
             : null;
+
+    /// <summary>Whether a picture has this rendition.</summary>
+    public bool ExistsFor(Medium medium) =>
+        this == Animation ? medium.IsAnimated is true : GetSize(medium.Width, medium.Height) is not null;
 
     /// <summary>Address below the site.</summary>
     public string GetPath(string mediumId) => $"/media/{mediumId}/{Name}";

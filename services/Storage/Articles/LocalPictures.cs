@@ -43,6 +43,7 @@ internal static class LocalPictures
                             Width = copy.Width,
                             Height = copy.Height,
                             Colour = copy.Colour,
+                            IsAnimated = copy.IsAnimated,
                         }
                         : picture
                 ),
@@ -83,6 +84,7 @@ internal static class LocalPictures
                             Width = null,
                             Height = null,
                             Colour = null,
+                            IsAnimated = null,
                         }
                     ),
             ],

@@ -67,10 +67,7 @@ internal static class MediaRoutes
             context.Response.Headers.CacheControl = "no-store";
             return Results.Redirect((rendition with { Focus = chosen }).GetPath(id));
         }
-        if (
-            await store.FindAsync(id, cancellation) is not { } medium
-            || rendition.GetSize(medium.Width, medium.Height) is null
-        )
+        if (await store.FindAsync(id, cancellation) is not { } medium || !rendition.ExistsFor(medium))
             return await store.FindKilledAsync(id, cancellation) is null
                 ? NotFound("There is no such picture, or it is smaller than this width.")
                 : PictureKill.Gone;
@@ -197,7 +194,7 @@ internal static class MediaRoutes
         await request.Body.CopyToAsync(master, cancellation);
         if (!RenditionEncoder.IsMaster(facts, master.ToArray()))
             return TypedResults.Problem(
-                "The body is not a JPEG or PNG picture of the size that the parameter medium gives.",
+                "The body is not a JPEG, PNG or animated WebP of the size that the parameter medium gives.",
                 statusCode: StatusCodes.Status400BadRequest
             );
         if (await store.FindKilledAsync(id, cancellation) is not null)

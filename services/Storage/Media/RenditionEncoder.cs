@@ -27,6 +27,8 @@ internal static class RenditionEncoder
     /// <summary>The encoded file, or null if the rendition would be larger than the master.</summary>
     public static byte[]? Encode(Medium medium, byte[] master, Rendition rendition)
     {
+        if (rendition == Rendition.Animation)
+            return rendition.ExistsFor(medium) ? master : null;
         if (rendition.GetSize(medium.Width, medium.Height) is not { } size)
             return null;
         VipsSetup.Prepare();
@@ -38,12 +40,15 @@ internal static class RenditionEncoder
     }
 
     /// <summary>
-    /// Whether a file looks like a master made by Ingestion: JPEG or PNG, with the size that <paramref name="medium"/>
-    /// gives. Reads only the header.
+    /// Whether a file looks like a master made by Ingestion: JPEG, PNG or, for an animation, WebP, with the size that
+    /// <paramref name="medium"/> gives. Reads only the header.
     /// </summary>
     public static bool IsMaster(Medium medium, byte[] master)
     {
-        if (!master.AsSpan().StartsWith(JpegHeader) && !master.AsSpan().StartsWith(PngHeader))
+        var hasFormat = medium.IsAnimated is true
+            ? master.AsSpan().StartsWith("RIFF"u8)
+            : master.AsSpan().StartsWith(JpegHeader) || master.AsSpan().StartsWith(PngHeader);
+        if (!hasFormat)
             return false;
         VipsSetup.Prepare();
         try

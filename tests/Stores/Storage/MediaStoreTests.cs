@@ -36,6 +36,16 @@ public abstract class MediaStoreTests
     private protected virtual Task AssertNothingIsLeftAsync() => Task.CompletedTask;
 
     [Fact]
+    public async Task Motion_and_omissions_are_stored_with_a_medium()
+    {
+        Omission[] omissions = [new(OmissionKind.FurtherPictures)];
+        await Store.SaveAsync(Medium('a') with { IsAnimated = true, Omissions = omissions }, Bytes(10), default);
+        var stored = await Store.FindAsync(Medium('a').Id, default);
+        Assert.True(stored!.IsAnimated);
+        Assert.Equal(omissions, stored.Omissions);
+    }
+
+    [Fact]
     public async Task A_picture_and_its_master_file_are_read_back_unchanged()
     {
         Assert.Null(await Store.FindAsync(Medium('a').Id, none));

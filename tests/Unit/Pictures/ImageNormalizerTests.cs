@@ -62,7 +62,7 @@ public sealed class ImageNormalizerTests
     }
 
     [Fact]
-    public void The_first_frame_of_an_animation_is_used()
+    public void The_first_frame_of_an_animation_is_its_still()
     {
         var developed = Normalize(SamplePictures.AnimatedGif());
         Assert.Equal((400, 300), (developed.Medium.Width, developed.Medium.Height));

@@ -20,6 +20,10 @@ internal sealed class PictureNetwork : HttpMessageHandler, IHttpClientFactory
 
     public bool StorageIsAway { get; set; }
 
+    public bool RejectsAnimations { get; set; }
+
+    public string? KilledId { get; set; }
+
     /// <summary>Answers requests for the renditions of a lead picture, given its id.</summary>
     public Func<string, Task> PrepareLead { get; set; } = _ => Task.CompletedTask;
 
@@ -61,6 +65,10 @@ internal sealed class PictureNetwork : HttpMessageHandler, IHttpClientFactory
         if (StorageIsAway)
             throw new HttpRequestException("Connection refused");
         var id = request.RequestUri!.Segments[^1];
+        if (id == KilledId)
+            return new HttpResponseMessage(HttpStatusCode.Gone);
+        if (RejectsAnimations && request.RequestUri.Query.Contains("isAnimated", StringComparison.Ordinal))
+            return new HttpResponseMessage(HttpStatusCode.BadRequest);
         if (request.Method == HttpMethod.Put)
         {
             StoredMedia[id] = Uri.UnescapeDataString(request.RequestUri.Query["?medium=".Length..]);

@@ -5,7 +5,7 @@ using NetVips;
 namespace Broadsheet.Tests.Unit.Pictures;
 
 /// <summary>Test pictures, good ones and hostile ones.</summary>
-internal static class SamplePictures
+public static class SamplePictures
 {
     /// <summary>A colour gradient with a red square at a given place.</summary>
     public static Image Scene(int width = 900, int height = 600, double redX = 0.8, double redY = 0.3)
@@ -67,6 +67,23 @@ internal static class SamplePictures
             image.Set(GValue.ArrayIntType, "delay", new[] { 100, 100, 100 });
         });
         return paged.GifsaveBuffer();
+    }
+
+    /// <summary>A small, square GIF whose frames each draw one pixel.</summary>
+    public static byte[] LongGif(int frames, int edge)
+    {
+        byte[] size = [(byte)edge, (byte)(edge >> 8)];
+        byte[] frame = [0x2C, 0, 0, 0, 0, 1, 0, 1, 0, 0, 2, 2, 0x44, 1, 0];
+        byte[] header = [.. "GIF89a"u8, .. size, .. size, 0x80, 0, 0, 255, 0, 0, 0, 0, 255];
+        return [.. header, .. Enumerable.Repeat(frame, frames).SelectMany(bytes => bytes), 0x3B];
+    }
+
+    /// <summary>A PNG with one more chunk after its header.</summary>
+    public static byte[] AddChunk(byte[] png, string name, byte[] data)
+    {
+        using var chunk = new MemoryStream();
+        Chunk(chunk, name, data);
+        return [.. png[..33], .. chunk.ToArray(), .. png[33..]];
     }
 
     /// <summary>A picture in CMYK.</summary>

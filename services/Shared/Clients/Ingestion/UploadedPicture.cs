@@ -17,4 +17,10 @@ public sealed record UploadedPicture(string Id, int Width, int Height, FocalPoin
 
     /// <summary>The alternative text in the file's metadata.</summary>
     public string? Alt { get; init; }
+
+    /// <summary>True if the picture moves in articles; absent for a still.</summary>
+    public bool? IsAnimated { get; init; }
+
+    /// <summary>The parts of the file that readers do not get; absent if there are none.</summary>
+    public IReadOnlyList<Omission>? Omissions { get; init; }
 }

@@ -10,7 +10,7 @@ namespace Broadsheet.Content.Pictures;
 /// <summary>
 /// Creates the master of a picture. It decodes the file within limits, turns the picture upright, converts it to sRGB,
 /// shrinks it if necessary, and encodes it again. So nothing else from the file is left: no location, no camera, no
-/// comment and no attack on decoders. Of an animation, only the first frame is kept.
+/// comment and no attack on decoders. Parts that a person would miss are listed in <see cref="Medium.Omissions"/>.
 /// </summary>
 public static class ImageNormalizer
 {
@@ -42,6 +42,9 @@ public static class ImageNormalizer
         return Convert.ToHexStringLower(hash.GetHashAndReset().AsSpan(0, 16));
     }
 
+    /// <summary>The id of an animation whose usual id is taken by a still of the same file.</summary>
+    public static string GetAnimationId(string stillId) => GetId(Encoding.ASCII.GetBytes("animation " + stillId), null);
+
     /// <summary>The master, or the reason why there is none.</summary>
     /// <param name="content">The file.</param>
     /// <param name="focus">The focal point, if it is known.</param>
@@ -49,12 +52,22 @@ public static class ImageNormalizer
     /// picture.</param>
     public static Result<NormalizedImage> NormalizeImage(byte[] content, FocalPoint? focus, long mostPixels = MaxPixels)
     {
+        var still = CreateStill(content, focus, mostPixels);
+        if (!still.Ok)
+            return still;
+        var plan = PicturePlan.Create(content);
+        return plan.KeepsMotion ? AnimationEncoder.AddMotion(still.Value, content) : still.Value.Omit(plan.Omitted);
+    }
+
+    /// <summary>Like <see cref="NormalizeImage"/>, but only for the file's first picture.</summary>
+    public static Result<NormalizedImage> CreateStill(byte[] content, FocalPoint? focus, long mostPixels = MaxPixels)
+    {
         if (PictureFormat.CheckSupported(content) is { } refused)
             return refused;
         VipsSetup.Prepare();
         try
         {
-            return CheckSize(content, mostPixels) is { } problem ? problem : NormalizeImage(content, focus);
+            return CheckSize(content, mostPixels) is { } problem ? problem : EncodeStill(content, focus);
         }
         catch (VipsException exception)
         {
@@ -73,7 +86,7 @@ public static class ImageNormalizer
     // This only reads the file's header.
     private static Problem? CheckSize(byte[] content, long mostPixels)
     {
-        using var head = Image.NewFromBuffer(content, access: Enums.Access.Sequential);
+        using var head = Image.NewFromBuffer(PictureFormat.MakeLoadable(content), access: Enums.Access.Sequential);
         if ((long)head.Width * head.Height > mostPixels)
             return new Problem(
                 $"It has {head.Width:N0} x {head.Height:N0} pixels; give one of at most {mostPixels / 1_000_000} megapixels.",
@@ -86,17 +99,9 @@ public static class ImageNormalizer
         return null;
     }
 
-    private static Result<NormalizedImage> NormalizeImage(byte[] content, FocalPoint? focus)
+    private static Result<NormalizedImage> EncodeStill(byte[] content, FocalPoint? focus)
     {
-        // This uses the file and not the decoded picture, because JPEG and WebP can be decoded at a smaller size.
-        using var thumbnail = Image.ThumbnailBuffer(
-            content,
-            MaxEdge,
-            optionString: "[fail_on=truncated]",
-            height: MaxEdge,
-            size: Enums.Size.Down,
-            outputProfile: "srgb"
-        );
+        using var thumbnail = SrgbDecoder.Decode(content, MaxEdge, MaxEdge);
         using var colours = thumbnail.Colourspace(Enums.Interpretation.Srgb);
         using var bytes = colours.Cast(Enums.BandFormat.Uchar);
         using var image = bytes.CopyMemory();

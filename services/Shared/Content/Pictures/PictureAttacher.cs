@@ -136,6 +136,12 @@ public sealed partial class PictureAttacher(
                     request,
                     failed.ShouldRetry ? "It could not be stored. Send the article again." : failed.Reason
                 );
+        // Uploads have had their notice.
+        foreach (var request in requests.Where(one => one.Address is not null && FindUploadedId(one.Address) is null))
+        {
+            foreach (var omission in imported.GetValueOrDefault(request.Key)?.Medium?.Omissions ?? [])
+                yield return $"The picture {request.Key}: {omission.Description}";
+        }
         // A body may have thousands of pictures.
         var surplus = requests.Skip(limits.MostPerArticle).ToList();
         var reason = $"An article may have {limits.MostPerArticle} pictures (Ingestion:Pictures:MostPerArticle).";
@@ -244,6 +250,7 @@ public sealed partial class PictureAttacher(
             Width = medium.Width,
             Height = medium.Height,
             Colour = medium.Colour,
+            IsAnimated = medium.IsAnimated,
         };
 
     // Uploaded pictures are never fetched from elsewhere.

@@ -1,7 +1,9 @@
+using System.Net;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Fetching;
 using Broadsheet.Hosting.Concurrency;
+using Broadsheet.Site;
 using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.Options;
 
@@ -19,7 +21,8 @@ public sealed partial class PictureImporter(
     ISourceNotes notes,
     IOptions<PictureOptions> options,
     TimeProvider time,
-    ILogger<PictureImporter> logger
+    ILogger<PictureImporter> logger,
+    PictureRules? rules = null
 ) : IDisposable
 {
     // Within this time, the same address is not fetched again. Articles that arrive together or are sent again share
@@ -81,29 +84,63 @@ public sealed partial class PictureImporter(
     {
         if (PictureFormat.CheckSupported(content) is { } refused)
             return refused;
-        // The same bytes are not decoded twice.
-        var known = await library.FindAsync(ImageNormalizer.GetId(content, focus), cancellation);
-        if (known.Ok || known.Problem.Status == StatusCodes.Status410Gone)
+        var id = ImageNormalizer.GetId(content, focus);
+        var known = await library.FindAsync(id, cancellation);
+        // The same bytes are not decoded twice. Only an upload can add the motion that a stored still lacks.
+        if (IsKilled(known) || (known.Ok && (source is not null || known.Value.IsAnimated is true)))
             return known;
-        var feed = source is null || IsByApi(source) ? null : source;
-        Result<NormalizedImage> developed;
-        using (await decoders.WaitAsync(source is null ? "brought" : GetParty(source), cancellation))
+
+        using var decoder = await decoders.WaitAsync(source is null ? "brought" : GetParty(source), cancellation);
+        var plan = PicturePlan.Create(content);
+        // A second id would escape the end of the still's right.
+        var mayAddMotion = plan.KeepsMotion && rules?.Find(id)?.RightsEnd is null;
+        if (known.Ok && !mayAddMotion)
+            return AddOmission(known.Value, plan.KeepsMotion ? OmissionKind.Animation : plan.Omitted);
+        if (plan.KeepsMotion)
         {
-            if (feed is not null && budget.IsUsedUp(feed.Id!))
-                return BudgetUsedUp();
-            var started = time.GetTimestamp();
-            developed = ImageNormalizer.NormalizeImage(
-                content,
-                focus,
-                source is null ? ImageNormalizer.MaxPixels : limits.Megapixels * 1_000_000L
-            );
-            if (feed is not null)
-                budget.Spend(feed.Id!, time.GetElapsedTime(started));
-            if (!developed.Ok)
-                return developed.Problem;
-            await library.SaveAsync(developed.Value.Medium, developed.Value.Master, cancellation);
+            var animation = await library.FindAsync(ImageNormalizer.GetAnimationId(id), cancellation);
+            if (animation.Ok || IsKilled(animation))
+                return animation;
         }
-        return developed.Value.Medium;
+
+        var normalized = Normalize(content, focus, source);
+        if (!normalized.Ok)
+            return normalized.Problem;
+        var medium = normalized.Value.Medium;
+        // The picture with an id never changes, so the motion of a stored still needs another.
+        if (known.Ok && medium.IsAnimated is true)
+            medium = medium with { Id = ImageNormalizer.GetAnimationId(id) };
+        try
+        {
+            await library.SaveAsync(medium, normalized.Value.Master, cancellation);
+            return medium;
+        }
+        // During a rolling upgrade, Storage may be of a release that takes no animated master.
+        catch (HttpRequestException error) when (error.StatusCode == HttpStatusCode.BadRequest && plan.KeepsMotion)
+        {
+            var still = ImageNormalizer.CreateStill(content, focus).Value!.Omit(OmissionKind.Animation);
+            await library.SaveAsync(still.Medium, still.Master, cancellation);
+            return still.Medium;
+        }
+    }
+
+    private static bool IsKilled(Result<Medium> found) => found.Problem?.Status == StatusCodes.Status410Gone;
+
+    // Earlier releases stored no omissions.
+    private static Medium AddOmission(Medium stored, OmissionKind? kind) =>
+        kind is null ? stored : stored with { Omissions = stored.Omissions ?? [new(kind.Value)] };
+
+    private Result<NormalizedImage> Normalize(byte[] content, FocalPoint? focus, Source? source)
+    {
+        var feed = source is null || IsByApi(source) ? null : source;
+        if (feed is not null && budget.IsUsedUp(feed.Id!))
+            return BudgetUsedUp();
+        var started = time.GetTimestamp();
+        var mostPixels = source is null ? ImageNormalizer.MaxPixels : limits.Megapixels * 1_000_000L;
+        var normalized = ImageNormalizer.NormalizeImage(content, focus, mostPixels);
+        if (feed is not null)
+            budget.Spend(feed.Id!, time.GetElapsedTime(started));
+        return normalized;
     }
 
     private Problem BudgetUsedUp() =>

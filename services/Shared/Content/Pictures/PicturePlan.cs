@@ -1,0 +1,101 @@
+using System.Buffers.Binary;
+using System.Text;
+using System.Text.RegularExpressions;
+using Broadsheet.Contracts;
+using Broadsheet.Imaging;
+using NetVips;
+
+namespace Broadsheet.Content.Pictures;
+
+/// <summary>The decision on all that a file has besides its first picture. It needs no decoding.</summary>
+/// <param name="KeepsMotion">Whether the file is an animation within the limits.</param>
+/// <param name="Omitted">The part that readers do not get, if any.</param>
+internal sealed partial record PicturePlan(bool KeepsMotion = false, OmissionKind? Omitted = null)
+{
+    private const int MaxFrames = 5_000;
+    private const long MaxPixelsOfAllFrames = 300_000_000;
+
+    /// <summary>Plans a file whose format was checked. A damaged one gets an empty plan; decoding rejects it.</summary>
+    public static PicturePlan Create(byte[] content)
+    {
+        VipsSetup.Prepare();
+        try
+        {
+            using var header = Image.NewFromBuffer(
+                PictureFormat.MakeLoadable(content),
+                access: Enums.Access.Sequential
+            );
+            return Create(content, header);
+        }
+        catch (VipsException)
+        {
+            return new();
+        }
+    }
+
+    private static PicturePlan Create(ReadOnlySpan<byte> content, Image header)
+    {
+        var frames = header.Contains("n-pages") ? (int)header.Get("n-pages") : 1;
+        if (frames > 1 && (content.StartsWith("GIF"u8) || content.StartsWith("RIFF"u8)))
+            return PlanAnimation(header, frames);
+        if (PictureFormat.HasBrand(content, "avis") || IsAnimatedPng(content))
+            return new(Omitted: OmissionKind.Animation);
+        if (frames > 1 || HasFurtherViews(content))
+            return new(Omitted: OmissionKind.FurtherPictures);
+        return IsMotionPhoto(content, header) ? new(Omitted: OmissionKind.MotionPhoto) : new();
+    }
+
+    private static PicturePlan PlanAnimation(Image header, int frames)
+    {
+        if (frames > MaxFrames || (long)header.Width * header.Height * frames > MaxPixelsOfAllFrames)
+            return new(Omitted: OmissionKind.LargeAnimation);
+        // libvips holds the frames as one tall picture, and would turn that as a whole.
+        var isTurned = header.Contains("orientation") && (int)header.Get("orientation") > 1;
+        return isTurned ? new(Omitted: OmissionKind.Animation) : new(KeepsMotion: true);
+    }
+
+    private static bool IsAnimatedPng(ReadOnlySpan<byte> content) =>
+        BinaryPrimitives.TryReadUInt32BigEndian(PngChunks.Find(content, "acTL"u8), out var frames) && frames > 1;
+
+    // CIPA DC-007 lists the pictures of a JPEG file. Class 2 is a view of a stereo picture or a panorama. The other
+    // classes are previews and gain maps, which nobody misses.
+    private static bool HasFurtherViews(ReadOnlySpan<byte> content)
+    {
+        var index = FindPictureIndex(content);
+        var isLittleEndian = index.StartsWith("II"u8);
+        ReadOnlySpan<byte> listTag = isLittleEndian ? [0x02, 0xB0, 7, 0] : [0xB0, 0x02, 0, 7];
+        var entry = index.IndexOf(listTag);
+        if (entry < 0 || entry + 12 > index.Length)
+            return false;
+
+        var classAt = isLittleEndian
+            ? BinaryPrimitives.ReadUInt32LittleEndian(index[(entry + 8)..]) + 2L
+            : BinaryPrimitives.ReadUInt32BigEndian(index[(entry + 8)..]) + 1L;
+        return classAt < index.Length && index[(int)classAt] == 2;
+    }
+
+    private static ReadOnlySpan<byte> FindPictureIndex(ReadOnlySpan<byte> content)
+    {
+        var rest = content[2..];
+        while (rest is [0xFF, not 0xDA, var high, var low, ..])
+        {
+            var end = Math.Clamp(2 + (high << 8 | low), 4, rest.Length);
+            if (rest[4..end].StartsWith("MPF\0"u8))
+                return rest[8..end];
+            rest = rest[end..];
+        }
+        return [];
+    }
+
+    // Programs that remove the video may leave the mark in XMP, so the first box of the video must be there too.
+    private static bool IsMotionPhoto(ReadOnlySpan<byte> content, Image header)
+    {
+        if (content.LastIndexOf("ftyp"u8) <= 4)
+            return false;
+        var xmp = header.Contains("xmp-data") ? Encoding.UTF8.GetString((byte[])header.Get("xmp-data")) : "";
+        return MotionMark().IsMatch(xmp) || content.IndexOf("MotionPhoto_Data"u8) >= 0;
+    }
+
+    [GeneratedRegex("Camera:(?:MotionPhoto|MicroVideo)(?:=[\"']|>)1", RegexOptions.None, RegexTimeout.Milliseconds)]
+    private static partial Regex MotionMark();
+}
