@@ -24,7 +24,9 @@ internal sealed class PublicationProfile
     private static readonly string[] ClassesOfArticles =
     [
         .. "about authors body breadcrumb byline comment company corrected credit dateline embed filters".Split(' '),
-        .. "found heading leading shots light upright square portrait-3-4 landscape-4-3 mirror".Split(' '),
+        .. "animation pause found heading leading shots light upright square portrait-3-4 landscape-4-3 mirror".Split(
+            ' '
+        ),
         .. "media named notes number pages pills points quoted rows share split story tall turn updated wide".Split(
             ' '
         ),
@@ -34,7 +36,7 @@ internal sealed class PublicationProfile
     private static readonly string[] ClassesOfTexts =
     [
         .. "about comment company corrected credit dateline embed leading media number points quoted share".Split(' '),
-        .. "dated few shots split story tall tier turn updated wide".Split(' '),
+        .. "animation pause dated few shots split story tall tier turn updated wide".Split(' '),
         .. "light upright square portrait-3-4 landscape-4-3 mirror".Split(' '),
     ];
 

@@ -97,6 +97,8 @@ internal sealed record UiStrings
 
     public required string Close { get; init; }
 
+    public required string PauseAnimation { get; init; }
+
     public required string Copied { get; init; }
 
     public required string OfflineTitle { get; init; }

@@ -42,6 +42,8 @@ internal static partial class BodyView
         var position = 0;
         var isInQuote = false;
         Embed? quotedPost = null;
+        var isInLink = false;
+        Picture? animation = null;
         while (body.IndexOf('<', position) is var open and >= 0)
         {
             result.Append(body, position, open - position);
@@ -56,9 +58,13 @@ internal static partial class BodyView
             switch (name)
             {
                 case "img":
-                    var picture = PictureView.ReplaceTag(body[open..end], pictures).ToString();
-                    hasRemovedPicture |= picture.Length == 0;
-                    result.Append(picture);
+                    var picture = PictureView.FindForTag(body[open..end], pictures);
+                    hasRemovedPicture |= picture is null;
+                    if (picture is null)
+                        break;
+                    result.Append(AnimationView.Render(picture, PicturePlacement.Text, picture.Alt).ToString());
+                    if (picture.IsAnimated is true)
+                        animation = picture;
                     break;
                 case "pre":
                     result.Append("<pre tabindex=\"0\"").Append(body, open + 4, end - open - 4);
@@ -110,6 +116,13 @@ internal static partial class BodyView
                 default:
                     result.Append(body, open, end - open);
                     break;
+            }
+            // A link must not contain a control, so the checkbox waits for its end.
+            isInLink = name is "a" || (isInLink && name is not "/a");
+            if (animation is not null && !isInLink)
+            {
+                result.Append(AnimationView.RenderPause(animation, strings).ToString());
+                animation = null;
             }
             position = end;
         }

@@ -19,6 +19,7 @@ internal static class MediaView
             {
                 Classes = Classes(picture, isLead),
                 Image = RenderImage(picture, isLead),
+                Pause = AnimationView.RenderPause(picture, strings),
                 picture.Caption,
                 picture.Credit,
             }
@@ -74,6 +75,7 @@ internal static class MediaView
                 CountText = strings.FormatNumber(count),
                 Classes = Classes(picture, isLead),
                 Image = RenderImage(picture, isLead),
+                Pause = AnimationView.RenderPause(picture, strings),
                 picture.Alt,
                 picture.Caption,
                 picture.Credit,
@@ -81,7 +83,7 @@ internal static class MediaView
         );
 
     private static SafeHtml RenderImage(Picture picture, bool isLead) =>
-        PictureView.Render(picture, isLead ? PicturePlacement.Lead : PicturePlacement.Text, picture.Alt);
+        AnimationView.Render(picture, isLead ? PicturePlacement.Lead : PicturePlacement.Text, picture.Alt);
 
     private static string? Classes(Picture picture, bool isLead) =>
         (isLead, PictureView.HasOwnCopy(picture) && PictureView.IsPortrait(picture)) switch

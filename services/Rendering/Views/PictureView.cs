@@ -51,7 +51,7 @@ internal static partial class PictureView
     /// Renders the picture; empty if there is no copy of our own. <paramref name="alt"/> is empty if the text beside
     /// the picture says the same.
     /// </summary>
-    public static SafeHtml Render(Picture picture, PicturePlacement place, string? alt)
+    public static SafeHtml Render(Picture picture, PicturePlacement place, string? alt, bool isMoving = false)
     {
         if (!HasOwnCopy(picture))
             return SafeHtml.None;
@@ -69,6 +69,7 @@ internal static partial class PictureView
             new
             {
                 sources,
+                Animation = isMoving ? Rendition.Animation.GetPath(picture.MediaId!) : null,
                 url,
                 Set = Set("jpg"),
                 Colour = PlaceholderColours.FindClass(picture.Colour),
@@ -89,17 +90,13 @@ internal static partial class PictureView
         int Actual(int named) => Math.Min(named, width);
     }
 
-    /// <summary>Replaces an <c>img</c> of a body with our own copy of the picture; empty if there is none.</summary>
-    public static SafeHtml ReplaceTag(string tag, IReadOnlyList<Picture> pictures)
+    /// <summary>Our own copy of the picture in an <c>img</c> of a body, with the tag's alt text; or null.</summary>
+    public static Picture? FindForTag(string tag, IReadOnlyList<Picture> pictures)
     {
         var address = Value(Source().Match(tag));
-        return pictures.FirstOrDefault(picture => picture.Address == address && HasOwnCopy(picture)) is { } picture
-            ? Render(
-                picture,
-                PicturePlacement.Text,
-                Value(Alternative().Match(tag)) is { Length: > 0 } alt ? alt : picture.Alt
-            )
-            : SafeHtml.None;
+        var alt = Value(Alternative().Match(tag));
+        var copy = pictures.FirstOrDefault(picture => picture.Address == address && HasOwnCopy(picture));
+        return copy is not null && alt.Length > 0 ? copy with { Alt = alt } : copy;
     }
 
     private static string GetPath(Picture picture, AspectRatio ratio, int width, string format) =>
