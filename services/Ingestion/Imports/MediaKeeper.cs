@@ -143,10 +143,11 @@ internal sealed class MediaKeeper(
         if (uploaded.Value is not { Width: { } width, Height: { } height, Focus: { } focus } entry)
             return uploaded.Problem!;
         var widest = Rendition.GetWidths(width, height, AspectRatio.Original)[^1];
+        var rendition = entry.IsAnimated is true ? Rendition.Animation : new(AspectRatio.Original, widest, "jpg");
         return new ImportedItem(ImportMedium.GetKey(file.Url))
         {
             MediaId = entry.Id,
-            Path = new Rendition(AspectRatio.Original, widest, "jpg").GetPath(entry.Id),
+            Path = rendition.GetPath(entry.Id),
             Picture = new()
             {
                 Id = entry.Id,
@@ -154,6 +155,7 @@ internal sealed class MediaKeeper(
                 Height = height,
                 Focus = focus,
                 Colour = entry.Colour,
+                IsAnimated = entry.IsAnimated,
             },
         };
     }

@@ -111,6 +111,12 @@ internal static class SiteExportRoutes
         if (medium is null || master is null)
             return Results.Problem("It was killed or deleted, or it has not been converted.", statusCode: 404);
 
+        if (medium.IsAnimated is true)
+        {
+            response.Headers.ContentLocation = Rendition.Animation.GetPath(id);
+            return Results.Bytes(master, Rendition.Animation.MediaType);
+        }
+
         // The site serves no PNG, so such a master travels as WebP, which keeps its transparency.
         var isJpeg = master is [0xFF, 0xD8, ..];
         var widest = Rendition.GetWidths(medium.Width, medium.Height, AspectRatio.Original)[^1];
