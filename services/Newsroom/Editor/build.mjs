@@ -76,9 +76,14 @@ const hls = await build({
 });
 emit(`${rendering}/Minified/hls.js`, hls.outputFiles[0].text + licenceNotices(["node_modules/hls.js/"]));
 
+// libheif stays a file of its own, as its package has it, so that it can be replaced (LGPL). This build needs no
+// WebAssembly, which the content security policy forbids.
+const libheif = readFileSync("node_modules/libheif-js/libheif/libheif.js", "utf8");
+emit("../Assets/libheif.js", libheif + licenceNotices(["node_modules/libheif-js/"]));
+
 // The lint skips these folders, so a file without a source would never be checked.
 for (const name of readdirSync("../Assets").filter((name) => name.endsWith(".js"))) {
-  if (existsSync(`src/${name.replace(/\.js$/, ".ts")}`)) continue;
+  if (name === "libheif.js" || existsSync(`src/${name.replace(/\.js$/, ".ts")}`)) continue;
   console.error(`../Assets/${name} has no source in src. Delete it, or move its code there.`);
   process.exitCode = 1;
 }

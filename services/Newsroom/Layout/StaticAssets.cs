@@ -63,9 +63,13 @@ internal static class StaticAssets
         public Dictionary<string, Lazy<byte[]>> Compressed { get; } =
             new()
             {
-                ["br"] = Compress(Content, output => new BrotliStream(output, CompressionLevel.SmallestSize)),
+                ["br"] = Compress(Content, output => new BrotliStream(output, ChooseLevel(Content))),
                 ["gzip"] = Compress(Content, output => new GZipStream(output, CompressionLevel.SmallestSize)),
             };
+
+        // The first request waits for the compression, and Brotli's best takes seconds for each megabyte.
+        private static CompressionLevel ChooseLevel(byte[] content) =>
+            content.Length > 1 << 20 ? CompressionLevel.Optimal : CompressionLevel.SmallestSize;
 
         private static Lazy<byte[]> Compress(byte[] content, Func<Stream, Stream> open) =>
             new(() =>

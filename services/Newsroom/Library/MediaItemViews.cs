@@ -14,7 +14,7 @@ internal static class MediaItemViews
     public static string? FindAcceptedFiles(string kind) =>
         kind switch
         {
-            "picture" => "image/*",
+            "picture" => "image/*,.heic,.heif,.hif",
             "document" => DocumentFiles,
             _ => null,
         };

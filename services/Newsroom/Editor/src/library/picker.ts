@@ -1,5 +1,6 @@
 import { find } from '../page/dom';
 import { loadFragment } from '../page/fragment';
+import { addTexts } from '../page/text';
 import { recordingFiles } from './files';
 import { uploadPicture } from './picture-upload';
 import { transfer } from './transfer';
@@ -44,6 +45,7 @@ export async function pickFiles(kind: Kind, isMultiple: boolean, take?: (file: F
   const dialog = find<HTMLDialogElement>('dialog', await loadFragment(`/media/picker?show=${kind}${mode}`));
   // A double click asks twice.
   if (document.querySelector('.library-picker')) return [];
+  addTexts(dialog);
   const [search, notice] = [find<HTMLInputElement>('[name=q]', dialog), find('.notice', dialog)];
   const files = dialog.querySelector<HTMLInputElement>('[type=file]');
   if (files && take) files.accept = recordingFiles;
@@ -73,9 +75,11 @@ export async function pickFiles(kind: Kind, isMultiple: boolean, take?: (file: F
   };
   const findWords = (words: string) => load(`?show=${kind}&q=${encodeURIComponent(words)}`);
   const focusFirst = () => dialog.querySelector<HTMLElement>('[data-item]:enabled')?.focus();
-  const chooseUploaded = () => {
-    if (!dialog.querySelector('.library-terms')) return dialog.querySelector<HTMLElement>('[data-item]')?.click();
-    say(dialog.dataset['hasTerms'] ?? '');
+  const chooseUploaded = async (uploaded: { id: string; notice?: string }) => {
+    await findWords(uploaded.id);
+    const terms = dialog.querySelector('.library-terms') && dialog.dataset['hasTerms'];
+    if (!terms && !uploaded.notice) return dialog.querySelector<HTMLElement>('[data-item]')?.click();
+    say([uploaded.notice, terms].filter(Boolean).join(' '));
     focusFirst();
   };
 
@@ -96,9 +100,7 @@ export async function pickFiles(kind: Kind, isMultiple: boolean, take?: (file: F
       return dialog.close();
     }
     say(dialog.dataset['uploading'] ?? '');
-    (kind === 'document' ? transfer(file) : uploadPicture(file))
-      .then(({ id }) => findWords(id))
-      .then(chooseUploaded, report);
+    (kind === 'document' ? transfer(file) : uploadPicture(file)).then(chooseUploaded).catch(report);
     files.value = '';
   });
   dialog.addEventListener('click', event => {

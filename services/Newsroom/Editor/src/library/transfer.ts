@@ -1,14 +1,17 @@
+import { convertHeic } from '../heic/convert';
 import { partBytes, sendInParts } from '../page/parts';
 import { RequestError } from '../page/request';
 import { t } from '../page/text';
-import { convertHeic, isDocument, isRecording, isSubtitles } from './files';
+import { isDocument, isRecording, isSubtitles } from './files';
+import type { Omission } from './omissions';
 
-/** The server's answer to an upload. A picture has only its id. */
+/** The server's answer to an upload. A picture has only its id and its omissions. */
 export interface Stored {
   id: string;
   url?: string;
   type?: string;
   size?: number;
+  omissions?: Omission[];
 }
 
 const maxPictureMegabytes = 16;
@@ -25,7 +28,7 @@ export async function transfer(
   onProgress?: (share: number) => void,
 ): Promise<Stored> {
   if (isSubtitles(original)) throw new RequestError(t('media.upload.subtitles'), 415);
-  const file = await convertHeic(original);
+  const { file, omissions } = await convertHeic(original);
   // The server stores a document as it does a recording.
   const isStreamed = isDocument(file) || isRecording(file);
   const upload = isStreamed && file.size > partBytes
@@ -56,7 +59,7 @@ export async function transfer(
     request.addEventListener('loadend', () => {
       clearTimeout(timer);
       const body = request.response as (Stored & { detail?: string }) | null;
-      if (request.status >= 200 && request.status < 300 && body?.id) resolve(body);
+      if (request.status >= 200 && request.status < 300 && body?.id) resolve({ omissions, ...body });
       else if (signal.aborted) fail(t('media.upload.cancelled'));
       else if (request.responseURL.includes('/sign-in')) fail(t('error.signedOut'));
       else fail(body?.detail ?? t(request.status === 0 ? 'error.offline' : 'error.down'), request.status);

@@ -1,8 +1,10 @@
+import { heicFiles } from '../heic/convert';
 import { find, h } from '../page/dom';
 import { loadFragment } from '../page/fragment';
 import { RequestError } from '../page/request';
 import { t } from '../page/text';
 import { documentEndings, recordingFiles } from './files';
+import { describeOmissions } from './omissions';
 import { RecordingPreview } from './preview';
 import { type Stored, transfer } from './transfer';
 
@@ -16,7 +18,7 @@ let running = 0;
 export function acceptUploads(): void {
   const [form, button] = [find('#upload-form'), find('#upload')];
   const input = find<HTMLInputElement>('input', form);
-  Object.assign(input, { multiple: true, accept: `image/*,${recordingFiles},${documentEndings.join()}` });
+  Object.assign(input, { multiple: true, accept: `image/*,${heicFiles},${recordingFiles},${documentEndings.join()}` });
   find('[data-plain]', form).hidden = true;
   find('[data-scripted]', form).hidden = button.hidden = false;
   button.addEventListener('click', () => input.click());
@@ -59,6 +61,8 @@ function add(file: File, row = find('#uploads ul').appendChild(h('li'))): void {
         h('span', { className: 'badge good' }, t('media.upload.done')),
         ...createPlayer(stored, file.name),
       );
+      const notice = describeOmissions(stored.omissions);
+      if (notice) row.append(h('p', { className: 'notice warn', role: 'alert' }, notice));
     } catch (error) {
       row.dataset['state'] = 'failed';
       Object.assign(state, { className: 'quiet bad', dir: 'auto', textContent: (error as Error).message });

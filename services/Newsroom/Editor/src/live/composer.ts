@@ -106,10 +106,11 @@ export class Composer {
     find('[data-pictures]', this.form).append(progress);
     this.uploads++;
     try {
-      const { id, rights } = await uploadPicture(file);
+      const { id, rights, notice } = await uploadPicture(file);
       // The form may hold another post by now.
       if (!progress.isConnected) return;
       const fields = this.addPicture({ mediaId: id });
+      if (notice) fields.append(h('p', { className: 'notice warn', role: 'status' }, notice));
       if (rights) fields.append(h('p', { className: 'notice warn', role: 'status' }, t('live.terms', rights)));
       if (document.activeElement?.matches('body, [data-add-picture]')) find('input', fields).focus();
       this.showError('');

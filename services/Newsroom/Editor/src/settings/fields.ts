@@ -1,3 +1,4 @@
+import { convertHeic } from "../heic/convert";
 import { find } from "../page/dom";
 import { request, RequestError } from "../page/request";
 import { t } from "../page/text";
@@ -37,7 +38,7 @@ export function setUpPictures(form: HTMLFormElement, onChange: () => void): void
       if (!file) return;
       Object.assign(status, { className: "quiet", textContent: t("settings.uploading") });
       try {
-        const picture = await request<Picture>("POST", "/settings/pictures", file);
+        const picture = await request<Picture>("POST", "/settings/pictures", (await convertHeic(file)).file);
         if (input.files?.[0] !== file) return;
         find<HTMLInputElement>("[type=hidden]", field).value = picture.id;
         const src = `data:${picture.mediaType};base64,${picture.content}`;

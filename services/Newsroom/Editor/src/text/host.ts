@@ -8,6 +8,8 @@ export interface StoredPicture {
   alt?: string;
   /** Instructions, such as an embargo, and the copyright notice. */
   rights?: string;
+  /** Names the parts of an upload that readers do not get. */
+  notice?: string;
 }
 
 /** A link to a stored document. Its text names the type and the size. */

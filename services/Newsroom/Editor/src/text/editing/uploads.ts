@@ -15,7 +15,7 @@ const { nodes } = schema;
 
 /** Lets the user choose picture files. */
 export function choosePictures(view: EditorView, isMultiple: boolean, use: (files: File[]) => void): void {
-  chooseFiles(view, 'image/jpeg,image/png,image/webp,image/avif,image/gif', isMultiple, use);
+  chooseFiles(view, 'image/jpeg,image/png,image/webp,image/avif,image/gif,.heic,.heif,.hif', isMultiple, use);
 }
 
 /** Lets the user choose files of some types or endings. */
@@ -122,6 +122,7 @@ function upload(
       try {
         const stored = await host.upload(file);
         uploads.push(stored);
+        if (stored.notice) notices.push(`${file.name}: ${stored.notice}`);
         if (stored.rights) notices.push(host.t('text.pictureTerms', file.name, stored.rights));
       } catch (error) {
         notices.push(host.t('text.uploadFailed', file.name, error instanceof Error ? error.message : ''));
