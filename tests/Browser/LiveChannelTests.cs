@@ -8,6 +8,16 @@ namespace Broadsheet.Tests.Browser;
 /// <summary>A live channel, from the settings to the end of its streams.</summary>
 public sealed class LiveChannelTests(BrowserFixture browser) : IClassFixture<BrowserFixture>
 {
+    private const string NoPlayer = "HTMLMediaElement.prototype.canPlayType = () => '';";
+
+    // The browser's own player gets an empty file in place of each playlist.
+    private const string FailingPlayer = """
+        HTMLMediaElement.prototype.canPlayType = () => 'maybe';
+        Object.defineProperty(HTMLMediaElement.prototype, 'src', {
+          set(url) { this.setAttribute('src', url.endsWith('.m3u8') ? URL.createObjectURL(new Blob()) : url); },
+        });
+        """;
+
     private static readonly float TimeoutMs = (float)TestSite.DefaultTimeout.TotalMilliseconds;
 
     [Fact]
@@ -17,7 +27,12 @@ public sealed class LiveChannelTests(BrowserFixture browser) : IClassFixture<Bro
         await using var main = await TestStream.StartAsync(width: 160);
         await using var alternative = await starting;
         await AddChannelAsync($"{main.Url}\n{alternative.Url}");
-        IPage[] pages = [await OpenChannelAsync(hasOwnHls: true), await OpenChannelAsync(hasOwnHls: false)];
+        IPage[] pages =
+        [
+            await OpenChannelAsync(),
+            await OpenChannelAsync(NoPlayer),
+            await OpenChannelAsync(FailingPlayer),
+        ];
         await pages[1].AssertAccessibleAsync("channel");
 
         foreach (var page in pages)
@@ -56,11 +71,11 @@ public sealed class LiveChannelTests(BrowserFixture browser) : IClassFixture<Bro
         await browser.Site.SettleAsync();
     }
 
-    private async Task<IPage> OpenChannelAsync(bool hasOwnHls)
+    private async Task<IPage> OpenChannelAsync(string? script = null)
     {
-        var page = await browser.OpenAsync("/", hasOwnHls ? 1280 : 390);
-        if (!hasOwnHls)
-            await page.AddInitScriptAsync("HTMLMediaElement.prototype.canPlayType = () => '';");
+        var page = await browser.OpenAsync("/", script is null ? 1280 : 390);
+        if (script is not null)
+            await page.AddInitScriptAsync(script);
         await page.GetByRole(AriaRole.Link, new() { Name = "Harbour TV" }).ClickAndWaitAsync();
         return page;
     }

@@ -8,6 +8,7 @@
  * @property {(event: string, listener: (event: string, data: HlsEvent) => void) => void} on
  * @property {() => void} destroy
  * @typedef {{ fatal?: boolean, details?: { live?: boolean } }} HlsEvent
+ * @typedef {{ new (options: object): Hls, isSupported: () => boolean }} HlsClass
  */
 
 // An encoder that has died leaves its last playlist behind, and no error ever comes.
@@ -19,7 +20,7 @@ const healthySeconds = 120;
  * Plays a stream until it ends, fails or stalls. Returns for how many seconds it has played.
  * @param {HTMLVideoElement} video
  * @param {string} url
- * @param {string} library The URL of hls.js.
+ * @param {string | null} library The URL of hls.js, or null for the browser's own player.
  */
 async function playStream(video, url, library) {
   const ending = new AbortController();
@@ -28,12 +29,13 @@ async function playStream(video, url, library) {
   /** @type {Hls | undefined} */
   let hls;
   let hasBeenLive = false;
-  if (video.canPlayType('application/vnd.apple.mpegurl')) {
+  if (library === null) {
     video.src = url;
     // A playlist with an end is what remains of a broadcast that is over.
     video.addEventListener('loadedmetadata', () => Number.isFinite(video.duration) && end(), ending);
   } else {
-    const { default: Player } = /** @type {{ default: new (options: object) => Hls }} */ (await import(library));
+    const { default: Player } = /** @type {{ default: HlsClass }} */ (await import(library));
+    if (!Player.isSupported()) return 0;
     // A worker would need another exception in the security policy.
     hls = new Player({ enableWorker: false, liveDurationInfinity: true, backBufferLength: 90 });
     hls.on('hlsError', (_, { fatal }) => fatal && end());
@@ -74,6 +76,9 @@ function setUp(figure) {
   const button = figure.querySelector('button');
   if (!video || !cover || !message || !button) return;
   const streams = [...video.querySelectorAll('source')].map(source => source.src);
+  // Chrome's own player fails on some valid streams, so hls.js gets a turn at each before the channel is given up.
+  const ownPlayer = video.canPlayType('application/vnd.apple.mpegurl') ? [null] : [];
+  const attempts = [...ownPlayer, figure.dataset.hls ?? ''].flatMap(library => streams.map(url => ({ url, library })));
   video.replaceChildren();
   video.load();
   cover.hidden = false;
@@ -81,8 +86,8 @@ function setUp(figure) {
     message.textContent = '';
     cover.hidden = true;
     video.focus();
-    for (let index = 0, failures = 0; failures < streams.length; index = (index + 1) % streams.length) {
-      const seconds = await playStream(video, streams[index], figure.dataset.hls ?? '').catch(() => 0);
+    for (let index = 0, failures = 0; failures < attempts.length; index = (index + 1) % attempts.length) {
+      const seconds = await playStream(video, attempts[index].url, attempts[index].library).catch(() => 0);
       failures = seconds < healthySeconds ? failures + 1 : 0;
     }
     const hadFocus = document.activeElement === video;
