@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
+using Broadsheet.Contracts;
 
 namespace Broadsheet.Web;
 
@@ -25,6 +26,11 @@ public static class NestedFields
     private static JsonPropertyInfo? FindProperty(JsonTypeInfo type, string name) =>
         type.Properties.FirstOrDefault(property => property.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
 
+    private static bool IsIgnored(JsonPropertyInfo property, JsonElement value) =>
+        value.ValueKind != JsonValueKind.Null
+        && LaterFields.Contains(property)
+        && LaterFields.ReadValue(value, property.PropertyType) is null;
+
     // A converter reads fields that its type does not show.
     private static IEnumerable<string> List(JsonPropertyInfo property, JsonElement value, string path) =>
         property.CustomConverter is null ? List(property.PropertyType, value, path) : [];
@@ -41,7 +47,7 @@ public static class NestedFields
                 value
                     .EnumerateObject()
                     .SelectMany(field =>
-                        FindProperty(type, field.Name) is { } known
+                        FindProperty(type, field.Name) is { } known && !IsIgnored(known, field.Value)
                             ? List(known, field.Value, $"{path}.{field.Name}")
                             : [$"{path}.{field.Name}"]
                     ),

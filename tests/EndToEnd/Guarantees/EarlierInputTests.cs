@@ -78,6 +78,8 @@ public sealed class EarlierInputTests(OneProcessSite site) : IClassFixture<OnePr
     [InlineData("""{"publishAt":"2020-01-01T00:00:00Z","embargo":"2099-01-01T00:00:00Z"}""", "embargoed")]
     [InlineData("""{"publishAt":"after the vote"}""", "review")]
     [InlineData("""{"publishAt":"2020-01-01T09:00:00Z"}""", "published")]
+    [InlineData("""{"publishAt":"04/05/2020 10:00"}""", "published")]
+    [InlineData("""{"publishAt":"04/05/2099 10:00"}""", "review")]
     [InlineData("""{"publishAt":1577869200000}""", "published")]
     [InlineData("""{"publishAt":null,"embargoUntil":""}""", "published")]
     [InlineData("""{"publishedAt":"whenever"}""", "published")]

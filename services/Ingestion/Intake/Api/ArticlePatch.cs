@@ -107,7 +107,7 @@ internal static class ArticlePatch
             );
         sent = sent with { RestrictedTo = ChooseRestriction(current, sent, changes) };
         // An edit cannot wait in review, so an unreadable time rejects it.
-        var doubts = (sent with { RestrictedTo = [] }).ToDraft().Doubts;
+        var doubts = (sent with { RestrictedTo = [] }).ToDraft().ListOpenDoubts(now);
         if (doubts is [var doubt, ..])
             return new Problem($"{doubt} Give it like 2030-01-31T09:00:00Z.");
 

@@ -95,7 +95,7 @@ internal static class PendingArticleFactory
                     ?? (draft.IsRestrictionImplied == true ? new() { IsRestrictionImplied = true } : null)
             )
             {
-                Doubts = [.. draft.Doubts.Distinct().Take(MaxSentences)],
+                Doubts = [.. draft.ListOpenDoubts(now).Distinct().Take(MaxSentences)],
                 Changes =
                 [
                     .. changes.Distinct().Take(MaxSentences),

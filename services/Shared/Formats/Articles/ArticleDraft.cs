@@ -144,6 +144,13 @@ public sealed record ArticleDraft
     /// <summary>Content that was removed or changed, one sentence each. The sender is told of it.</summary>
     public IReadOnlyList<string> Changes { get; init; } = [];
 
+    /// <summary>For each doubt about a release time, the latest moment that it can mean, if there is one.</summary>
+    internal IReadOnlyDictionary<string, DateTimeOffset?>? DoubtEnds { get; init; }
+
+    /// <summary>The <see cref="Doubts"/>, without those about a time that has passed however it is read.</summary>
+    public IReadOnlyList<string> ListOpenDoubts(DateTimeOffset now) =>
+        [.. Doubts.Where(doubt => DoubtEnds?.GetValueOrDefault(doubt) is not { } end || end > now)];
+
     /// <summary>The draft with another of the <see cref="Doubts"/>; unchanged for null.</summary>
     public ArticleDraft AddDoubt(string? doubt) => doubt is null ? this : this with { Doubts = [.. Doubts, doubt] };
 

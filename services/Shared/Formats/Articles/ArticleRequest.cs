@@ -148,6 +148,9 @@ public sealed record ArticleRequest
     [JsonExtensionData]
     public Dictionary<string, JsonElement>? Unknown { get; init; }
 
+    /// <summary>See <see cref="ArticleDraft.DoubtEnds"/>. They depend on the time zone that parsing knows.</summary>
+    internal IReadOnlyDictionary<string, DateTimeOffset?>? DoubtEnds { get; init; }
+
     /// <summary>Reads a request, or says what is wrong with it.</summary>
     /// <param name="json">The request.</param>
     /// <param name="timeZone">Time zone of the publication (<c>Site:TimeZone</c>), if it is known.</param>
@@ -220,7 +223,8 @@ public sealed record ArticleRequest
             FirstPublished = FirstPublished,
             Updated = Updated,
             Embargo = Embargo,
-            Doubts = [.. ReleaseTimeFields.List(this).Select(field => $"The time in {field.Key} cannot be read.")],
+            Doubts = [.. ReleaseTimeFields.List(this).Select(ReleaseTimeFields.DescribeDoubt)],
+            DoubtEnds = DoubtEnds,
             IsScheduledByDate = true,
             IsVerbatim = true,
             Urgency = Urgency,

@@ -24,8 +24,13 @@ internal static class ReleaseTimeFields
                 Unknown = sent.Unknown!.Where(field => field.Key != name).ToDictionary(),
             };
         }
-        return sent;
+        var ends = List(sent).ToDictionary(DescribeDoubt, field => AmbiguousTime.FindLatest(field.Value.ToString()));
+        return ends.Count == 0 ? sent : sent with { DoubtEnds = ends };
     }
+
+    /// <summary>The reason why an article with an unreadable field waits in review.</summary>
+    public static string DescribeDoubt(KeyValuePair<string, JsonElement> field) =>
+        $"The time in {field.Key} cannot be read.";
 
     /// <summary>The fields among the unknown ones that have a value.</summary>
     public static IEnumerable<KeyValuePair<string, JsonElement>> List(ArticleRequest sent) =>
