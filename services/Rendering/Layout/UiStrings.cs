@@ -577,6 +577,13 @@ internal sealed record UiStrings
     public static UiStrings Create(string language, Dictionary<string, string> own)
     {
         var texts = ReaderText.GetDefaults(language).ToDictionary();
+        // Release 0.4 had one key for both buttons, and its translation is better than English.
+        var save = own.FirstOrDefault(text => ReaderText.FindKey(text.Key) == "save").Value;
+        if (
+            save is not null
+            && !ReaderText.Languages.Contains(language.Split('-')[0], StringComparer.OrdinalIgnoreCase)
+        )
+            texts["saveChanges"] = save;
         foreach (var (name, text) in own)
             if (ReaderText.FindKey(name) is { } key)
                 texts[key] = text;

@@ -12,6 +12,14 @@ namespace Broadsheet.Tests.Unit.Rendering;
 /// <summary>Direction, dates and the words of the interface.</summary>
 public sealed class UiStringsTests
 {
+    [Fact]
+    public void A_translation_of_save_serves_forms_that_would_otherwise_be_English()
+    {
+        Assert.Equal("Cadw", UiStrings.Create("cy", new() { ["SAVE"] = "Cadw" }).SaveChanges);
+        Assert.Equal("Iawn", UiStrings.Create("cy", new() { ["saveChanges"] = "Iawn", ["save"] = "Cadw" }).SaveChanges);
+        Assert.Equal("Speichern", UiStrings.Create("de-AT", new() { ["save"] = "Später lesen" }).SaveChanges);
+    }
+
     [Theory]
     [InlineData("fa", "rtl")]
     [InlineData("ar-EG", "rtl")]
