@@ -32,13 +32,14 @@ internal sealed class ArticleExporter(SiteOptions site, PictureRules rules, Expo
         var post = Describe(article, exported) with { Thread = thread };
         var withheld = WithholdTerms(post);
         await WriteAsync(post with { Terms = [.. post.Terms.Except(withheld)] }, article, exported.Posts, cancellation);
+        output.Redirects.Paths.AddPost(post.Id, post.Slug, article.FormerUrls ?? []);
         if (exported.State != ArticleStates.Embargoed)
             await AddOldUrlsAsync(post, article, exported);
         if (post.Status != ExportItem.Draft)
             await AddTermUrlsAsync(article);
         var subtitles = await media.CopySubtitlesAsync(article, cancellation);
         foreach (var note in ListNotes(article, exported, withheld, subtitles))
-            await output.NoteAsync($"“{article.Headline}” (post {post.Id})", note);
+            await output.NoteAsync(post.Label, note);
         var status = output.Status with { Comments = output.Status.Comments + thread.Comments.Count };
         output.Status = post.IsPublic
             ? status with
@@ -156,7 +157,8 @@ internal sealed class ArticleExporter(SiteOptions site, PictureRules rules, Expo
             .ListMediaIds(article with { SharePicture = null })
             .Concat(pictures.Select(picture => picture.MediaId).OfType<string>())
             .Concat(livePosts.SelectMany(one => LinkedDocument.ListIds(one.Body)));
-        var urlsById = await media.CopyAsync(ids, cancellation);
+        var urlsById = await media.CopyAsync(ids, post.Label, cancellation);
+        await media.AddPostersAsync(article.Videos, urlsById, post.Label, cancellation);
         var body = new ExportBody(site, article.Language, urlsById, post.IsPublic);
         var lead = body.FindUrl(body.FindLead(article.Body, article.Pictures));
         var whole = post with { Content = body.WriteArticle(article, livePosts) };
@@ -168,7 +170,7 @@ internal sealed class ArticleExporter(SiteOptions site, PictureRules rules, Expo
     {
         // WordPress keeps a post's number, and leads this link to its permalink whatever the pattern.
         foreach (var path in ListOtherPaths(article, exported).Prepend(article.Path!))
-            await output.AddOldUrlAsync(path, $"/?p={post.Id}");
+            await output.Redirects.AddAsync(path, $"/?p={post.Id}");
     }
 
     private async Task AddTermUrlsAsync(Article article)
@@ -181,8 +183,8 @@ internal sealed class ArticleExporter(SiteOptions site, PictureRules rules, Expo
             if (!output.Ids.Add(path))
                 continue;
             var target = terms.Describe(kind, outer).GetPath();
-            await output.AddOldUrlAsync(path, target);
-            await output.AddOldUrlAsync(path + "/feed.xml", target + "feed/");
+            await output.Redirects.AddMoveAsync(path, target);
+            await output.Redirects.AddMoveAsync(path + "/feed.xml", target + "feed/");
         }
     }
 }

@@ -43,7 +43,7 @@ internal sealed class ExportAttachments(ExportIds ids)
             Link = url,
             FileUrl = url,
             Slug = slug,
-            Excerpt = words.Caption,
+            Excerpt = ExportBody.JoinCredit(words.Caption, words.Credit),
             ParentId = post.Id,
             Fields =
             [

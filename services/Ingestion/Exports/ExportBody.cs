@@ -58,14 +58,32 @@ internal sealed class ExportBody(
     public string WritePage(string body, IReadOnlyList<Picture> pictures) =>
         Finish(WriteText(body, pictures, FindLead(body, pictures)));
 
-    private static string Finish(SafeHtml html) =>
-        Wxr.EscapeShortcodes(html.ToString()).Replace(Paywall.Marker, "<!--more-->", StringComparison.Ordinal);
+    /// <summary>A caption with its credit, for which WordPress has no place of its own.</summary>
+    public static string JoinCredit(string? caption, string? credit) =>
+        credit is null ? caption ?? "" : $"{caption} ({credit})".Trim();
 
     private static SafeHtml WriteParagraph(string? text) =>
         SafeHtml.If(!string.IsNullOrEmpty(text), () => SafeHtml.Format($"<p>{text}</p>"));
 
-    private static string Describe(string? caption, string? credit) =>
-        credit is null ? caption ?? "" : $"{caption} ({credit})".Trim();
+    private string Finish(SafeHtml html) =>
+        string.Join("<!--more-->", Wxr.EscapeShortcodes(html.ToString()).Split(Paywall.Marker).Select(MarkLanguage));
+
+    // Without a plugin, WordPress gives every page the language and direction of the site.
+    private string MarkLanguage(string html)
+    {
+        if (html is "" || language is "und" || language.Equals(site.Language, StringComparison.OrdinalIgnoreCase))
+            return html;
+        var direction = TextDirection.Direction(language);
+        return SafeHtml
+            .Format($"<div lang=\"{language}\" dir=\"{direction}\">{SafeHtml.FromTrusted(html)}</div>")
+            .ToString();
+    }
+
+    private string? FindPoster(Video video)
+    {
+        var chosen = video.Still is null ? video.Poster : FindUrl(video.Still);
+        return chosen ?? urlsById.GetValueOrDefault(ExportMedia.GetPosterId(video));
+    }
 
     private string? FindUrl(string? mediaId, string? address) =>
         mediaId is null ? address : urlsById.GetValueOrDefault(mediaId);
@@ -103,7 +121,7 @@ internal sealed class ExportBody(
     {
         if (FindUrl(picture) is not { } url)
             return SafeHtml.None;
-        var words = Describe(picture.Caption, picture.Credit);
+        var words = JoinCredit(picture.Caption, picture.Credit);
         var caption = SafeHtml.If(words.Length > 0, () => SafeHtml.Format($"<figcaption>{words}</figcaption>"));
         return SafeHtml.Format($"\n<figure><img src=\"{url}\" alt=\"{picture.Alt}\">{caption}</figure>");
     }
@@ -143,7 +161,7 @@ internal sealed class ExportBody(
     {
         foreach (var video in article.Videos)
         {
-            var poster = SafeHtml.Attribute("poster", video.Still is null ? video.Poster : FindUrl(video.Still));
+            var poster = SafeHtml.Attribute("poster", FindPoster(video));
             var html = WritePlayer("video", FindUrl(video.MediaId, video.Address), video.Title, poster);
             yield return new(video.Address, video.MediaId, AddCaption(html, video.Caption, video.Credit));
         }
@@ -163,7 +181,7 @@ internal sealed class ExportBody(
     }
 
     private static SafeHtml AddCaption(SafeHtml player, string? caption, string? credit) =>
-        player.IsEmpty ? player : SafeHtml.Format($"{player}{WriteParagraph(Describe(caption, credit))}");
+        player.IsEmpty ? player : SafeHtml.Format($"{player}{WriteParagraph(JoinCredit(caption, credit))}");
 
     private sealed record Player(string Address, string? MediaId, SafeHtml Html);
 }

@@ -16,6 +16,9 @@ internal sealed record ExportItem(int Id, string Type, string Status, string Tit
 
     public bool IsPublic => Status == Public;
 
+    /// <summary>Its name in the report.</summary>
+    public string Label => $"“{Title}” ({Type} {Id})";
+
     /// <summary>Its URL on this site.</summary>
     public required string Link { get; init; }
 

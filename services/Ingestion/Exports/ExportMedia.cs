@@ -10,6 +10,7 @@ namespace Broadsheet.Ingestion.Exports;
 /// <summary>Copies media files from Storage into an export, each of them once.</summary>
 internal sealed class ExportMedia(
     SiteExportClient storage,
+    MediaClient files,
     MediaCatalog catalog,
     PictureRules rules,
     SiteOptions site,
@@ -17,18 +18,51 @@ internal sealed class ExportMedia(
     ExportOutput output
 )
 {
+    /// <summary>The key of a video's automatic poster among the URLs. In Storage it shares the video's id.</summary>
+    public static string GetPosterId(Video video) => video.MediaId + " poster";
+
     /// <summary>Whether a file has been asked for.</summary>
     public bool IsKnown(string id) => output.Ids.Contains(GetKey(id));
 
-    /// <summary>The URLs of the files with these ids. The report names those that are missing.</summary>
+    /// <summary>The URLs of the files with these ids. The report names missing ones under their owner.</summary>
     /// <exception cref="HttpRequestException">Storage is down.</exception>
-    public async Task<Dictionary<string, string>> CopyAsync(IEnumerable<string> ids, CancellationToken cancellation)
+    public async Task<Dictionary<string, string>> CopyAsync(
+        IEnumerable<string> ids,
+        string owner,
+        CancellationToken cancellation
+    )
     {
         var urlsById = new Dictionary<string, string>();
         foreach (var id in ids.Distinct())
-            if (await CopyAsync(id, cancellation) is { } path)
+            if (await CopyAsync(id, owner, cancellation) is { } path)
                 urlsById[id] = site.AddressOf(path);
         return urlsById;
+    }
+
+    /// <summary>Copies the automatic posters of exported videos that have no other, and adds their URLs.</summary>
+    public async Task AddPostersAsync(
+        IEnumerable<Video> videos,
+        Dictionary<string, string> urlsById,
+        string owner,
+        CancellationToken cancellation
+    )
+    {
+        foreach (var video in videos.Where(one => one is { Still: null, Poster: null, Playback.Poster: not null }))
+        {
+            if (video.MediaId is not { } id || !urlsById.ContainsKey(id))
+                continue;
+            var opened = await storage.OpenPosterAsync(id, cancellation);
+            if (IsMissing(opened.Problem))
+            {
+                await output.NoteAsync(owner, $"the poster of the video {id} is left out. Export again to get it.");
+                continue;
+            }
+            using var response = opened.GetOrThrow();
+            var path = response.Content.Headers.ContentLocation!.OriginalString;
+            if (output.Ids.Add(GetKey(GetPosterId(video))))
+                await WriteAsync(path, response, cancellation);
+            urlsById[GetPosterId(video)] = site.AddressOf(path);
+        }
     }
 
     /// <summary>Writes the subtitles of an article's videos, and returns the names of their files.</summary>
@@ -52,14 +86,16 @@ internal sealed class ExportMedia(
 
     private static string GetKey(string id) => "file " + id;
 
-    private async Task<string?> CopyAsync(string id, CancellationToken cancellation)
+    private static bool IsMissing(Problem? problem) =>
+        problem?.Status is StatusCodes.Status404NotFound or StatusCodes.Status410Gone;
+
+    private async Task<string?> CopyAsync(string id, string owner, CancellationToken cancellation)
     {
-        var isNew = output.Ids.Add(GetKey(id));
+        output.Ids.Add(GetKey(id));
         var opened = await storage.OpenFileAsync(id, cancellation);
-        if (opened.Problem is { Status: StatusCodes.Status404NotFound or StatusCodes.Status410Gone } missing)
+        if (IsMissing(opened.Problem))
         {
-            if (isNew)
-                await output.NoteAsync($"File {id}", $"left out. {missing.Detail}");
+            await output.NoteAsync(owner, await DescribeMissingAsync(id, opened.Problem!, cancellation));
             return null;
         }
         using var response = opened.GetOrThrow();
@@ -67,15 +103,36 @@ internal sealed class ExportMedia(
         // Any name leads to a document, and readers know the one in the library.
         if (await catalog.FindAsync(id, cancellation) is { Kind: MediaKind.Document, Url: { } url })
             path = $"/media/{id}/{url.Split('/')[^1]}";
-        if (!isNew)
+        // A file that an earlier post lacked may have been converted since.
+        if (!output.Ids.Add("written " + id))
             return path;
 
+        await WriteAsync(path, response, cancellation);
+        if (rules.Find(id)?.RightsEnd is { } end)
+            await output.NoteAsync(path[1..], $"the right to show it ends at {end:u}. Remove it then.");
+        return path;
+    }
+
+    private async Task WriteAsync(string path, HttpResponseMessage response, CancellationToken cancellation)
+    {
         var body = await response.Content.ReadAsStreamAsync(cancellation);
         await using var content = new SizedStream(body, response.Content.Headers.ContentLength!.Value);
         await tar.AddAsync(Uri.UnescapeDataString(path[1..]), content, cancellation);
         output.Status = output.Status with { MediaFiles = output.Status.MediaFiles + 1 };
-        if (rules.Find(id)?.RightsEnd is { } end)
-            await output.NoteAsync(path[1..], $"the right to show it ends at {end:u}. Remove it then.");
-        return path;
+    }
+
+    private async Task<string> DescribeMissingAsync(string id, Problem problem, CancellationToken cancellation)
+    {
+        var entry = await catalog.FindAsync(id, cancellation);
+        var file = entry?.FileName is { } name ? $"“{name}” ({id})" : id;
+        var statuses = (await files.ListStatusesAsync([id], cancellation)).GetOrThrow();
+        var conversion = rules.HasEnded(id) ? null : statuses.FirstOrDefault()?.Conversion;
+        var reason = conversion switch
+        {
+            null => problem.Detail,
+            { State: ConversionState.Failed } => $"Its conversion has failed. {conversion.Problem}",
+            _ => "It has not been converted yet. An export after its conversion will have it.",
+        };
+        return $"the file {file} is left out. {reason}";
     }
 }

@@ -11,14 +11,10 @@ namespace Broadsheet.Ingestion.Exports;
 /// </summary>
 internal sealed class ExportOutput : IAsyncDisposable
 {
-    // The columns of the WordPress plugin Redirection.
-    private const string OldUrlsHeader = "source,target,regex,code\r\n";
-
     private readonly ExportTar tar;
     private readonly SiteOptions site;
     private readonly long partBytes;
     private readonly Stream items;
-    private readonly StreamWriter oldUrls;
     private readonly StreamWriter notes;
     private WxrPart part;
     private int partCount;
@@ -30,15 +26,16 @@ internal sealed class ExportOutput : IAsyncDisposable
         this.partBytes = partBytes;
         Status = status;
         items = tar.CreateTemporary();
-        oldUrls = new(tar.CreateTemporary());
+        Redirects = new(tar);
         notes = new(tar.CreateTemporary());
         part = new(site, items);
-        oldUrls.Write(OldUrlsHeader);
     }
 
     public SiteExportStatus Status { get; set; }
 
     public ExportIds Ids { get; } = new();
+
+    public ExportRedirects Redirects { get; }
 
     /// <summary>
     /// Adds a post with its attachments. They go into one file, which is a new one if they do not fit.
@@ -50,13 +47,6 @@ internal sealed class ExportOutput : IAsyncDisposable
             await EndPartAsync(cancellation);
     }
 
-    /// <summary>Adds a redirect that WordPress needs. Both paths are percent-encoded.</summary>
-    public Task AddOldUrlAsync(string from, string to)
-    {
-        var source = from.Replace("\"", "%22", StringComparison.Ordinal);
-        return oldUrls.WriteAsync($"\"{source}\",{to},0,301\r\n");
-    }
-
     /// <summary>Adds a line about one article, page or file to the report.</summary>
     public Task NoteAsync(string subject, string text) => notes.WriteAsync($"- {subject}: {text}\n");
 
@@ -64,7 +54,7 @@ internal sealed class ExportOutput : IAsyncDisposable
     public async Task CompleteAsync(CancellationToken cancellation)
     {
         await EndPartAsync(cancellation);
-        await tar.AddAsync("old-urls.csv", await RewindAsync(oldUrls), cancellation);
+        await Redirects.CompleteAsync(cancellation);
         await tar.AddAsync(SiteExportStatus.ReportName, WriteReportAsync, cancellation);
 
         async Task WriteReportAsync(Stream file)
@@ -79,7 +69,7 @@ internal sealed class ExportOutput : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await items.DisposeAsync();
-        await oldUrls.DisposeAsync();
+        await Redirects.DisposeAsync();
         await notes.DisposeAsync();
     }
 

@@ -32,8 +32,12 @@ internal static class ExportReport
               same login, if WordPress has one already.
             - `media/` has the pictures, recordings and documents, at the paths of their URLs. Only those of public
               posts go into WordPress's library. Files that your articles merely link to stay where they are.
-            - `old-urls.csv` redirects this site's URLs to those of WordPress. The plugin Redirection reads it.
-            - `redirects.csv` has this site's own redirects, and those of renamed sections, topics and authors.
+            - `old-urls.csv` redirects this site's URLs to those of WordPress, and has the site's own redirects. The
+              plugin Redirection reads it.
+            - `old-permalinks.csv` has old URLs that WordPress may use itself, depending on its permalink structure.
+              Import only rows whose URL WordPress does not find. The others would loop, or hide a post.
+            - `redirects.csv` has this site's own redirects, and those of renamed sections, topics and authors, for
+              another Broadsheet. Do not import it into WordPress, where some of them would loop.
             - `subscribers.csv` and `members.csv` list your readers, if the site runs the Audience service.
 
             ## What WXR cannot carry
@@ -41,7 +45,7 @@ internal static class ExportReport
             - Corrections, key points, datelines, sponsors' names, sources and live posts have become part of the
               text. Embedded posts and charts are links. Single live posts and comments lose their own URLs.
             - WordPress takes posts with the same title and time for one, so the second is dated a second later.
-            - A lead picture has its caption and credit in its attachment. Many themes show neither.
+            - A lead picture has its caption and credit in its attachment's caption. Many themes do not show that.
             - Further bylines and biographies need the plugin Co-Authors Plus, the fields for search engines need
               Yoast SEO, and languages and translations need WPML.
             - Comments have no e-mail addresses and no staff badges. Rejected comments and bans are missing. Comments

@@ -16,17 +16,18 @@ internal sealed class PageExporter(SiteOptions site, SiteRecords records, Export
         var pictures = page.Pictures ?? [];
         var text = page.Body ?? "";
         var ids = pictures.Select(picture => picture.MediaId).OfType<string>().Concat(LinkedDocument.ListIds(text));
-        var urlsById = await media.CopyAsync(ids, cancellation);
+        var item = Describe(page);
+        var urlsById = await media.CopyAsync(ids, item.Label, cancellation);
         var body = new ExportBody(site, page.Language, urlsById, hasFeaturedImage: !page.IsDraft);
-        var item = Describe(page) with { Content = body.WritePage(text, pictures) };
+        item = item with { Content = body.WritePage(text, pictures) };
         var lead = body.FindUrl(body.FindLead(text, pictures));
         var group = new ExportAttachments(output.Ids).AddTo(item, urlsById.Values, body.MapUrls(pictures), lead);
         await output.AddAsync(group, cancellation);
         output.Status = output.Status with { Pages = output.Status.Pages + 1 };
         if (page.IsDraft)
-            await output.NoteAsync($"“{page.Title}” (page {item.Id})", "a draft, because it is unpublished.");
-        else if (!KeepsPath(page.Path))
-            await output.AddOldUrlAsync(page.Url, $"/?page_id={item.Id}");
+            await output.NoteAsync(item.Label, "a draft, because it is unpublished.");
+        else
+            await AddUrlsAsync(page, item);
     }
 
     private static string GetKey(string path) => "page " + path;
@@ -38,7 +39,12 @@ internal sealed class PageExporter(SiteOptions site, SiteRecords records, Export
     }
 
     // WordPress makes a page's path of its parents, and here a level may have no page.
-    private bool KeepsPath(string path) => ListParentPaths(path).All(parent => output.Ids.Contains(GetKey(parent)));
+    private async Task AddUrlsAsync(StaticPageReport page, ExportItem item)
+    {
+        var levels = ListParentPaths(page.Path).Where(parent => output.Ids.Contains(GetKey(parent))).Append(page.Path);
+        output.Redirects.Paths.AddUrl(string.Concat(levels.Select(path => "/" + Wxr.EncodeSlug(path.Split('/')[^1]))));
+        await output.Redirects.AddMoveAsync(page.Url, $"/?page_id={item.Id}");
+    }
 
     private ExportItem Describe(StaticPageReport page)
     {

@@ -48,22 +48,43 @@ internal sealed class SiteExporter(
             await CopyListAsync("members", "members.csv", tar, cancellation);
         }
         await tar.AddAsync("redirects.csv", file => WriteRedirectsAsync(file, cancellation), cancellation);
-        await output.AddOldUrlAsync("/feed.xml", "/feed/");
+        await output.Redirects.AddMoveAsync("/feed.xml", "/feed/");
         foreach (var edition in site.Value.Editions)
         {
-            await output.AddOldUrlAsync($"/{edition.Segment}", "/");
-            await output.AddOldUrlAsync($"/{edition.Segment}/feed.xml", "/feed/");
+            await output.Redirects.AddMoveAsync($"/{edition.Segment}", "/");
+            await output.Redirects.AddMoveAsync($"/{edition.Segment}/feed.xml", "/feed/");
         }
 
-        var media = new ExportMedia(storage, catalog, rules, site.Value, tar, output);
+        var media = new ExportMedia(storage, files, catalog, rules, site.Value, tar, output);
         var articles = new ArticleExporter(site.Value, rules, media, output);
         await WritePagesAsync(markdown, new PageExporter(site.Value, records, media, output), cancellation);
         var position = await WriteArticlesAsync(first, after: null, articles, cancellation);
         await CopyUnusedMediaAsync(media, cancellation);
+        await foreach (var page in redirects.ReadPagesAsync(cancellation))
+            await AddOwnRedirectsAsync(page, output);
+        await AddOwnRedirectsAsync(RedirectExporter.ListMovedTerms(site.Value), output);
         // The media may take hours, in which an article that is already written may be taken down.
         var changed = (await storage.ReadArticlesAsync(position, cancellation)).GetOrThrow();
         await WriteArticlesAsync(changed, position, articles, cancellation);
         await output.CompleteAsync(cancellation);
+    }
+
+    private static async Task AddOwnRedirectsAsync(
+        IEnumerable<KeyValuePair<string, RedirectRule>> own,
+        ExportOutput output
+    )
+    {
+        foreach (var (from, rule) in own)
+        {
+            // Here a pattern gets only the URLs that have no page. There it would get all.
+            if (RedirectPattern.IsPattern(from))
+                await output.NoteAsync(
+                    $"Redirect from `{from}` to `{rule.To}`",
+                    "add it by hand, if it matches none of WordPress's own URLs."
+                );
+            else
+                await output.Redirects.AddAsync(from, rule.To, rule.Status);
+        }
     }
 
     // Writes a page and all that follow it, and returns the position after the last article.
@@ -151,7 +172,7 @@ internal sealed class SiteExporter(
             // The library itself takes every file for online while Storage is down.
             var statuses = (await files.ListStatusesAsync(unused, cancellation)).GetOrThrow();
             var offline = statuses.Where(status => status.IsWithdrawn).Select(status => status.Id);
-            await media.CopyAsync(unused.Except(offline), cancellation);
+            await media.CopyAsync(unused.Except(offline), "Media library", cancellation);
             after = page.Next;
         } while (after is not null);
     }

@@ -146,10 +146,15 @@ internal sealed class OldSiteMap(
     {
         // The scheduled post that uses a file may be in another file of the export.
         var scheduled = waiting.SelectMany(files => files).Select(file => file.Url).ToHashSet();
+        var recordingUrls = media.Values.Where(file => file.IsRecording).SelectMany(file => file.OldUrls);
+        var recordingKeys = recordingUrls.Select(FormerUrl.FindMediaKey).OfType<string>().ToHashSet();
         return media.Values.Select(file =>
         {
             if (job.Order.IsArticlesOnly)
                 return file with { OldUrls = [] };
+            // In another Broadsheet a poster shares its video's id, and the one rule for that id belongs to the video.
+            if (!file.IsRecording && file.OldUrls.Any(url => recordingKeys.Contains(FormerUrl.FindMediaKey(url) ?? "")))
+                file = file with { OldUrls = [] };
             var isUsed = file.UsedBy is not null;
             if (uses.GetValueOrDefault(file.Url, !scheduled.Contains(file.Url)))
                 return file with { Use = isUsed ? FileUse.Public : FileUse.Unused };

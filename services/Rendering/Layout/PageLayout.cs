@@ -1,5 +1,6 @@
 using Broadsheet.Rendering.Models;
 using Broadsheet.Rendering.Templates;
+using Broadsheet.Site;
 
 namespace Broadsheet.Rendering.Layout;
 

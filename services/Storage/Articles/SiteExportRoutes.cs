@@ -18,6 +18,7 @@ internal static class SiteExportRoutes
     {
         routes.MapGet(ExportedArticlePage.Path, ReadPageAsync);
         routes.MapGet($"/articles/media/{MediaRoutes.Id}/file", ReadFileAsync);
+        routes.MapGet($"/articles/media/{MediaRoutes.Id}/poster", ReadPictureAsync);
     }
 
     private static async Task<IResult> ReadPageAsync(
@@ -106,6 +107,17 @@ internal static class SiteExportRoutes
             return Results.Stream(recordings.Open(file), file.Facts.Type);
         }
 
+        return await ReadPictureAsync(id, response, pictures, renditions, cancellation);
+    }
+
+    private static async Task<IResult> ReadPictureAsync(
+        string id,
+        HttpResponse response,
+        IMediaStore pictures,
+        RenditionService renditions,
+        CancellationToken cancellation
+    )
+    {
         var medium = await pictures.FindAsync(id, cancellation);
         var master = medium is null ? null : await pictures.FindMasterAsync(id, cancellation);
         if (medium is null || master is null)

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using System.Xml.Linq;
 using Broadsheet.Tests.EndToEnd.Comments;
 using Broadsheet.Tests.EndToEnd.Imports;
 using Broadsheet.Tests.EndToEnd.Members;
@@ -32,6 +33,7 @@ public sealed class RoundTripTests(MemberSite site) : MemberTestBase(site), ICla
         var parent = await plain.WriteApprovedAsync(member, Tricky + "\n\nSecond paragraph", name: "Zoë & Co");
         await plain.WriteApprovedAsync(member, "A reply", parent, "Zoë & Co");
         await AddPagesAsync();
+        var persian = await TestThread.PublishAsync(Site, new { language = "fa", body = "<p>پل</p><p>بندر</p>" });
         var flash = await TestThread.PublishAsync(
             Site,
             new
@@ -63,6 +65,9 @@ public sealed class RoundTripTests(MemberSite site) : MemberTestBase(site), ICla
         Assert.Equal(await plain.ListAsync(), TestThread.ListTexts(comments));
         Assert.Contains("Zoë &amp; Co", comments);
         await CheckRichAsync(target, rich);
+        Assert.Contains(export.Items.Elements(), field => field.Value == "At dawn &amp; dusk (Lens)");
+        var translated = await FindAsync(target, $"/articles/{persian.Story.Id}");
+        Assert.Equal((await persian.Story.SendAsync("GET"))["article.body"], translated["article.body"]);
         Assert.Equal("More soon.", (await FindAsync(target, $"/articles/{flash.Story.Id}"))["article.standfirst"]);
         await target.CallAsync(200, "POST /api/site/redirects/csv", export.Read("redirects.csv"), type: "text/csv");
         Assert.Equal("/briefs", await target.WaitForTargetAsync("/flash"));

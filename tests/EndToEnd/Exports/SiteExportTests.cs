@@ -5,6 +5,7 @@ using Broadsheet.Tests.EndToEnd.Comments;
 using Broadsheet.Tests.EndToEnd.Imports;
 using Broadsheet.Tests.EndToEnd.Members;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.EndToEnd.Urls;
 using Xunit;
 using static Broadsheet.Tests.EndToEnd.Exports.ExportFolder;
 using static Broadsheet.Tests.EndToEnd.Guarantees.ApiCall;
@@ -169,6 +170,47 @@ public sealed class SiteExportTests(MemberSite site) : MemberTestBase(site), ICl
                 );
             return [post.Element(Wp + "comment_status")!.Value, .. comments.Order()];
         }
+    }
+
+    [Fact]
+    public async Task No_redirect_starts_at_a_URL_that_WordPress_may_serve()
+    {
+        var formerUrls = "/2025/old-post/ /?p=11".Split();
+        await new TestStory(Site).PostAsync(
+            new
+            {
+                slug = "old-post",
+                section = "Tides",
+                formerUrls,
+            }
+        );
+        foreach (var path in new[] { "legal/terms", "masthead" })
+            await Site.CallAsync(
+                201,
+                "POST /api/site/pages",
+                new
+                {
+                    path,
+                    title = path,
+                    body = "<p>Words</p>",
+                }
+            );
+        const string Rules =
+            "from,to,status\n/category/tides,/tides,301\n/feed,/feed.xml,301\n/terms,/legal/terms,301\n"
+            + "/offer,\"https://shop.example/a,b\",302\n/blog/*,/tides,301\n";
+        await Site.CallAsync(200, "POST /api/site/redirects/csv", Rules, type: "text/csv");
+
+        var export = await DownloadAsync(Site);
+
+        var safe = export.Read("old-urls.csv");
+        Assert.All(["/2025/old-post/", "/category/tides", "/feed", "/terms", "/masthead"], url =>
+            Assert.DoesNotContain($"\"{url}\",", safe)
+        );
+        Assert.All(["/?p=11", "/tides", "/feed.xml", "/legal/terms"], url => Assert.Contains($"\"{url}\",", safe));
+        Assert.Contains("\"/offer\",\"https://shop.example/a,b\",0,302", safe);
+        Assert.Contains("\"/2025/old-post/\",/?p=", export.Read("old-permalinks.csv"));
+        Assert.Contains("/category/tides,/tides,301", export.Read("redirects.csv"));
+        Assert.Contains("Redirect from `^/blog/", export.Read("report.md"));
     }
 
     [Fact]

@@ -24,4 +24,8 @@ public sealed class SiteExportClient(IHttpClientFactory clients, TimeProvider ti
     /// </summary>
     public Task<Result<HttpResponseMessage>> OpenFileAsync(string id, CancellationToken cancellation) =>
         OpenAsync($"/articles/media/{id}/file", cancellation);
+
+    /// <summary>Opens the automatic poster of a video, like <see cref="OpenFileAsync"/>.</summary>
+    public Task<Result<HttpResponseMessage>> OpenPosterAsync(string id, CancellationToken cancellation) =>
+        OpenAsync($"/articles/media/{id}/poster", cancellation);
 }

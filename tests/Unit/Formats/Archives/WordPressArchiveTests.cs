@@ -224,6 +224,18 @@ public sealed class WordPressArchiveTests
         Assert.Equal([Uploads + "x.png", Uploads + "x-9x9.png"], archive.ListSources(Uploads + "x-9x9.png"));
     }
 
+    [Theory]
+    [InlineData("The dune (Ida)", "The dune")]
+    [InlineData("(Ida)", null)]
+    [InlineData("The dune (left)", "The dune (left)")]
+    [InlineData("A guide (Ida) and Ida", "A guide (Ida) and Ida")]
+    public void A_caption_does_not_repeat_its_credit(string written, string? caption)
+    {
+        var words = $"<excerpt:encoded>{written}</excerpt:encoded>" + Meta("_media_credit", "Ida");
+
+        Assert.Equal(caption, Open(Wxr(Attachment(3, "dune.jpg", words))).List<ArchiveAttachment>()[0].Caption);
+    }
+
     [Fact]
     public void A_subtitle_and_an_episode_move_and_other_custom_fields_are_reported()
     {

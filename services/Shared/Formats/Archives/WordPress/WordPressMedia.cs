@@ -84,21 +84,31 @@ internal sealed partial class WordPressMedia(WxrParser parser)
         var file = FindFile(item, home)!;
         var url = FindOriginalFile(item, file).AbsoluteUri;
         var embedded = item.FindValue("_wp_attachment_metadata");
+        var credit = TitleText.Read(
+            item.FindValue(WordPressPlugins.CreditFields) ?? ListSerialized(embedded, "credit").FirstOrDefault()
+        );
         return new ArchiveAttachment
         {
             Id = item.Id == 0 ? url : $"{item.Id}",
             Url = url,
             Type = ArchiveUrl.GetMediaType(url),
             Title = item.Element.FindLine("title"),
-            Caption = item.Element.FindLine("excerpt:encoded"),
+            Caption = RemoveCredit(item.Element.FindLine("excerpt:encoded"), credit),
             Alt = TitleText.Read(item.FindValue("_wp_attachment_image_alt")),
-            Credit = TitleText.Read(
-                item.FindValue(WordPressPlugins.CreditFields) ?? ListSerialized(embedded, "credit").FirstOrDefault()
-            ),
+            Credit = credit,
             Uploaded = item.FindTime("wp:post_date_gmt") is { } time ? new DateTimeOffset(time, TimeSpan.Zero) : null,
             MayBePrivate = item.Parent != 0 && isPublished(item.Parent) is not true,
             OldUrls = withOldUrls ? ListOldUrls(item, file, url, embedded) : [],
         };
+    }
+
+    // WordPress shows no credits, so captions repeat them, as those of our own export do. Here both are shown.
+    private static string? RemoveCredit(string? caption, string? credit)
+    {
+        var suffix = $"({credit})";
+        if (credit is null || caption is null || !caption.EndsWith(suffix, StringComparison.Ordinal))
+            return caption;
+        return caption == suffix ? null : caption[..^suffix.Length].TrimEnd();
     }
 
     private IReadOnlyList<string> ListOldUrls(WxrItem item, Uri file, string original, string? metadata)

@@ -1,7 +1,7 @@
-namespace Broadsheet.Rendering.Layout;
+namespace Broadsheet.Site;
 
 /// <summary>Writing direction of a language, by its script.</summary>
-internal static class TextDirection
+public static class TextDirection
 {
     // ISO 15924 codes of the scripts that are written from right to left.
     private static readonly HashSet<string> RightToLeft = new(StringComparer.OrdinalIgnoreCase)
