@@ -63,8 +63,10 @@ internal sealed class SourceExaminer(
                 continue;
             var text = await File.ReadAllTextAsync(extracted.FullName, cancellation);
             var cues = text.Split(" --> ")[1..];
+            var tally = new CueTally();
+            tally.Add(cues);
             // Positions must not outlive the original, or get into backups.
-            if (Coordinates.AreLoggedIn(cues))
+            if (tally.IsPositionLog)
                 probe = probe.Replace(stream with { IsPositionLog = true });
             else if (cues.Length > 0 && extracted.Length < room)
             {

@@ -85,7 +85,7 @@ internal static class Mp4Reader
 
     private static RecordingFault? FindFault(Memory<byte> movie, ILookup<string, Memory<byte>> tracks)
     {
-        // The index of a fragmented file does not say where the samples of a track are.
+        // A fragmented file keeps such a track even when its samples are blanked.
         if (IsFragmented(movie) && Mp4Tracks.ListOthers(movie).Count > 0)
             return RecordingFault.HiddenData;
         var videos = tracks["vide"].Where(IsMoving).ToList();

@@ -37,7 +37,7 @@ internal static class Mp4Scrubber
         var dropped = await ListDroppedAsync(file, movie, plan, cancellation);
         // The samples go first: after a crash, the index must still say where they are.
         var cleared = 0L;
-        foreach (var (start, end) in dropped.SelectMany(Mp4Samples.ListChunks).Order())
+        foreach (var (start, end) in dropped.Values.SelectMany(ranges => ranges).Order())
         {
             await file.ClearAsync(Math.Max(start, cleared), end, cancellation);
             cleared = Math.Max(cleared, end);
@@ -46,21 +46,24 @@ internal static class Mp4Scrubber
             await SeiScrubber.ScrubAsync(file, movie, track, cancellation);
         NoteTags(movie, plan);
         // Fragments name their tracks, so a fragmented file must keep them all.
-        ScrubBoxes(movie, depth: 0, Mp4Reader.IsFragmented(movie) ? [] : dropped);
+        ScrubBoxes(movie, depth: 0, Mp4Reader.IsFragmented(movie) ? [] : [.. dropped.Keys]);
         await file.OverwriteAsync(box.Start + box.HeaderBytes, movie, cancellation);
     }
 
-    private static async Task<HashSet<Memory<byte>>> ListDroppedAsync(
+    private static async Task<Dictionary<Memory<byte>, List<(long Start, long End)>>> ListDroppedAsync(
         ChunkStream file,
         Memory<byte> movie,
         ScrubPlan plan,
         CancellationToken cancellation
     )
     {
-        var dropped = new HashSet<Memory<byte>>();
+        var dropped = new Dictionary<Memory<byte>, List<(long Start, long End)>>();
         foreach (var track in Mp4Tracks.ListOthers(movie))
-            if (plan.Removes(await Mp4Tracks.ClassifyAsync(file, track, cancellation)))
-                dropped.Add(track);
+        {
+            var ranges = await Mp4Tracks.ListRangesAsync(file, movie, track, cancellation);
+            if (plan.Removes(await Mp4Tracks.ClassifyAsync(file, track, ranges, cancellation)))
+                dropped[track] = ranges;
+        }
         return dropped;
     }
 

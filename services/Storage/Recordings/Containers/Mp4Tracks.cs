@@ -7,8 +7,7 @@ namespace Broadsheet.Storage.Recordings.Containers;
 /// <summary>Tells chapters, subtitles and data apart among the tracks of an MP4 file.</summary>
 internal static class Mp4Tracks
 {
-    private const int SampledCues = 20;
-    private const int MaxCueBytes = 2_000;
+    private const int MaxReadBytes = 64_000;
 
     public static long ReadId(Memory<byte> track)
     {
@@ -48,19 +47,35 @@ internal static class Mp4Tracks
     public static async Task<OmissionKind> ClassifyAsync(
         ChunkStream file,
         Memory<byte> track,
+        List<(long Start, long End)> ranges,
         CancellationToken cancellation
     )
     {
         if (Classify(track) == OmissionKind.Data)
             return OmissionKind.Data;
-        var chunks = Mp4Samples.ListChunks(track).Where(chunk => chunk.Start >= 0).ToList();
-        var cues = new List<string>();
-        for (var index = 0; index < chunks.Count; index += 1 + chunks.Count / SampledCues)
+        var tally = new CueTally();
+        var position = 0L;
+        foreach (var (start, end) in ranges)
         {
-            var length = (int)Math.Clamp(chunks[index].End - chunks[index].Start, 0, MaxCueBytes);
-            cues.AddRange(ReadCues(await file.ReadAtAsync(chunks[index].Start, length, cancellation)));
+            if (start < position)
+                continue;
+            var length = (int)Math.Clamp(end - start, 0, MaxReadBytes);
+            tally.Add(ReadCues(await file.ReadAtAsync(start, length, cancellation)));
+            position = start + length;
         }
-        return Coordinates.AreLoggedIn(cues) ? OmissionKind.Data : OmissionKind.Subtitles;
+        return tally.Kind;
+    }
+
+    /// <summary>The ranges of the file that have a track's samples, in their order.</summary>
+    public static async Task<List<(long Start, long End)>> ListRangesAsync(
+        ChunkStream file,
+        Memory<byte> movie,
+        Memory<byte> track,
+        CancellationToken cancellation
+    )
+    {
+        var runs = await Mp4Fragments.ListRunsAsync(file, movie, track, cancellation).ToListAsync(cancellation);
+        return [.. Mp4Samples.ListChunks(track).Concat(runs).Order()];
     }
 
     // A sample is the length of its text, and that text (3GPP TS 26.245). Empty ones fill the pauses.
@@ -70,7 +85,7 @@ internal static class Mp4Tracks
         {
             var length = Math.Min(BinaryPrimitives.ReadUInt16BigEndian(samples.AsSpan(at)), samples.Length - at - 2);
             if (length > 0)
-                yield return Encoding.Latin1.GetString(samples, at + 2, length);
+                yield return Encoding.UTF8.GetString(samples, at + 2, length);
             at += 2 + length;
         }
     }

@@ -18,6 +18,14 @@ internal sealed class ScrubPlan(bool allowsLoss)
     /// <summary>Whether the file has chapters, which always stay.</summary>
     public bool HasChapters { get; set; }
 
+    /// <summary>The parts that are still in the file, and that a conversion would take from readers.</summary>
+    public List<Omission> ListAtRisk(ContainerFacts file) =>
+        [
+            .. Spared.Union(
+                file.SpareTracks.Where(one => one.Kind is OmissionKind.OtherSound or OmissionKind.OtherVideo)
+            ),
+        ];
+
     /// <summary>Records a part, and returns whether the scrubber must blank it.</summary>
     public bool Removes(OmissionKind kind)
     {

@@ -18,6 +18,7 @@ internal static class WebmReader
     private const long Duration = 0x4489;
     private const long Tracks = 0x1654AE6B;
     private const long TrackEntry = 0xAE;
+    private const long TrackNumber = 0xD7;
     private const long TrackType = 0x83;
     private const long CodecId = 0x86;
     private const long Video = 0xE0;
@@ -72,6 +73,19 @@ internal static class WebmReader
             Fault = spare.Count > 0 ? RecordingFault.HiddenData : FindFault(entries),
         };
         return new ContainerFacts(facts) { IsForeign = !Detect(start), SpareTracks = spare };
+    }
+
+    /// <summary>The kinds of the tracks that have neither video nor audio, by their numbers.</summary>
+    public static Dictionary<long, OmissionKind> ListOtherTracks(ReadOnlyMemory<byte> start)
+    {
+        var kinds = new Dictionary<long, OmissionKind>();
+        foreach (var track in ListElements(Find(Find(start, Segment), Tracks)).Where(one => one.Id == TrackEntry))
+        {
+            var type = ReadNumber(Find(track.Content, TrackType).Span);
+            if (type > 2 && ReadNumber(Find(track.Content, TrackNumber).Span) is { } number)
+                kinds[number] = type == 17 ? OmissionKind.Subtitles : OmissionKind.Data;
+        }
+        return kinds;
     }
 
     // The blocks of all tracks lie between each other. Type 1 is video, 2 is audio, and 17 is subtitles.

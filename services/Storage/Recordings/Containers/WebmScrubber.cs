@@ -26,6 +26,7 @@ internal static class WebmScrubber
 
     public static async Task ScrubAsync(ChunkStream file, ScrubPlan plan, CancellationToken cancellation)
     {
+        await WebmTrackScrubber.ScrubAsync(file, plan, cancellation);
         for (long at = 0; at < file.Length; )
         {
             if (ReadHeader(await file.ReadAtAsync(at, MaxHeaderBytes, cancellation)) is not var (id, headerBytes, size))
@@ -41,16 +42,20 @@ internal static class WebmScrubber
             var content = await file.ReadAtAsync(at + headerBytes, textBytes, cancellation);
             plan.HasChapters |= id == Chapters;
             if (Removes(id, content, plan))
-            {
-                var header = CreateVoidHeader(end - at);
-                await file.OverwriteAsync(at, header, cancellation);
-                await file.ClearAsync(at + header.Length, end, cancellation);
-            }
+                await VoidAsync(file, at, end, cancellation);
             // Some of them stay, so each is decided by itself.
             else if (id == Tags)
                 end = at + headerBytes;
             at = end;
         }
+    }
+
+    /// <summary>Turns the element between two positions into padding.</summary>
+    public static async Task VoidAsync(ChunkStream file, long start, long end, CancellationToken cancellation)
+    {
+        var header = CreateVoidHeader(end - start);
+        await file.OverwriteAsync(start, header, cancellation);
+        await file.ClearAsync(start + header.Length, end, cancellation);
     }
 
     private static bool Removes(long id, ReadOnlyMemory<byte> content, ScrubPlan plan) =>
@@ -66,7 +71,7 @@ internal static class WebmScrubber
             _ => DeviceData.Contains(id),
         };
 
-    private static (long Id, int HeaderBytes, long? Size)? ReadHeader(ReadOnlySpan<byte> bytes)
+    public static (long Id, int HeaderBytes, long? Size)? ReadHeader(ReadOnlySpan<byte> bytes)
     {
         var at = 0;
         if (WebmReader.ReadVariable(bytes, ref at) is not var (id, _))
