@@ -15,6 +15,7 @@ internal sealed class ArchiveScrubber(
     RecordingCollections recordings,
     ChunkedFiles files,
     OriginalStore originals,
+    OriginalKill kills,
     ConversionQueue queue,
     RecordingFollower follower,
     IBus bus,
@@ -60,10 +61,10 @@ internal sealed class ArchiveScrubber(
             stopping
         );
         // The recording or its original may have been deleted before the last chunk was written.
-        if (kept is null)
+        if (kept is null || await kills.IsKilledAsync(stored.Id, stopping))
             await files.DeleteAsync(recordings.Retained, stored.Id, stopping);
         await files.ReleaseAsync(new(stored.File, stored.IsInS3, time.Now()));
         await PictureKill.PurgeAsync(stored.Id, bus, time, stopping);
-        return [.. plan.Spared.Union(read.SpareTracks.Where(track => track.Kind != OmissionKind.Data))];
+        return plan.ListAtRisk(read);
     }
 }
