@@ -117,9 +117,18 @@ internal sealed class RecordingStore(
         var stored = await FindAnyAsync(id, cancellation);
         if (stored is null)
             stored = await AddAsync(uploaded, cancellation);
+        else if (stored.IsConverted() && conversions.HasTranscoder)
+            await RenewOriginalAsync(uploaded, cancellation);
         else if (document is null && originals.IsEnabled && stored.Facts.IsPending != true)
             await originals.RetainAsync(uploaded, cancellation);
         return await QueueAsync(stored!.Facts, stored.File == upload.Id ? upload.Id : null, isBacklog, cancellation);
+    }
+
+    private async Task RenewOriginalAsync(StoredRecording upload, CancellationToken cancellation)
+    {
+        await originals.RetainAsync(upload, cancellation);
+        await recordings.Conversions.ChangeAsync(upload.Id, known => known.RepeatUnaccounted(time.Now()), cancellation);
+        await originals.DeleteIfExpiredAsync(upload.Id, cancellation);
     }
 
     private async Task<StoredRecording?> AddAsync(StoredRecording file, CancellationToken cancellation)

@@ -1,5 +1,6 @@
 using System.Text;
 using Broadsheet.Tests.EndToEnd.Backups;
+using Broadsheet.Tests.EndToEnd.Imports;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Xunit;
 using static Broadsheet.Tests.EndToEnd.Guarantees.ApiCall;
@@ -21,7 +22,7 @@ public sealed class OriginalTests
         var files = await MakeFilesAsync();
         await using var started = await StoreSite.StartAsync(CreateSite(), store);
         var site = started.Site;
-        var editor = await CreateKeyAsync(site, new { name = "desk", scopes = "read write kill" });
+        var editor = await CreateKeyAsync(site, new { scopes = "read write kill".Split() });
         using var administrator = await NewsroomClient.CreateAsync(site, "administrator");
         var recordings = await UploadAsync(site, files);
         foreach (var (recording, file) in recordings.Zip(files))
@@ -43,10 +44,12 @@ public sealed class OriginalTests
             (await SendAsync(restored.Site, $"GET /api/recordings/{recordings[0].Id}/subtitles/1"))["text"]
         );
 
-        var id = await site.PostArticleAsync(
-            new { headline = "Source", videos = recordings.Select(one => new { address = one.Url }) }
-        );
-        await site.WaitForPathAsync(id);
+        var videos = recordings.Select(one => new { address = one.Url });
+        var id = await site.PostArticleAsync(new { headline = "Source", videos });
+        var duplicate = await site.PostArticleAsync(new { headline = "Posted by mistake", videos });
+        await site.SettleAsync();
+        await started.SendAsync("POST", $"/api/articles/{duplicate}/kill", new { reason = "A duplicate" });
+        await AssertOriginalsAsync(200);
         await started.SendAsync("POST", $"/api/articles/{id}/kill", new { reason = "A face can be seen" });
         await AssertOriginalsAsync(404);
 
@@ -94,6 +97,31 @@ public sealed class OriginalTests
         await SendAsync(site, $"POST /api/articles/{id}/kill", new { reason = "A voice can be heard" });
         await site.SettleAsync();
         Assert.False(HasLocation(site));
+    }
+
+    [Fact]
+    public async Task Uploading_a_file_again_repeats_only_a_conversion_that_accounted_for_nothing()
+    {
+        var files = (await MakeFilesAsync())[..1];
+        await using var site = CreateSite();
+        await site.InitializeAsync();
+        await UploadAsync(site, files);
+        var recording = (await UploadAsync(site, files))[0];
+        Assert.EndsWith("video.mp4", await site.FollowAsync(recording.Url));
+
+        await SendAsync(
+            site,
+            "POST /api/backup/conversions",
+            new
+            {
+                recording.Id,
+                stage = 3,
+                uploadId = "old",
+            }
+        );
+        await UploadAsync(site, files);
+
+        Assert.EndsWith("web-1.mp4", await site.FollowAsync(recording.Url));
     }
 
     // One waits for its conversion, and the other is public at once.

@@ -107,9 +107,9 @@ public sealed class RecordingTests(OneProcessSite site)
         );
         var (audioUrl, videoUrl) = ((string)audio["url"]!, (string)video["url"]!);
         Assert.Equal(audioUrl, (string?)(await UploadAsync(origin.Site, episode))["url"]);
-        // Two files, and for the original of each the one chunk in which it differs.
+        // Two files, and for the original of the video the one chunk in which it differs.
         var chunks = Directory.GetFiles(Path.Combine(origin.Site.Data, "recordings"), "*", SearchOption.AllDirectories);
-        Assert.Equal((episode.Length >> 20) + 1 + 1 + 2, chunks.Length);
+        Assert.Equal((episode.Length >> 20) + 1 + 1 + 1, chunks.Length);
         var id = await origin.Site.PostArticleAsync(
             new
             {

@@ -87,6 +87,10 @@ internal sealed record Conversion(string Id, ConversionStage Stage) : Extensible
             AtRisk = null,
         };
 
+    /// <summary>Begins again if release 0.5 has made the result, which may lack microphones or chapters.</summary>
+    public Conversion RepeatUnaccounted(DateTimeOffset now) =>
+        Stage == ConversionStage.Done && Contents is null ? Restart(now) with { Revision = Revision + 1 } : this;
+
     /// <summary>Passes a scrubbed file on to the Transcoder, unless it would lose parts without consent.</summary>
     public Conversion EndScrub(IReadOnlyList<Omission> atRisk) =>
         atRisk is [] || AllowsLoss
