@@ -118,20 +118,26 @@ internal static class PrepareCommand
             $"Left {Output.Count(held.Count, "recording")} unconverted, because readers would lose content:"
         );
         foreach (var recording in held)
-            Console.WriteLine($"  {recording.Id}: {string.Join(", ", recording.AtRisk.Select(Name))}");
+        {
+            var parts = NameParts(recording.AtRisk.Select(part => part.Kind));
+            Console.WriteLine($"  {recording.Id} {recording.FileName}".TrimEnd() + $": {parts}");
+        }
         Console.WriteLine(
             "Find each in the media library by its id and decide there, or convert all with --allow-loss."
         );
     }
 
-    private static string Name(Omission part) =>
-        part.Kind switch
+    public static string NameParts(IEnumerable<OmissionKind> parts) => string.Join(", ", parts.Select(Name));
+
+    private static string Name(OmissionKind part) =>
+        part switch
         {
             OmissionKind.OtherSound => "a further sound track",
             OmissionKind.OtherVideo => "a further video track",
             OmissionKind.Subtitles => "embedded subtitles (check them for positions)",
             OmissionKind.Attachment => "a cover or an attached file",
-            OmissionKind.Tags => "tags such as the title",
+            OmissionKind.Chapters => "chapters",
+            OmissionKind.Tags => "tags such as the title and the author",
             _ => "content of an unknown kind",
         };
 }

@@ -37,9 +37,7 @@ internal static class ConversionsApi
             .Declare(SectionReach.Site)
             .WithSummary("Count the pending conversions, and list the failed ones")
             .ProducesProblem(503);
-        api.MapGet("/recordings/conversions/held", (MediaClient media, CancellationToken cancellation) =>
-                RespondAsync(media.ListHeldRecordingsAsync(cancellation))
-            )
+        api.MapGet("/recordings/conversions/held", ListHeldAsync)
             .RequireScope(KeyScope.Operate)
             .Declare(SectionReach.Site)
             .WithSummary("List the earlier recordings that are not converted, because they would lose content")
@@ -67,8 +65,10 @@ internal static class ConversionsApi
             .WithSummary("Download a recording as it was uploaded, with its location")
             .Produces<byte[]>(contentType: "application/octet-stream")
             .ProducesProblem(404);
-        one.MapPost("/recovery", (string id, HttpRequest request, MediaClient media, CancellationToken cancellation) =>
-                RespondAsync(media.RecoverAsync(id, request.Body, cancellation))
+        one.MapPost(
+                "/recovery",
+                (string id, bool? dryRun, HttpRequest request, MediaClient media, CancellationToken cancellation) =>
+                    RespondAsync(media.RecoverAsync(id, request.Body, dryRun == true, cancellation))
             )
             .RequireScope(KeyScope.Operate)
             .Declare(SectionReach.Site)
@@ -76,6 +76,21 @@ internal static class ConversionsApi
             .Accepts<byte[]>("application/octet-stream", "*/*")
             .WithSummary("Send a recording's file from a backup, to get back what release 0.5 removed from it")
             .ProducesProblem(422);
+    }
+
+    private static async Task<Results<Ok<List<HeldRecording>>, ProblemHttpResult>> ListHeldAsync(
+        MediaClient media,
+        MediaCatalog catalog,
+        CancellationToken cancellation
+    )
+    {
+        var held = await media.ListHeldRecordingsAsync(cancellation);
+        if (!held.Ok)
+            return held.Problem.ToHttpResult();
+        var named = new List<HeldRecording>();
+        foreach (var recording in held.Value)
+            named.Add(recording with { FileName = (await catalog.FindAsync(recording.Id, cancellation))?.FileName });
+        return TypedResults.Ok(named);
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> ReconvertAsync(

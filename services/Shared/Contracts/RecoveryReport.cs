@@ -1,5 +1,5 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>The result of offering a recording's file from a backup to the site.</summary>
-/// <param name="IsRecovered">Whether readers get content again that preparing the recording had removed.</param>
-public sealed record RecoveryReport(bool IsRecovered);
+/// <param name="Parts">The parts that readers get again; empty if the recording has lost nothing.</param>
+public sealed record RecoveryReport(IReadOnlyList<OmissionKind> Parts);

@@ -39,9 +39,14 @@ internal static class OriginalRoutes
         return Results.Problem("The recording has no such subtitles.", statusCode: StatusCodes.Status404NotFound);
     }
 
-    private static async Task<IResult> RecoverAsync(string id, HttpContext context, ArchiveRecovery recovery)
+    private static async Task<IResult> RecoverAsync(
+        string id,
+        bool dryRun,
+        HttpContext context,
+        ArchiveRecovery recovery
+    )
     {
-        var result = await recovery.RecoverAsync(id, context.Request.Body, context.RequestAborted);
+        var result = await recovery.RecoverAsync(id, context.Request.Body, dryRun, context.RequestAborted);
         // The sender reads no response before it has sent everything.
         await context.Request.Body.CopyToAsync(Stream.Null, context.RequestAborted);
         return result.Ok

@@ -50,6 +50,39 @@ public sealed class PreparationTests
             await TestRecording.RestoreAsync(store.Site, await MakeAsync(name, arguments), type);
     }
 
+    [Theory]
+    [InlineData("mp4", "-c:s mov_text -movflags frag_keyframe+empty_moov")]
+    [InlineData("webm", "-c:v libvpx -deadline realtime")]
+    public async Task A_flight_log_leaves_any_container_and_the_subtitles_beside_it_stay(string type, string arguments)
+    {
+        Require();
+        var tracks = $"{Cues($"GPS (11.5678, {Latitude})")} {Cues("Harbour")} -map 0 -map 1 -map 2 -map 3";
+        var file = await MakeAsync("drone." + type, $"{Film()} {tracks} {arguments}");
+        await using var store = await StoreSite.StartAsync(CreateSite(), "sqlite");
+        var recording = await TestRecording.RestoreAsync(store.Site, file, "video/" + type);
+
+        Assert.Contains(recording.Id, await store.RunAsync(0, "media", "prepare"));
+
+        Assert.Equal("4 words", await DescribeAsync(recording));
+    }
+
+    [Fact]
+    public async Task Preparing_makes_no_original_for_a_killed_article()
+    {
+        var file = await MakeAsync("source.mp3", $"{Tone} {Location}");
+        await using var store = await StoreSite.StartAsync(CreateSite(), "sqlite");
+        var recording = await TestRecording.RestoreAsync(store.Site, file, "audio/mpeg");
+        var audio = new[] { new { address = recording.Url } };
+        var id = await store.Site.PostArticleAsync(new { headline = "Source", audio });
+        await store.Site.WaitForPathAsync(id);
+        await store.SendAsync("POST", $"/api/articles/{id}/kill", new { reason = "A voice can be heard" });
+        await store.Site.SettleAsync();
+
+        await store.RunAsync(0, "media", "prepare");
+
+        Assert.Equal(404, (await SendAsync(store.Site, $"GET /api/recordings/{recording.Id}/original")).Status);
+    }
+
     [Fact]
     public async Task Erased_subtitles_return_from_a_backup_without_the_location()
     {
@@ -68,6 +101,7 @@ public sealed class PreparationTests
         await TestRecording.RestoreAsync(store.Site, blanked, "video/mp4", recording.Id);
         await store.RunAsync(0, "media", "prepare");
         var copy = recording with { Url = $"/media/{recording.Id}/web.mp4" };
+        Assert.Contains("subtitles", await store.RunAsync(0, "media", "recover", folder, "--dry-run"));
         Assert.Equal("2", await DescribeAsync(copy));
 
         Assert.Contains(recording.Id, await store.RunAsync(0, "media", "recover", folder));

@@ -169,11 +169,16 @@ public sealed class MediaClient(IHttpClientFactory clients, TimeProvider time)
         GetAsync<CaptionTrack>($"/articles/recordings/{Uri.EscapeDataString(id)}/subtitles/{number}", cancellation);
 
     /// <summary>Offers a recording's file from a backup. Status 422: it is another file.</summary>
-    public Task<Result<RecoveryReport>> RecoverAsync(string id, Stream content, CancellationToken cancellation) =>
+    public Task<Result<RecoveryReport>> RecoverAsync(
+        string id,
+        Stream content,
+        bool isDryRun,
+        CancellationToken cancellation
+    ) =>
         SendAsync<RecoveryReport>(
             new(
                 HttpMethod.Post,
-                $"/articles/recordings/{Uri.EscapeDataString(id)}/recovery",
+                $"/articles/recordings/{Uri.EscapeDataString(id)}/recovery?dryRun={isDryRun}",
                 new StreamContent(content)
             )
             {

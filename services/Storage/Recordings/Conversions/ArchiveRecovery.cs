@@ -20,7 +20,12 @@ internal sealed class ArchiveRecovery(
     );
 
     /// <summary>Changes nothing if the recording has lost nothing, has lost it with consent, or was deleted.</summary>
-    public async Task<Result<RecoveryReport>> RecoverAsync(string id, Stream content, CancellationToken cancellation)
+    public async Task<Result<RecoveryReport>> RecoverAsync(
+        string id,
+        Stream content,
+        bool isDryRun,
+        CancellationToken cancellation
+    )
     {
         var conversion = await recordings.Conversions.FindAsync(id, cancellation);
         var published = await recordings.FindPublishedAsync(id, cancellation);
@@ -28,7 +33,7 @@ internal sealed class ArchiveRecovery(
             conversion is not { UploadId: null, AllowsLoss: false, Sounds: null }
             || published?.First.IsConverted() != false
         )
-            return new RecoveryReport(IsRecovered: false);
+            return new RecoveryReport([]);
 
         var chunks = await files.BeginAsync(null, cancellation);
         try
@@ -38,7 +43,7 @@ internal sealed class ArchiveRecovery(
             if (written?.Size != published.First.Facts.Size)
                 return OtherFile;
             var earlier = published.First with { File = chunks.Id, IsInS3 = chunks.IsInS3 };
-            return await CompareAsync(published, earlier, cancellation);
+            return await CompareAsync(published, earlier, isDryRun, cancellation);
         }
         finally
         {
@@ -49,6 +54,7 @@ internal sealed class ArchiveRecovery(
     private async Task<Result<RecoveryReport>> CompareAsync(
         PublishedFiles published,
         StoredRecording earlier,
+        bool isDryRun,
         CancellationToken cancellation
     )
     {
@@ -61,14 +67,17 @@ internal sealed class ArchiveRecovery(
         // This also removes the location before the file is public again.
         var before = await Container.ScrubAsync(earlier.Facts, earlierFile, allowsLoss: false, cancellation);
         var now = await Container.ScrubAsync(earlier.Facts, presentFile, allowsLoss: false, cancellation);
-        var wasBlanked = before.Spared.Except(now.Spared).Any() || (before.HasChapters && !now.HasChapters);
-        var hidesTracks = published.Main.IsConverted() && read.SpareTracks.Any(one => one.Kind != OmissionKind.Data);
-        if (!wasBlanked && !hidesTracks)
-            return new RecoveryReport(IsRecovered: false);
+        var blanked = before.Spared.Except(now.Spared).Select(part => part.Kind).ToList();
+        if (before.HasChapters && !now.HasChapters)
+            blanked.Add(OmissionKind.Chapters);
+        var hidden = published.Main.IsConverted() ? before.ListAtRisk(read) : [];
+        var report = new RecoveryReport([.. blanked.Union(hidden.Select(part => part.Kind))]);
+        if (isDryRun || report.Parts is [])
+            return report;
 
         if (published.Main.IsConverted())
             await files.DeleteAsync(recordings.Published, published.Main.Id, cancellation);
-        if (wasBlanked)
+        if (blanked.Count > 0)
             await ReplaceAsync(published.First, earlier);
         // The scrubber then holds it or has it converted, updates its articles, and purges caches.
         await recordings.Conversions.ChangeAsync(
@@ -83,7 +92,7 @@ internal sealed class ArchiveRecovery(
             CancellationToken.None
         );
         scrubber.Wake();
-        return new RecoveryReport(IsRecovered: true);
+        return report;
     }
 
     private async Task ReplaceAsync(StoredRecording present, StoredRecording earlier)
