@@ -18,6 +18,14 @@ internal sealed class ExportMedia(
     ExportOutput output
 )
 {
+    private readonly Dictionary<Guid, string> writtenNames = [];
+
+    /// <summary>For the URL of any size or copy of a file, that of the exported one. Other URLs stay.</summary>
+    public string ToExportedUrl(string url) =>
+        FormerUrl.FindMediaKey(url) is { } folder && writtenNames.TryGetValue(new(folder[^32..]), out var name)
+            ? $"{folder}/{name}"
+            : url;
+
     /// <summary>The key of a video's automatic poster among the URLs. In Storage it shares the video's id.</summary>
     public static string GetPosterId(Video video) => video.MediaId + " poster";
 
@@ -100,14 +108,18 @@ internal sealed class ExportMedia(
         }
         using var response = opened.GetOrThrow();
         var path = response.Content.Headers.ContentLocation!.OriginalString;
+        var entry = await catalog.FindAsync(id, cancellation);
         // Any name leads to a document, and readers know the one in the library.
-        if (await catalog.FindAsync(id, cancellation) is { Kind: MediaKind.Document, Url: { } url })
+        if (entry is { Kind: MediaKind.Document, Url: { } url })
             path = $"/media/{id}/{url.Split('/')[^1]}";
         // A file that an earlier post lacked may have been converted since.
-        if (!output.Ids.Add("written " + id))
+        if (!writtenNames.TryAdd(new(id), Path.GetFileName(path)))
             return path;
 
         await WriteAsync(path, response, cancellation);
+        // Links and podcast apps know a converted recording by the URL of its upload.
+        if (entry is { Kind: MediaKind.Video or MediaKind.Audio, Url: { } uploaded } && uploaded != path)
+            await output.Redirects.AddAsync(uploaded, path);
         if (rules.Find(id)?.RightsEnd is { } end)
             await output.NoteAsync(path[1..], $"the right to show it ends at {end:u}. Remove it then.");
         return path;

@@ -61,8 +61,8 @@ internal sealed class SiteExporter(
         var position = await WriteArticlesAsync(first, after: null, articles, cancellation);
         await CopyUnusedMediaAsync(media, cancellation);
         await foreach (var page in redirects.ReadPagesAsync(cancellation))
-            await AddOwnRedirectsAsync(page, output);
-        await AddOwnRedirectsAsync(RedirectExporter.ListMovedTerms(site.Value), output);
+            await AddOwnRedirectsAsync(page, media, output);
+        await AddOwnRedirectsAsync(RedirectExporter.ListMovedTerms(site.Value), media, output);
         // The media may take hours, in which an article that is already written may be taken down.
         var changed = (await storage.ReadArticlesAsync(position, cancellation)).GetOrThrow();
         await WriteArticlesAsync(changed, position, articles, cancellation);
@@ -71,6 +71,7 @@ internal sealed class SiteExporter(
 
     private static async Task AddOwnRedirectsAsync(
         IEnumerable<KeyValuePair<string, RedirectRule>> own,
+        ExportMedia media,
         ExportOutput output
     )
     {
@@ -83,7 +84,7 @@ internal sealed class SiteExporter(
                     "add it by hand, if it matches none of WordPress's own URLs."
                 );
             else
-                await output.Redirects.AddAsync(from, rule.To, rule.Status);
+                await output.Redirects.AddAsync(from, media.ToExportedUrl(rule.To), rule.Status);
         }
     }
 

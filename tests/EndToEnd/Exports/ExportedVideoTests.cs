@@ -46,6 +46,29 @@ public sealed class ExportedVideoTests
         Assert.EndsWith(".mp4", await FollowAfterImportAsync(export, new Uri(player.Groups[1].Value).AbsolutePath));
     }
 
+    [Fact]
+    public async Task The_earlier_URLs_of_a_converted_video_lead_to_the_exported_file()
+    {
+        var file = await TestFfmpeg.MakeAsync("index-last.mp4", TestFfmpeg.Film());
+        await using var site = TestFfmpeg.CreateSite();
+        await site.InitializeAsync();
+        var clip = await TestRecording.UploadAsync(site, file);
+        await clip.WaitForConversionAsync();
+        var saved = await SendAsync(
+            site,
+            "POST /api/site/redirects",
+            new { from = "/uploads/quay.mp4", to = clip.Url }
+        );
+        Assert.True(saved.Status < 300, saved.Text);
+
+        var export = await ExportFolder.DownloadAsync(site);
+
+        var exported = $"/media/{clip.Id}/web.mp4";
+        Assert.True(File.Exists(export.Root + exported));
+        Assert.Contains($"\"{clip.Url}\",{exported},", export.Read("old-urls.csv"));
+        Assert.Contains($"\"/uploads/quay.mp4\",{exported},", export.Read("old-urls.csv"));
+    }
+
     private static async Task<string?> FollowAfterImportAsync(ExportFolder export, string path)
     {
         await using var target = new OneProcessSite();
