@@ -13,6 +13,7 @@ public sealed class EarlierRequestTests
 
     [Theory]
     [InlineData("04/05/2020 10:00", false)]
+    [InlineData("0000-00-00 00:00:00", false)]
     [InlineData("4-5-20 10:00 PM", false)]
     [InlineData("03/04/2026", false)]
     [InlineData("2026/04/20 13:59", false)]

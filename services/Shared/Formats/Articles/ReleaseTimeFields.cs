@@ -37,6 +37,8 @@ internal static class ReleaseTimeFields
         (sent.Unknown ?? []).Where(field =>
             field.Key.Replace("_", "", StringComparison.Ordinal).ToLowerInvariant() is "publishat" or "embargountil"
             && field.Value.ToString().Trim().ToLowerInvariant() is not ("" or "false" or "0" or "now")
+            // MySQL and WordPress write this for no date.
+            && !field.Value.ToString().StartsWith("0000-00-00", StringComparison.Ordinal)
         );
 
     private static DateTimeOffset? ReadTime(JsonElement value)
