@@ -152,6 +152,22 @@ public sealed class TextPictureTests(BrowserFixture browser) : IClassFixture<Bro
         Assert.Equal("Bob", (string?)Assert.Single((await editor.ReadSavedAsync())["pictures"]!.AsArray())!["credit"]);
     }
 
+    [Fact]
+    public async Task A_JPEG_that_is_named_like_a_HEIC_photo_is_sent_as_it_is()
+    {
+        await using var editor = await TextEditorPage.OpenAsync(browser, "<p>Text</p>", "Text");
+        using var picture = NetVips.Image.NewFromFile(TextEditorPage.GetPicturePath("owls.webp"));
+        var content = Convert.ToBase64String(picture.JpegsaveBuffer());
+
+        var upload = await editor.Page.RunAndWaitForResponseAsync(
+            () => editor.Page.Locator(".text-body > p").EvaluateAsync(SendFile, new[] { "drop", "IMG.HEIC", content }),
+            "**/newsroom/api/media?*"
+        );
+
+        Assert.True(upload.Ok);
+        Assert.EndsWith("name=IMG.HEIC", upload.Url);
+    }
+
     // Chromium has no HEIC decoder. It knows a picture by its content, so this file takes the path that Safari's do.
     [Fact]
     public async Task A_HEIC_photo_that_the_browser_can_read_is_sent_as_a_JPEG()

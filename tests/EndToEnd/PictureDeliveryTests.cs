@@ -253,7 +253,8 @@ public abstract partial class PictureDeliveryTests(TestSite site, ITestOutputHel
         await context.Response.Body.WriteAsync(content);
     }
 
-    [GeneratedRegex("<picture>.*?</picture>")]
+    // An animation is followed by its hidden still.
+    [GeneratedRegex("(?<!<span hidden>)<picture>.*?</picture>")]
     private static partial Regex Picture();
 
     [GeneratedRegex("(/media/[0-9a-f]{32}/[^ \"]+) ([0-9]+)w")]

@@ -174,7 +174,7 @@ internal sealed class OldSiteMap(
                 ImportNote.Lost,
                 url,
                 "Only JPEG, PNG, WebP, GIF, AVIF, MP4, WebM, MP3, CSV and TXT files, PDFs and office documents move. "
-                    + "Links to this file are not changed."
+                    + "With ffmpeg, so does any recording that a post plays. Links to this file are not changed."
             )
             : null;
 

@@ -48,7 +48,7 @@ internal static partial class CameraFiller
     [GeneratedRegex(
         @"^(?:default|<?digital (?:still ?)?(?:camera|image)>?|exif_jpeg\w*|my beautiful picture|created with gimp"
             + @"|image ?description|lead technologies inc\. v[\d.]+|processed with vsco(?:cam)?(?: with \w+ preset)?"
-            + @"|(?-i:dav|sdr|hdr|cof|mde|btr|bty|ptr|rpt|fbt|rhdr|oznor\w*|smartcapture|oplus_\d+))$",
+            + @"|screenshot|(?-i:dav|sdr|hdr|cof|mde|btr|bty|ptr|rpt|fbt|rhdr|oznor\w*|smartcapture|oplus_\d+))$",
         AnyCase,
         RegexTimeout.Milliseconds
     )]

@@ -45,7 +45,8 @@ internal sealed record ArticleMedia(SafeHtml Lead, bool HasLeadPicture, SafeHtml
         var video = players.LooseVideos[0];
         var hasPlayer = video.Playback is not { IsReady: false } && Embed.Find(video.Address) is null;
         var still = video.Still is null && hasPlayer ? pictures.Find(PictureView.HasOwnCopy) : null;
-        if (still is not null)
+        // An animation does not move in the player, so it also keeps its own place.
+        if (still is { IsAnimated: not true })
             pictures.Remove(still);
         return new(
             players.RenderLooseVideos(embeds, isLead: true, still),

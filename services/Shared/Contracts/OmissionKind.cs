@@ -47,4 +47,7 @@ public enum OmissionKind
 
     /// <summary>The short video that a phone has saved within a photo.</summary>
     MotionPhoto,
+
+    /// <summary>The last frames of an animation whose file is incomplete.</summary>
+    CutShort,
 }

@@ -27,6 +27,8 @@ internal static class OmissionTexts
                 + "Upload the others as separate files.",
             OmissionKind.MotionPhoto => "The photo contains a short video, which is left out. "
                 + "To publish it, export it as a video on the phone.",
+            OmissionKind.CutShort => "The file is incomplete, so the animation may lack its last frames. "
+                + "Export or copy it again.",
             _ => "The file has content of an unknown kind, which is left out.",
         };
 }

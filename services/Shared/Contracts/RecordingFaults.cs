@@ -13,8 +13,8 @@ public static class RecordingFaults
             RecordingFault.Unplayable => "Many browsers cannot play this file. Export it as MP4 with H.264 and AAC, "
                 + "or ask your administrator to install ffmpeg, which converts it.",
             RecordingFault.HiddenData => "This file has hidden content: a data track that may tell where it was "
-                + "recorded, a second audio or video track, or footage that was cut away. Export it again, or ask "
-                + "your administrator to install ffmpeg, which removes it.",
+                + "recorded, a second audio or video track, or footage that was cut away. Export it again, or convert "
+                + "it in the media library. For that, the server needs ffmpeg.",
             RecordingFault.Damaged => "The file is incomplete or damaged. Export or copy it again.",
             RecordingFault.Unsupported => "The file has no video or audio that the site can read. Export it as MP4.",
             RecordingFault.TooLarge => "The picture is larger than 8K, or the result would exceed 8 GB. "

@@ -35,6 +35,16 @@ public sealed class AnimatedPictureTests(OneProcessSite site)
     }
 
     [Fact]
+    public async Task An_animation_moves_also_if_it_is_the_poster_of_a_video()
+    {
+        var id = (string)(await UploadAsync(SamplePictures.AnimatedGif(404)))["id"]!;
+        var videos = new[] { new { address = "https://video.example/quay.mp4" } };
+        var story = new TestStory(site);
+        await story.PostAsync(new { pictures = new[] { new { mediaId = id } }, videos });
+        await story.WaitForPageAsync($"/media/{id}/animation.webp");
+    }
+
+    [Fact]
     public async Task The_response_to_ten_thousand_frames_names_the_omission()
     {
         var uploaded = await UploadAsync(SamplePictures.LongGif(10_000, 64));

@@ -87,8 +87,16 @@ public sealed class AnimationTests
     public void A_motion_photo_is_reported_only_while_it_has_its_video()
     {
         var photo = TaggedPictures.Create(TaggedPictures.Xmp("", "GCamera:MotionPhoto=\"1\""));
-        AssertStill([.. photo, 0, 0, 0, 12, .. "ftypmp42"u8], OmissionKind.MotionPhoto);
+        AssertStill([.. photo, 0, 0, 0, 12, .. "ftypmp42\0\0\0\bmoov"u8], OmissionKind.MotionPhoto);
         AssertStill(photo, null);
+    }
+
+    [Fact]
+    public void An_incomplete_GIF_is_reported_but_not_one_with_bytes_after_its_end()
+    {
+        var file = SamplePictures.LongGif(10, 32);
+        Assert.NotNull(Normalize(file[..(file.Length * 3 / 4)]).Medium.Omissions);
+        Assert.Null(Normalize([.. file, .. "\r\n"u8]).Medium.Omissions);
     }
 
     private static NormalizedImage Normalize(byte[] file)

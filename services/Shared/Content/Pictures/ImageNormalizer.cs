@@ -56,7 +56,8 @@ public static class ImageNormalizer
         if (!still.Ok)
             return still;
         var plan = PicturePlan.Create(content);
-        return plan.KeepsMotion ? AnimationEncoder.AddMotion(still.Value, content) : still.Value.Omit(plan.Omitted);
+        var reported = still.Value.Omit(plan.Omitted);
+        return plan.KeepsMotion ? AnimationEncoder.AddMotion(reported, content) : reported;
     }
 
     /// <summary>Like <see cref="NormalizeImage"/>, but only for the file's first picture.</summary>

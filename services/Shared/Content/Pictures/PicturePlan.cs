@@ -1,6 +1,4 @@
 using System.Buffers.Binary;
-using System.Text;
-using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
 using Broadsheet.Imaging;
 using NetVips;
@@ -10,7 +8,7 @@ namespace Broadsheet.Content.Pictures;
 /// <summary>The decision on all that a file has besides its first picture. It needs no decoding.</summary>
 /// <param name="KeepsMotion">Whether the file is an animation within the limits.</param>
 /// <param name="Omitted">The part that readers do not get, if any.</param>
-internal sealed partial record PicturePlan(bool KeepsMotion = false, OmissionKind? Omitted = null)
+internal sealed record PicturePlan(bool KeepsMotion = false, OmissionKind? Omitted = null)
 {
     private const int MaxFrames = 5_000;
     private const long MaxPixelsOfAllFrames = 300_000_000;
@@ -37,21 +35,23 @@ internal sealed partial record PicturePlan(bool KeepsMotion = false, OmissionKin
     {
         var frames = header.Contains("n-pages") ? (int)header.Get("n-pages") : 1;
         if (frames > 1 && (content.StartsWith("GIF"u8) || content.StartsWith("RIFF"u8)))
-            return PlanAnimation(header, frames);
+            return PlanAnimation(content, header, frames);
         if (PictureFormat.HasBrand(content, "avis") || IsAnimatedPng(content))
             return new(Omitted: OmissionKind.Animation);
         if (frames > 1 || HasFurtherViews(content))
             return new(Omitted: OmissionKind.FurtherPictures);
-        return IsMotionPhoto(content, header) ? new(Omitted: OmissionKind.MotionPhoto) : new();
+        return IsMotionPhoto(content) ? new(Omitted: OmissionKind.MotionPhoto) : new();
     }
 
-    private static PicturePlan PlanAnimation(Image header, int frames)
+    private static PicturePlan PlanAnimation(ReadOnlySpan<byte> content, Image header, int frames)
     {
         if (frames > MaxFrames || (long)header.Width * header.Height * frames > MaxPixelsOfAllFrames)
             return new(Omitted: OmissionKind.LargeAnimation);
         // libvips holds the frames as one tall picture, and would turn that as a whole.
         var isTurned = header.Contains("orientation") && (int)header.Get("orientation") > 1;
-        return isTurned ? new(Omitted: OmissionKind.Animation) : new(KeepsMotion: true);
+        if (isTurned)
+            return new(Omitted: OmissionKind.Animation);
+        return new(KeepsMotion: true, LacksGifTrailer(content) ? OmissionKind.CutShort : null);
     }
 
     private static bool IsAnimatedPng(ReadOnlySpan<byte> content) =>
@@ -87,15 +87,14 @@ internal sealed partial record PicturePlan(bool KeepsMotion = false, OmissionKin
         return [];
     }
 
-    // Programs that remove the video may leave the mark in XMP, so the first box of the video must be there too.
-    private static bool IsMotionPhoto(ReadOnlySpan<byte> content, Image header)
+    // Makers mark it in different ways or not at all, but each appends an MP4 file.
+    private static bool IsMotionPhoto(ReadOnlySpan<byte> content)
     {
-        if (content.LastIndexOf("ftyp"u8) <= 4)
-            return false;
-        var xmp = header.Contains("xmp-data") ? Encoding.UTF8.GetString((byte[])header.Get("xmp-data")) : "";
-        return MotionMark().IsMatch(xmp) || content.IndexOf("MotionPhoto_Data"u8) >= 0;
+        var video = content.LastIndexOf("ftyp"u8);
+        return video > 4 && content[video..].IndexOf("moov"u8) >= 0;
     }
 
-    [GeneratedRegex("Camera:(?:MotionPhoto|MicroVideo)(?:=[\"']|>)1", RegexOptions.None, RegexTimeout.Milliseconds)]
-    private static partial Regex MotionMark();
+    // The decoder stops at the last whole frame without an error. Some programs add bytes after the trailer.
+    private static bool LacksGifTrailer(ReadOnlySpan<byte> content) =>
+        content.StartsWith("GIF"u8) && content[Math.Max(0, content.Length - 1_024)..].IndexOf("\0;"u8) < 0;
 }

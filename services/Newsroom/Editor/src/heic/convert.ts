@@ -28,8 +28,10 @@ export async function convertHeic(file: File): Promise<{ file: File; omissions?:
   return { file: new File([result.jpeg], name, { type: 'image/jpeg' }), omissions: result.omissions };
 }
 
-// People rename such photos to .jpg, so the brands in the first box count too.
+// People rename such photos to .jpg, and Google Takeout saves JPEGs as .heic. A conversion would lose the caption.
 async function isHeic(file: File): Promise<boolean> {
+  const [first, second] = new Uint8Array(await file.slice(0, 2).arrayBuffer().catch(() => new ArrayBuffer(0)));
+  if (first === 0xff && second === 0xd8) return false;
   if (/^image\/hei[cf]/.test(file.type) || /\.hei[cf]$/i.test(file.name)) return true;
   const start = await file.slice(4, 40).text().catch(() => '');
   return /^ftyp.*hei[cxms]/s.test(start);
