@@ -93,6 +93,8 @@ public sealed class NewsroomFrontTests(BrowserFixture browser) : IClassFixture<B
         await ExpectStatusAsync("is now in place 1");
         await ExpectRowOnStoryAsync(ids[1]);
         await ExpectDraftAsync(ids[1]);
+        // Axe counts a button as too small if it happens to be scrolled partly under the sticky header.
+        await page.EvaluateAsync("() => scrollTo(0, 0)");
         await editor.CheckAsync("front-touch");
     }
 
