@@ -72,15 +72,28 @@ public sealed class AnimationTests
         AssertStill(PictureFiles.Read(name), kind);
 
     [Theory]
-    [InlineData("20020002", OmissionKind.FurtherPictures)]
-    [InlineData("A0030000", null)]
-    public void A_stereo_JPEG_is_reported_but_not_one_with_a_preview(string type, OmissionKind? kind)
+    [InlineData("00020002", "", OmissionKind.FurtherPictures)]
+    [InlineData("00000000", "", OmissionKind.FurtherPictures)]
+    [InlineData("00000000", "http://ns.adobe.com/hdr-gain-map/1.0/", null)]
+    [InlineData("00000000", "http://ns.apple.com/pixeldatainfo/1.0/", null)]
+    [InlineData("00050000", "", null)]
+    [InlineData("40010001", "", null)]
+    public void A_second_picture_in_a_JPEG_is_reported_unless_it_is_a_preview_or_a_map(
+        string type,
+        string metadata,
+        OmissionKind? kind
+    )
     {
         var index = Convert.FromHexString(
-            "4D4D002A000000080001B0020007000000200000001A00000000" + type.PadRight(64, '0')
+            "4D4D002A000000080001B0020007000000200000001A00000000"
+                + "20030000".PadRight(32, '0')
+                + type.PadRight(32, '0')
         );
         byte[] segment = [0xFF, 0xE2, 0, (byte)(index.Length + 6), .. "MPF\0"u8, .. index];
-        AssertStill([0xFF, 0xD8, .. segment, .. SamplePictures.Jpeg()[2..]], kind);
+        AssertStill(
+            [0xFF, 0xD8, .. segment, .. SamplePictures.Jpeg()[2..], .. Encoding.ASCII.GetBytes(metadata)],
+            kind
+        );
     }
 
     [Fact]

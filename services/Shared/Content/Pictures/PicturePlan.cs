@@ -38,7 +38,7 @@ internal sealed record PicturePlan(bool KeepsMotion = false, OmissionKind? Omitt
             return PlanAnimation(content, header, frames);
         if (PictureFormat.HasBrand(content, "avis") || IsAnimatedPng(content))
             return new(Omitted: OmissionKind.Animation);
-        if (frames > 1 || HasFurtherViews(content))
+        if (frames > 1 || MultiPictureJpeg.HasFurtherPictures(content))
             return new(Omitted: OmissionKind.FurtherPictures);
         return IsMotionPhoto(content) ? new(Omitted: OmissionKind.MotionPhoto) : new();
     }
@@ -56,36 +56,6 @@ internal sealed record PicturePlan(bool KeepsMotion = false, OmissionKind? Omitt
 
     private static bool IsAnimatedPng(ReadOnlySpan<byte> content) =>
         BinaryPrimitives.TryReadUInt32BigEndian(PngChunks.Find(content, "acTL"u8), out var frames) && frames > 1;
-
-    // CIPA DC-007 lists the pictures of a JPEG file. Class 2 is a view of a stereo picture or a panorama. The other
-    // classes are previews and gain maps, which nobody misses.
-    private static bool HasFurtherViews(ReadOnlySpan<byte> content)
-    {
-        var index = FindPictureIndex(content);
-        var isLittleEndian = index.StartsWith("II"u8);
-        ReadOnlySpan<byte> listTag = isLittleEndian ? [0x02, 0xB0, 7, 0] : [0xB0, 0x02, 0, 7];
-        var entry = index.IndexOf(listTag);
-        if (entry < 0 || entry + 12 > index.Length)
-            return false;
-
-        var classAt = isLittleEndian
-            ? BinaryPrimitives.ReadUInt32LittleEndian(index[(entry + 8)..]) + 2L
-            : BinaryPrimitives.ReadUInt32BigEndian(index[(entry + 8)..]) + 1L;
-        return classAt < index.Length && index[(int)classAt] == 2;
-    }
-
-    private static ReadOnlySpan<byte> FindPictureIndex(ReadOnlySpan<byte> content)
-    {
-        var rest = content[2..];
-        while (rest is [0xFF, not 0xDA, var high, var low, ..])
-        {
-            var end = Math.Clamp(2 + (high << 8 | low), 4, rest.Length);
-            if (rest[4..end].StartsWith("MPF\0"u8))
-                return rest[8..end];
-            rest = rest[end..];
-        }
-        return [];
-    }
 
     // Makers mark it in different ways or not at all, but each appends an MP4 file.
     private static bool IsMotionPhoto(ReadOnlySpan<byte> content)
