@@ -9,6 +9,9 @@ internal static class Mp4Tracks
 {
     private const int MaxReadBytes = 64_000;
 
+    // 3GPP TS 26.245, section 5.17.1, and QuickTime's box for the encoding.
+    private static readonly string[] Modifiers = "styl hlit hclr krok dlay href tbox blnk twrp disp encd".Split(' ');
+
     public static long ReadId(Memory<byte> track)
     {
         var header = Mp4Box.Find(track, "tkhd");
@@ -78,15 +81,27 @@ internal static class Mp4Tracks
         return [.. Mp4Samples.ListChunks(track).Concat(runs).Order()];
     }
 
-    // A sample is the length of its text, and that text (3GPP TS 26.245). Empty ones fill the pauses.
+    // A sample is the length of its text, that text, and boxes that modify it. Empty ones fill the pauses.
     private static IEnumerable<string> ReadCues(byte[] samples)
     {
         for (var at = 0; at + 2 < samples.Length; )
         {
+            var modifierBytes = MeasureModifier(samples.AsSpan(at));
+            if (modifierBytes > 0)
+            {
+                at += modifierBytes;
+                continue;
+            }
+
             var length = Math.Min(BinaryPrimitives.ReadUInt16BigEndian(samples.AsSpan(at)), samples.Length - at - 2);
             if (length > 0)
                 yield return Encoding.UTF8.GetString(samples, at + 2, length);
             at += 2 + length;
         }
     }
+
+    private static int MeasureModifier(ReadOnlySpan<byte> rest) =>
+        rest is [0, 0, _, _, _, _, _, _, ..] && Modifiers.Contains(Encoding.ASCII.GetString(rest[4..8]))
+            ? BinaryPrimitives.ReadUInt16BigEndian(rest[2..])
+            : 0;
 }
