@@ -37,8 +37,8 @@ internal static class ReleaseTimeFields
         (sent.Unknown ?? []).Where(field =>
             field.Key.Replace("_", "", StringComparison.Ordinal).ToLowerInvariant() is "publishat" or "embargountil"
             && field.Value.ToString().Trim().ToLowerInvariant() is not ("" or "false" or "0" or "now")
-            // MySQL and WordPress write this for no date.
-            && !field.Value.ToString().StartsWith("0000-00-00", StringComparison.Ordinal)
+            // MySQL, .NET and PHP write the years 0, 1 and -1 for no date.
+            && field.Value.ToString().TrimStart('-') is not ['0', '0', '0', _, '-', ..]
         );
 
     private static DateTimeOffset? ReadTime(JsonElement value)
