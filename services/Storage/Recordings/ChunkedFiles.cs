@@ -17,6 +17,8 @@ internal sealed class ChunkedFiles(
     /// <summary>Time after which loose chunks are deleted. It is longer than any upload in one request.</summary>
     public static readonly TimeSpan Lifetime = TimeSpan.FromDays(1);
 
+    public static readonly TimeSpan SweepInterval = TimeSpan.FromMinutes(1);
+
     /// <summary>Whether new files go to S3.</summary>
     public bool UsesS3 => bucket is not null;
 
@@ -102,7 +104,8 @@ internal sealed class ChunkedFiles(
     {
         if (await collection.FindAsync(key, cancellation) is not { } stored)
             return false;
-        var chunks = new LooseChunks(stored.File, stored.IsInS3, time.Now());
+        // Dated back, so that the sweep soon repeats a deletion that an outage interrupts.
+        var chunks = new LooseChunks(stored.File, stored.IsInS3, time.Now() - Lifetime + SweepInterval);
         await loose.SetAsync(chunks, cancellation);
         await collection.RemoveAsync(key, cancellation);
         await ReleaseAsync(chunks);

@@ -39,7 +39,7 @@ internal static class RecordingRegistration
         services.AddJob<RecordingFollower>();
         services.AddJob<ArchiveScrubber>();
         services.AddJob<ChunkedFiles>(
-            new("upload-expiry", TimeSpan.FromHours(1)) { FirstPause = TimeSpan.FromMinutes(1) },
+            new("upload-expiry", ChunkedFiles.SweepInterval) { FirstPause = ChunkedFiles.SweepInterval },
             (files, stopping) => files.DeleteAbandonedAsync(stopping)
         );
         RecordingBackup.Add(services, "storage");

@@ -63,6 +63,20 @@ public sealed class RecordingStoreTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_deletion_that_cannot_reach_S3_is_repeated_within_minutes()
+    {
+        var id = (await Open(s3.Bucket).SaveAsync(new MemoryStream(CreateMp3(10)), null, default)).Value!.Id;
+        await OpenFiles(s3.Bucket).DeleteAsync(recordings.Published, id, default);
+        await Assert.ThrowsAsync<S3Exception>(() => OpenFiles(null).DeleteAsync(recordings.Retained, id, default));
+        Assert.NotEmpty(await s3.ListAsync());
+
+        time.Advance(TimeSpan.FromMinutes(2));
+        await OpenFiles(s3.Bucket).DeleteAbandonedAsync(default);
+
+        Assert.Empty(await s3.ListAsync());
+    }
+
+    [Fact]
     public async Task A_broken_upload_leaves_nothing()
     {
         var pipe = new System.IO.Pipelines.Pipe();
