@@ -208,7 +208,7 @@ public sealed class DeclarationTests(OneProcessSite site) : IClassFixture<OnePro
             "/api/media",
             "/api/keys",
         ];
-        var before = await Task.WhenAll(reads.Select(site.Operator.GetStringAsync));
+        var before = await Task.WhenAll(reads.Select(ReadAsync));
         (string, string)[] fields =
         [
             ("version", "1"),
@@ -239,7 +239,11 @@ public sealed class DeclarationTests(OneProcessSite site) : IClassFixture<OnePro
             Assert.True((int)response.StatusCode < 500, $"{line}: {response.StatusCode}");
         }
         await site.SettleAsync();
-        Assert.Equal(before, await Task.WhenAll(reads.Select(site.Operator.GetStringAsync)));
+        Assert.Equal(before, await Task.WhenAll(reads.Select(ReadAsync)));
+
+        // Reading is a use of the key, whose time is saved now and then.
+        async Task<string> ReadAsync(string path) =>
+            Regex.Replace(await site.Operator.GetStringAsync(path), "\"lastUsed\":[^,]+,", "");
     }
 
     private static bool TakesFile(string line) => line.Split('/')[^1] is "photo" or "media" or "sources.opml";
